@@ -92,7 +92,13 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
   putFlight(world, {
-    ...traits,
+    // Field by field: a spread with so many fields after it would be half of what a fold costs.
+    kind: traits.kind,
+    label: traits.label,
+    region: traits.region,
+    term: traits.term,
+    beads: traits.beads,
+    sign: traits.sign,
     id: flightId(id),
     sent: id,
     from,

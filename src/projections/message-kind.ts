@@ -23,19 +23,31 @@ export interface MessageTraits {
   sign: '+' | '−' | null;
 }
 
-const PLAIN = { region: null, term: null, beads: 0, sign: null } as const;
+/** It has every field, because a copy that gains one is many times slower to make. */
+const PLAIN: MessageTraits = {
+  kind: 'client',
+  label: '',
+  region: null,
+  term: null,
+  beads: 0,
+  sign: null,
+};
 
 export function traitsOf(message: Message): MessageTraits {
   switch (message.type) {
     case 'raft': {
       const { term } = message.message;
-      const core =
-        message.isTombstone === true
-          ? ({ kind: 'append-answer', label: 'your replica was removed', sign: '−' } as const)
-          : message.extra === undefined
-            ? raftTraits(message.message)
-            : BESIDE[message.extra];
-      return { ...PLAIN, region: message.regionId, term: term === 0 ? null : term, ...core };
+      const {
+        kind,
+        label,
+        beads = 0,
+        sign = null,
+      }: RaftTraits = message.isTombstone === true
+        ? ({ kind: 'append-answer', label: 'your replica was removed', sign: '−' } as const)
+        : message.extra === undefined
+          ? raftTraits(message.message)
+          : BESIDE[message.extra];
+      return { kind, label, region: message.regionId, term: term === 0 ? null : term, beads, sign };
     }
     case 'snapshot-chunk':
       return { ...PLAIN, kind: 'snapshot', label: chunkLabel(message), region: message.regionId };

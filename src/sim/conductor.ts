@@ -104,7 +104,8 @@ export class Conductor {
       if (next === null || next[0] > end) break;
       const whole = stop === undefined || grain === 'window';
       const far = startOf(Math.min(end + 1, next[0] + sim.network.lookahead));
-      await this.#window(next, whole ? far : justAfter(next));
+      const running = this.#window(next, whole ? far : justAfter(next));
+      if (running !== null) await running;
       if (stop?.() === true) return true;
     }
     sim.now = Math.max(sim.now, end);
@@ -118,7 +119,8 @@ export class Conductor {
       const next = sim.nextKey();
       if (next === null || compareKeys(next, until) >= 0) return;
       const far = startOf(next[0] + sim.network.lookahead);
-      await this.#window(next, compareKeys(far, until) < 0 ? far : until);
+      const running = this.#window(next, compareKeys(far, until) < 0 ? far : until);
+      if (running !== null) await running;
     }
   }
 
@@ -172,14 +174,18 @@ export class Conductor {
     return [...this.#sim.nodes.values()].map((node) => [node.id, node.generation]);
   }
 
-  /** Afterwards it is the instant of the window's last input. */
-  async #window(from: InputKey, until: InputKey): Promise<void> {
+  /** Afterwards it is the instant of the window's last input. Null: nothing had to be waited for. */
+  #window(from: InputKey, until: InputKey): Promise<void> | null {
+    const running = runWindow(this.#sim, from, until);
+    if (running === null) return this.#afterWindow(from);
+    return running.then(() => this.#afterWindow(from) ?? undefined);
+  }
+
+  #afterWindow(from: InputKey): Promise<void> | null {
     const sim = this.#sim;
-    await runWindow(sim, from, until);
     sim.now = Math.max(sim.now, from[0], sim.lastKey?.[0] ?? 0);
     this.#flush();
-    const pause = this.#options.betweenWindows?.(this) ?? null;
-    if (pause !== null) await pause;
+    return this.#options.betweenWindows?.(this) ?? null;
   }
 
   #flush(): void {

@@ -90,16 +90,16 @@ export function submit(
 
 /** What completes next: by instant, then by the number of the write. */
 export function nextCompletion(disk: DiskState): PendingWrite | undefined {
-  let next: PendingWrite | undefined;
-  for (const pending of [disk.pending.raft[0], disk.pending.kv[0], disk.unflushed[0]]) {
-    if (pending === undefined || pending.dueAt === NEVER) continue;
-    const sooner =
-      next === undefined ||
-      pending.dueAt < next.dueAt ||
-      (pending.dueAt === next.dueAt && pending.write.n < next.write.n);
-    if (sooner) next = pending;
-  }
-  return next;
+  return sooner(
+    sooner(sooner(undefined, disk.pending.raft[0]), disk.pending.kv[0]),
+    disk.unflushed[0],
+  );
+}
+
+function sooner(first?: PendingWrite, other?: PendingWrite): PendingWrite | undefined {
+  if (other === undefined || other.dueAt === NEVER) return first;
+  if (first === undefined) return other;
+  return (other.dueAt - first.dueAt || other.write.n - first.write.n) < 0 ? other : first;
 }
 
 /** Takes the next completion out, and gives what is durable from now on. */

@@ -40,10 +40,11 @@ export class MemoryDisk implements DiskBackend {
     return image;
   }
 
+  /** Values are kept as they are: a node never changes what it has handed out. (rule 18) */
   commit(ops: readonly DiskOp[]): void {
     for (const op of ops) {
       const rows = this.#stores.get(op.store) as SortedMap<Row>;
-      if (op.type === 'put') rows.set(orderOf(op.key), clonePlain([op.key, op.value] as const));
+      if (op.type === 'put') rows.set(orderOf(op.key), [op.key, op.value]);
       else if (op.type === 'delete') rows.delete(orderOf(op.key));
       else rows.deleteRange(orderOf(op.from), op.to === null ? null : orderOf(op.to));
     }

@@ -72,7 +72,10 @@ export interface Held {
 
 export class Network {
   readonly #seed: number;
-  readonly #links: Map<string, Link>;
+  /** By sender, then by receiver. */
+  #links = new Map<NodeId, Map<NodeId, Link>>();
+  /** Null: a link may have changed. */
+  #lookahead: Micros | null = null;
   readonly #counters: Map<NodeId, number>;
   #flights: Heap<Flight>;
   holds: Hold[] = [];
@@ -87,14 +90,18 @@ export class Network {
     this.#seed = seed;
     this.#latency = latency;
     this.#jitter = jitter;
-    this.#links = new Map();
     this.#counters = new Map();
     this.#flights = new Heap((a, b) => compareKeys(a.key, b.key));
   }
 
+  /** The link, to be read or changed at once. */
   link(from: NodeId, to: NodeId): Link {
-    const name = `${from}>${to}`;
-    let link = this.#links.get(name);
+    this.#lookahead = null;
+    return this.#link(from, to);
+  }
+
+  #link(from: NodeId, to: NodeId): Link {
+    let link = this.#links.get(from)?.get(to);
     if (link === undefined) {
       link = {
         latency: this.#latency,
@@ -104,18 +111,20 @@ export class Network {
         reorderPerMillion: 0,
         cut: false,
         lastArrival: 0,
-        chance: newChance(this.#seed, `link ${name}`),
+        chance: newChance(this.#seed, `link ${from}>${to}`),
       };
-      this.#links.set(name, link);
+      this.#links.set(from, (this.#links.get(from) ?? new Map<NodeId, Link>()).set(to, link));
     }
     return link;
   }
 
   /** The smallest latency that any link can draw. */
   get lookahead(): Micros {
+    if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#latency - this.#jitter;
-    for (const link of this.#links.values()) least = Math.min(least, link.latency - link.jitter);
-    return least;
+    for (const links of this.#links.values())
+      for (const link of links.values()) least = Math.min(least, link.latency - link.jitter);
+    return (this.#lookahead = least);
   }
 
   /**
@@ -124,7 +133,7 @@ export class Network {
    */
   send(sending: Sending): Fate {
     const { from, to, at } = sending;
-    const link = this.link(from, to);
+    const link = this.#link(from, to);
     const { chance } = link;
     const latency = between(chance, link.latency - link.jitter, link.latency + link.jitter);
     const unlucky = luck(chance, link.lossPerMillion);
@@ -188,7 +197,7 @@ export class Network {
 
   /** Word of a failed sending goes back to the sender, one link latency after the failure. */
   reportFailure(flight: Flight, at: Micros): void {
-    const back = this.link(flight.from, flight.to);
+    const back = this.#link(flight.from, flight.to);
     const key = keyOf(at + back.latency, KIND.message, flight.from, this.#count(flight.from));
     this.#flights.push({
       ...flight,
@@ -227,7 +236,7 @@ export class Network {
 
   save(): Plain {
     return clonePlain({
-      links: [...this.#links],
+      links: [...this.#links].map(([from, links]) => [from, [...links]]),
       counters: [...this.#counters],
       flights: this.#flights.sorted(),
       holds: this.holds,
@@ -238,14 +247,14 @@ export class Network {
   /** Goes on from what `save` gave. */
   load(saved: Plain): void {
     const state = clonePlain(saved) as unknown as {
-      links: [string, Link][];
+      links: [NodeId, [NodeId, Link][]][];
       counters: [NodeId, number][];
       flights: Flight[];
       holds: Hold[];
       held: Held[];
     };
-    this.#links.clear();
-    for (const [name, link] of state.links) this.#links.set(name, link);
+    this.#links = new Map(state.links.map(([from, links]) => [from, new Map(links)]));
+    this.#lookahead = null;
     this.#counters.clear();
     for (const [node, n] of state.counters) this.#counters.set(node, n);
     this.#flights = new Heap((a, b) => compareKeys(a.key, b.key), state.flights);

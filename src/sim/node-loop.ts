@@ -1,11 +1,11 @@
 // One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
-import { assert } from '../base/assert.ts';
+import { assert, must } from '../base/assert.ts';
 import { newChance } from '../base/chance.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
-import type { Micros } from '../tikv/ids.ts';
+import { nodeRank, type Micros } from '../tikv/ids.ts';
 import { createNode } from '../tikv/node/create-node.ts';
 import type { DiskImage, DiskOp, Node, NodeInput, NodeOutput } from '../tikv/node/node.ts';
 import { instantOf, readClock, setClock, type Clock } from './clock.ts';
@@ -37,6 +37,7 @@ interface Timer {
 /** Everything of a loop but its node and its disk's image: plain data. */
 interface LoopState {
   clock: Clock;
+  /** The last one is due first. */
   timers: Timer[];
   timersSet: number;
   disk: DiskState;
@@ -52,13 +53,9 @@ export interface LoopOptions {
   readonly create?: typeof createNode;
 }
 
-type Due =
-  | { readonly type: 'arrival'; readonly key: InputKey; readonly arrival: Arrival }
-  | { readonly type: 'timer'; readonly key: InputKey; readonly timer: Timer }
-  | { readonly type: 'durable'; readonly key: InputKey; readonly pending: PendingWrite };
-
 export class NodeLoop {
   readonly #boot: Boot;
+  readonly #rank: number;
   readonly #backend: DiskBackend;
   readonly #options: LoopOptions;
   #node: Node | null = null;
@@ -71,6 +68,7 @@ export class NodeLoop {
 
   constructor(boot: Boot, backend: DiskBackend, options: LoopOptions = {}) {
     this.#boot = boot;
+    this.#rank = nodeRank(boot.node);
     this.#backend = backend;
     this.#options = options;
     this.#state = {
@@ -174,58 +172,36 @@ export class NodeLoop {
   }
 
   #runWindow(until: InputKey, arrivals: readonly Arrival[]): void {
-    let next = 0;
-    for (;;) {
-      const due = this.#first(arrivals[next]);
-      if (due === null || compareKeys(due.key, until) >= 0 || this.#end !== null) return;
-      if (due.type === 'arrival') next += 1;
-      this.#take(due);
+    for (let next = 0; this.#end === null;) {
+      const own = this.#ownKey();
+      const arrival = arrivals[next];
+      const arrives = arrival !== undefined && (own === null || compareKeys(arrival.key, own) <= 0);
+      const key = arrives ? arrival.key : own;
+      if (key === null || compareKeys(key, until) >= 0) return;
+      if (arrives) {
+        next += 1;
+        this.#arrive(key, arrival);
+      } else if (key[1] === KIND.timer) this.#fire(key, must(this.#state.timers.pop(), 'a timer'));
+      else this.#complete(key, must(nextCompletion(this.#state.disk), 'a write'));
     }
   }
 
-  /** The first of: the next arrival, the first timer, the first disk completion. A paused node's timers wait. */
-  #first(arrival: Arrival | undefined): Due | null {
-    let first: Due | null =
-      arrival === undefined ? null : { type: 'arrival', key: arrival.key, arrival };
-    const pending = nextCompletion(this.#state.disk);
-    if (pending !== undefined) {
-      const key = keyOf(pending.dueAt, KIND.disk, this.#boot.node, pending.write.n);
-      if (first === null || compareKeys(key, first.key) < 0)
-        first = { type: 'durable', key, pending };
-    }
-    const timer = this.#state.paused ? undefined : this.#firstTimer();
-    if (timer !== undefined) {
-      const key = keyOf(timer.due, KIND.timer, this.#boot.node, timer.n);
-      if (first === null || compareKeys(key, first.key) < 0) first = { type: 'timer', key, timer };
-    }
-    return first;
+  /** The first disk completion or the first timer, whichever comes first. A paused node's timers wait. */
+  #ownKey(): InputKey | null {
+    const { disk, timers, paused } = this.#state;
+    const pending = nextCompletion(disk);
+    const timer = paused ? undefined : timers.at(-1);
+    if (pending !== undefined && (timer === undefined || pending.dueAt <= timer.due))
+      return [pending.dueAt, KIND.disk, this.#rank, pending.write.n];
+    return timer === undefined ? null : [timer.due, KIND.timer, this.#rank, timer.n];
   }
 
-  #firstTimer(): Timer | undefined {
-    let first: Timer | undefined;
-    for (const timer of this.#state.timers) {
-      if (
-        first === undefined ||
-        timer.due < first.due ||
-        (timer.due === first.due && timer.n < first.n)
-      )
-        first = timer;
-    }
-    return first;
-  }
-
-  #take(due: Due): void {
-    if (due.type === 'arrival') return this.#arrive(due.key, due.arrival);
-    if (due.type === 'timer') return this.#fire(due.key, due.timer);
-    this.#ops.push(...complete(this.#state.disk, due.pending));
-    if (due.pending.flushed) {
-      this.#last = due.key;
-    } else if (this.#state.paused) {
-      this.#state.finished.push(due.pending);
-      this.#last = due.key;
-    } else {
-      this.#persisted(due.key, due.pending);
-    }
+  #complete(key: InputKey, pending: PendingWrite): void {
+    for (const op of complete(this.#state.disk, pending)) this.#ops.push(op);
+    this.#last = key;
+    if (pending.flushed) return;
+    if (this.#state.paused) this.#state.finished.push(pending);
+    else this.#persisted(key, pending);
   }
 
   #arrive(key: InputKey, arrival: Arrival): void {
@@ -237,13 +213,12 @@ export class NodeLoop {
   }
 
   #fire(key: InputKey, timer: Timer): void {
-    this.#state.timers = this.#state.timers.filter((other) => other !== timer);
     this.#step(key, timer.cause, { type: 'timer', now: this.#read(key), name: timer.name });
   }
 
   #persisted(key: InputKey, pending: PendingWrite): void {
     const { queue, n, sync } = pending.write;
-    const durable: SimEvent[] = sync ? [{ type: 'disk/durable', queue, write: n }] : [];
+    const durable: SimEvent | null = sync ? { type: 'disk/durable', queue, write: n } : null;
     this.#step(key, pending.cause, { type: 'persisted', now: this.#read(key), queue, n }, durable);
   }
 
@@ -256,12 +231,10 @@ export class NodeLoop {
     this.#state.finished = [];
     for (const pending of finished)
       this.#persisted(keyOf(at, KIND.disk, node, pending.write.n), pending);
-    for (const timer of this.#state.timers
-      .filter((each) => each.due <= at)
-      .toSorted((a, b) => a.due - b.due || a.n - b.n)) {
-      // An earlier input of this very moment may have replaced it.
-      if (this.#state.timers.includes(timer))
-        this.#fire(keyOf(at, KIND.timer, node, timer.n), timer);
+    const { timers } = this.#state;
+    for (let timer = timers.at(-1); timer !== undefined && timer.due <= at; timer = timers.at(-1)) {
+      timers.pop();
+      this.#fire(keyOf(at, KIND.timer, node, timer.n), timer);
     }
     for (const arrival of arrivals)
       this.#arrive(keyOf(at, KIND.message, node, arrival.key[3]), arrival);
@@ -272,7 +245,7 @@ export class NodeLoop {
     key: InputKey,
     cause: RecordId | null,
     input: NodeInput,
-    before: readonly SimEvent[] = [],
+    before: SimEvent | null = null,
   ): void {
     this.#last = key;
     if (this.#end !== null) return;
@@ -280,14 +253,17 @@ export class NodeLoop {
     let output: NodeOutput;
     try {
       output = this.#node.step(input);
-      const past = output.timers.find((timer) => timer.at !== null && timer.at <= input.now);
-      assert(past === undefined, `timer ${past?.name} is set to a moment that has passed`);
+      for (const { name, at } of output.timers)
+        if (at !== null && at <= input.now)
+          throw new Error(`timer ${name} is set to a moment that has passed`);
     } catch (error) {
       this.#end = { key, cause, bug: error instanceof Error ? error.message : String(error) };
       return;
     }
     const firstRecord = this.#state.nextRecord;
-    const events = [...before, ...output.events];
+    const events: StepResult['events'][number][] = before === null ? [] : [before];
+    for (const event of output.events) events.push(event);
+    const lastEvent = firstRecord + events.length - 1;
     // What this input's timers and writes lead to is caused by its first record; without one, by its own cause.
     const silent =
       events.length + output.messages.length === 0 && !output.writes.some((write) => write.sync);
@@ -309,16 +285,20 @@ export class NodeLoop {
     this.#state.nextRecord += events.length + output.messages.length;
     this.#steps.push({ key, cause, firstRecord, events, messages: output.messages });
     if (output.isLast !== true) return;
-    const last = firstRecord + before.length + output.events.length - 1;
-    this.#end = { key, cause: { node: this.#boot.node, n: last }, bug: null };
+    this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug: null };
   }
 
   #setTimers(now: Micros, output: NodeOutput, cause: RecordId | null): void {
+    const { timers, clock } = this.#state;
     for (const { name, at } of output.timers) {
-      this.#state.timers = this.#state.timers.filter((timer) => timer.name !== name);
+      const old = timers.findIndex((timer) => timer.name === name);
+      if (old >= 0) timers.splice(old, 1);
       if (at === null) continue;
-      const due = instantOf(this.#state.clock, at, now + 1);
-      this.#state.timers.push({ name, at, due, n: this.#state.timersSet++, cause });
+      const due = instantOf(clock, at, now + 1);
+      let place = timers.length;
+      for (; place > 0 && (timers[place - 1] as Timer).due <= due; place--)
+        timers[place] = timers[place - 1] as Timer;
+      timers[place] = { name, at, due, n: this.#state.timersSet++, cause };
     }
   }
 
@@ -331,10 +311,12 @@ export class NodeLoop {
   #skew(at: Micros, skew: { offset: Micros; ppm: number }): void {
     const { clock, timers } = this.#state;
     setClock(clock, at, skew);
-    this.#state.timers = timers.map((timer) => ({
-      ...timer,
-      due: instantOf(clock, timer.at, at + 1),
-    }));
+    this.#state.timers = timers
+      .map((timer) => ({
+        ...timer,
+        due: instantOf(clock, timer.at, at + 1),
+      }))
+      .toSorted((a, b) => b.due - a.due || b.n - a.n);
   }
 
   #committed(window: { from: InputKey; to: InputKey }): RunResult | Promise<RunResult> {
@@ -349,7 +331,7 @@ export class NodeLoop {
   #result(): RunResult {
     return {
       steps: this.#steps,
-      next: this.#end === null ? (this.#first(undefined)?.key ?? null) : null,
+      next: this.#end === null ? this.#ownKey() : null,
       last: this.#last,
       end: this.#end,
       nextRecord: this.#state.nextRecord,

@@ -3,7 +3,7 @@
 
 import { assert } from '../base/assert.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
-import { nodeRank, PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';
+import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';
 import type { DiskFault } from './disk.ts';
 import { Journal } from './journal.ts';
@@ -193,7 +193,7 @@ export function nodesOfCluster(
     cluster.stores >= 1 && cluster.stores <= STORES_AT_START,
     `a cluster begins with 1 to ${STORES_AT_START} stores`,
   );
-  const stores = Array.from({ length: cluster.stores }, (_, i) => `s${i + 1}`);
+  const stores = Array.from({ length: cluster.stores }, (_, i) => storeNode(i + 1));
   const clients = Array.from({ length: cluster.clients }, (_, i) => `c${i + 1}`);
   const joined = (cluster.joined ?? []).map(([id]) => id);
   return [...stores, ...joined, PD_NODE, ...clients];

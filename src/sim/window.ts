@@ -2,98 +2,115 @@
 // everything of the window — arrivals, steps, losses — is merged in key order.
 
 import { assert } from '../base/assert.ts';
-import type { NodeId } from '../tikv/ids.ts';
-import { HostDied, type RunResult, type StepResult } from './host.ts';
+import { HostDied, type Arrival, type RunResult } from './host.ts';
 import { compareKeys, type InputKey } from './key.ts';
 import { crash } from './node-lifecycle.ts';
 import { isFor, mergeFlight, mergeEnd, mergeStep } from './merge.ts';
 import { arrivalOf, type Flight } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
-interface Answers {
-  readonly byNode: Map<NodeId, RunResult>;
+/** What a node answered, and how many of its steps are merged. Its end, if it has one, comes after the last step. */
+interface Answer {
+  readonly node: WorldNode;
+  readonly result: RunResult;
+  merged: number;
+}
+
+interface Window {
+  readonly from: InputKey;
+  readonly until: InputKey;
+  readonly flights: readonly Flight[];
+  readonly answers: Answer[];
   readonly died: HostDied[];
 }
 
-type Item =
-  | { readonly key: InputKey; readonly rank: 0; readonly flight: Flight }
-  | {
-      readonly key: InputKey;
-      readonly rank: 1;
-      readonly node: WorldNode;
-      readonly step: StepResult;
-    }
-  | {
-      readonly key: InputKey;
-      readonly rank: 2;
-      readonly node: WorldNode;
-      readonly end: NonNullable<RunResult['end']>;
-    };
-
-/** Runs the window; afterwards the journal has all of it. `until` is at most one lookahead after `from`. */
-export async function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> {
-  const flights = sim.network.due(until);
-  const answers: Answers = { byNode: new Map(), died: [] };
+/**
+ * Runs the window; afterwards the journal has all of it. `until` is at most one lookahead after `from`. Null: every node
+ * answered at once, and it is done.
+ */
+export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> | null {
+  const window: Window = { from, until, flights: sim.network.due(until), answers: [], died: [] };
   const running: Promise<void>[] = [];
   for (const node of sim.nodes.values()) {
-    const running1 = ask(node, { from, until, flights }, answers);
-    if (running1 !== null) running.push(running1);
+    const asked = ask(node, window);
+    if (asked !== null) running.push(asked);
   }
-  if (running.length > 0) await Promise.all(running);
-  for (const death of answers.died) await crash(sim, from, death);
-  merge(sim, { flights, until, answers });
+  if (running.length + window.died.length > 0) return mergeLater(sim, window, running);
+  merge(sim, window);
+  return null;
+}
+
+async function mergeLater(
+  sim: Simulation,
+  window: Window,
+  running: readonly Promise<void>[],
+): Promise<void> {
+  await Promise.all(running);
+  for (const death of window.died) await crash(sim, window.from, death);
+  merge(sim, window);
 }
 
 /** Asks one node for its part of the window; null where it has none or has answered already. */
-function ask(
-  node: WorldNode,
-  window: { from: InputKey; until: InputKey; flights: readonly Flight[] },
-  answers: Answers,
-): Promise<void> | null {
-  const { from, until, flights } = window;
+function ask(node: WorldNode, window: Window): Promise<void> | null {
+  const { from, until, flights, answers } = window;
   if (node.host === null) return null;
-  const mine =
-    node.status === 'up'
-      ? flights.filter((flight) => flight.reason === null && isFor(node, flight))
-      : [];
+  const arrivals: Arrival[] = [];
+  if (node.status === 'up')
+    for (const flight of flights)
+      if (flight.reason === null && isFor(node, flight)) arrivals.push(arrivalOf(flight));
   const own = node.next !== null && compareKeys(node.next, until) < 0;
-  if (mine.length === 0 && !own) return null;
-  const note = (error: unknown): void => {
-    if (!(error instanceof HostDied)) throw error;
-    answers.died.push(error);
-  };
+  if (arrivals.length === 0 && !own) return null;
   try {
-    const result = node.host.run({ type: 'window', from, until, arrivals: mine.map(arrivalOf) });
+    const result = node.host.run({ type: 'window', from, until, arrivals });
     if (result instanceof Promise)
-      return result.then((answer) => void answers.byNode.set(node.id, answer), note);
-    answers.byNode.set(node.id, result);
+      return result.then(
+        (late) => void answers.push({ node, result: late, merged: 0 }),
+        (error: unknown) => noteDeath(window, error),
+      );
+    answers.push({ node, result, merged: 0 });
   } catch (error) {
-    note(error);
+    noteDeath(window, error);
   }
   return null;
 }
 
-function merge(
-  sim: Simulation,
-  window: { flights: readonly Flight[]; until: InputKey; answers: Answers },
-): void {
-  const items: Item[] = window.flights.map((flight) => ({ key: flight.key, rank: 0, flight }));
-  for (const [id, result] of window.answers.byNode) {
-    const node = sim.node(id);
-    for (const step of result.steps) items.push({ key: step.key, rank: 1, node, step });
-    if (result.end !== null) items.push({ key: result.end.key, rank: 2, node, end: result.end });
+function noteDeath(window: Window, error: unknown): void {
+  if (!(error instanceof HostDied)) throw error;
+  window.died.push(error);
+}
+
+/** Flights and each node's steps are in key order already. A flight comes before the step that takes it in. */
+function merge(sim: Simulation, { flights, until, answers }: Window): void {
+  for (const { node, result } of answers) {
     node.next = result.next;
     node.nextRecord = result.nextRecord;
     if (result.last !== null) sim.ranTo(result.last);
   }
-  items.sort((a, b) => compareKeys(a.key, b.key) || a.rank - b.rank);
-  for (const item of items) {
-    loseBefore(sim, item.key);
-    if (item.rank === 0) mergeFlight(sim, item.flight);
-    else if (item.rank === 1) mergeStep(sim, item.node, item.step);
-    else mergeEnd(sim, item.node, item.end);
+  for (let landed = 0; ;) {
+    let key = flights[landed]?.key;
+    let first: Answer | null = null;
+    for (const answer of answers) {
+      const next = nextKeyOf(answer);
+      if (next === undefined || (key !== undefined && compareKeys(next, key) >= 0)) continue;
+      key = next;
+      first = answer;
+    }
+    loseBefore(sim, key ?? until);
+    if (key === undefined) return;
+    if (first === null) mergeFlight(sim, flights[landed++] as Flight);
+    else mergeNext(sim, first);
   }
-  loseBefore(sim, window.until);
+}
+
+function nextKeyOf({ result: { steps, end }, merged }: Answer): InputKey | undefined {
+  return merged === steps.length ? end?.key : steps[merged]?.key;
+}
+
+function mergeNext(sim: Simulation, answer: Answer): void {
+  const { node, result } = answer;
+  const step = result.steps[answer.merged++];
+  if (step !== undefined) mergeStep(sim, node, step);
+  else if (result.end !== null) mergeEnd(sim, node, result.end);
 }
 
 /** Losses that were decided inside the window take their place in it. */

@@ -28,11 +28,22 @@ export function parseNodeId(text: string): { kind: NodeKind; number: number } | 
 
 const KIND_RANK: Record<NodeKind, number> = { store: 0, pd: 1, client: 2 };
 
+/** Every input asks for a rank. Only names of nodes are kept: 9,999 of each kind at most. */
+const ranks = new Map<NodeId, number>();
+
 /** The order of nodes: stores, then PD, then clients, each by number (s2 before s10). */
 export function nodeRank(node: NodeId): number {
+  const known = ranks.get(node);
+  if (known !== undefined) return known;
   const parsed = parseNodeId(node);
-  return parsed === null ? 1_000_000 : KIND_RANK[parsed.kind] * 10_000 + parsed.number;
+  if (parsed === null) return 1_000_000;
+  const rank = KIND_RANK[parsed.kind] * 10_000 + parsed.number;
+  ranks.set(node, rank);
+  return rank;
 }
 
-export const storeNode = (store: StoreId): NodeId => `s${store}`;
+/** Written out, these names are compared and looked up without reading their letters. */
+const FIRST_STORES = ['s0', 's1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
+
+export const storeNode = (store: StoreId): NodeId => FIRST_STORES[store] ?? `s${store}`;
 export const PD_NODE: NodeId = 'pd1';

@@ -52,8 +52,9 @@ export class RegionWatch {
   ): void {
     for (const { message } of messages) this.#countAnswer(message);
     if (this.#watched.size === 0) return;
-    const ops = writes.flatMap((write) => (write.queue === 'kv' ? write.ops : []));
-    const puts = ops.filter(isData);
+    const puts: DataOp[] = [];
+    for (const { queue, ops } of writes)
+      if (queue === 'kv') for (const op of ops) if (isData(op)) puts.push(op);
     if (puts.length === 0) return;
     const led = leaders();
     for (const { key, size } of puts.map(sized)) {

@@ -74,6 +74,7 @@ function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place:
 /** Every choice of so many, those of the first ones first. */
 function choices(peers: readonly Peer[], count: number): Peer[][] {
   if (count === 0) return [[]];
+  if (count >= peers.length) return count === peers.length ? [[...peers]] : [];
   return peers.flatMap((last, at) =>
     choices(peers.slice(0, at), count - 1).map((before) => [...before, last]),
   );

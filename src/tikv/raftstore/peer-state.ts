@@ -7,7 +7,8 @@ import { microsOf } from '../config.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../ids.ts';
 import { entryDigest, type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
-import { newMessage, type Message, type SoftState } from '../raft/message.ts';
+import type { RaftEvent } from '../raft/event.ts';
+import { newMessage, type Draft, type Message, type SoftState } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode } from '../raft/raw-node.ts';
 import { confChangeOf, type PeerChange } from './admin-command.ts';
 import { Applier, type DataStats } from './apply.ts';
@@ -112,9 +113,11 @@ export abstract class PeerState {
   /** Does all that Raft has ready. */
   abstract handleReady(): void;
 
-  /** Says what happens to its Region here. */
-  protected tell(event: OfRegion<RaftstoreEvent>): void {
-    this.options.sink.emit({ ...event, region: this.regionId });
+  /** Says what happens to its Region here. The event is new, so it gets the name itself: a copy takes ten times as long. */
+  protected tell(event: OfRegion<RaftstoreEvent> | RaftEvent): void {
+    const named = event as typeof event & { region: RegionId };
+    named.region = this.regionId;
+    this.options.sink.emit(named);
   }
 
   /** Something may be new here: its store looks. */
@@ -200,6 +203,7 @@ export abstract class PeerState {
     if (!this.isLeader) return [];
     const given = this.storage.applyState.truncatedState.index;
     const lacking = this.raw.raft.tracker.peers.filter(({ matched }) => matched < given);
+    if (lacking.length === 0) return [];
     const ids = new Set(lacking.map(({ id }) => id));
     return this.region.peers.filter(({ id }) => id !== this.me.id && ids.has(id));
   }
@@ -408,7 +412,7 @@ export abstract class PeerState {
 
   /** To the stores of the peers that they are for. */
   send(messages: readonly Message[]): void {
-    this.post(this.address(messages));
+    if (messages.length > 0) this.post(this.address(messages));
   }
 
   /** With the peers and the epoch of now: a message that waits for a write keeps them, or it would bring back a peer that is
@@ -416,20 +420,26 @@ export abstract class PeerState {
   protected address(messages: readonly Message[]): RaftMessage[] {
     const { region } = this;
     const { usage } = this.options.disk;
-    return messages.flatMap((message) => {
+    const envelopes: RaftMessage[] = [];
+    for (const message of messages) {
       const toPeer = this.peer(message.to) ?? this.others.get(message.to);
-      if (toPeer === undefined) return [];
-      return {
+      if (toPeer === undefined) continue;
+      const envelope: Draft<RaftMessage> = {
         type: 'raft',
         regionId: this.regionId,
         fromPeer: this.me,
         toPeer,
         regionEpoch: region.epoch,
         message,
-        ...(usage === 'Normal' ? {} : { diskUsage: usage }),
-        ...(createsPeers(message) ? { startKey: region.startKey, endKey: region.endKey } : {}),
       };
-    });
+      if (usage !== 'Normal') envelope.diskUsage = usage;
+      if (createsPeers(message)) {
+        envelope.startKey = region.startKey;
+        envelope.endKey = region.endKey;
+      }
+      envelopes.push(envelope);
+    }
+    return envelopes;
   }
 
   /** (send_raft_messages) */
@@ -459,8 +469,7 @@ export abstract class PeerState {
   });
 
   protected tellRaftEvents(): void {
-    for (const event of this.raw.takeEvents())
-      this.options.sink.emit({ ...event, region: this.regionId });
+    for (const event of this.raw.takeEvents()) this.tell(event);
   }
 
   save() {

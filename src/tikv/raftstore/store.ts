@@ -420,9 +420,10 @@ export class Store {
 
   /** Regions in whose peer something may be new since this was asked last, ascending. */
   takeTouched(): RegionId[] {
-    const touched = [...this.#touched].toSorted((a, b) => a - b);
+    if (this.#touched.size === 0) return [];
+    const touched = [...this.#touched];
     this.#touched.clear();
-    return touched;
+    return touched.length === 1 ? touched : touched.toSorted((a, b) => a - b);
   }
 
   /** A name for what is asked next; its result bears it. */
