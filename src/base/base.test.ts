@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
 import { below, between, luck, newChance } from './chance.ts';
-import { digestOf } from './hash.ts';
+import { digestOf, hashDigits, hashQuickly, newHash } from './hash.ts';
 import { Heap } from './heap.ts';
 import { clonePlain, deepFreeze, equalPlain } from './plain.ts';
 import { SortedMap } from './sorted-map.ts';
@@ -61,13 +61,30 @@ test('chance is even enough, and keeps its bounds', () => {
   expect(Math.abs(hits - 5000)).toBeLessThan(350);
 });
 
-test('the digest sees every value and place, and not the order of keys', () => {
+function quickDigestOf(value: unknown): string {
+  const hash = newHash();
+  hashQuickly(hash, value, 'value');
+  return hashDigits(hash);
+}
+
+const DIGESTS = [digestOf, quickDigestOf];
+
+test.each(DIGESTS)('%o sees every value and place, and not the order of keys', (digestOf) => {
   expect(digestOf({ a: 1, b: [2, 'x', null, true] })).toBe(
     digestOf({ b: [2, 'x', null, true], a: 1 }),
   );
   const others = [
     { a: 1 },
     { a: '1' },
+    { b: 1 },
+    { a: 1, b: 2 },
+    { a: 2, b: 1 },
+    { a: { b: 1 } },
+    { b: { a: 1 } },
+    [1, 2],
+    [2, 1],
+    { type: 'ab' },
+    { type: 'ba' },
     { a: -1 },
     { a: 2 ** 40 },
     { a: null },
@@ -80,7 +97,7 @@ test('the digest sees every value and place, and not the order of keys', () => {
   expect(new Set(others.map(digestOf)).size).toBe(others.length);
 });
 
-test('what is not plain data is refused with its place', () => {
+test.each(DIGESTS)('%o refuses what is not plain data, with its place', (digestOf) => {
   expect(() => digestOf({ a: { half: 0.5 } })).toThrow('half: 0.5 is not an integer');
   expect(() => digestOf({ a: undefined })).toThrow('a: undefined is not plain data');
 });

@@ -1,4 +1,4 @@
-// The fingerprint of a journal or of a disk image: two 32-bit lanes over a canonical writing of plain data.
+// Fingerprints. Those that are stored (of data, disks and links) never change: two 32-bit lanes over a canonical writing of plain data.
 // Canonical means: keys in code-unit order, integers and strings tagged and length-prefixed, `undefined`, fractions
 // and anything that is not plain data refused. Not cryptographic; it tells two journals apart, not two enemies.
 
@@ -85,6 +85,59 @@ function sortedKeys(fields: Record<string, unknown>): string[] {
     keys[j + 1] = key;
   }
   return keys;
+}
+
+/**
+ * Like `hashPlain`, with other digits and several times as fast: for the journal. Fields are summed, so their order does not
+ * matter and needs no sorting, and names are read only once.
+ */
+export function hashQuickly(hash: Hash, value: unknown, place: string): void {
+  word(hash, summary(value, place));
+}
+
+/** 31 bits, so that no engine allocates a number for it. */
+function mix(a: number, b: number): number {
+  const x = Math.imul(Math.imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
+  return Math.imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
+}
+
+function summary(value: unknown, place: string): number {
+  if (typeof value === 'number') {
+    if ((value | 0) === value) return mix(TAG.integer, value);
+    if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
+    return mix(mix(TAG.integer, Math.floor(value / 4294967296)), value | 0);
+  }
+  if (typeof value === 'string') return place === 'type' ? nameSummary(value) : textSummary(value);
+  if (typeof value === 'boolean') return value ? TAG.true : TAG.false;
+  if (typeof value !== 'object') throw new TypeError(`${place}: ${typeof value} is not plain data`);
+  if (value === null) return TAG.null;
+  let sum = 0;
+  if (Array.isArray(value)) {
+    sum = value.length;
+    for (let i = 0; i < value.length; i++) sum = mix(sum, summary(value[i], place));
+    return mix(TAG.list, sum);
+  }
+  const fields = value as Record<string, unknown>;
+  for (const key in fields) sum = (sum + mix(nameSummary(key), summary(fields[key], key))) | 0;
+  return mix(TAG.record, sum);
+}
+
+function textSummary(value: string): number {
+  let sum = 0x811c9dc5 ^ value.length;
+  for (let i = 0; i < value.length; i++) sum = Math.imul(sum ^ value.charCodeAt(i), 0x01000193);
+  return mix(TAG.text, sum);
+}
+
+/** The names of fields and of types. Beyond so many, a name is read each time. */
+const names = new Map<string, number>();
+const NAMES_KEPT = 4096;
+
+function nameSummary(name: string): number {
+  const known = names.get(name);
+  if (known !== undefined) return known;
+  const sum = textSummary(name);
+  if (names.size < NAMES_KEPT) names.set(name, sum);
+  return sum;
 }
 
 /** Sixteen hexadecimal digits. */

@@ -215,7 +215,7 @@ function countRate(link: Own<LinkState>, at: Micros): void {
 }
 
 function deliver(world: World, at: Micros, sent: RecordId): void {
-  const flight = takeFlight(world, sent);
+  const flight = takeFlight(world, at, sent);
   if (flight === null) return;
   linkOf(world, flight.from, flight.to).delivered += 1;
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').arrived += 1;
@@ -241,7 +241,7 @@ export function hear(world: World, at: Micros, flight: Flight): void {
 }
 
 function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): void {
-  const flight = takeFlight(world, sent);
+  const flight = takeFlight(world, at, sent);
   if (flight === null) return;
   linkOf(world, flight.from, flight.to).lost += 1;
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').lost += 1;
@@ -252,11 +252,13 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
 }
 
 /** Of several copies, the one that is due first. */
-function takeFlight(world: World, sent: RecordId): Flight | null {
+function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   const sooner = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
-  let first: Flight | null = null;
-  for (const flight of copiesOf(world, sent))
-    if (first === null || sooner(flight) < sooner(first)) first = flight;
+  let first = world.flights[flightId(sent)] ?? null;
+  // No copy can be due before an original that is due now.
+  if (first === null || sooner(first) !== at)
+    for (const flight of copiesOf(world, sent))
+      if (first === null || sooner(flight) < sooner(first)) first = flight;
   if (first !== null) endFlight(world, first);
   return first;
 }

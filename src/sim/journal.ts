@@ -1,7 +1,7 @@
 // The order of everything that happened, and its fingerprint. The conductor keeps no record: it numbers them, hashes
 // them and hands them on; views and judges keep what they need. (rules 21, 22)
 
-import { hashDigits, hashPlain, newHash, type Hash } from '../base/hash.ts';
+import { hashDigits, hashQuickly, newHash, type Hash } from '../base/hash.ts';
 import type { Plain } from '../base/plain.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { JournalRecord, LoomEvent, RecordId } from './record.ts';
@@ -17,11 +17,11 @@ export class Journal {
 
   append(at: Micros, id: RecordId, cause: RecordId | null, event: LoomEvent): void {
     const record: JournalRecord = { n: this.#count, at, id, cause, event };
-    hashPlain(this.#hash, at, 'at');
-    hashPlain(this.#hash, id.node, 'node');
-    hashPlain(this.#hash, id.n, 'n');
-    hashPlain(this.#hash, cause, 'cause');
-    hashPlain(this.#hash, event, event.type);
+    hashQuickly(this.#hash, at, 'at');
+    hashQuickly(this.#hash, id.node, 'node');
+    hashQuickly(this.#hash, id.n, 'n');
+    hashQuickly(this.#hash, cause, 'cause');
+    hashQuickly(this.#hash, event, 'event');
     this.#count += 1;
     this.#batch.push(record);
   }

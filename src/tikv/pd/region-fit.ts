@@ -44,7 +44,7 @@ export function fitRegion(
   const health = ({ id }: Peer): number =>
     down.some(({ peer }) => peer.id === id) ? 2 : Number(pending.some((peer) => peer.id === id));
   const peers = region.peers.toSorted((a, b) => health(a) - health(b) || a.id - b.id);
-  const fits = bestFits(rules, peers, { ...place, leader: known.leader?.id ?? 0 });
+  const fits = bestFits(rules, peers, { leader: known.leader?.id ?? 0, ...place });
   const chosen = new Set(fits.flatMap((fit) => fit.peers));
   return { rules: fits, orphans: peers.filter((peer) => !chosen.has(peer)) };
 }

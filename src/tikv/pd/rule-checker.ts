@@ -208,6 +208,8 @@ class RuleChecker {
     const { locationLabels: labels } = placement;
     if (labels.length === 0 || !settings['schedule.enable-location-replacement']) return null;
     const stores = this.#storesOf(fit);
+    // No store is any farther from stores without labels than another.
+    if (stores.every((store) => store.labels.length === 0)) return null;
     if (!isMet(fit) || !stores.every(isMember) || !this.#view.isHealthy(this.#known)) return null;
     const old = storeToRemove(this.#view, stores);
     if (old === null) return null;

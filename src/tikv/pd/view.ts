@@ -54,6 +54,7 @@ export class ClusterView {
   readonly all: readonly KnownRegion[];
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, OnStore>();
+  #isCounted = false;
   readonly #fits = new Map<RegionId, RegionFit>();
 
   constructor(parts: ViewParts) {
@@ -73,7 +74,6 @@ export class ClusterView {
       const known = parts.regions.byId(id);
       return known === null ? null : { region: known.region, size: this.sizeOf(known) };
     });
-    for (const known of this.all) this.#count(known);
   }
 
   #count(known: KnownRegion): void {
@@ -89,7 +89,12 @@ export class ClusterView {
     }
   }
 
+  /** Counted at the first question: most looks of the patrol ask none. */
   #on(store: StoreId): OnStore {
+    if (!this.#isCounted) {
+      this.#isCounted = true;
+      for (const known of this.all) this.#count(known);
+    }
     const found = this.#byStore.get(store);
     if (found !== undefined) return found;
     const fresh: OnStore = { leaders: 0, bytes: 0, pending: 0, regions: [], led: [] };
