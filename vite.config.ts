@@ -46,9 +46,21 @@ export default defineConfig({
     emptyOutDir: true,
     sourcemap: true,
     chunkSizeWarningLimit: 2000,
-    // One style sheet, so that its parts keep their order.
     rolldownOptions: {
-      output: { codeSplitting: { groups: [{ name: 'styles', test: /\.css$/ }] } },
+      output: {
+        codeSplitting: {
+          groups: [
+            // One style sheet, so that its parts keep their order.
+            { name: 'styles', test: /\.css$/ },
+            // The first picture's script in one request, not in seventy.
+            { name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
+            // Each with all that it imports, so that a click waits for one or two requests.
+            { name: 'second', test: /(?:open-address|scene-address|story-list)\.tsx?$/ },
+            { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
+            { name: 'lessons', test: /ui[\\/](?:learn|scenes)[\\/]|scene-(?:session|run)\.ts$/ },
+          ],
+        },
+      },
     },
   },
   // The headless tools are built as one file each that stands alone.
