@@ -19,7 +19,7 @@ import { wordOf } from '../projections/words/line-word.ts';
 import { LineProblem, readWords, type Token } from './line-tokens.ts';
 import { EndOfLine, type Want } from './line-wants.ts';
 import { VERBS, verbOf } from './verbs/all.ts';
-import { KINDS } from './verbs/network.ts';
+import { KINDS } from './commands/network.ts';
 
 export interface Completion {
   /** What stands at the cursor once it is taken. */

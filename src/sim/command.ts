@@ -29,7 +29,16 @@ export interface LinkQuality {
   readonly reorderPerMillion: number;
 }
 
+/** Each family has one table on each floor: `sim/commands`, `lab/commands`, `projections/commands`. */
 export type Command =
+  | NodesCommand
+  | NetworkCommand
+  | RaftCommand
+  | AskPd
+  | ClientsCommand
+  | SettingsCommand;
+
+export type NodesCommand =
   /** Power loss: memory is gone, and what was not synced; the rest of the disk stays. */
   | { readonly type: 'kill'; readonly node: NodeId }
   /** The same to a client, at this step of its next commit. Null: it is spared. */
@@ -41,6 +50,26 @@ export type Command =
   | { readonly type: 'resume'; readonly node: NodeId }
   /** Power loss, and the disk is gone too. */
   | { readonly type: 'destroy'; readonly node: NodeId }
+  | { readonly type: 'disk'; readonly node: NodeId; readonly fault: DiskFault }
+  /** The node's clock stands `offset` from virtual time and gains `ppm` millionths. */
+  | { readonly type: 'skew'; readonly node: NodeId; readonly offset: Micros; readonly ppm: number }
+  /** A new store, with an empty disk and a number that no store had; or the next client. */
+  | {
+      readonly type: 'join';
+      readonly node: NodeId;
+      readonly labels: readonly StoreLabel[];
+      readonly missed?: Missed;
+    }
+  /** The tab was closed or died: every node lost its power at this point; what it kept beyond is said per node. */
+  | {
+      readonly type: 'power-cut';
+      readonly kept: readonly (readonly [NodeId, InputKey])[];
+      readonly missed?: Missed;
+    }
+  /** A node's worker died unasked, or its disk refused a commit. */
+  | { readonly type: 'crash'; readonly node: NodeId; readonly kept: InputKey | null };
+
+export type NetworkCommand =
   /** Cuts all links between different groups, both ways (or only from the first group to the others). */
   | {
       readonly type: 'partition';
@@ -90,24 +119,9 @@ export type Command =
       readonly to: NodeId | null;
     }
   /** Lets one message go on, or (null) all of them and holds no more. */
-  | { readonly type: 'release'; readonly message: RecordId | null }
-  | { readonly type: 'disk'; readonly node: NodeId; readonly fault: DiskFault }
-  /** The node's clock stands `offset` from virtual time and gains `ppm` millionths. */
-  | { readonly type: 'skew'; readonly node: NodeId; readonly offset: Micros; readonly ppm: number }
-  /** A client begins an operation. */
-  | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
-  /** A client works on its own until it is stopped, or its time is over. One at a time. */
-  | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
-  | { readonly type: 'load-stop'; readonly client: NodeId }
-  /** A new store, with an empty disk and a number that no store had; or the next client. */
-  | {
-      readonly type: 'join';
-      readonly node: NodeId;
-      readonly labels: readonly StoreLabel[];
-      readonly missed?: Missed;
-    }
-  /** PD is asked for something, as pd-ctl asks it. */
-  | { readonly type: 'pd'; readonly request: PdCommand }
+  | { readonly type: 'release'; readonly message: RecordId | null };
+
+export type RaftCommand =
   | { readonly type: 'campaign'; readonly node: NodeId; readonly region: RegionId }
   /** What is asked of the peer of a store besides reading and writing: members, leadership, the log. */
   | {
@@ -122,7 +136,20 @@ export type Command =
       readonly region: RegionId;
       readonly timers: readonly (readonly [NodeId, Micros])[];
       readonly missed?: Missed;
-    }
+    };
+
+export type AskPd =
+  /** PD is asked for something, as pd-ctl asks it. */
+  { readonly type: 'pd'; readonly request: PdCommand };
+
+export type ClientsCommand =
+  /** A client begins an operation. */
+  | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  /** A client works on its own until it is stopped, or its time is over. One at a time. */
+  | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
+  | { readonly type: 'load-stop'; readonly client: NodeId };
+
+export type SettingsCommand =
   /** Breaks a rule on every node, on purpose, or mends it. */
   | {
       readonly type: 'mutate';
@@ -136,12 +163,4 @@ export type Command =
       readonly name: KnobName;
       readonly value: number | boolean;
       readonly missed?: Missed;
-    }
-  /** The tab was closed or died: every node lost its power at this point; what it kept beyond is said per node. */
-  | {
-      readonly type: 'power-cut';
-      readonly kept: readonly (readonly [NodeId, InputKey])[];
-      readonly missed?: Missed;
-    }
-  /** A node's worker died unasked, or its disk refused a commit. */
-  | { readonly type: 'crash'; readonly node: NodeId; readonly kept: InputKey | null };
+    };

@@ -1,13 +1,15 @@
 // What clients are asked for: reads, writes, transactions, loads.
 
 import * as v from 'valibot';
-import type { Command } from '../../sim/command.ts';
+import { wordOf } from '../../projections/words/line-word.ts';
+import type { Command, ClientsCommand } from '../../sim/command.ts';
 import { RATE_MAX } from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { AMOUNT_MAX, KEYS_MAX, TXN_NAME } from '../line-args.ts';
-import { wordOf } from '../../projections/words/line-word.ts';
+import { AMOUNT_MAX, KEYS_MAX, TXN_NAME, type Args } from '../line-args.ts';
+import { LineProblem } from '../line-tokens.ts';
 import { printDuration } from '../print-duration.ts';
+import { does, type Action, type Verb } from '../verbs/verb.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
@@ -123,7 +125,7 @@ const load = v.strictObject({
 /** Before a line that another client than the first is asked. */
 export const by = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
 
-export const clients: Table<Command, 'request' | 'load' | 'load-stop'> = {
+export const clients: Table<Command, ClientsCommand['type']> = {
   request: entry(
     { client: node, request: request.schema },
     (command) => `${by(command.client)}${printRequest(command.request)}`,
@@ -135,3 +137,37 @@ export const clients: Table<Command, 'request' | 'load' | 'load-stop'> = {
   }),
   'load-stop': entry({ client: node }, (command) => `${by(command.client)}load stop`),
 };
+
+// ---- console words ------------------------------------------------------------------------------------------
+
+/** Operations a second where nothing is said. */
+const RATE = 10;
+const KINDS = ['uniform', 'hot', 'append', 'bank', 'stop'] as const;
+
+export const LOAD_VERBS: readonly Verb[] = [
+  {
+    usage: 'load uniform|hot|append [RATE/s] [for DURATION] | load stop',
+    what: 'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key.',
+    example: 'load uniform 10/s for 5s',
+    read: readLoad,
+  },
+];
+
+function readLoad(args: Args, client: NodeId): Action {
+  const place = args.place();
+  const kind = args.oneOf(KINDS, 'a load');
+  if (kind === 'stop') return does({ type: 'load-stop', client });
+  if (kind === 'bank')
+    throw new LineProblem('There is no load bank yet. Use one of: uniform, hot, append.', place);
+  const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
+  const duration = args.has('for') ? args.duration() : null;
+  return does({ type: 'load', client, load: { kind, rate, duration } });
+}
+
+function rateOf(args: Args): number {
+  const read = (text: string) => {
+    const value = Number(/^(\d{1,4})(\/s)?$/.exec(text)?.[1] ?? NaN);
+    return value >= 1 && value <= RATE_MAX ? value : null;
+  };
+  return args.value({ type: 'free', what: 'a rate' }, read, `a rate. Use 1/s to ${RATE_MAX}/s.`);
+}

@@ -1,11 +1,14 @@
 // Nodes, their disks and their clocks; nodes that join; what only hosts report.
 
 import * as v from 'valibot';
-import type { Command } from '../../sim/command.ts';
+import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';
+import type { Command, NodesCommand } from '../../sim/command.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import { COMMIT_STEPS, type CommitStep } from '../../tikv/client/commit-step.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
+import type { Args } from '../line-args.ts';
 import { printDuration } from '../print-duration.ts';
+import { anyNode, does, type Action, type Verb } from '../verbs/verb.ts';
 import { count, inputKey, labels, missed, node, oneOf, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
@@ -28,20 +31,7 @@ export const printLabels = (list: readonly StoreLabel[]): string =>
 
 const signed = whole(-Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
 
-export const nodes: Table<
-  Command,
-  | 'kill'
-  | 'kill-at'
-  | 'restart'
-  | 'pause'
-  | 'resume'
-  | 'destroy'
-  | 'join'
-  | 'disk'
-  | 'skew'
-  | 'power-cut'
-  | 'crash'
-> = {
+export const nodes: Table<Command, NodesCommand['type']> = {
   kill: ofNode,
   'kill-at': entry({ node, step: v.nullable(oneOf(COMMIT_STEPS)) }, (command) =>
     command.step === null ? `disarm ${command.node}` : `kill ${command.node} at ${command.step}`,
@@ -72,3 +62,84 @@ export const nodes: Table<
     (command) => `# crash of ${command.node}: its thread died, or its disk failed`,
   ),
 };
+
+// ---- console words ------------------------------------------------------------------------------------------
+
+type Simple = 'restart' | 'pause' | 'resume' | 'destroy';
+
+/** What has to have happened to s1 before it can be brought back. */
+const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
+  restart: ['kill s1'],
+  resume: ['pause s1'],
+};
+
+const stepMeans = (step: CommitStep): string => {
+  const { when, then } = COMMIT_STEP_WORDS[step];
+  return `${when}: ${then}`;
+};
+
+const simple = (word: Simple, what: string, aliases: readonly string[] = []): Verb => ({
+  aliases,
+  before: BEFORE[word] ?? [],
+  usage: `${word} NODE`,
+  what,
+  example: `${word} s1`,
+  read: (args) => does({ type: word, node: anyNode(args) }),
+});
+
+const CLIENT = ['client'] as const;
+
+export const NODE_VERBS: readonly Verb[] = [
+  {
+    usage: 'kill NODE [at STEP]',
+    what: `Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: ${COMMIT_STEPS.join(', ')}.`,
+    example: 'kill s1',
+    read: (args) => {
+      const node = anyNode(args);
+      if (!args.has('at', 'a client, at a step of its next commit'))
+        return does({ type: 'kill', node });
+      const step = args.oneOf(COMMIT_STEPS, 'a step of a commit', stepMeans);
+      return does({ type: 'kill-at', node, step });
+    },
+  },
+  {
+    usage: 'disarm CLIENT',
+    what: 'Spares a client that was to be killed at a step of its next commit.',
+    example: 'disarm c1',
+    before: ['kill c1 at before-answer'],
+    read: (args) => does({ type: 'kill-at', node: args.node(CLIENT, 'a client'), step: null }),
+  },
+  simple('restart', 'Starts a node from its disk.', ['start']),
+  simple(
+    'pause',
+    'Freezes a node. It processes nothing while its clock runs on, but it loses nothing.',
+    ['freeze'],
+  ),
+  simple('resume', 'Resumes a paused node. It gets everything that waited for it at once.'),
+  simple('destroy', 'Cuts a node’s power and destroys its disk.'),
+  {
+    usage: 'disk NODE ok | slow DURATION | almost-full | full | stuck | lying',
+    what: 'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
+    example: 'disk s2 slow 200ms',
+    read: (args) => does({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
+  },
+  {
+    usage: 'skew NODE DURATION|-DURATION [drift N]',
+    what: 'Moves a node’s clock away from virtual time. Drift makes it run faster or slower, in millionths.',
+    example: 'skew s3 250ms',
+    read: skew,
+  },
+];
+
+function diskFault(args: Args): DiskFault {
+  const word = args.oneOf(['ok', 'slow', 'almost-full', 'full', 'stuck', 'lying'], 'a disk state');
+  if (word === 'slow') return { type: 'slow', by: args.duration() };
+  return { type: word === 'ok' ? 'none' : word };
+}
+
+function skew(args: Args): Action {
+  const node = anyNode(args);
+  const offset = args.signedDuration();
+  const ppm = args.has('drift') ? args.count('a drift', 100_000, -100_000) : 0;
+  return does({ type: 'skew', node, offset, ppm });
+}

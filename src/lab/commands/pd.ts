@@ -1,12 +1,12 @@
 // What PD is asked, in pd-ctl's spellings.
 
 import * as v from 'valibot';
-import type { Command } from '../../sim/command.ts';
+import { wordOf } from '../../projections/words/line-word.ts';
 import { ruleGroupWords } from '../../projections/words/operator-words.ts';
+import type { Command, AskPd } from '../../sim/command.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';
-import { wordOf } from '../../projections/words/line-word.ts';
 import { printDuration } from '../print-duration.ts';
 import {
   bytes,
@@ -177,6 +177,6 @@ function quotedKey(key: string): string {
   return /^r?\d+$/i.test(word) ? `'${word}'` : word;
 }
 
-export const pd: Table<Command, 'pd'> = {
+export const pd: Table<Command, AskPd['type']> = {
   pd: entry({ request: request.schema }, (command) => request.line(command.request, null)),
 };

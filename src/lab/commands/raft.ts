@@ -1,13 +1,17 @@
 // Elections, timers, and what is asked of a replica itself: leadership, members, the log, a split.
 
 import * as v from 'valibot';
-import type { Command } from '../../sim/command.ts';
-import { STORE_NUMBER_MAX } from '../../sim/recording.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
-import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
+import type { Command, RaftCommand } from '../../sim/command.ts';
+import { STORE_NUMBER_MAX } from '../../sim/recording.ts';
+import { parseNodeId, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import { boundOf, keyOfBound } from '../../tikv/raftstore/key-space.ts';
+import { nodeOf, type Args } from '../line-args.ts';
+import { LineProblem } from '../line-tokens.ts';
 import { printDuration } from '../print-duration.ts';
+import { does, type Action, type Verb } from '../verbs/verb.ts';
 import { count, listOf, missed, node, oneOf, region, splitKeys, store, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';
 
@@ -58,7 +62,7 @@ const admin = describe<AdminRequest, Asked>(
   'is not a request that a replica knows',
 );
 
-export const raft: Table<Command, 'campaign' | 'admin' | 'set-timer'> = {
+export const raft: Table<Command, RaftCommand['type']> = {
   campaign: entry({ node, region }, (command) => `campaign ${command.node} r${command.region}`),
   admin: entry({ node, region, request: admin.schema }, (command) =>
     admin.line(command.request, command),
@@ -75,3 +79,175 @@ export const raft: Table<Command, 'campaign' | 'admin' | 'set-timer'> = {
     },
   ),
 };
+
+// ---- console words ------------------------------------------------------------------------------------------
+
+const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
+
+/** Where none is named, the one of `leader of r2`, or the first. */
+function regionOr1(args: Args, after?: RegExp): number {
+  return args.isRegion(after) ? args.region() : args.regionSoFar;
+}
+
+/** ` at s1` names the store to ask. Without it, the leader. */
+function asked(args: Args, region: number, request: AdminRequest): Action {
+  if (args.has('at')) return does({ type: 'admin', node: args.node(['store']), region, request });
+  const leader = args.names.value?.(`leader(${region})`);
+  if (leader === undefined || 'problem' in leader || parseNodeId(leader.text) === null)
+    throw new LineProblem(
+      `Region ${region} has no leader right now. Name a store to ask: at s1`,
+      args.place(),
+    );
+  return does({ type: 'admin', node: leader.text, region, request });
+}
+
+type Simple = WantedChange['do'];
+
+const changeVerb = (word: Simple, what: string): Verb => ({
+  usage: `${word} [REGION] STORE [at STORE]`,
+  what,
+  example: `${word} r1 s3 at s1`,
+  read(args) {
+    const region = regionOr1(args);
+    const store = numberOf(args.node(['store'], 'a store'));
+    return asked(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
+  },
+});
+
+export const RAFT_VERBS: readonly Verb[] = [
+  {
+    usage: 'campaign STORE [REGION]',
+    what: 'Makes a store start an election now, without waiting for its election timer.',
+    example: 'campaign s2 r1',
+    read: (args) => {
+      const node = args.node(['store'], 'a store');
+      return does({ type: 'campaign', node, region: args.done ? args.regionSoFar : args.region() });
+    },
+  },
+  {
+    usage: 'transfer-leader [REGION] STORE [at STORE]',
+    what: 'Makes the leader transfer its leadership to another store, once that store has caught up.',
+    example: 'transfer-leader r1 s2 at s1',
+    read(args) {
+      const region = regionOr1(args);
+      const to = numberOf(args.node(['store'], 'a store'));
+      return asked(args, region, { type: 'transfer-leader', to });
+    },
+  },
+  changeVerb('add-peer', 'Adds a replica to a store. It can vote at once.'),
+  changeVerb(
+    'add-learner',
+    'Adds a learner to a store: a replica that gets the log but has no vote.',
+  ),
+  changeVerb('promote', 'Turns a learner into a voter.'),
+  changeVerb('demote', 'Turns a voter into a learner.'),
+  changeVerb('remove-peer', 'Removes a store’s replica for good.'),
+  {
+    usage: 'joint [REGION] +STORE,-STORE … | leave [at STORE]',
+    what: 'Changes several voters at once: + adds or promotes one, - turns one into a learner. Until leave, every decision needs both the old and the new majority.',
+    example: 'joint r1 +s3,-s2 at s1',
+    read: joint,
+  },
+  {
+    usage: 'compact [REGION] [INDEX] [at STORE]',
+    what: 'Deletes the oldest log entries, up to an index or up to what every replica has.',
+    example: 'compact r1 8 at s1',
+    read(args) {
+      const region = regionOr1(args);
+      const index = args.done || args.isWord('at') ? null : args.count('an index', 999_999_999);
+      return asked(args, region, { type: 'compact-log', index });
+    },
+  },
+  {
+    usage: 'split-at-leader [REGION] [KEY …] [--space raw|txn] [at STORE]',
+    what: 'Asks the leader, not PD, to split its Region at these keys, or in the middle.',
+    example: 'split-at-leader r1 m at s1',
+    read: split,
+  },
+  {
+    usage: 'snapshot STORE [REGION]',
+    what: 'Makes a follower ask its leader for a snapshot.',
+    example: 'snapshot s2 r1',
+    read(args) {
+      const node = args.node(['store'], 'a store');
+      const region = regionOr1(args);
+      return does({ type: 'admin', node, region, request: { type: 'request-snapshot' } });
+    },
+  },
+  {
+    usage: 'set-timer [REGION] STORE DURATION [STORE DURATION …]',
+    what: 'Sets how long a store waits for its leader before it starts an election. Its next timeout is random again.',
+    example: 'set-timer r1 s1 1500ms s2 1800ms',
+    read(args) {
+      const region = regionOr1(args);
+      const timers: (readonly [NodeId, number])[] = [];
+      do timers.push([args.node(['store'], 'a store'), args.duration()]);
+      while (!args.done);
+      return does({ type: 'set-timer', region, timers });
+    },
+  },
+  {
+    usage: 'align-timers [REGION] [DURATION]',
+    what: 'Gives all running stores the same election timeout, so that their elections collide.',
+    example: 'align-timers',
+    read(args) {
+      const region = regionOr1(args, /^\d+(\.\d+)?(us|ms|s|m)$/i);
+      const timeout = args.done ? 1_500_000 : args.duration();
+      return does({ type: 'set-timer', region, timers: eachStore(args, () => timeout) });
+    },
+  },
+  {
+    usage: 'spread-timers [REGION]',
+    what: 'Gives every store a different election timeout, so that one election is enough.',
+    example: 'spread-timers',
+    read(args) {
+      const region = regionOr1(args);
+      const timers = eachStore(args, (i, of) => 1_000_000 + Math.floor((9 * i) / of) * 100_000);
+      return does({ type: 'set-timer', region, timers });
+    },
+  },
+];
+
+const eachStore = ({ names }: Args, timeout: (i: number, of: number) => number) => {
+  const running = names.running ?? names.nodes;
+  const stores = running.filter((node) => parseNodeId(node)?.kind === 'store');
+  return stores.map((node, i) => [node, timeout(i, stores.length)] as const);
+};
+
+function joint(args: Args): Action {
+  const region = regionOr1(args, /^([+-]|leave$)/i);
+  if (args.has('leave')) return asked(args, region, { type: 'change-peer', changes: [] });
+  const changes: WantedChange[] = [];
+  while (!args.done && !args.isWord('at')) {
+    const token = args.take('changes', { type: 'change' });
+    for (const text of token.text.split(',')) {
+      const parts = /^([+-])(s\d{1,4}|leader)$/i.exec(text);
+      const named = parts?.[2]?.toLowerCase();
+      const node =
+        named === 'leader'
+          ? nodeOf({ ...token, text: named }, ['store'], args.names, region)
+          : named;
+      if (node === undefined || !args.names.nodes.includes(node))
+        throw new LineProblem(`\`${text}\` is not a change. Write it like +s4 or -s1.`, token);
+      changes.push({ do: parts?.[1] === '+' ? 'join' : 'demote', store: numberOf(node) });
+    }
+  }
+  if (changes.length < 2)
+    throw new LineProblem(
+      'A joint change needs at least two changes. For a single one use add-peer, promote, demote or remove-peer.',
+      args.place(),
+    );
+  return asked(args, region, { type: 'change-peer', changes });
+}
+
+function split(args: Args): Action {
+  const region = regionOr1(args);
+  const space = args.option('space', { type: 'words', words: ['raw', 'txn'] });
+  const named = space?.text ?? 'raw';
+  if (named !== 'raw' && named !== 'txn')
+    throw new LineProblem(`The key space must be raw or txn, not ${named}.`, space ?? args.place());
+  const keys: Bytes[] = [];
+  while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.key('a key').bytes));
+  const policy = keys.length === 0 ? 'approximate' : 'usekey';
+  return asked(args, region, { type: 'split', policy, keys });
+}

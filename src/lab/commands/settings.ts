@@ -1,9 +1,19 @@
 // What holds for every node: settings, and rules broken on purpose.
 
 import * as v from 'valibot';
+import { closestWord } from '../../base/closest-word.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
-import type { Command } from '../../sim/command.ts';
+import type { Command, SettingsCommand } from '../../sim/command.ts';
 import { changeableKnobs } from '../../tikv/changeable-settings.ts';
+import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
+import { durationOf, type Args } from '../line-args.ts';
+import { LineProblem } from '../line-tokens.ts';
+import { configJson } from '../pd-config-json.ts';
+import { settingsText } from '../pd-text.ts';
+import { pdConfig, placementRules, regionLabel } from '../verbs/pd-config.ts';
+import { wholeName } from '../verbs/pd.ts';
+import { ruleNamed } from '../verbs/raft-looks.ts';
+import { does, looks, type Action, type Verb } from '../verbs/verb.ts';
 import { missed } from './atoms.ts';
 import { entry, type Table } from './table.ts';
 
@@ -12,7 +22,7 @@ export const rule = v.pipe(
   v.check((name) => ruleIdOf(name) === name, 'is not a rule that this version of Loom knows'),
 );
 
-export const settings: Table<Command, 'mutate' | 'config-set'> = {
+export const settings: Table<Command, SettingsCommand['type']> = {
   mutate: entry(
     { rule, on: v.boolean(), missed },
     (command) => `mutate ${command.rule.replace(/^mut:/, '')} ${command.on ? 'on' : 'off'}`,
@@ -27,3 +37,82 @@ export const settings: Table<Command, 'mutate' | 'config-set'> = {
     ({ name, value }) => `config set ${name} ${value}`,
   ),
 };
+
+// ---- console words ------------------------------------------------------------------------------------------
+
+export const SETTING_VERBS: readonly Verb[] = [
+  {
+    usage: 'mutate RULE on|off',
+    what: 'Breaks a rule on every node, or makes nodes follow it again. Name it M03 or raft/vote-log.',
+    example: 'mutate M03 on',
+    read(args) {
+      const rule = ruleNamed(args);
+      return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on or off') === 'on' });
+    },
+  },
+  {
+    usage:
+      'config set NAME VALUE | config show [NAME] | config placement-rules show | config placement-rules set GROUP ROLE=COUNT [NAME=VALUE]… [--from KEY] [--to KEY] | config placement-rules delete GROUP | config region-label show | config region-label set NAME schedule=deny [--from KEY] [--to KEY] | config region-label delete NAME',
+    what: 'Changes a setting on every running node, or lists all settings with TiKV’s defaults.',
+    example: 'config set client.lease-reads true',
+    read: config,
+  },
+];
+
+function config(args: Args): Action {
+  const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'a config command');
+  if (word === 'region-label') return regionLabel(args);
+  if (word === 'placement-rules') return placementRules(args);
+  const ofPd = pdConfig(args, word);
+  if (ofPd !== null) return ofPd;
+  if (word === 'show') return shown(args);
+  const place = args.place();
+  const name = knobName(args);
+  if (!changeableKnobs.includes(name))
+    throw new LineProblem(
+      `${name} cannot change while the cluster runs. These settings can: ${changeableKnobs.join(', ')}.`,
+      place,
+    );
+  const words = KNOBS[name].tikv === true || KNOBS[name].tikv === false ? ['true', 'false'] : [];
+  const token = args.take('a value', { type: 'words', words });
+  const value = valueOf(token.text, KNOBS[name]);
+  if (value === null)
+    throw new LineProblem(
+      `\`${token.text}\` is not a value of ${name}. Use ${VALUES[KNOBS[name].unit]}.`,
+      token,
+    );
+  return does({ type: 'config-set', name, value });
+}
+
+/** A part as PD divides its settings, all of them, or one. */
+function shown(args: Args): Action {
+  const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
+  const isAll = part === null && (args.has('all') || args.done);
+  if (args.isPdCtl && (part !== null || isAll)) return looks(configJson, part);
+  return looks(settingsText, part ?? (isAll ? null : knobName(args)));
+}
+
+const VALUES = {
+  ms: 'a duration such as 40ms, 1.5s or 2m, or a number of milliseconds',
+  bytes: 'a number of bytes',
+  count: 'a whole number',
+  switch: 'true or false',
+} as const;
+
+/** Milliseconds, as settings hold them, of `15000` and of `15s`. */
+function valueOf(text: string, { unit }: Knob): number | boolean | null {
+  if (unit === 'switch') return text === 'true' ? true : text === 'false' ? false : null;
+  const time = unit === 'ms' ? durationOf(text) : null;
+  if (time !== null) return time / 1000;
+  return text === '' || Number.isNaN(Number(text)) ? null : Number(text);
+}
+
+function knobName(args: Args): KnobName {
+  const token = args.take('a setting', { type: 'setting' });
+  const names = Object.keys(KNOBS) as KnobName[];
+  const found = names.find((name) => name === wholeName(token.text));
+  if (found !== undefined) return found;
+  const near = closestWord(token.text, names);
+  const meant = near === null ? 'Type `config show` to see them all.' : `Did you mean \`${near}\`?`;
+  throw new LineProblem(`There is no setting \`${token.text}\`. ${meant}`, token);
+}

@@ -1,27 +1,28 @@
 // All console commands, in the order in which help lists them.
 
 import { closestWord } from '../../base/closest-word.ts';
+import { leaderOf } from '../../projections/questions.ts';
+import type { World } from '../../projections/world.ts';
+import { LOAD_VERBS } from '../commands/clients.ts';
+import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
+import { NODE_VERBS } from '../commands/nodes.ts';
+import { RAFT_VERBS } from '../commands/raft.ts';
+import { SETTING_VERBS } from '../commands/settings.ts';
 import { DATA_VERBS, TXN_VERBS } from './data.ts';
-import { MESSAGE_VERBS, NETWORK_VERBS } from './network.ts';
-import { LOAD_VERBS } from './load.ts';
-import { NODE_VERBS } from './nodes.ts';
-import { PD_VERBS } from './pd.ts';
 import { NO_MERGE } from './pd-operators.ts';
+import { PD_VERBS } from './pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from './raft-looks.ts';
-import { RAFT_VERBS } from './raft.ts';
 import { HELP, TIME_VERBS } from './time.ts';
 import { LOOK_VERBS } from './transactions.ts';
 import type { Verb } from './verb.ts';
 import { WHY_VERBS } from './why.ts';
-import { leaderOf } from '../../projections/questions.ts';
-import type { World } from '../../projections/world.ts';
 
 const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
   Data: [...DATA_VERBS, ...LOAD_VERBS, HISTORY],
   Transactions: [...TXN_VERBS, ...LOOK_VERBS],
   Nodes: NODE_VERBS,
   PD: PD_VERBS,
-  'Regions and Raft': [...RAFT_VERBS, ...RAFT_LOOK_VERBS],
+  'Regions and Raft': [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS],
   Network: NETWORK_VERBS,
   'Messages in flight': MESSAGE_VERBS,
   Time: TIME_VERBS,

@@ -1,12 +1,13 @@
 // What clients are asked for: reads, writes, transactions, loads.
 
+import type { ClientsCommand } from '../../sim/command.ts';
 import type { Load } from '../../tikv/client/load.ts';
 import { mending } from '../words/event-line.ts';
 import { duration, nodeName } from '../words/format.ts';
 import { strong } from '../words/line.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';
 
-export const clients: WordsTable<'request' | 'load' | 'load-stop'> = {
+export const clients: WordsTable<ClientsCommand['type']> = {
   request: {
     // The client's own event tells it.
     line: () => null,

@@ -1,6 +1,6 @@
 // Links, and messages under way.
 
-import type { Command } from '../../sim/command.ts';
+import type { Command, NetworkCommand } from '../../sim/command.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
@@ -9,24 +9,7 @@ import { strong } from '../words/line.ts';
 import { linkKey, type World } from '../world.ts';
 import { asks, breaks, mends, type Back, type WordsTable } from './table.ts';
 
-export const network: WordsTable<
-  | 'partition'
-  | 'isolate'
-  | 'heal'
-  | 'latency'
-  | 'loss'
-  | 'cut'
-  | 'mend'
-  | 'link'
-  | 'drop'
-  | 'duplicate'
-  | 'delay'
-  | 'deliver'
-  | 'hold'
-  | 'hold-kind'
-  | 'release-kind'
-  | 'release'
-> = {
+export const network: WordsTable<NetworkCommand['type']> = {
   partition: {
     line: ({ groups, oneWay }) => {
       const sides = groups.map((group) => nodeNames(group));

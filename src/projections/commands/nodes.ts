@@ -1,28 +1,17 @@
 // Nodes, their disks and their clocks; nodes that join; what only hosts report.
 
+import type { NodesCommand } from '../../sim/command.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { leaderOf } from '../questions.ts';
-import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { duration, nodeName } from '../words/format.ts';
 import { strong } from '../words/line.ts';
 import type { World } from '../world.ts';
 import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
 
-export const nodes: WordsTable<
-  | 'kill'
-  | 'kill-at'
-  | 'restart'
-  | 'pause'
-  | 'resume'
-  | 'destroy'
-  | 'join'
-  | 'disk'
-  | 'skew'
-  | 'power-cut'
-  | 'crash'
-> = {
+export const nodes: WordsTable<NodesCommand['type']> = {
   kill: {
     line: ({ node }, world) => hit(node, 'killed', world),
     mark: ({ node }) => breaks(`kill ${nodeName(node)}`),

@@ -1,6 +1,7 @@
 // What PD is asked. The answer, or the refusal, is an event of PD's own.
 
 import { textOf } from '../../base/bytes.ts';
+import type { AskPd } from '../../sim/command.ts';
 import { PD_NODE, storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { mending } from '../words/event-line.ts';
@@ -9,7 +10,7 @@ import { strong } from '../words/line.ts';
 import { ruleGroupWords } from '../words/operator-words.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';
 
-export const pd: WordsTable<'pd'> = {
+export const pd: WordsTable<AskPd['type']> = {
   pd: {
     line: ({ request }) => {
       const { does, stores = [] } = wordsOf(request);

@@ -1,9 +1,10 @@
 // Elections, timers, and what a replica is asked.
 
 import { byType, type ByType } from '../../base/by-type.ts';
+import type { RaftCommand } from '../../sim/command.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { mending } from '../words/event-line.ts';
 import { listed, nodeName, nodeNames } from '../words/format.ts';
 import { strong } from '../words/line.ts';
@@ -12,7 +13,7 @@ import { asks, type WordsTable } from './table.ts';
 const history = (): string =>
   'The replicas have moved on since, and their history cannot be undone.';
 
-export const raft: WordsTable<'campaign' | 'admin' | 'set-timer'> = {
+export const raft: WordsTable<RaftCommand['type']> = {
   campaign: {
     line: ({ node }) =>
       mending('start', [node], strong(`You made ${nodeName(node)} start an election`)),

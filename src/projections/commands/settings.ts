@@ -1,11 +1,12 @@
 // Settings, and rules that are broken on purpose.
 
+import type { SettingsCommand } from '../../sim/command.ts';
 import { fault, mending } from '../words/event-line.ts';
 import { strong } from '../words/line.ts';
 import { brokenName } from '../words/mutation-words.ts';
 import { asks, breaks, mends, type WordsTable } from './table.ts';
 
-export const settings: WordsTable<'mutate' | 'config-set'> = {
+export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
     line: ({ rule, on }) =>
       on

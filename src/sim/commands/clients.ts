@@ -2,10 +2,11 @@
 
 import { RATE_MAX } from '../../tikv/client/load.ts';
 import { tellNode } from '../ask-node.ts';
+import type { ClientsCommand } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const clients: CommandTable<'request' | 'load' | 'load-stop'> = {
+export const clients: CommandTable<ClientsCommand['type']> = {
   request: {
     nodes: ({ client }) => [client],
     refusal: ({ client, request }, world) =>

@@ -1,7 +1,7 @@
 // Links, and messages under way.
 
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Command } from '../command.ts';
+import type { Command, NetworkCommand } from '../command.ts';
 import { lose } from '../merge.ts';
 import {
   delayMessage,
@@ -22,24 +22,7 @@ import { never, told, type CommandTable } from './table.ts';
 
 type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 
-export const network: CommandTable<
-  | 'partition'
-  | 'isolate'
-  | 'heal'
-  | 'latency'
-  | 'loss'
-  | 'cut'
-  | 'mend'
-  | 'link'
-  | 'drop'
-  | 'duplicate'
-  | 'delay'
-  | 'deliver'
-  | 'hold'
-  | 'hold-kind'
-  | 'release-kind'
-  | 'release'
-> = {
+export const network: CommandTable<NetworkCommand['type']> = {
   partition: {
     nodes: ({ groups }) => groups.flat(),
     refusal: ({ groups }) => partitionProblem(groups),

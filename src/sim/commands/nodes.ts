@@ -5,7 +5,7 @@ import type { NodeCommand } from '../../tikv/node/command.ts';
 import type { Usage } from '../../tikv/raftstore/message.ts';
 import { ask, commandKey, tellNode } from '../ask-node.ts';
 import { PPM_MAX, setClock } from '../clock.ts';
-import type { Command } from '../command.ts';
+import type { Command, NodesCommand } from '../command.ts';
 import { usageOn } from '../disk.ts';
 import type { RunRequest, RunResult } from '../host.ts';
 import { mergeResult } from '../merge.ts';
@@ -25,19 +25,7 @@ import { never, told, type CommandTable } from './table.ts';
 
 type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 
-export const nodes: CommandTable<
-  | 'kill'
-  | 'kill-at'
-  | 'restart'
-  | 'pause'
-  | 'resume'
-  | 'destroy'
-  | 'join'
-  | 'disk'
-  | 'skew'
-  | 'power-cut'
-  | 'crash'
-> = {
+export const nodes: CommandTable<NodesCommand['type']> = {
   kill: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'it has no power to lose'),

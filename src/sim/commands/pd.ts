@@ -2,10 +2,11 @@
 
 import { PD_NODE } from '../../tikv/ids.ts';
 import { tellNode } from '../ask-node.ts';
+import type { AskPd } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const pd: CommandTable<'pd'> = {
+export const pd: CommandTable<AskPd['type']> = {
   pd: {
     nodes: () => [],
     refusal: (_, world) => actorProblem(PD_NODE, world, 'pd', 'answer'),

@@ -3,10 +3,11 @@
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { tellNode, tellNodes } from '../ask-node.ts';
+import type { RaftCommand } from '../command.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const raft: CommandTable<'campaign' | 'admin' | 'set-timer'> = {
+export const raft: CommandTable<RaftCommand['type']> = {
   campaign: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, world) => actorProblem(node, world, 'store', 'start an election'),

@@ -7,13 +7,14 @@ import type { NodeCommand } from '../../tikv/node/command.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Simulation } from '../simulation.ts';
+import type { SettingsCommand } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 /** Settings that PD keeps. */
 const OF_PD = /^(replication|schedule)\./;
 
-export const settings: CommandTable<'mutate' | 'config-set'> = {
+export const settings: CommandTable<SettingsCommand['type']> = {
   mutate: {
     nodes: () => [],
     refusal: ({ rule, on }, { broken }) => {
