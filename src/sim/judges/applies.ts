@@ -33,7 +33,8 @@ export const appliedBound = (): Judge =>
     find({ event, id }, past) {
       if (event.type === 'raftstore/peer-started') {
         const { region, applied, commit } = event;
-        const before = past.peer(region.id, id.node);
+        // By its id: a removed peer starts again if its tombstone never reached the disk.
+        const before = past.region(region.id)?.byId.get(event.peer);
         if (applied <= Math.max(commit, before?.appliedFirst ?? 0)) return null;
         return {
           text: `${called(id.node)} started with entry ${applied} applied, but knows only entries up to ${commit} as committed.`,

@@ -266,6 +266,7 @@ export class Chronicle {
     const { node } = of.by;
     const before = region.peers.get(node);
     const peer = new PeerPast({ region: region.id, ...of });
+    peer.appliedFirst = region.byId.get(peer.id)?.appliedFirst ?? 0;
     const others = this.peersOn(node).filter((other) => other !== before);
     this.#onNode.set(node, [...others, peer]);
     region.peers.set(node, peer);
