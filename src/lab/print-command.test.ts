@@ -162,6 +162,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
     oneWay: fc.boolean(),
   }),
   fc.record({ type: fc.constantFrom('cut', 'mend'), from: node, to: node }),
+  fc.record({ type: fc.constant('lag' as const), node, latency: micros }),
   fc.record({
     type: fc.constant('latency' as const),
     a: node,

@@ -39,6 +39,7 @@ test.each([
   ['cut s1 s2', ['mend s1 s2']],
   ['latency s1 s2 300ms', null],
   ['loss s1 s2 20%', null],
+  ['lag c1 200ms', null],
   ['disk s2 slow 200ms', ['disk s2 ok']],
   ['skew s3 250ms', ['skew s3 0ms']],
   ['hold MsgHeartbeat', null],

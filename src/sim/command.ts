@@ -88,6 +88,8 @@ export type NetworkCommand =
       readonly latency: Micros;
       readonly jitter: Micros;
     }
+  /** The same latency on every link of a node. */
+  | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
   /** Chance that a message on the link is lost, both directions; per million. */
   | { readonly type: 'loss'; readonly a: NodeId; readonly b: NodeId; readonly perMillion: number }
   /** Cuts a link one way. */

@@ -57,6 +57,7 @@ const NETWORK: readonly SameLine[] = [
     line: 'latency s1 s2 30ms jitter 10ms',
   },
   { name: 'another latency', line: 'latency s1 s2 80ms jitter 5ms' },
+  { name: 'slow node', line: 'lag c1 200ms' },
   { name: 'lossy link', line: 'loss s1 s2 20%' },
   { name: 'lose nothing', before: ['loss s1 s2 20%'], line: 'loss s1 s2 0%' },
   { name: 'another loss', line: 'loss s1 s2 10%' },

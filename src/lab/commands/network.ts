@@ -45,6 +45,10 @@ export const network: Table<Command, NetworkCommand['type']> = {
     ({ a, b, latency, jitter }) =>
       `latency ${a} ${b} ${printDuration(latency)}${printJitter(jitter)}`,
   ),
+  lag: entry(
+    { node, latency: count },
+    (command) => `lag ${command.node} ${printDuration(command.latency)}`,
+  ),
   loss: entry(
     { a: node, b: node, perMillion },
     (command) => `loss ${command.a} ${command.b} ${printShare(command.perMillion)}`,
@@ -137,6 +141,12 @@ export const NETWORK_VERBS: readonly Verb[] = [
         jitter: args.has('jitter') ? args.duration() : 0,
       });
     },
+  },
+  {
+    usage: 'lag NODE DURATION',
+    what: 'Sets the latency of all links of a node. A client that is far away holds its locks longer.',
+    example: 'lag c1 200ms',
+    read: (args) => does({ type: 'lag', node: anyNode(args), latency: args.duration() }),
   },
   {
     usage: 'loss NODE NODE SHARE%',

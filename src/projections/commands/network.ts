@@ -50,6 +50,18 @@ export const network: WordsTable<NetworkCommand['type']> = {
     mark: ({ a, b }) => breaks(`slow ${nodeName(a)}–${nodeName(b)}`),
     back: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
   },
+  lag: {
+    line: ({ node, latency }) =>
+      fault(
+        [node],
+        strong(`You set the latency to and from ${nodeName(node)} to ${duration(latency)}`),
+      ),
+    mark: ({ node }) => breaks(`lag ${nodeName(node)}`),
+    back: ({ node }, world) =>
+      Object.keys(world.nodes)
+        .filter((other) => other !== node)
+        .flatMap((other) => [asItWas(world, node, other), asItWas(world, other, node)]),
+  },
   loss: {
     line: ({ a, b, perMillion }) => {
       const link = `link between ${nodeNames([a, b])}`;

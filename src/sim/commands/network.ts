@@ -58,6 +58,14 @@ export const network: CommandTable<NetworkCommand['type']> = {
       setBothWays(sim, { a, b, cause }, { latency, jitter }),
     ),
   },
+  lag: {
+    nodes: ({ node }) => [node],
+    refusal: ({ latency }) => latencyProblem(latency, 0),
+    carryOut: told((sim, { node: a, latency }, { cause }) => {
+      for (const b of sim.nodes.keys())
+        if (b !== a) setBothWays(sim, { a, b, cause }, { latency, jitter: 0 });
+    }),
+  },
   loss: {
     nodes: ({ a, b }) => [a, b],
     refusal: ({ a, b, perMillion }) => linkProblem(a, b) ?? shareProblem(perMillion),
