@@ -16,6 +16,12 @@ const AREAS = {
 };
 
 describe('the cluster’s places', () => {
+  test('a second client does not shrink the cards', () => {
+    expect(layoutCluster(nodes(3, 2), { x: 24, y: 74, width: 976, height: 500 }).size).toBe(
+      'large',
+    );
+  });
+
   test('three stores stand where the drawing has them', () => {
     const { stores } = layoutCluster(nodes(3), { x: 24, y: 74, width: 768, height: 326 });
     expect(stores.map(({ box }) => [box.x, box.y, box.width, box.height])).toEqual([

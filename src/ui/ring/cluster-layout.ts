@@ -118,10 +118,14 @@ const everyPlace = ({ stores, clients, pd }: Placed): Place[] => [
 
 function hasRoom(placed: Placed, area: Box, gap: number): boolean {
   const outer = { ...area, y: area.y - LIFT, height: area.height + LIFT };
-  const boxes = everyPlace(placed).map((place) => place.box);
-  return boxes.every(
-    (box, i) =>
-      within(box, outer) && boxes.slice(i + 1).every((other) => !overlaps(grown(box, gap), other)),
+  const places = everyPlace(placed);
+  // Clients stand close together, because no lane runs between them.
+  const isClient = (place: Place) => placed.clients.includes(place);
+  const areApart = (a: Place, b: Place) =>
+    (isClient(a) && isClient(b)) || !overlaps(grown(a.box, gap), b.box);
+  return places.every(
+    (place, i) =>
+      within(place.box, outer) && places.slice(i + 1).every((other) => areApart(place, other)),
   );
 }
 
