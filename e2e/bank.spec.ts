@@ -83,9 +83,6 @@ test('a client dies at each of five steps, and the outcome is the one that was f
   for (const place of [0, 1, 2, 3, 4]) {
     const foretold = (await places.nth(place).getAttribute('data-ends')) ?? '';
     await places.nth(place).click();
-    // Before there was a transfer, a click sets the place in advance.
-    if (place === 0)
-      await page.getByRole('button', { name: 'c1: move 30 from ann to bob' }).click();
     await expect(places.nth(place)).toHaveAttribute('data-here', 'true');
     await expect(async () => {
       if ((await next.count()) > 0) await next.click({ timeout: 1000 });

@@ -102,6 +102,7 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await page.keyboard.press('k');
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await expect(page.locator('.lesson')).toContainText('You are exploring');
+  expect(await page.evaluate(() => window.lab.status().playing)).toBe(true);
   await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).not.toContainText('You are exploring');

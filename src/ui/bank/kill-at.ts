@@ -1,5 +1,5 @@
-// A click on a place where a client can die. Before its transfer runs, this only sets the place; afterwards Loom runs a
-// transfer again and kills the client there. What an earlier death has left is cleaned up first.
+// A click on a place where a client can die. Loom runs a transfer and kills the client there.
+// What an earlier death has left is cleaned up first.
 
 import type { RunAnswer } from '../../lab/page-api.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
@@ -21,18 +21,15 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   if (world.clients[client]?.trap === step) return void runLine(session, `disarm ${client}`);
   const { transfers } = bankOf(world, now, pinned);
   const ran = transfers.some((txn) => txn.client === client);
-  const { playing } = session.state();
   if (ran) {
     const problem = await cleanUp(live, client);
     if (problem !== null) return tell(`kill ${client} at ${step}`, problem, true);
   }
   await runLine(session, `kill ${client} at ${step}`);
-  if (ran) {
-    const { tellers } = bankModel(source.live, source.liveAt(), pinned, true);
-    const move = tellers.find((teller) => teller.client === client)?.move ?? null;
-    if (move !== null) await runLine(session, moveLine(client, move));
-  }
-  if (playing || ran) session.play();
+  const { tellers } = bankModel(source.live, source.liveAt(), pinned, true);
+  const move = tellers.find((teller) => teller.client === client)?.move ?? null;
+  if (move !== null) await runLine(session, moveLine(client, move));
+  session.play();
 }
 
 /** The client lives again, and no lock of it is left: another client reads the accounts once the locks have expired. */

@@ -77,7 +77,7 @@ async function fill(session: Session, world: () => World): Promise<string | null
     return null;
   };
   const clients = Object.keys(world().clients).length < 2 ? ['join c2'] : [];
-  const opened = ['begin as open', `put ${ann} 100`, `put ${bob} 100`, 'commit open'];
+  const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';
   const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
   const problem = await run(LED, ...clients, ...opened, quiet, ...split, quiet);

@@ -169,13 +169,13 @@ export function DyingPanel({ client }: { client: NodeId }) {
     <section className="inspector transfer" aria-label={`Kill ${client} at any step`}>
       <Head title={`Kill ${client} at any step`} under={model.under} closes />
       <p className="dying-head" aria-hidden="true">
-        the transfer is
+        Outcome
       </p>
       <ol className="transfer-steps transfer-plain">
         <Steps model={model} after={after} plain />
       </ol>
       <p className="inspector-remark">
-        Choose a place. Loom runs the transfer again and kills {client} there.
+        Choose a place. Loom runs a transfer and kills {client} there.
       </p>
     </section>
   );

@@ -164,7 +164,10 @@ function touch(): void {
   const { scene, phase, touched } = useScene.getState();
   // In a challenge that is what one is here for.
   if (scene?.challenge) return;
-  if (scene !== null && phase !== 'coming' && !touched) setScene({ touched: true });
+  if (scene === null || phase === 'coming' || touched) return;
+  setScene({ touched: true });
+  // Time was paused for reading. Whoever acts wants to see what comes of it.
+  playing?.on.session.play();
 }
 
 /** From its first instant, as fast as it goes, through so many steps. */
