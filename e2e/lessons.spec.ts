@@ -41,7 +41,7 @@ test('a first visit: kill the leader, nothing is lost, and all tools are one cli
   await page.getByRole('button', { name: 'Close', exact: true }).click();
 
   await page.getByRole('button', { name: /^Bring S\d back$/ }).click();
-  await expect(page.getByRole('heading', { name: 'All stores are back.' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'All computers are back.' })).toBeVisible();
 
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.locator('.tools-bar')).toBeVisible();

@@ -94,7 +94,7 @@ export const figure8 = defineScene({
         "['s2', 's3', 's4'].every(s => entry(s, 'r1', peer(s).lastIndex).term == $first)",
       ],
       hi: ['entry:s5/{{$x}}'],
-      say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, the others’ is from term {{$first}}, so they have to vote for it.',
+      say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, the others’ is from term {{$first}}.',
     },
     {
       id: 'erased',
@@ -111,7 +111,7 @@ export const figure8 = defineScene({
           { id: 'yes', text: 'Yes', note: 'Its last entry is newer' },
         ],
         answer: "leader('r1') == 's5' ? 'yes' : 'no'",
-        rule: 'A leader counts disks only for entries of its own term. Older entries are committed along with them.',
+        rule: 'A leader counts disks only for entries of its own term. A new leader writes an empty one first, which commits the older ones too.',
       },
       do: ['campaign s5', 'campaign s5'],
       until: "['s2', 's3', 's4'].every(s => entry(s, 'r1', $x).term == $second)",

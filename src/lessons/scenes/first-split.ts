@@ -38,7 +38,7 @@ export const firstSplit = defineScene({
       bind: { $full: "region('r1').keys" },
       expect: ['regions().length == 1', '$full > 24'],
       hi: ['pd', 'store:{{$leader}}'],
-      say: 'The Region has {{$full}} keys. More than 24 are too many here; in TiKV the limit is 384 MB. {{$leader}} decides to split it, and PD only hands out the ids for the new Region.',
+      say: '{{$leader}} checks the size now and then, and finds {{$full}} keys. The limit is 24 here, and 384 MB in TiKV. So it splits the Region; PD only hands out the new ids.',
     },
     {
       id: 'first-cut',

@@ -24,9 +24,9 @@ export const lease = defineScene({
     {
       id: 'cut',
       ask: {
-        question: '{{$old}} is cut off with c1. c1 reads x. Does it get an answer?',
+        question: 'Next we cut {{$old}} off from the other stores. Can c1 still read x from it?',
         options: [
-          { id: 'yes', text: 'Yes', note: 'Just now nobody else can lead' },
+          { id: 'yes', text: 'Yes', note: 'No other store can be leader yet' },
           {
             id: 'no',
             text: 'No',
@@ -50,12 +50,12 @@ export const lease = defineScene({
       until: '1000ms',
       expect: ["leaders('r1').length == 1", "leader('r1') == $old"],
       hi: ['store:{{$old}}'],
-      say: 'The lease ran out before the others could elect a leader. {{$old}} still thinks it is the leader, but it may no longer answer reads alone.',
+      say: 'The lease ran out before the others could elect a leader. {{$old}} still thinks it is the leader.',
     },
     {
       id: 'silent',
       ask: {
-        question: 'A second has passed. c1 reads x again. And now?',
+        question: 'A second has passed. c1 reads x again. What happens?',
         options: [
           {
             id: 'yes',

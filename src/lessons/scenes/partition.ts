@@ -107,7 +107,7 @@ export const partition = defineScene({
           { id: 'three', text: '3' },
         ],
         answer: "key('ann').value == '3' ? 'three' : 'two'",
-        rule: 'What is on a majority of disks stays. What is not may be replaced.',
+        rule: 'A committed write stays. One that is not committed may be replaced.',
       },
       until: "stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
       within: '10s',

@@ -80,18 +80,18 @@ export const splitVote = defineScene({
       bind: { $next: "peer('s2').term" },
       expect: ["['s1', 's3'].every(s => peer(s).term == $term)"],
       hi: ['timer:s2', 'store:s2'],
-      say: 'Each store draws a new random timeout, and this time they differ. S2 is first: it asks for votes in term {{$next}} while the others still wait.',
+      say: 'The stores wait and try again, and the next attempt is term {{$next}}. Each of them could vote for itself once more.',
     },
     {
       id: 'elected',
       ask: {
-        question: 'How does this end?',
+        question: 'What keeps this from going on forever?',
         options: [
-          { id: 'chance', text: 'By chance', note: 'Their next waits differ' },
+          { id: 'chance', text: 'Chance', note: 'Their next waits differ' },
           {
             id: 'never',
-            text: 'Not by itself',
-            note: 'An operator has to step in',
+            text: 'Nothing',
+            note: 'A person has to step in',
             why: 'Each store draws a new random timeout. Sooner or later one of them is clearly first.',
           },
         ],
@@ -103,8 +103,8 @@ export const splitVote = defineScene({
       bind: { $leader: "leader('r1')" },
       expect: ["region('r1').term == $next", "leaders('r1').length == 1"],
       hi: ['store:{{$leader}}'],
-      title: 'By chance.',
-      say: 'In a new term every store can vote again. {{$leader}} is the leader in term {{$next}}.',
+      title: 'Chance does.',
+      say: 'Each store drew a new random timeout. {{$leader}} asked while the others still waited, and is the leader in term {{$next}}.',
     },
   ],
 });

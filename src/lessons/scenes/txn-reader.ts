@@ -50,7 +50,7 @@ export const txnReader = defineScene({
       expect: ["op(7).value == '100'", "lock('ann') != null"],
       hi: ['client:c2', 'lock:ann'],
       title: '100, at once.',
-      say: 'c2 asked ann’s lock and told A: commit later than my read. So 100 is right for c2, whatever A does.',
+      say: 'c2 checked the primary, ann, and pushed A: it may now only commit after this read. So 100 is right for c2, whatever A does.',
     },
     {
       id: 'released',

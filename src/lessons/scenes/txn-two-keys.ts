@@ -40,7 +40,7 @@ export const txnTwoKeys = defineScene({
     {
       id: 'commit-point',
       ask: {
-        question: 'Next, c1 commits ann, then bob. When is it too late to fail?',
+        question: 'Next, c1 commits ann, then bob. At which point is the transfer final?',
         options: [
           { id: 'ann', text: 'Once ann is committed', note: 'bob is still locked then' },
           {

@@ -39,7 +39,7 @@ export const whoCanWin = defineScene({
           },
         ],
         answer: "op(3).ok ? 'yes' : 'no'",
-        rule: 'A write is done when a majority of the stores have it on disk.',
+        rule: 'A write is done when the leader that took it knows that a majority has it on disk.',
       },
       do: ['cut s1 s3', 'put joe 30'],
       until: "op(3).ended && peer('s2').applied == region('r1').commit",

@@ -47,7 +47,7 @@ export const writeDone = defineScene({
         ],
         answer:
           "['none', 'one', 'two', 'three'].at(stores().filter(s => peer(s.id).persisted >= region('r1').commit).length)",
-        rule: 'A write is done when a majority of the stores have it on disk.',
+        rule: 'A write is done when the leader that took it knows that a majority has it on disk.',
       },
       do: ['put joe 30'],
       until: 'op(3).ended',

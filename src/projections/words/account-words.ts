@@ -302,7 +302,7 @@ function deadReason(bank: Bank, txn: Transaction, primary: string): string {
   const expired = bank.accounts.some(({ state }) => state === 'expired') || left === undefined;
   return expired
     ? `${primary} was never committed, and the lock has expired: the transfer never happened.`
-    : `${primary} is not committed, but its client may still live. A reader gets the old value until the lock expires.`;
+    : `${primary} is not committed, so a reader gets the old value. Once the lock expires, it undoes the transfer.`;
 }
 
 /** What others did when they ran into the locks, each in a sentence. */

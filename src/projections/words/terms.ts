@@ -39,7 +39,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'So many stores can share the data and the work.',
   ),
   term: term(
-    'The number of an election. Each new election has a higher one.',
+    'The number of an election. Each new one is higher; TiKV starts counting at 5.',
     'It tells old leaders from new ones: the higher number wins.',
   ),
   vote: term(
@@ -48,7 +48,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   'pre-vote': term(
     'A store asks whether it could win before it starts an election.',
-    'A store with a bad link would else disturb a leader that works well.',
+    'A store with a bad link would otherwise disturb a leader that works well.',
   ),
   heartbeat: term(
     'A short message by which the leader says: I am still here.',
@@ -79,8 +79,8 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'A leader may count copies only of its own entries. This one commits the older ones with it.',
   ),
   committed: term(
-    'Saved on a majority of the disks, and final.',
-    'Every later leader has it, so the client can be told that it is done.',
+    'Final. A log entry is, once its leader knows that a majority has it; a transaction, once its primary is.',
+    'No failure can undo it, so the client can be told that it is done.',
   ),
   'commit index': term(
     'The number of the newest entry that is final.',
@@ -100,7 +100,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   'read index': term(
     'The leader asks a majority whether it still leads, then reads.',
-    'A leader that was cut off would else return old data.',
+    'A leader that was cut off would otherwise return old data.',
   ),
   match: term(
     'The newest entry that this follower has in common with the leader.',
@@ -124,7 +124,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   gc: term(
     'Garbage collection: what nobody needs any more is deleted.',
-    'Logs and old versions would else fill the disks.',
+    'Logs and old versions would otherwise fill the disks.',
   ),
   epoch: term(
     'Two numbers that count the splits and the changes of members of a Region.',
@@ -190,6 +190,10 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'The decision that a write or a transaction counts.',
     'From here on it can no longer be lost or undone.',
   ),
+  push: term(
+    'A reader marks a running transaction’s primary: it may only commit after this read.',
+    'So the reader can take the old value, and does not have to wait.',
+  ),
   primary: term(
     'The one key whose commit decides for the whole transaction.',
     'If the client dies, everybody asks this key and gets the same answer.',
@@ -212,7 +216,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   'async commit': term(
     'A commit that counts as soon as all keys are locked.',
-    'The client waits for one round of messages less.',
+    'The client waits for one round trip fewer.',
   ),
 };
 
@@ -223,7 +227,7 @@ const ALSO: Readonly<Record<string, string>> = {
   unknown: 'outcome unknown',
   voter: 'vote',
   follow: 'follower',
-  push: 'commit timestamp',
+  repl: 'replicate',
   'pre-candidate': 'pre-vote',
   'pre-cand.': 'pre-vote',
   'election timer': 'election timeout',

@@ -92,7 +92,7 @@ export function plainVisit(world: World, _now: Micros, region: RegionId): Plain 
   }
   if (killed)
     return {
-      head: 'All stores are back.',
+      head: 'All computers are back.',
       say: `They follow ${nodeName(leader)} now.`,
       next: LESSON,
       back: null,

@@ -67,7 +67,7 @@ export function Transport({ short }: { short: boolean }) {
 
 function SpeedSlider({ short }: { short: boolean }) {
   const session = useSession();
-  const { speed, autoPace, behind, playing, storage } = useSessionState();
+  const { speed, autoPace, behind, playing } = useSessionState();
   return (
     <div className="speed">
       {!short && <span className="speed-label">Speed</span>}
@@ -93,8 +93,7 @@ function SpeedSlider({ short }: { short: boolean }) {
       )}
       {playing && behind >= 1.5 && (
         <span className="behind" role="status">
-          {storage.kind === 'memory' ? 'this machine is' : 'disks are'} behind: {Math.round(behind)}
-          ×
+          this machine is behind: {Math.round(behind)}×
         </span>
       )}
     </div>
