@@ -35,8 +35,7 @@ async function openPage(): Promise<Session> {
   });
 }
 
-const root = document.getElementById('root');
-if (root !== null) {
+async function start(root: HTMLElement): Promise<void> {
   try {
     // Who wants everything gets it while the cluster starts.
     if (useViewer.getState().allTools) void import('./shell/full-screen.tsx');
@@ -63,3 +62,7 @@ if (root !== null) {
     createRoot(root).render(<Failed reason={reason} />);
   }
 }
+
+// Not awaited: the parts that it waits for import this script, and would wait for it in turn.
+const root = document.getElementById('root');
+if (root !== null) void start(root);
