@@ -30,9 +30,9 @@ export interface Checkpoint {
 }
 
 /** The most records between two checkpoints. A reload runs them again, with code that is not compiled yet. */
-export const CHECKPOINT_EVERY = 20_000;
+export const CHECKPOINT_EVERY = 50_000;
 /** Where time passes slowly, checkpoints come up to so many times as often, and still take up only this share of it. */
-const OFTENER = 10;
+const OFTENER = 25;
 const SHARE = 0.03;
 /** A reload begins so far back, where it costs little: the page then has something to look back at. */
 const RECENT: Micros = 2_000_000;
