@@ -9,7 +9,7 @@ import type { Line } from './words/line.ts';
 
 /** Which record of the journal has an id: by node, and by its count there. */
 export class RecordNumbers {
-  readonly #numbers = new Map<NodeId, { readonly first: number; readonly n: number[] }>();
+  readonly #numbers = new Map<NodeId, { first: number; readonly n: number[] }>();
 
   take({ n, id }: JournalRecord): void {
     const known = this.#numbers.get(id.node);
@@ -17,7 +17,16 @@ export class RecordNumbers {
     else known.n[id.n - known.first] = n;
   }
 
-  /** Null: it has never come. */
+  /** The journal is kept only from this record on. */
+  forgetBefore(first: number): void {
+    for (const known of this.#numbers.values())
+      known.first += known.n.splice(
+        0,
+        countWhile(known.n, (n) => n < first),
+      ).length;
+  }
+
+  /** Null: it has never come, or is forgotten. */
   of({ node, n }: RecordId): number | null {
     const known = this.#numbers.get(node);
     return known?.n[n - known.first] ?? null;

@@ -34,13 +34,13 @@ export class Past {
   begins(records: Kept): { readonly records: number; readonly at: Micros } | null {
     const first = records[0]?.n ?? this.#keyframes[0]?.records ?? 0;
     if (first === 0) return { records: 0, at: records[0]?.at ?? 0 };
-    this.#forgetBefore(first);
+    this.forgetBefore(first);
     const keyframe = this.#keyframes[0];
     return keyframe === undefined ? null : { records: keyframe.records, at: keyframe.at };
   }
 
   /** A keyframe goes on with the record of its own number. */
-  #forgetBefore(first: number): void {
+  forgetBefore(first: number): void {
     const gone = this.#keyframes.findIndex((keyframe) => keyframe.records >= first);
     if (gone !== 0) this.#keyframes.splice(0, gone < 0 ? this.#keyframes.length : gone);
   }

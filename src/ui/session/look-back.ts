@@ -65,6 +65,11 @@ export class LookBack {
     this.#past.note(world);
   }
 
+  /** The journal is kept only from this record on. */
+  forgetBefore(first: number): void {
+    this.#past.forgetBefore(first);
+  }
+
   /** The earliest instant that can be drawn; 0: the beginning. */
   begins(): Micros {
     return this.#past.begins(this.#session.kept())?.at ?? this.#session.shownAt();

@@ -2,13 +2,17 @@
 
 import { expect, test, vi } from 'vitest';
 import type { RecordListener, Session } from '../../browser/session-types.ts';
+import { recorded } from '../../testing/lab-of.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 const { WorldSource } = await import('./world-source.ts');
 
 test('every panel hears of changes, also where each frame begins a round', () => {
   const listeners: RecordListener[] = [];
-  const session = { onRecords: (listener: RecordListener) => void listeners.push(listener) };
+  const session = {
+    kept: () => [],
+    onRecords: (listener: RecordListener) => void listeners.push(listener),
+  };
   const source = new WorldSource(session as unknown as Session);
   const told = new Set<number>();
   for (let panel = 0; panel < 20; panel++) source.subscribe(() => told.add(panel));
@@ -18,4 +22,20 @@ test('every panel hears of changes, also where each frame begins a round', () =>
     source.announceSome();
   }
   expect(told.size).toBe(20);
+});
+
+test('what the page knows of a record goes when the record does', async () => {
+  const records = await recorded(3, {}, [10]);
+  const listeners: RecordListener[] = [];
+  const kept = records.slice(500);
+  const session = {
+    kept: () => kept,
+    onRecords: (listener: RecordListener) => void listeners.push(listener),
+  };
+  const source = new WorldSource(session as unknown as Session);
+  for (const listener of listeners) listener.records(records, 10_000_000);
+  const { numbers } = source.told();
+  expect(records.map(({ id }) => numbers.of(id))).toEqual(
+    records.map(({ n }) => (n < 500 ? null : n)),
+  );
 });

@@ -78,6 +78,9 @@ export class WorldSource {
     } catch (error) {
       reportFailure(error);
     }
+    const first = this.#session.kept()[0]?.n ?? 0;
+    this.#numbers.forgetBefore(first);
+    this.lookBack.forgetBefore(first);
     if (batch.length > 0 || reached !== this.#reached) {
       this.liveVersion++;
       if (this.looking === null) this.version++;
