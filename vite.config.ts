@@ -1,5 +1,5 @@
 import react from '@vitejs/plugin-react';
-import type { Plugin } from 'vite';
+import type { Plugin, Rolldown } from 'vite';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { pageFiles } from './.ci/page-files.mjs';
 import { fingerprint } from './.ci/sources.mjs';
@@ -30,7 +30,18 @@ const ownFilesOnly: Plugin = {
 
 const OWN_WORLD = ['browser/**/*.test.ts', 'lab/node/**/*.test.ts', 'ui/session/*.test.ts'];
 
-export default defineConfig({
+const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
+  // One style sheet, so that its parts keep their order.
+  { name: 'styles', test: /\.css$/ },
+  // The first picture's script in one request, not in seventy.
+  { name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
+  // Each with all that it imports, so that a click waits for one or two requests.
+  { name: 'second', test: /(?:open-address|scene-address|story-list)\.tsx?$/ },
+  { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
+  { name: 'lessons', test: /ui[\\/](?:learn|scenes)[\\/]|scene-(?:session|run)\.ts$/ },
+];
+
+export default defineConfig(({ isSsrBuild }) => ({
   root: 'src',
   publicDir: '../public',
   cacheDir: '../node_modules/.vite',
@@ -46,22 +57,7 @@ export default defineConfig({
     emptyOutDir: true,
     sourcemap: true,
     chunkSizeWarningLimit: 2000,
-    rolldownOptions: {
-      output: {
-        codeSplitting: {
-          groups: [
-            // One style sheet, so that its parts keep their order.
-            { name: 'styles', test: /\.css$/ },
-            // The first picture's script in one request, not in seventy.
-            { name: 'first', tags: ['$initial'], test: (id) => !id.endsWith('.worker.ts') },
-            // Each with all that it imports, so that a click waits for one or two requests.
-            { name: 'second', test: /(?:open-address|scene-address|story-list)\.tsx?$/ },
-            { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
-            { name: 'lessons', test: /ui[\\/](?:learn|scenes)[\\/]|scene-(?:session|run)\.ts$/ },
-          ],
-        },
-      },
-    },
+    rolldownOptions: isSsrBuild ? {} : { output: { codeSplitting: { groups: PAGE_PARTS } } },
   },
   // The headless tools are built as one file each that stands alone.
   ssr: { noExternal: true },
@@ -84,4 +80,4 @@ export default defineConfig({
       { extends: true, test: { name: 'own world', include: OWN_WORLD } },
     ],
   },
-});
+}));
