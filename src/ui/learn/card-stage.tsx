@@ -10,7 +10,7 @@ import { layoutCards } from '../ring/cluster-layout.ts';
 import type { Lane, Lanes } from '../ring/lane-route.ts';
 import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
-import { spotOn } from '../ring/message-path.ts';
+import { laneLength, spotOn } from '../ring/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
 import { useStageModel, type Make } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
@@ -65,8 +65,8 @@ const Cards = memo(function Cards({
         ? [240, 128]
         : [width < 900 ? 290 : 328, height < 620 ? 136 : 148];
     const side = narrow ? 12 : 40;
-    const top = phone ? 16 : Math.min(84, height * 0.09);
-    const foot = phone ? 16 : Math.max(56, height * 0.17);
+    const top = phone ? 23 : Math.min(84, Math.max(60, height * 0.09));
+    const foot = phone ? 9 : Math.max(56, Math.min(height * 0.17, height - 560));
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
     return layoutCards(names === '' ? [] : names.split(' '), area, {
       card,
@@ -123,7 +123,11 @@ export function CardsPicture(props: PictureProps) {
       <Patterns prefix="ring" />
       <LanesView lanes={layout.lanes} links={model.links} busy={NOTHING} onChoose={chooseLink} />
       {centre !== null && !phone && (
-        <g className="learn-centre" transform={`translate(${centre.x} ${centre.y})`}>
+        <g
+          className="learn-centre"
+          data-low={(lines && height < 720) || undefined}
+          transform={`translate(${centre.x} ${centre.y})`}
+        >
           <text className="learn-centre-head" y={-6}>
             {model.title}
           </text>
@@ -186,13 +190,15 @@ function Refusal({ candidate, voter, lanes }: RefusedVote & { lanes: Lanes }) {
 
 /** Moved down by so much, its words beyond it. */
 function Arrow({ lane, by, says }: { lane: Lane; by: number; says: string }) {
-  const tip = spotOn(lane, 0.97);
+  // It stays clear of the rings around both cards.
+  const clear = 10 / (laneLength(lane) || 1);
+  const tip = spotOn(lane, 1 - clear);
   const middle = spotOn(lane, 0.5);
   return (
     <g transform={`translate(0 ${by})`}>
-      <path d={pathOf(lane)} />
+      <path d={pathOf([spotOn(lane, clear), ...lane.slice(1, -1), tip])} />
       <path
-        d="M-9 -5L1 0L-9 5Z"
+        d="M-8 -6L4 0L-8 6Z"
         transform={`translate(${tip.x} ${tip.y}) rotate(${tip.heading})`}
       />
       <text x={middle.x} y={middle.y + (by < 0 ? -9 : 20)}>

@@ -32,6 +32,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
   const nameWidth = textWidth(name, 24, true);
   const narrow = isNarrow(box);
   const pad = narrow ? 12 : 16;
+  const ring = narrow ? 5 : 8;
   const gap = narrow ? 4 : 5;
   const width = (box.width - 2 * pad - gap * 2) / 3;
   const height = narrow ? (box.height < 130 ? 42 : 52) : 60;
@@ -51,10 +52,10 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
     >
       <rect
         className="learn-ring"
-        x={-8}
-        y={-8}
-        width={box.width + 16}
-        height={box.height + 16}
+        x={-ring}
+        y={-ring}
+        width={box.width + 2 * ring}
+        height={box.height + 2 * ring}
         rx={11}
       />
       <rect className="learn-ground" width={box.width} height={box.height} rx={6} />
@@ -92,7 +93,10 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
         />
       ))}
       {tag !== null && part !== null && (
-        <g className={`learn-tag learn-tag-${part}`} transform="translate(16 -47)">
+        <g
+          className={`learn-tag learn-tag-${part}`}
+          transform={narrow ? 'translate(12 -22)' : 'translate(16 -47)'}
+        >
           <rect
             width={textWidth(tag, 14, true) + (part === 'right' ? 50 : 30)}
             height={28}
@@ -123,7 +127,7 @@ function Write({ write, x, y, width, height }: WriteProps) {
           <text className="learn-key" x={middle} y={height * 0.37}>
             {key}
           </text>
-          <text className="learn-value" x={middle} y={height * 0.79}>
+          <text className="learn-value" x={middle} y={height * (height < 50 ? 0.84 : 0.79)}>
             {value}
           </text>
           <path className="learn-foot" d={`M0 ${height}H${width}`} />
@@ -159,7 +163,7 @@ function Asks({ from, to, x, words: hasWords, narrow }: AsksProps) {
     if (words.current !== null && words.current.textContent !== said)
       words.current.textContent = said;
   });
-  const [at, line, cx] = narrow ? [x + 26, 57, x + 10] : [x - 34, 35, x - 13];
+  const [at, line, cx] = narrow ? [x + 26, 54, x + 10] : [x - 34, 35, x - 13];
   const cy = line - 5;
   const r = narrow ? 8 : 11;
   return (

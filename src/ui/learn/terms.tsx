@@ -10,10 +10,13 @@ import './terms.css';
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;
 
+/** `joe = 30` stays on one line. */
+const unbroken = (text: string): string => text.replaceAll(' = ', '\u00a0=\u00a0');
+
 /** A sentence, with its terms to be asked. */
 export const Terms = ({ children }: { children: string }) =>
   termsIn(children).map(({ text, term }, i) =>
-    term === null ? text : <Asked key={i} text={text} term={term} />,
+    term === null ? unbroken(text) : <Asked key={i} text={text} term={term} />,
   );
 
 function Asked({ text, term }: { text: string; term: string }) {
