@@ -62,10 +62,15 @@ export function plainMoment(world: World, region: RegionId): PlainMoment {
     return { title: 'No leader', lines: [`${names} will ask`, 'each other for a vote.'] };
   }
   const replaced = replacedBy(world, region, leader.store);
+  const lacked = lackedBy(world, leader);
   if (replaced !== null)
     return {
       title: `${nodeName(leader.store)} is the new leader`,
-      lines: [`It took ${duration(replaced.took)} to replace ${nodeName(replaced.store)}.`],
+      lines: [
+        lacked !== null
+          ? `It does not have ${lacked}.`
+          : `It took ${duration(replaced.took)} to replace ${nodeName(replaced.store)}.`,
+      ],
     };
   return {
     title: `${nodeName(leader.store)} is the leader`,
