@@ -63,7 +63,9 @@ function Message({ message, layout, alone }: MessageProps) {
   const lane = useMemo((): Lane => inner(way ?? [], isAnswer), [way, isAnswer]);
   const beside = layout.look === 'phone';
   // Between two cards of a phone there is one line.
-  const isLow = beside && Math.abs((way?.at(-1)?.y ?? 0) - (way?.[0]?.y ?? 0)) < 48;
+  const isLow = layout.low || (beside && Math.abs((way?.at(-1)?.y ?? 0) - (way?.[0]?.y ?? 0)) < 48);
+  // A thread that runs across would strike its words out.
+  const drop = layout.low ? -12 : isLow ? 4 : -2;
   const isRight = (way?.[0]?.x ?? 0) > layout.under.x + layout.under.width / 2;
   // Words stay between the cards.
   const least = textWidth(word.length > 11 ? word : '100 ms to go', 12, true) / 2 + 3;
@@ -127,13 +129,13 @@ function Message({ message, layout, alone }: MessageProps) {
         <g
           ref={words}
           textAnchor={beside ? (isRight ? 'end' : 'start') : 'middle'}
-          transform={beside ? `translate(${isRight ? -24 : 24} ${isLow ? 4 : -2})` : undefined}
+          transform={beside ? `translate(${isRight ? -24 : 24} ${drop})` : undefined}
         >
           <text>
             <tspan className="bank-message-word" fill={INKS[tone]} x="0" y={beside ? 0 : -21}>
               {word}
             </tspan>
-            {(alone || !isLow) && (
+            {!layout.low && (alone || !isLow) && (
               <tspan
                 ref={fate}
                 className="bank-message-fate"

@@ -18,7 +18,19 @@ export function Middle({ model, layout }: { model: BankModel; layout: BankLayout
   const scene = useInScene();
   // It would give away the answer.
   const isSecret = useScene(({ asking, phase }) => asking || phase === 'running') && scene;
-  return isSecret ? null : <Says model={model} layout={layout} guides={!scene} />;
+  if (isSecret) return null;
+  // A phone has room for the next step only where the dead client's button was.
+  const vacant = layout.tellers[model.tellers.findIndex(({ dead }) => dead)];
+  return (
+    <>
+      <Says model={model} layout={layout} guides={!scene} />
+      {layout.look === 'phone' && !scene && model.dead && vacant !== undefined && (
+        <div className="bank-vacant" style={placeOf(vacant)}>
+          <NextStep model={model} isHalf={false} />
+        </div>
+      )}
+    </>
+  );
 }
 
 interface SaysProps {
@@ -74,7 +86,7 @@ function Says({ model, layout, guides }: SaysProps) {
           ))}
         </ol>
       )}
-      {!layout.brief && guides && <NextStep model={model} isHalf={isHalf} />}
+      {!layout.brief && !phone && guides && <NextStep model={model} isHalf={isHalf} />}
     </div>
   );
 }
