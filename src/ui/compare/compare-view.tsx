@@ -23,7 +23,7 @@ interface CompareProps {
 const HEAD = 44;
 const FOOT = 40;
 /** Of one way; where there is less, the picture scrolls. */
-const LEAST = 126;
+const LEAST = 122;
 /** The columns beside the lanes. */
 const COUNTS = 196;
 const READER = 210;

@@ -45,6 +45,7 @@ export function WayLanes({ way, scale, width }: WayProps) {
           {box.arrows.map((arrow, i) => (
             <Way key={i} arrow={arrow} />
           ))}
+          <StampWord box={box} before={commit} />
           <TripBox box={box} y={client} point={setPointed} />
         </g>
       ))}
@@ -115,6 +116,17 @@ function Way({ arrow: { what, x1, y1, x2, y2 } }: { arrow: Arrow }) {
       <path className="compare-arrow-head" d={`M${ex} ${ey}${wing(1)}${wing(-1)}Z`} />
       {what === 'timestamp' && y2 < y1 && <rect x={x2 - 4.5} y={y2 - 4.5} width={9} height={9} />}
     </g>
+  );
+}
+
+/** The trip to PD is too short to hold its word: it goes beside PD's mark, if it ends before the commit point. */
+function StampWord({ box, before }: { box: Box; before: number }) {
+  const up = box.arrows.find(({ what, y1, y2 }) => what === 'timestamp' && y2 < y1);
+  if (up === undefined || up.x2 + 22 + textWidth('timestamp', 12, false) > before) return null;
+  return (
+    <text className="compare-stamp" x={up.x2 + 20} y={up.y2 + 4}>
+      timestamp
+    </text>
   );
 }
 
