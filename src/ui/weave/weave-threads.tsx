@@ -312,7 +312,8 @@ function lockSpots(
       const row = byName.get(store);
       if (x === undefined || row === undefined) return [];
       const r = level > 0 || crowded.has(lock.region) ? 5 : 9;
-      return [{ lock, store, x, y: row.cellY, r }];
+      // A large knot sits higher, clear of the role below it.
+      return [{ lock, store, x, y: row.cellY - (r > 5 ? 3 : 0), r }];
     });
   });
 }
