@@ -23,7 +23,7 @@ export function Choice<T extends string>({
     <Select.Root value={value} onValueChange={(chosen) => onChoose(chosen as T)}>
       <Select.Trigger className={`select ${className}`} aria-label={label}>
         <Select.Value />
-        <Select.Icon>
+        <Select.Icon className="select-icon">
           <Icon name="down" />
         </Select.Icon>
       </Select.Trigger>

@@ -169,7 +169,7 @@ function Parts() {
       </Button>
       <Button
         look="plain"
-        icon="stage"
+        icon="panels"
         onClick={() => (scene ? setViewer({ lessonTools: true }) : setAllTools(true))}
       >
         All tools
