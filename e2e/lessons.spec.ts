@@ -66,6 +66,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(page.locator('.refusal text')).toHaveText(['S3 asks first', 'S2 says no']);
   await page.getByRole('button', { name: /^Play the world where S3 wins/ }).click();
   await expect(page.getByRole('heading', { name: 'S3 wins, and joe is gone.' })).toBeVisible();
+  await expect(page.locator('.learn-centre')).toContainText('It does not have joe.');
   await page.getByRole('button', { name: 'Next question' }).click();
   await expect(page.getByRole('heading', { name: /^What happens to S3/ })).toBeVisible();
   // By mouse, in the picture of the earlier question: Back asks again.
@@ -73,6 +74,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await page.getByRole('button', { name: 'Lessons' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('of 25 questions');
+  await expect(page.getByRole('button', { name: /^Hand-ins/ })).toBeInViewport();
 });
 
 test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
@@ -172,6 +174,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Start election' }).tap();
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
     await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Copy the link to hand in' })).toBeInViewport();
   });
 });
 
