@@ -103,7 +103,7 @@ async function readBack(page: Page, values: readonly number[]): Promise<void> {
   expect(values.filter((value) => !found.has(value))).toEqual([]);
 }
 
-test('the thread that runs the cluster crashes: the page opens it again, and every line is answered', async ({
+test('finding 9: the thread that runs the cluster crashes: the page opens it again, and every line is answered', async ({
   page,
 }) => {
   /** As the browser ends it when there is no memory left: without a word. */

@@ -12,6 +12,7 @@ export type FaultKind =
   | 'heal'
   | 'disk'
   | 'behind'
+  | 'straggle'
   | 'message'
   | 'campaign'
   | 'destroy'
@@ -85,6 +86,12 @@ const AIMS = {
     faults: 50,
     kinds: { power: 1, cut: 1, heal: 2, behind: 16, campaign: 1, drift: 1, admin: 24 },
     settings: { ...QUIET_PD, ...SHORT_LOGS, 'replication.max-replicas': 5 },
+  },
+  // A store that is several membership changes behind runs for leader among those it still counts.
+  stragglers: {
+    faults: 70,
+    kinds: { straggle: 1 },
+    settings: { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false },
   },
   // Nobody asks before it stands for election, and messages come a leadership late, or twice.
   elections: {

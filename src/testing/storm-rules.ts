@@ -17,7 +17,7 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M16': 'regions',
   'mut:M18': 'routes',
   'mut:M29': 'leases',
-  'raft/campaign-pending-conf': 'members',
+  'raft/campaign-pending-conf': 'stragglers',
   'raft/campaign-voter': 'members',
   'raft/commit-current-term': 'members',
   'raft/conf-one-voter': 'members',
@@ -61,6 +61,6 @@ export async function* rulesAtWork(
       found = breach !== null;
       if (breach !== null) told = `seed ${seed}: ${breach}`;
     }
-    yield { line: `${name} ${profile.padEnd(9)} ${told}`, found };
+    yield { line: `${name} ${profile.padEnd(10)} ${told}`, found };
   }
 }

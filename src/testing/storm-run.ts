@@ -65,6 +65,8 @@ const CALM = 120_000_000;
 export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm)) await kind.act(storm);
+  // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
+  if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
   const stuck = await storm.calm(async () => kind.finish?.(storm));
   const found = stuck === null ? await kind.afterwards(storm) : [stuck];
   return storm.judged([...found, await storm.level()], kind.isRunOnce);

@@ -9,6 +9,7 @@ import { linkKey, type World } from '../projections/world.ts';
 import type { AdminRequest, WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';
 import { aimOf, isBank, type FaultKind, type Profile } from './storm-profiles.ts';
+import { straggle } from './storm-straggler.ts';
 
 export interface Weather {
   readonly chance: Chance;
@@ -112,6 +113,8 @@ export function fault(weather: Weather, world: World): Command {
       return disk(weather, store);
     case 'behind':
       return fallBehind(weather, world);
+    case 'straggle':
+      return straggle(chance, world);
     case 'message':
       return message(weather, world);
     case 'campaign':

@@ -28,13 +28,23 @@ test.each([
   { rule: 'mut:M16', judge: 'inv:S1', profile: 'regions', seed: 3, stores: 7 },
   { rule: 'mut:M18', judge: 'inv:route-monotonic', profile: 'routes', seed: 1, stores: 3 },
   { rule: 'mut:M29', judge: 'inv:R14', profile: 'leases', seed: 6, stores: 3 },
-] as const)('$rule draws an objection of $judge', async ({ rule, judge, seed, ...storm }) => {
-  for (let tried = seed; tried < seed + 10; tried++) {
-    const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
-    if ((await breachOf(plan))?.startsWith(judge) === true) return;
-  }
-  expect.fail(`no objection from seed ${seed} on`);
-});
+  {
+    rule: 'raft/campaign-pending-conf',
+    judge: 'inv:R4',
+    profile: 'stragglers',
+    seed: 1,
+    stores: 5,
+  },
+] as const)(
+  'finding 7: $rule draws an objection of $judge',
+  async ({ rule, judge, seed, ...storm }) => {
+    for (let tried = seed; tried < seed + 10; tried++) {
+      const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
+      if ((await breachOf(plan))?.startsWith(judge) === true) return;
+    }
+    expect.fail(`no objection from seed ${seed} on`);
+  },
+);
 
 test('who no longer leads asks nobody to lead, in a term that its disk does not hold', async () => {
   const plan = { seed: 50_289, stores: 5, clients: 3, profile: 'raft', seconds: 15 } as const;

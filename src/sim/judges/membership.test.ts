@@ -203,7 +203,7 @@ describe('R13 snapshots', () => {
     return { ...journal.region, peers };
   };
 
-  test('a change from before a snapshot is applied over it', () => {
+  test('finding 1: a change from before a snapshot is applied over it', () => {
     const journal = settled();
     journal.restore('s3', 9, 6);
     change(journal, 's3', {});
