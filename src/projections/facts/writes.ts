@@ -2,11 +2,12 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
+import { dataAt } from '../fold-data.ts';
 import { entryAt } from '../log-window.ts';
 import { replicasOf } from '../questions.ts';
-import type { Replica } from '../raft.ts';
+import type { LogEntry, Replica } from '../raft.ts';
 import type { World } from '../world.ts';
-import { entryState } from './entry.ts';
+import { entryState, lastIndexOf } from './entry.ts';
 
 export interface RecentWrite {
   readonly key: Bytes;
@@ -15,8 +16,8 @@ export interface RecentWrite {
   readonly entry: { readonly index: number; readonly term: number } | null;
 }
 
-/** `memory`: not on its disk yet. */
-export type HasWrite = 'yes' | 'memory' | 'no';
+/** `memory`: not on its disk yet. `open`: on its disk, but not committed. */
+export type HasWrite = 'yes' | 'open' | 'memory' | 'no';
 
 /** Of each key the newest value that any log has, in the order in which they were written. */
 export function recentWrites(world: World, region: RegionId, most: number): RecentWrite[] {
@@ -42,5 +43,46 @@ export function hasWrite(world: World, replica: Replica, { entry }: RecentWrite)
   if (state === 'compacted') return 'yes';
   const own = entryAt(replica.log, entry.index);
   if (state === 'missing' || own === null || own.term !== entry.term) return 'no';
-  return state === 'memory' ? 'memory' : 'yes';
+  return hasEntry(world, replica, own);
+}
+
+/** Of an entry in this replica's log. It is committed as soon as any store knows that. */
+export function hasEntry(world: World, replica: Replica, { index, term }: LogEntry): HasWrite {
+  if (entryState(world, replica, index) === 'memory') return 'memory';
+  const knows = ({ commit, log }: Replica) => commit >= index && entryAt(log, index)?.term === term;
+  return replicasOf(world, replica.region).some(knows) ? 'yes' : 'open';
+}
+
+/** The newest value that this replica itself has for the key of a write: others may have a newer or an older one. */
+export function heldOf(
+  world: World,
+  replica: Replica,
+  write: RecentWrite,
+): { readonly value: Bytes; readonly has: HasWrite } {
+  const { key, value, entry } = write;
+  if (entry === null) return { value, has: hasWrite(world, replica, write) };
+  const own = lastPut(replica, key, lastIndexOf(world, replica));
+  if (own !== null) return { value: own.value, has: hasEntry(world, replica, own.entry) };
+  const older = replica.initialized ? valueBeforeLog(world, replica, key) : null;
+  return older === null ? { value, has: 'no' } : { value: older, has: 'yes' };
+}
+
+function lastPut({ log }: Replica, key: Bytes, upTo: number) {
+  const entry = log.entries.findLast(
+    ({ index, content }) => index <= upTo && content.type === 'put' && content.key === key,
+  );
+  return entry?.content.type === 'put' ? { entry, value: entry.content.value } : null;
+}
+
+/** What a replica has compacted is in the Region's data, unless that was overwritten since: then only a longer log tells. */
+function valueBeforeLog(world: World, { region, log }: Replica, key: Bytes): Bytes | null {
+  const all = replicasOf(world, region);
+  const state = world.regions[region];
+  const isNewer = (each: Replica) =>
+    (lastPut(each, key, each.commit)?.entry.index ?? 0) >= log.firstKept;
+  if (state !== undefined && !all.some(isNewer)) return dataAt(state, key);
+  const puts = all.flatMap(
+    (each) => lastPut(each, key, Math.min(each.commit, log.firstKept - 1)) ?? [],
+  );
+  return puts.toSorted((a, b) => a.entry.index - b.entry.index).at(-1)?.value ?? null;
 }

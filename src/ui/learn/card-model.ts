@@ -1,6 +1,12 @@
 // What a large card shows: the name, the role, and up to three writes. Nothing that a newcomer could not read.
 
-import { hasWrite, recentWrites, type HasWrite } from '../../projections/facts/writes.ts';
+import {
+  heldOf,
+  recentWrites,
+  type HasWrite,
+  type RecentWrite,
+} from '../../projections/facts/writes.ts';
+import type { Replica } from '../../projections/raft.ts';
 import { plainMoment } from '../../projections/words/plain-moment.ts';
 import { shown } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
@@ -41,21 +47,44 @@ const WORDS: Readonly<Partial<Record<CardLook, string>>> = {
   destroyed: 'gone',
 };
 
+export const isOpen = ({ has }: Pick<WriteBox, 'has'>): boolean =>
+  has === 'open' || has === 'memory';
+
+export const openWords = (box: Pick<WriteBox, 'has'>): string =>
+  isOpen(box) ? ' (not committed)' : '';
+
+/** Keys without a box of their own are counted in the first one, so that none seems lost. */
+function boxesOf(
+  world: World,
+  replica: Replica | undefined,
+  recent: readonly RecentWrite[],
+): WriteBox[] {
+  const held = recent.map((write) => ({
+    ...write,
+    has: 'no' as const,
+    ...(replica && heldOf(world, replica, write)),
+  }));
+  const older = held.length > WRITES_SHOWN ? held.slice(0, 1 - WRITES_SHOWN) : [];
+  const boxes = held
+    .slice(older.length)
+    .map(({ key, value, has }) => ({ key: shown(key), value: shown(value), has }));
+  if (older.length === 0) return boxes;
+  const count = older.filter(({ has }) => has !== 'no').length;
+  return [{ key: 'more', value: `+${count}`, has: count > 0 ? 'yes' : 'no' }, ...boxes];
+}
+
 export function cardsModel(world: World, _now: Micros, region: RegionId): CardsModel {
   const { stores, links } = ringModel(world, region);
-  const recent = recentWrites(world, region, WRITES_SHOWN);
+  const recent = recentWrites(world, region, Infinity);
   const led = stores.some(({ look }) => look === 'leader');
   const cards = stores.map(({ node, name, look, paused, timer }): LearnCard => {
-    const replica = world.replicas[node]?.[region];
-    const writes = recent.map((write) => ({
-      key: shown(write.key),
-      value: shown(write.value),
-      has: replica === undefined ? ('no' as const) : hasWrite(world, replica, write),
-    }));
+    const writes = boxesOf(world, world.replicas[node]?.[region], recent);
     const word = paused ? 'paused' : (WORDS[look] ?? look);
     const lacks = writes.filter(({ has }) => has === 'no').map(({ key }) => `no ${key}`);
     const has = writes.filter((write) => write.has !== 'no');
-    const listed = [...has.map(({ key, value }) => `${key} ${value}`), ...lacks].join(', ');
+    const listed = [...has.map((box) => `${box.key} ${box.value}${openWords(box)}`), ...lacks].join(
+      ', ',
+    );
     return {
       node,
       name,

@@ -84,7 +84,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
       )}
       {writes.map((write, i) => (
         <Write
-          key={write.key}
+          key={i}
           write={write}
           x={pad + i * (width + gap)}
           y={box.height - pad - height}
