@@ -179,7 +179,7 @@ export async function gradeAny(
   const reason =
     handIn.challenge === null
       ? 'This run does not begin as a challenge does.'
-      : `This is a run of the challenge ${handIn.challenge}, which is not known here. Open its file first.`;
+      : `This is a run of the challenge ${handIn.challenge}, which is not known here. Add the challenge’s file.`;
   return ungraded(handIn, 'other-challenge', reason);
 }
 

@@ -54,7 +54,13 @@ export function writeLink({ recording, hash, build }: Moment): LinkMade {
 export function readLink(link: string): LinkRead {
   // The query before it may have such a field, too.
   const at = link.includes('#') ? link.indexOf('#m=') + 1 : link.indexOf('m=');
-  const text = link.startsWith('m=', at) ? link.slice(at + 2).trim() : '';
+  // A run that is handed in may be followed by its challenge.
+  const text = link.startsWith('m=', at)
+    ? link
+        .slice(at + 2)
+        .replace(/&s=.*/s, '')
+        .trim()
+    : '';
   if (text === '') return refuse('This is not a link to a moment: it has no `#m=`.');
   const read = readBody(text, 'the recording');
   return read.ok ? momentOf(read.content) : read;

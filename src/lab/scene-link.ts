@@ -30,3 +30,14 @@ export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }>
   const read = readScene(body.content);
   return read.ok ? read : refuse(problemWords(read.problem, body.content));
 }
+
+const CARRIED = '&s=';
+
+/** What follows the link to a run, so that it opens where its challenge is not known. Empty if it would be too long. */
+export function carryScene(scene: Scene): string {
+  const made = writeSceneLink(scene);
+  return made.ok ? made.fragment.replace(MARK, CARRIED) : '';
+}
+
+export const carriedScene = (link: string): Read<{ readonly scene: Scene }> =>
+  readSceneLink(`${MARK}${link.split(CARRIED)[1] ?? ''}`);

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { handInQuery, writeHandIn } from '../../lab/hand-in.ts';
 import { readRecording } from '../../lab/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../lab/scene-format.ts';
+import { carryScene } from '../../lab/scene-link.ts';
 import { CHALLENGES } from '../../lessons/catalogue.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import { Icon } from '../chart/icon.tsx';
@@ -12,6 +13,7 @@ import { addressOf, copyText } from '../session/page-link.ts';
 import { useSession, useSessionState } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { backTo, openSceneNamed } from '../scenes/scene-player.ts';
+import { isOwn } from '../scenes/own-scenes.ts';
 import { LinkNote } from '../teach/link-note.tsx';
 import { noteSolved } from './progress.ts';
 import { useAttempt } from './umpire.ts';
@@ -161,7 +163,7 @@ function Result({ scene, challenge }: Props) {
   const copy = async () => {
     const made = await session.link();
     if (!made.ok) return setSaid(made.reason);
-    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}`;
+    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
     const copied = await copyText(address);
     return setSaid(copied ? `Copied. The link has ${address.length} characters.` : address);
   };

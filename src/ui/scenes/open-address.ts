@@ -5,7 +5,7 @@ import type { Done } from '../../browser/session-types.ts';
 import { findHandIns } from '../../lab/hand-in.ts';
 import { isLink } from '../../lab/is-link.ts';
 import { refuse } from '../../lab/recording-format.ts';
-import { isSceneLink, readSceneLink } from '../../lab/scene-link.ts';
+import { carriedScene, isSceneLink, readSceneLink } from '../../lab/scene-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { sceneNamed } from './known-scenes.ts';
 import { keepScene } from './own-scenes.ts';
@@ -44,8 +44,11 @@ export function openRun(text: string): Done {
   const [found = refuse('This link has no run in it.')] = findHandIns(text, '');
   if (!found.ok) return found;
   const id = found.handIn.challenge ?? '';
-  const read = sceneNamed(id);
-  if (read.ok && read.scene.challenge !== null) void openHandIn(read.scene, found.handIn);
+  const known = sceneNamed(id);
+  // The learner may have changed the challenge in the link, so it comes second and is not kept.
+  const read = known.ok ? known : carriedScene(text);
+  if (read.ok && read.scene.id === id && read.scene.challenge !== null)
+    void openHandIn(read.scene, found.handIn);
   else
     return refuse(
       `This is a run of the challenge ${id.slice(0, 40)}, which this browser does not know. Open the challenge’s own link or file first.`,

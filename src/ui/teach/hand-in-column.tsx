@@ -9,7 +9,9 @@ import type { Scene } from '../../lab/scene-format.ts';
 import { clock, plural } from '../../projections/words/format.ts';
 import { Icon } from '../chart/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';
-import { openSceneNamed } from '../scenes/scene-player.ts';
+import { sceneNamed } from '../scenes/known-scenes.ts';
+import { keepScene } from '../scenes/own-scenes.ts';
+import { openScene } from '../scenes/scene-player.ts';
 import { reportFailure } from '../session/viewer-store.ts';
 import { useHandIns } from './hand-in-store.ts';
 
@@ -30,6 +32,12 @@ export function HandInColumn({ scene, handIn }: Props) {
       <h2 className="lesson-head">{grade === null ? 'Replaying the run.' : headOf(grade)}</h2>
       <Goals goals={challenge.goals} met={grade?.goals ?? []} />
       {reason !== null && <p className="lesson-say">{reason}</p>}
+      {!sceneNamed(scene.id).ok && (
+        <p className="lesson-rule">
+          The challenge came with this link. To grade the run against your own file, add both to
+          Hand-ins.
+        </p>
+      )}
       {grade !== null && (
         <dl className="result">
           {grade.rule !== null && (
@@ -60,7 +68,11 @@ export function HandInColumn({ scene, handIn }: Props) {
           </li>
         ))}
       </ol>
-      <button type="button" className="big-button" onClick={() => void openSceneNamed(scene.id)}>
+      <button
+        type="button"
+        className="big-button"
+        onClick={() => void openScene(keepScene(scene), {})}
+      >
         <Icon name="play" />
         <strong>Try it yourself</strong>
       </button>

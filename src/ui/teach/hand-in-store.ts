@@ -4,7 +4,9 @@ import { create } from 'zustand';
 import { gradeAll } from '../../browser/replays.ts';
 import type { Grade } from '../../lab/grade.ts';
 import { findHandIns, type FoundHandIn } from '../../lab/hand-in.ts';
+import { readSceneText } from '../../lab/scene-text.ts';
 import { knownChallenges } from '../scenes/known-scenes.ts';
+import { keepScene, useOwnScenes } from '../scenes/own-scenes.ts';
 import { reportFailure } from '../session/viewer-store.ts';
 
 export interface HandedIn {
@@ -15,7 +17,13 @@ export interface HandedIn {
   readonly grade: Grade | null;
 }
 
-export const useHandIns = create<{ readonly runs: readonly HandedIn[] }>()(() => ({ runs: [] }));
+interface HandIns {
+  readonly runs: readonly HandedIn[];
+  /** The title of the challenge whose file was added last. */
+  readonly taken: string | null;
+}
+
+export const useHandIns = create<HandIns>()(() => ({ runs: [], taken: null }));
 
 let stop = new AbortController();
 
@@ -23,21 +31,50 @@ let stop = new AbortController();
 export function addHandIns(
   texts: readonly { readonly name: string; readonly text: string }[],
 ): void {
+  const all = texts.flatMap(({ name, text }) =>
+    take(text, name).map((found) => ({ found, source: name, grade: null })),
+  );
   const before = useHandIns.getState().runs;
   const known = new Set(before.map(keyOf));
   const added: HandedIn[] = [];
-  for (const { name, text } of texts)
-    for (const found of findHandIns(text, name.replace(/(?:\.loom)?\.\w+$/, ''))) {
-      const run = { found, source: name, grade: null };
-      if (known.has(keyOf(run))) continue;
-      known.add(keyOf(run));
-      added.push(run);
-    }
+  for (const run of all) {
+    if (!known.has(keyOf(run))) added.push(run);
+    known.add(keyOf(run));
+  }
   useHandIns.setState({ runs: [...before, ...added] });
+  gradeRuns(added);
+}
+
+/** The runs in a text. A challenge's own file has none: it is kept, to judge them. */
+function take(text: string, name: string): FoundHandIn[] {
+  if (!/^script:|"script":/m.test(text))
+    return findHandIns(text, name.replace(/(?:\.loom)?\.\w+$/, ''));
+  const read = readSceneText(text);
+  if (!read.ok) return [{ ...read, by: name }];
+  keepScene(read.scene);
+  useHandIns.setState({ taken: read.scene.title });
+  return [];
+}
+
+// A challenge that is new or changed judges its runs again.
+useOwnScenes.subscribe(({ scenes }, before) => {
+  const fresh = scenes.filter(
+    (scene) => scene.challenge !== null && !before.scenes.includes(scene),
+  );
+  const isStale = ({ found }: HandedIn) =>
+    found.ok && fresh.some(({ id }) => id === (found.handIn.challenge ?? id));
+  const runs = useHandIns
+    .getState()
+    .runs.map((run) => (isStale(run) ? { ...run, grade: null } : run));
+  useHandIns.setState({ runs });
+  gradeRuns(runs.filter(isStale));
+});
+
+function gradeRuns(runs: readonly HandedIn[]): void {
   void gradeAll(
-    added.map(({ found }) => found),
+    runs.map(({ found }) => found),
     knownChallenges(),
-    { told: (index, grade) => note(before.length + index, grade), signal: stop.signal },
+    { told: (index, grade) => note(runs[index], grade), signal: stop.signal },
   ).catch(reportFailure);
 }
 
@@ -46,9 +83,9 @@ const keyOf = ({ found, source }: HandedIn): string =>
     ? JSON.stringify([found.by, found.handIn.challenge, found.handIn.moment])
     : JSON.stringify([found.by, found.reason, source]);
 
-const note = (at: number, grade: Grade): void =>
+const note = (graded: HandedIn | undefined, grade: Grade): void =>
   useHandIns.setState(({ runs }) => ({
-    runs: runs.map((run, i) => (i === at ? { ...run, grade } : run)),
+    runs: runs.map((run) => (run === graded ? { ...run, grade } : run)),
   }));
 
 export function clearHandIns(): void {

@@ -7,13 +7,14 @@ import { Button } from '../chart/button.tsx';
 import { offerFile } from '../clusters/say-done.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { knownChallenges } from '../scenes/known-scenes.ts';
+import { useOwnScenes } from '../scenes/own-scenes.ts';
 import { openHandIn } from '../scenes/scene-player.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { addHandIns, clearHandIns, useHandIns, type HandedIn } from './hand-in-store.ts';
 import './teach.css';
 
 export function HandIns() {
-  const { runs } = useHandIns();
+  const { runs, taken } = useHandIns();
   const graded = runs.filter(({ grade }) => grade !== null);
   return (
     <div className="teach-page">
@@ -29,6 +30,7 @@ export function HandIns() {
           judges it again. Nothing leaves this browser.
         </p>
         <Inbox />
+        {taken !== null && <p role="status">Added your challenge “{taken}”</p>}
         {runs.length > 0 && (
           <>
             <div className="teach-line">
@@ -153,7 +155,8 @@ const HEADS = [
 ];
 
 function Table({ runs }: { runs: readonly HandedIn[] }) {
-  const [scenes] = useState(knownChallenges);
+  const [known] = useState(knownChallenges);
+  const scenes = [...useOwnScenes().scenes, ...known];
   const grades = gradesOf(runs);
   const equal = new Map(equalRuns(grades).map((names, i) => [grades[i], names]));
   return (
