@@ -91,6 +91,11 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.getByLabel('Your name').fill('Mia Park');
   await page.getByRole('button', { name: 'Copy the link to hand in' }).click();
   await expect(page.locator('.result-said')).toContainText('Copied.');
+  await expect(page.getByRole('button', { name: 'Present' })).toBeHidden();
+  await page.reload();
+  await expect(page.getByText('You solved this before')).toBeVisible();
+  await page.getByRole('button', { name: 'All tools' }).click();
+  await expect(page.locator('.desk .challenge')).toContainText('0 of 4 actions');
 });
 
 /** Presses Tab until the focus is on what has this name. */

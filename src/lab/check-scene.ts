@@ -19,7 +19,7 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
   const failed = steps.find((step) => !step.ok);
   if (failed !== undefined && !failed.ok) return [{ ok: false, says: failureWords(failed) }];
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
-  const count = `${steps.length} steps come about`;
+  const count = plural(steps.length, 'step happens', 'steps happen');
   return [
     {
       ok: true,

@@ -48,6 +48,7 @@ test('texts come in the first language that they have', () => {
 
 test('a goal for the end counts only while it holds', async () => {
   const says = (await checkScene(sceneOf(SOURCE))).map((finding) => finding.says);
+  expect(says).toContain('1 step happens');
   // With a leader there is rest, and the goal does not hold; without one there is no rest.
   expect(says).toContain('solution 1: not solved: There is no leader');
 });
@@ -68,6 +69,17 @@ test('the referee refuses what is not allowed, and counts what is done', async (
   expect(await reasonOf('kill s2')).toBe(
     'This attempt is over: A store was destroyed. Start again.',
   );
+});
+
+test('the referee says when the time ends, and why an attempt is over in whole sentences', async () => {
+  const never = [{ text: 'Too early', when: "key('a').exists" }];
+  const challenge = { ...SOURCE.challenge!, never, budget: { time: '60s' } };
+  const { lab, referee } = await playScene(sceneOf({ ...SOURCE, challenge }));
+  for (const line of ['put a 1', 'wait 1s']) await lab.run(line);
+  expect(await lab.run('kill s1')).toMatchObject({
+    reason: 'This attempt is over: Too early. Start again.',
+  });
+  expect(referee?.attempt.endsAt).toBe(60_000);
 });
 
 test('a recording that is replayed is judged in the same way', async () => {

@@ -4,6 +4,7 @@
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import { BadArgument, type Expression, type Vocabulary } from '../base/expression.ts';
+import { withStop } from '../projections/words/format.ts';
 import type { World } from '../projections/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
@@ -26,9 +27,11 @@ export interface Attempt {
   readonly failed: string | null;
   /** Milliseconds; null: it is not solved. */
   readonly solvedAt: number | null;
+  /** Milliseconds at which the time is over; null: there is no limit. */
+  readonly endsAt: number | null;
 }
 
-const FRESH = { broken: [], actions: 0, rule: null, failed: null, solvedAt: null };
+const FRESH = { broken: [], actions: 0, rule: null, failed: null, solvedAt: null, endsAt: null };
 
 /** What goals can ask beside the vocabulary of conditions. */
 export function refereeFunctions(verdicts: () => readonly Verdict[]): Vocabulary['functions'] {
@@ -70,7 +73,6 @@ export class Referee {
   readonly #bench = new Bench();
   /** Commands of the script that are still to come; after the last one the visitor acts. */
   #before: number;
-  #startedAt: number | null = null;
   #attempt: Attempt;
 
   /** Judges need every record of a journal, so a referee is there from its first one. */
@@ -107,7 +109,7 @@ export class Referee {
     const { allow, budget, rules } = this.#challenge;
     const { actions, failed, rule, solvedAt } = this.#attempt;
     if (solvedAt !== null) return 'The challenge is solved. Start again to try another way.';
-    if (failed !== null) return `This attempt is over: ${failed} Start again.`;
+    if (failed !== null) return `This attempt is over: ${withStop(failed)} Start again.`;
     if (command.type === 'mutate') {
       if (!rules.some((each) => ruleIdOf(each.rule) === command.rule))
         return 'You cannot break this rule here.';
@@ -128,7 +130,6 @@ export class Referee {
       if (event.type === 'command/given') this.#before -= 1;
       return;
     }
-    this.#startedAt ??= at;
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
     if (event.type === 'command/given') this.#count(event.command);
     if (found.length > 0) {
@@ -150,7 +151,9 @@ export class Referee {
     const wrong = this.#never.findIndex((when) => this.#holds(when));
     if (wrong >= 0) return this.#change({ failed: never[wrong]?.text ?? '' });
     const limit = budget.time === null ? null : durationOf(budget.time);
-    if (limit !== null && at - (this.#startedAt ?? at) > limit)
+    if (limit !== null && this.#attempt.endsAt === null)
+      this.#change({ endsAt: (at + limit) / 1000 });
+    if (at / 1000 > (this.#attempt.endsAt ?? Infinity))
       return this.#change({ failed: 'The time is over.' });
     const met = this.#attempt.goals.map((was, i) => {
       const goal = this.#goals[i];

@@ -78,3 +78,6 @@ export function percent(perMillion: number): string {
   const text = (perMillion / 10_000).toFixed(4).replace(/\.?0+$/, '');
   return `${text}%`;
 }
+
+/** With a full stop, unless it has an end already. */
+export const withStop = (text: string): string => (/[.?!]$/.test(text) ? text : `${text}.`);

@@ -57,6 +57,8 @@ function kindNow() {
     phone: width < 900,
     /** The right panel is a drawer. */
     drawer: width < 1240,
+    /** More than three stores and their logs do not fit between a lesson and the right panel. */
+    crowded: width < 1560,
     /** The guide has room beside the stage. */
     guideFits: width >= 1240,
     /** The tape does without its axis, and the console line is hidden. */

@@ -15,7 +15,10 @@ import { act } from '../session/tools.ts';
 import { backTo, openSceneNamed } from '../scenes/scene-player.ts';
 import { isOwn } from '../scenes/own-scenes.ts';
 import { LinkNote } from '../teach/link-note.tsx';
-import { noteSolved } from './progress.ts';
+import { useViewer } from '../session/viewer-store.ts';
+import { Budget } from './challenge-tools.tsx';
+import { CloseTools } from './close-tools.tsx';
+import { noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from './umpire.ts';
 import './challenge.css';
 
@@ -26,6 +29,7 @@ interface Props {
 
 export function ChallengeColumn({ scene, challenge }: Props) {
   const attempt = useAttempt((state) => state.attempt);
+  const tools = useViewer((viewer) => viewer.lessonTools);
   const solved = attempt !== null && attempt.solvedAt !== null;
   const failed = attempt?.failed ?? null;
   const session = useSession();
@@ -56,6 +60,8 @@ export function ChallengeColumn({ scene, challenge }: Props) {
       ) : (
         failed === null && (
           <>
+            {tools && <Budget most={challenge.budget.actions} />}
+            <SolvedBefore id={scene.id} />
             <Rules challenge={challenge} off={attempt?.rule ?? null} />
             <Hints hints={challenge.hints} />
           </>
@@ -64,6 +70,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
       <p className="lesson-foot">
         {solved ? 'The link replays your whole run.' : 'This challenge has a cluster of its own.'}
       </p>
+      <CloseTools />
     </section>
   );
 }
@@ -84,6 +91,18 @@ export function Goals({ goals, met }: GoalsProps) {
         </li>
       ))}
     </ul>
+  );
+}
+
+/** A run does not outlast a reload; that it was solved does. */
+function SolvedBefore({ id }: { id: string }) {
+  const before = useProgress(({ challenges }) => id in challenges);
+  const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);
+  if (!before || !fresh) return null;
+  return (
+    <p className="lesson-rule">
+      You solved this before. This is a new attempt: solve it again if you need a link to hand in.
+    </p>
   );
 }
 

@@ -1,6 +1,7 @@
 // What may be done in a challenge, and how often still.
 
-import { Fragment } from 'react';
+import { Fragment, useState } from 'react';
+import { bytesOf } from '../../base/bytes.ts';
 import type { Challenge } from '../../lab/scene-format.ts';
 import { recentWrites } from '../../projections/facts/writes.ts';
 import { brokenWords } from '../../projections/words/broken-words.ts';
@@ -9,6 +10,8 @@ import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { Button } from '../chart/button.tsx';
 import { Icon, type IconName } from '../chart/icon.tsx';
+import { isOwn } from '../scenes/own-scenes.ts';
+import { useScene } from '../scenes/scene-store.ts';
 import { useLive, useModel, useSession, useSessionState } from '../session/live.ts';
 import { act, runLine } from '../session/tools.ts';
 import { useViewer, type Tool } from '../session/viewer-store.ts';
@@ -67,6 +70,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const { playing } = useSessionState();
   const inHand = useViewer((viewer) => viewer.tool);
   const { allow } = challenge;
+  const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
   return (
     <div className="challenge-tools" role="toolbar" aria-label="What you may do">
       <Button
@@ -87,9 +91,58 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
           {word}
         </Button>
       ))}
-      <ClientTools allow={allow} />
+      {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
+      <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
       <Budget most={challenge.budget.actions} />
     </div>
+  );
+}
+
+const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
+
+/** Loom's challenges are made for the keys that the buttons suggest. A teacher's may need any key and value. */
+function KeyTools({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const clients = useModel(asksOf);
+  const [name, setName] = useState(clients[0]?.read ?? 'ann');
+  const [value, setValue] = useState('1');
+  const key = bytesOf(name.trim());
+  const requests = [
+    { type: 'put', key, value: bytesOf(value.trim()) },
+    { type: 'get', key },
+  ] as const;
+  return (
+    <>
+      <label>
+        Key{' '}
+        <input className="input" value={name} onChange={({ target }) => setName(target.value)} />
+      </label>
+      {allow.includes('put') && (
+        <label>
+          Value{' '}
+          <input
+            className="input"
+            value={value}
+            onChange={({ target }) => setValue(target.value)}
+          />
+        </label>
+      )}
+      {clients.flatMap(({ client, alone }) =>
+        requests
+          .filter(({ type }) => allow.includes(type))
+          .map((request) => (
+            <Button
+              key={`${client} ${request.type}`}
+              icon={request.type === 'put' ? 'send' : 'eye'}
+              disabled={key === ''}
+              onClick={() => void act(session, { type: 'request', client, request })}
+            >
+              {alone ? '' : `${client}: `}
+              {request.type === 'put' ? 'Write' : 'Read'}
+            </Button>
+          )),
+      )}
+    </>
   );
 }
 
@@ -131,12 +184,21 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   });
 }
 
-function Budget({ most }: { most: number | null }) {
+export function Budget({ most }: { most: number | null }) {
   const actions = useAttempt((state) => state.attempt?.actions ?? 0);
-  if (most === null) return null;
+  const endsAt = useAttempt((state) => state.attempt?.endsAt ?? null);
+  const left = useModel(
+    (_world, now) =>
+      endsAt === null ? null : Math.max(0, Math.ceil((endsAt - now / 1000) / 1000)),
+    [endsAt],
+  );
+  const time = left !== null && <span>{left} s left</span>;
+  if (most === null) return time && <div className="budget">{time}</div>;
   return (
     <div className="budget">
-      {actions} of {most} actions
+      <span>
+        {actions} of {most} actions{time && <>, {time}</>}
+      </span>
       <span className="lesson-dots" aria-hidden="true">
         {Array.from({ length: most }, (_, i) => (
           <i key={i} data-done={i < actions} />

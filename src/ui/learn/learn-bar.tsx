@@ -5,6 +5,7 @@ import { Button } from '../chart/button.tsx';
 import { Icon, Logo } from '../chart/icon.tsx';
 import { useScreenKind } from '../chart/use-size.ts';
 import { beginTalk } from '../present/talk.ts';
+import { useScene } from '../scenes/scene-store.ts';
 import { ShareButton } from '../shell/share.tsx';
 import { setTheme, setViewer, useViewer } from '../session/viewer-store.ts';
 
@@ -20,6 +21,7 @@ interface Props {
 
 export function LearnBar({ back, onBack, group, title, share = false, children }: Props) {
   const theme = useViewer((viewer) => viewer.theme);
+  const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
   return (
     <header className="top-bar learn-bar">
@@ -44,7 +46,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
       </div>
       <div className="top-right">
         {children}
-        {!phone && (share || back === undefined) && (
+        {!phone && !challenge && (share || back === undefined) && (
           <Button look="plain" icon="stage" onClick={beginTalk}>
             Present
           </Button>

@@ -93,7 +93,7 @@ export function LearnScreen() {
       data-tape={tape || undefined}
     >
       {scene === null ? <PlainBar /> : <LessonBar />}
-      {scene === null ? <FirstVisit /> : <Column />}
+      {scene === null ? <FirstVisit /> : <SceneColumn />}
       <main className="learn-picture" aria-label="Cluster">
         <Notices />
         {challenge === null ? world && <BrokenChip /> : <RefereeChip />}
@@ -122,7 +122,8 @@ function useOpenChallenge(): Challenge | null {
   return attempt === null || phase === 'coming' ? null : (scene?.challenge ?? null);
 }
 
-function Column() {
+/** The words of a lesson, of its challenge, or of a run that was handed in. */
+export function SceneColumn() {
   const scene = useScene((state) => state.scene);
   const challenge = useOpenChallenge();
   const handIn = useScene((state) => state.handIn);

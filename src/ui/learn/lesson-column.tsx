@@ -19,15 +19,15 @@ import {
 } from '../scenes/scene-player.ts';
 import { useScene, type SceneState } from '../scenes/scene-store.ts';
 import { LinkNote } from '../teach/link-note.tsx';
+import { CloseTools } from './close-tools.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
 import { Terms } from './terms.tsx';
-import { setViewer, useViewer } from '../session/viewer-store.ts';
+import { setViewer } from '../session/viewer-store.ts';
 import './learn.css';
 
 export function LessonColumn() {
   const state = useScene();
   const { scene, steps } = state;
-  const tools = useViewer((viewer) => viewer.lessonTools);
   useEffect(() => listenToPages(), []);
   useNoted(state);
   if (scene === null) return null;
@@ -44,15 +44,7 @@ export function LessonColumn() {
         <Words {...state} />
       </div>
       <p className="lesson-foot">{footOf(state, steps.length === scene.script.length)}</p>
-      {tools && (
-        <button
-          type="button"
-          className="lesson-link"
-          onClick={() => setViewer({ lessonTools: false })}
-        >
-          Close the tools
-        </button>
-      )}
+      <CloseTools />
     </section>
   );
 }

@@ -11,7 +11,7 @@ import { ConsoleLine } from '../client/console-line.tsx';
 import { ToolsBar } from '../client/tools-bar.tsx';
 import { BrokenStrip } from '../faults/broken-strip.tsx';
 import { toolKind } from '../faults/tool-work.ts';
-import { LessonColumn } from '../learn/lesson-column.tsx';
+import { SceneColumn } from '../learn/learn-screen.tsx';
 import { RightPanel } from '../panel/right-panel.tsx';
 import { RuleBanners } from '../raft/rule-banners.tsx';
 import { useModel } from '../session/live.ts';
@@ -43,13 +43,21 @@ function useRail(guideFits: boolean): boolean {
   return !scene && (wanted ?? (guideFits && small && !wide && !bank));
 }
 
+function useDrawer({ drawer, crowded }: ScreenKind): boolean {
+  const scene = useInScene();
+  const small = useModel(isSmallRing);
+  return drawer || (crowded && scene && !small);
+}
+
 /** The cursor carries the tool in hand. */
 const cursorStyle = (tool: Tool) =>
   ({ '--tool-cursor': iconCursor(toolKind(tool).icon) }) as CSSProperties;
 
-function DeskScreen({ drawer, guideFits, low }: ScreenKind) {
+function DeskScreen(kind: ScreenKind) {
+  const { guideFits, low } = kind;
   const railOpen = useRail(guideFits);
   const scene = useInScene();
+  const drawer = useDrawer(kind);
   const visitorActs = useVisitorActs();
   const panelOpen = useViewer((viewer) => viewer.panelOpen);
   const tool = useViewer((viewer) => viewer.tool);
@@ -61,7 +69,7 @@ function DeskScreen({ drawer, guideFits, low }: ScreenKind) {
       style={tool === null ? undefined : cursorStyle(tool)}
     >
       <TopBar phone={false} />
-      {scene ? <LessonColumn /> : railOpen ? <Guide /> : <ClosedRail />}
+      {scene ? <SceneColumn /> : railOpen ? <Guide /> : <ClosedRail />}
       <main className="centre" aria-label="Cluster">
         <RuleBanners />
         <Stage headline={!railOpen && !scene} phone={false} />

@@ -29,7 +29,7 @@ import { useModel } from '../session/live.ts';
 import { useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Sheet } from '../session/viewer-store.ts';
 import { PastBanner } from '../tape/past-banner.tsx';
-import { LessonColumn } from '../learn/lesson-column.tsx';
+import { SceneColumn } from '../learn/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../scenes/scene-store.ts';
 import { TapeDeck } from '../tape/tape-deck.tsx';
 import { makeNarration, TryNext } from './guide.tsx';
@@ -74,7 +74,7 @@ export function PhoneScreen() {
         {visitorActs && <UndoToast />}
         <BrokenStrip always={false} />
       </main>
-      {scene ? <LessonColumn /> : <Caption />}
+      {scene ? <SceneColumn /> : <Caption />}
       <TapeDeck phone />
       {(sheet !== 'stage' || inspects) && (
         <div className="sheet">

@@ -9,6 +9,7 @@ import type { Scene } from '../../lab/scene-format.ts';
 import { clock, plural } from '../../projections/words/format.ts';
 import { Icon } from '../chart/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';
+import { CloseTools } from '../learn/close-tools.tsx';
 import { sceneNamed } from '../scenes/known-scenes.ts';
 import { keepScene } from '../scenes/own-scenes.ts';
 import { openScene } from '../scenes/scene-player.ts';
@@ -77,6 +78,7 @@ export function HandInColumn({ scene, handIn }: Props) {
         <strong>Try it yourself</strong>
       </button>
       <p className="lesson-foot">Loom has replayed this run and judged it again.</p>
+      <CloseTools />
     </section>
   );
 }
