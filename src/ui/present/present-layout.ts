@@ -106,6 +106,8 @@ const shrunk = ({ x, y, width, height }: Box): Box => ({
 export interface Saying {
   readonly head: string | null;
   readonly lines: readonly string[];
+  /** The place of the line that the class chose. */
+  readonly marked?: number;
 }
 
 export interface Fitted {

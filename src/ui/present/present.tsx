@@ -20,10 +20,11 @@ import {
   fitted,
   LINE_GAP,
   LINE_HEIGHT,
+  unitOf,
   wordsAboveBank,
   type Saying,
 } from './present-layout.ts';
-import { isQuestionShown, sayingOf } from './sayings.ts';
+import { isQuestionShown, markedOf, sayingOf } from './sayings.ts';
 import { listenInTalk } from './talk-keys.ts';
 import { back, choose, endTalk, onward, toggleBlack, toggleSpot, useTalk } from './talk.ts';
 import { wallModel } from './wall-model.ts';
@@ -44,10 +45,12 @@ export function Present() {
       className="present stage"
       aria-label="Cluster"
       ref={ref}
+      style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
       data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
     >
       <SceneMarks />
       {size !== null && size.height > 0 && <Wall size={size} />}
+      {scene !== null && phase === 'running' && <p className="present-runs">Running …</p>}
       <TalkButtons />
       {spot && <Spotlight />}
       {black && <div className="present-black" aria-label="Black screen" onClick={toggleBlack} />}
@@ -61,10 +64,10 @@ function Wall({ size }: { size: Size }) {
   const names = useModel(namesOf);
   const pinned = usePinned();
   const scene = useScene();
-  const { heard, chosen } = useTalk();
+  const { chosen } = useTalk();
   const plain = useModel(plainVisit);
   const live = { head: plain.head, lines: plain.say === null ? [] : [plain.say] };
-  const saying = sayingOf(scene, heard, live);
+  const saying = sayingOf(scene, chosen, live);
   const accounts = scene.scene?.cluster.accounts ?? pinned;
   const { unit, words, picture } = useMemo(
     () => arrangePresent(size, names === '' ? [] : names.split(' ')),
@@ -77,7 +80,7 @@ function Wall({ size }: { size: Size }) {
         <BankWall keys={accounts} unit={unit} />
       </>
     );
-  const isOpen = isQuestionShown(scene, heard) && scene.asking;
+  const isOpen = isQuestionShown(scene) && scene.asking;
   return (
     <>
       <CardsPicture
@@ -86,7 +89,7 @@ function Wall({ size }: { size: Size }) {
         layout={picture}
         lines={false}
         make={wallModel}
-        parts={partsOf(scene, heard, chosen)}
+        parts={partsOf(scene, chosen)}
         onAnswer={isOpen ? choose : undefined}
       />
       <Words saying={saying} unit={unit} box={words} />
@@ -109,19 +112,21 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
   return (
     <div className="present-words" role="status" aria-live="polite" style={style}>
       {saying.head !== null && <h1>{saying.head}</h1>}
-      {saying.lines.map((line) => (
-        <p key={line}>{line}</p>
+      {saying.lines.map((line, i) => (
+        <p key={line} data-chosen={i === saying.marked || undefined}>
+          {line}
+        </p>
       ))}
     </div>
   );
 }
 
 /** Stores that are answers are framed; what the class chose has dashes, and the right one is green. */
-function partsOf(state: SceneState, heard: number | null, chosen: string | null): Parts {
-  const { scene, steps, phase, answers, world, asking } = state;
+function partsOf(state: SceneState, chosen: string | null): Parts {
+  const { scene, steps, phase, world } = state;
   const ask = scene?.script[steps.length]?.ask;
-  if (ask && isQuestionShown(state, heard)) {
-    const marked = asking ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null);
+  if (ask && isQuestionShown(state)) {
+    const marked = markedOf(state, chosen);
     return Object.fromEntries(
       ask.options.map(({ id }) => [id, { part: id === marked ? 'chosen' : 'option', tag: null }]),
     );

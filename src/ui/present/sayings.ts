@@ -8,10 +8,20 @@ import type { Saying } from './present-layout.ts';
 
 const SHORT = 30;
 
-/** `S2, S3 or neither?` where that is short, else each answer on a line of its own. */
+const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
+
+/** The key of each answer: 2 for S2, and 0, 9, 8 for what is beside stores; else they are counted. */
+export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
+  const others = options.filter(({ id }) => storeNumber(id) === undefined);
+  if (others.length === options.length) return options.map((_, i) => `${i + 1}`);
+  return options.map((option) => storeNumber(option.id) ?? '098'.charAt(others.indexOf(option)));
+}
+
+/** `S2, S3 or neither?` where that is short and the cards show the choice, else each answer on a line with its key. */
 export function optionLines(
   { options }: Pick<Ask, 'options'>,
   say = (text: string) => text,
+  chosen: string | null = null,
 ): string[] {
   const texts = options.map(({ text }) => say(text));
   const [first = '', ...others] = texts.map((text, i) =>
@@ -19,14 +29,15 @@ export function optionLines(
   );
   const last = others.pop();
   const joined = `${[first, ...others].join(', ')} or ${last}?`;
-  return last !== undefined && joined.length <= SHORT ? [joined] : texts.map((text) => `– ${text}`);
+  const keys = optionKeys({ options });
+  const onCards = storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
+  return onCards && joined.length <= SHORT
+    ? [joined]
+    : texts.map((text, i) => `[${keys[i]}] ${text}`);
 }
 
 /** The question is what stands on the wall: what led to it has been read. */
-export const isQuestionShown = (
-  { asking, phase, scene, steps }: SceneState,
-  heard: number | null,
-): boolean => {
+export const isQuestionShown = ({ asking, phase, scene, steps, heard }: SceneState): boolean => {
   const next = scene?.script[steps.length];
   if (!next?.ask || (!asking && phase !== 'running')) return false;
   return phase === 'running' || hasNothingToHear(steps.at(-1)) || heard === steps.length;
@@ -35,7 +46,7 @@ export const isQuestionShown = (
 const hasNothingToHear = (step: StepDone | undefined): boolean =>
   step === undefined || step.answer !== null;
 
-export function sayingOf(state: SceneState, heard: number | null, live: Saying): Saying {
+export function sayingOf(state: SceneState, chosen: string | null, live: Saying): Saying {
   const { scene, steps, phase, failure, touched, world, answers } = state;
   const step = steps.at(-1);
   if (scene === null) return live;
@@ -51,12 +62,26 @@ export function sayingOf(state: SceneState, heard: number | null, live: Saying):
   const next = scene.script[steps.length];
   // The teacher's own sentence, of a class link.
   const noted = state.note !== null && steps.length <= state.note.until ? [state.note.text] : [];
-  if (next?.ask && isQuestionShown(state, heard))
-    return { head: say(next.ask.question), lines: [...optionLines(next.ask, say), ...noted] };
+  if (next?.ask && isQuestionShown(state)) {
+    const saying = questionOf(next.ask, say, markedOf(state, chosen));
+    return { ...saying, lines: [...saying.lines, ...noted] };
+  }
   const own = answerTo(scene.script[steps.length - 1], answers[step.id] ?? null);
   const isWrong = own !== null && own.id !== step.answer && own.why !== null;
   if (phase === 'coming' && steps.length === 0) return { head: scene.title, lines: [] };
   return { head: step.title, lines: [isWrong ? say(own.why ?? '') : step.say] };
+}
+
+/** What the class chose stays marked while the answer plays. */
+export const markedOf = (
+  { asking, answers, scene, steps }: SceneState,
+  chosen: string | null,
+): string | null => (asking ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null));
+
+function questionOf(ask: Ask, say: (text: string) => string, chosen: string | null): Saying {
+  const lines = optionLines(ask, say, chosen);
+  const marked = lines.length > 1 ? ask.options.findIndex(({ id }) => id === chosen) : -1;
+  return { head: say(ask.question), lines, marked };
 }
 
 const answerTo = (step: Step | undefined, id: string | null) =>

@@ -1,10 +1,10 @@
 // The keys of a talk, as the remotes of Logitech (R400, R500) and Kensington send them. They are heard before all others;
 // the letters of the faults stay what they are.
 
-import type { Ask } from '../../lab/scene-format.ts';
 import { useScene } from '../scenes/scene-store.ts';
 import type { Live } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
+import { optionKeys } from './sayings.ts';
 import {
   back,
   choose,
@@ -34,20 +34,11 @@ const KEYS: Readonly<Record<string, Act>> = {
   Z: toggleSpot,
 };
 
-/** The key that stands for an answer: 2 for S2, 0 for what is beside stores; else they are counted. */
-export function optionOfKey({ options }: Pick<Ask, 'options'>, key: string): string | null {
-  const stores = options.some(({ id }) => /^s\d$/.test(id));
-  const found = options.find(
-    ({ id }, i) => key === (/^s(\d)$/.exec(id)?.[1] ?? (stores ? '0' : `${i + 1}`)),
-  );
-  return found?.id ?? null;
-}
-
 function actOf(key: string): Act | null {
   const { scene, asking, steps } = useScene.getState();
   const ask = asking ? (scene?.script[steps.length]?.ask ?? null) : null;
-  const option = ask === null ? null : optionOfKey(ask, key);
-  if (option !== null) return () => choose(option);
+  const option = ask?.options[optionKeys(ask).indexOf(key)];
+  if (option !== undefined) return () => choose(option.id);
   // In the plain cluster it runs or stops time.
   if (key === ' ') return scene === null ? null : onward;
   return KEYS[key] ?? null;

@@ -2,8 +2,9 @@
 
 import { create } from 'zustand';
 import { answer, nextStep, previousStep } from '../scenes/scene-player.ts';
-import { useScene } from '../scenes/scene-store.ts';
+import { setScene, useScene } from '../scenes/scene-store.ts';
 import type { Live } from '../session/live.ts';
+import { useViewer } from '../session/viewer-store.ts';
 import { lookAtPrevious, runToNext } from '../tape/run-on.ts';
 import { isQuestionShown } from './sayings.ts';
 
@@ -12,8 +13,6 @@ interface Talk {
   readonly black: boolean;
   /** The pointer is a spotlight. */
   readonly spot: boolean;
-  /** After so many steps what led to the question has been read. */
-  readonly heard: number | null;
   /** What the class has chosen, by the id of the option. */
   readonly chosen: string | null;
 }
@@ -28,7 +27,6 @@ export const useTalk = create<Talk>()(() => ({
   on: isAsked(),
   black: false,
   spot: false,
-  heard: null,
   chosen: null,
 }));
 
@@ -43,12 +41,23 @@ function noteInAddress(on: boolean): void {
 }
 
 export function beginTalk(): void {
+  removeEventListener('keydown', resume);
   noteInAddress(true);
   setTalk({ on: true, black: false, spot: false, chosen: null });
   fullScreen();
 }
 
+/** One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always. */
+function resume(event: KeyboardEvent): void {
+  const { courseOpen, teaching } = useViewer.getState();
+  if (event.key !== 'F5' || event.ctrlKey || courseOpen || teaching !== null) return;
+  if (useScene.getState().scene?.challenge) return;
+  event.preventDefault();
+  beginTalk();
+}
+
 export function endTalk(): void {
+  addEventListener('keydown', resume);
   noteInAddress(false);
   setTalk({ on: false, black: false, spot: false });
   if (document.fullscreenElement !== null) void document.exitFullscreen();
@@ -73,21 +82,21 @@ export function choose(option: string): void {
 export function onward(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return void runToNext(live);
-  const { heard, chosen } = useTalk.getState();
+  const { chosen } = useTalk.getState();
   if (!scene.asking || scene.touched) return nextStep();
-  if (!isQuestionShown(scene, heard)) return setTalk({ heard: scene.steps.length, chosen: null });
-  answer(chosen);
   setTalk({ chosen: null });
+  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
+  answer(chosen);
 }
 
 export function back(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return lookAtPrevious(live);
-  const { heard } = useTalk.getState();
+  setTalk({ chosen: null });
   const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
-  if (scene.asking && heard === scene.steps.length && !wasRead)
-    return setTalk({ heard: null, chosen: null });
+  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
+    return setScene({ heard: null });
   // Behind an answer is its question.
-  setTalk({ heard: scene.steps.length - 1, chosen: null });
+  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
   previousStep();
 }

@@ -4,6 +4,8 @@
 import { writeSceneLink } from '../../lab/scene-link.ts';
 import type { Read } from '../../lab/recording-format.ts';
 import type { Scene } from '../../lab/scene-format.ts';
+import { isQuestionShown } from '../present/sayings.ts';
+import { useTalk } from '../present/talk.ts';
 import { addressOf } from '../session/page-link.ts';
 import { isOwn } from './own-scenes.ts';
 import { placeNow, type Place } from './scene-places.ts';
@@ -16,12 +18,15 @@ export function keepAddress(): void {
   useScene.subscribe((state, before) => {
     const { scene, steps, phase, asking, handIn } = state;
     if (scene === null && before.scene === null) return;
-    const stays = steps === before.steps && asking === before.asking;
+    const stays =
+      steps === before.steps && asking === before.asking && state.heard === before.heard;
     if (scene !== null && (phase !== 'standing' || stays || handIn !== null)) return;
     const address = new URL(location.href);
     for (const name of OURS) address.searchParams.delete(name);
     address.hash = '';
-    const named = scene === null ? null : sceneAddress(scene, placeNow(state));
+    // A talk shows what happened and the question one after the other.
+    const shown = useTalk.getState().on ? { ...state, asking: isQuestionShown(state) } : state;
+    const named = scene === null ? null : sceneAddress(scene, placeNow(shown));
     if (named?.ok === true) {
       const { searchParams, hash } = new URL(named.address);
       for (const [name, value] of searchParams) address.searchParams.set(name, value);

@@ -87,7 +87,7 @@ export async function openScene(scene: Scene, place: Place): Promise<void> {
   if (phase === 'coming' || phase === 'running') endWork();
   const steps = stepsAt(scene, place);
   const note = place.say === undefined ? null : { text: place.say, until: steps };
-  setScene({ ...NO_SCENE, scene, live, note });
+  setScene({ ...NO_SCENE, scene, live, note, heard: place.question === undefined ? null : steps });
   await inTurn(async () => {
     if (playing === null) await leaveHome();
     // It may have been closed while its thread started.
@@ -295,7 +295,9 @@ export function backTo(step: number, then: () => void = () => undefined): void {
  * To the end of the step before; where one did not come about, to the last that did. An answered question is asked again.
  */
 export function previousStep(): void {
-  const { steps, failure, asking, world } = useScene.getState();
+  const { scene, phase, steps, failure, asking, world } = useScene.getState();
+  if (phase === 'running' && world === null && isAsked(scene?.script[steps.length]))
+    return backTo(steps.length, () => setScene({ asking: true, heard: steps.length }));
   const isRead = (steps.at(-1)?.answer ?? null) !== null;
   if (asking && isRead) return setScene({ asking: false });
   if (world !== null) return backTo(steps.length);

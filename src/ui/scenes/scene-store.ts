@@ -27,6 +27,8 @@ export interface SceneState {
   readonly touched: boolean;
   /** Time stands at the question of the next step. */
   readonly asking: boolean;
+  /** In a talk: after so many steps, what led to the question has been read. */
+  readonly heard: number | null;
   /** What was answered, by the id of the step; null: "I don't know". */
   readonly answers: Readonly<Record<string, string | null>>;
   /** The world in which this answer to the last question is right is shown in place of what happened. */
@@ -44,6 +46,7 @@ export const NO_SCENE: SceneState = {
   failure: null,
   touched: false,
   asking: false,
+  heard: null,
   answers: {},
   world: null,
 };
