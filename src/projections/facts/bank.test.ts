@@ -145,3 +145,9 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   ).toBe(then);
   expect(now().accounts.some(({ state }) => state === 'locked' || state === 'expired')).toBe(false);
 });
+
+test('nobody is invited to do the same as a client that died', async () => {
+  const { lab, now } = await bank(true);
+  await runAll(lab, ['kill c1 at before-primary-commit', 'move 30 ann bob', 'wait 2s']);
+  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)[1]).toBe('ready');
+});

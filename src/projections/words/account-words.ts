@@ -198,7 +198,9 @@ export function tellerWords(
     return { words: `reads ${keysWord(keys)}`, tone: 'plain' };
   }
   if (txn === null) {
-    const others = bank.transfers.some((each) => each.client !== client);
+    const others = bank.transfers.some(
+      (each) => each.client !== client && each.phase !== 'abandoned',
+    );
     return { words: others ? 'can do the same now' : 'ready', tone: 'quiet' };
   }
   if (txn.phase === 'undetermined') return { words: `${name}: outcome unknown`, tone: 'plain' };

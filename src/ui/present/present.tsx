@@ -2,7 +2,9 @@
 // edge, into the margin below the picture.
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { bankOf } from '../../projections/facts/bank.ts';
 import { storesOf } from '../../projections/questions.ts';
+import { bankHeadline } from '../../projections/words/account-words.ts';
 import type { World } from '../../projections/world.ts';
 import { usePinned } from '../bank/pins.ts';
 import { Button } from '../chart/button.tsx';
@@ -66,7 +68,14 @@ function Wall({ size }: { size: Size }) {
   const scene = useScene();
   const { chosen } = useTalk();
   const plain = useModel(plainVisit);
-  const live = { head: plain.head, lines: plain.say === null ? [] : [plain.say] };
+  const money = useModel(
+    (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
+    [pinned],
+  );
+  const live = {
+    head: money ?? plain.head,
+    lines: money !== null || plain.say === null ? [] : [plain.say],
+  };
   const saying = sayingOf(scene, chosen, live);
   const accounts = scene.scene?.cluster.accounts ?? pinned;
   const { unit, words, picture } = useMemo(
@@ -77,7 +86,7 @@ function Wall({ size }: { size: Size }) {
     return (
       <>
         <Words saying={saying} unit={unit} box={wordsAboveBank(size)} />
-        <BankWall keys={accounts} unit={unit} />
+        <BankWall keys={accounts} />
       </>
     );
   const isOpen = isQuestionShown(scene) && scene.asking;

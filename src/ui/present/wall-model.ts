@@ -5,6 +5,7 @@ import { mapRegions } from '../../projections/region-map.ts';
 import { plural } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { TellerModel } from '../bank/bank-model.ts';
 import { cardsModel, type CardsModel, type WriteBox } from '../learn/card-model.ts';
 
 /** More are counted. */
@@ -51,4 +52,11 @@ export function wallModel(world: World, now: Micros, focus: RegionId): CardsMode
     };
   });
   return { ...model, cards, title: plural(regions.length, 'Region'), lines: [] };
+}
+
+/** What follows a client's name in one line. Nobody is invited to act: a wall and paper have no buttons. */
+export function afterName({ dead, tone, words }: TellerModel): string {
+  if (dead) return ' is dead';
+  if (tone === 'quiet') return ' is ready';
+  return words.startsWith('reads ') ? ` ${words}` : `: transaction ${words}`;
 }
