@@ -72,6 +72,18 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(words).toHaveText('Who will be the next leader?S2, S3 or neither?');
   await checkWall(page);
   expect(await axeFindings(page)).toEqual([]);
+  await page.reload();
+  await standing(page);
+  await expect(words).toContainText('Who will be the next leader?');
+  await page.keyboard.press('0');
+  await expect(words.locator('[data-chosen]')).toContainText('Neither');
+  // Back while the answer plays leads to its question.
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.present-runs')).toBeVisible();
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.present[data-phase="standing"] h1')).toHaveText(
+    'Who will be the next leader?',
+  );
   // The class raises its hands; nothing is shown before the next press.
   await page.keyboard.press('3');
   await expect(page.locator('[data-node="s3"]')).toHaveAttribute('data-part', 'chosen');
@@ -101,6 +113,8 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await page.keyboard.press('Escape');
   await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
+  await page.keyboard.press('F5');
+  await expect(words).toContainText('Who will be the next leader?');
 });
 
 test('accounts, Regions, five stores and the plain cluster fit the wall', async ({ page }) => {
@@ -113,6 +127,9 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
     await standing(page);
     await checkWall(page);
   }
+  await expect(page.locator('[data-node="s5"]')).toHaveAccessibleName(/entry 7 of term 7/);
+  await openLoom(page, `?${fast}&bank`);
+  await expect(page.locator('.present-words')).toContainText('Two accounts');
   await openLoom(page, `?${fast}`);
   await expect(page.locator('.present-words')).toHaveText('Three computers keep the same data.');
   await checkWall(page);

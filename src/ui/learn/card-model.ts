@@ -22,6 +22,13 @@ export interface WriteBox {
   readonly has: HasWrite | 'leads';
 }
 
+export interface EntryRow {
+  readonly index: number;
+  readonly term: number;
+  readonly what: string;
+  readonly has: HasWrite;
+}
+
 export interface LearnCard {
   readonly node: NodeId;
   readonly name: string;
@@ -29,6 +36,8 @@ export interface LearnCard {
   readonly word: string;
   readonly paused: boolean;
   readonly writes: readonly WriteBox[];
+  /** In place of the writes, where sentences speak of terms and entries. */
+  readonly log?: { readonly term: number; readonly rows: readonly EntryRow[] };
   /** When it will ask for votes; null: it hears a leader. */
   readonly asks: { readonly from: Micros; readonly to: Micros } | null;
   readonly says: string;

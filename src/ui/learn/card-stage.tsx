@@ -97,7 +97,7 @@ export function CardsPicture(props: PictureProps) {
     lines,
     make = cardsModel,
   } = props;
-  const model = useStageModel(make);
+  const model = useStageModel(make, [make]);
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode, chooseLink } = useTouch(tool);
   const { playing, rate, heartbeats, messages } = useTempo();

@@ -79,7 +79,8 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
           {word}
         </text>
       )}
-      {asks !== null && (
+      <Log log={card.log} asks={asks} x={pad} width={box.width - 2 * pad} />
+      {asks !== null && card.log === undefined && (
         <Asks {...asks} x={narrow ? pad : box.width - pad} words={asksWords} narrow={narrow} />
       )}
       {writes.map((write, i) => (
@@ -111,6 +112,46 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
     </g>
   );
 });
+
+interface LogProps extends Pick<Box, 'x' | 'width'> {
+  readonly log: LearnCard['log'];
+  readonly asks: LearnCard['asks'];
+}
+
+/** The term with the timer beside it, then a row for each entry: its index, its term, and what it does where that fits. */
+function Log({ log, asks, x, width }: LogProps) {
+  if (log === undefined) return null;
+  return (
+    <g className="learn-log" transform={`translate(${x} 0)`}>
+      <text className="learn-word" y={51}>
+        term {log.term}
+      </text>
+      {asks !== null && (
+        <g transform="translate(0 13)">
+          <Asks {...asks} x={width} words={width > ASKS_WIDTH + 50} narrow={false} />
+        </g>
+      )}
+      {log.rows.map(({ index, term, what, has }, i) => (
+        <g
+          key={index}
+          className={`learn-write learn-has-${has}`}
+          data-index={index}
+          transform={`translate(0 ${58 + i * 22})`}
+        >
+          <rect width={width} height={19} rx={3} />
+          <text x={5} y={15}>
+            <tspan fontWeight={700}>#{index}</tspan> term {term}
+          </text>
+          {textWidth(`#${index} term ${term} ${what}`, 15, true) < width - 10 && (
+            <text className="learn-what" x={width - 5} y={15}>
+              {what}
+            </text>
+          )}
+        </g>
+      ))}
+    </g>
+  );
+}
 
 interface WriteProps extends Box {
   readonly write: WriteBox;

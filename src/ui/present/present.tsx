@@ -29,7 +29,7 @@ import {
 import { isQuestionShown, markedOf, sayingOf } from './sayings.ts';
 import { listenInTalk } from './talk-keys.ts';
 import { back, choose, endTalk, onward, toggleBlack, toggleSpot, useTalk } from './talk.ts';
-import { wallModel } from './wall-model.ts';
+import { footOf, wallModelOf } from './wall-model.ts';
 import './present.css';
 
 /** How long the buttons stay after the mouse has rested. */
@@ -97,12 +97,27 @@ function Wall({ size }: { size: Size }) {
         height={picture.height}
         layout={picture}
         lines={false}
-        make={wallModel}
+        make={wallModelOf(scene.scene)}
         parts={partsOf(scene, chosen)}
         onAnswer={isOpen ? choose : undefined}
       />
       <Words saying={saying} unit={unit} box={words} />
+      <Foot />
     </>
+  );
+}
+
+function Foot() {
+  const make = useScene(({ scene }) => wallModelOf(scene));
+  const { clients, dashes } = useModel(
+    (world, now, region) => footOf(world, make(world, now, region)),
+    [make],
+  );
+  return (
+    <p className="present-foot">
+      <span>{clients}</span>
+      {dashes && <small>not committed</small>}
+    </p>
   );
 }
 

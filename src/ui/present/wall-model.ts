@@ -1,15 +1,28 @@
 // What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
 
+import type { Scene } from '../../lab/scene-format.ts';
+import { lastIndexOf } from '../../projections/facts/entry.ts';
+import { hasEntry } from '../../projections/facts/writes.ts';
 import { isAlive } from '../../projections/questions.ts';
+import type { LogEntry } from '../../projections/raft.ts';
 import { mapRegions } from '../../projections/region-map.ts';
-import { plural } from '../../projections/words/format.ts';
+import { plural, shown } from '../../projections/words/format.ts';
+import { endedParts } from '../../projections/words/outcome-words.ts';
+import { requestWords } from '../../projections/words/request-words.ts';
 import type { World } from '../../projections/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { TellerModel } from '../bank/bank-model.ts';
-import { cardsModel, type CardsModel, type WriteBox } from '../learn/card-model.ts';
+import {
+  cardsModel,
+  isOpen,
+  openWords,
+  type CardsModel,
+  type WriteBox,
+} from '../learn/card-model.ts';
 
 /** More are counted. */
 const REGIONS_SHOWN = 3;
+const ENTRIES_SHOWN = 3;
 /** Characters of a key or value that fit a box. */
 const LONGEST = 5;
 
@@ -17,7 +30,7 @@ const LONGEST = 5;
 const short = (text: string): string =>
   text.length <= LONGEST ? text : `…${text.slice(1 - LONGEST)}`;
 
-export function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
+function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
   const model = cardsModel(world, now, focus);
   const regions = mapRegions(world);
   if (regions.length < 2) {
@@ -52,6 +65,63 @@ export function wallModel(world: World, now: Micros, focus: RegionId): CardsMode
     };
   });
   return { ...model, cards, title: plural(regions.length, 'Region'), lines: [] };
+}
+
+const whatOf = ({ content }: LogEntry): string =>
+  content.type === 'put'
+    ? `${short(shown(content.key))} ${short(shown(content.value))}`
+    : content.type;
+
+/** Each store's term and the end of its own log. */
+function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
+  const model = wallModel(world, now, focus);
+  if (mapRegions(world).length > 1) return model;
+  const cards = model.cards.map((card) => {
+    const replica = world.replicas[card.node]?.[focus];
+    if (replica === undefined) return card;
+    const rows = replica.log.entries
+      .filter(({ index }) => index <= lastIndexOf(world, replica))
+      .slice(-ENTRIES_SHOWN)
+      .map((entry) => ({
+        index: entry.index,
+        term: entry.term,
+        what: whatOf(entry),
+        has: hasEntry(world, replica, entry),
+      }));
+    const said = rows.map(
+      (row) => `; entry ${row.index} of term ${row.term}, ${row.what}${openWords(row)}`,
+    );
+    const log = { term: replica.term, rows };
+    // After a snapshot a store has data and no entries.
+    if (rows.length === 0) return { ...card, log };
+    return {
+      ...card,
+      log,
+      writes: [],
+      says: `${card.name}, ${card.word}, term ${log.term}${said.join('')}`,
+    };
+  });
+  return { ...model, cards };
+}
+
+/** A lesson that was written for the Ring speaks of terms and entries; the others speak of keys. */
+export const wallModelOf = (scene: Scene | null) =>
+  scene === null || scene.picture === 'cards' ? wallModel : logsModel;
+
+/** Below the cards: each client's newest request, and what dashes mean while there are any. */
+export function footOf(world: World, { cards }: CardsModel) {
+  const clients = Object.values(world.clients).flatMap(({ node, open, ended, load }) => {
+    if (!isAlive(world, node)) return `${node} is down`;
+    if (load !== null) return `${node} keeps sending requests`;
+    const last = open.at(-1) ?? ended.at(-1);
+    if (last === undefined || last.abandoned) return [];
+    const { outcome, request } = last;
+    return outcome === null
+      ? `${node} is trying to ${requestWords(request)}`
+      : endedParts(node, { ...last, outcome }).head;
+  });
+  const dashes = cards.some(({ writes, log }) => [...writes, ...(log?.rows ?? [])].some(isOpen));
+  return { clients: clients.join(' · '), dashes };
 }
 
 /** What follows a client's name in one line. Nobody is invited to act: a wall and paper have no buttons. */

@@ -41,11 +41,14 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
     ([node]) =>
       `[data-log='${node}'] .log-cell:not(.log-missing) rect:first-child { stroke: var(--ink); stroke-width: 2; }`,
   ],
-  [/^entry:(\d+)$/, ([index]) => `.log-cell[data-index='${index}'] rect:first-child ${RING}`],
+  [
+    /^entry:(\d+)$/,
+    ([index]) => `:is(.log-cell, .learn-write)[data-index='${index}'] rect:first-child ${RING}`,
+  ],
   [
     /^entry:(s\d+)\/(\d+)$/,
     ([node, index]) =>
-      `[data-log='${node}'] .log-cell[data-index='${index}'] rect:first-child ${RING}`,
+      `:is([data-log='${node}'] .log-cell, [data-node='${node}'] .learn-write)[data-index='${index}'] rect:first-child ${RING}`,
   ],
   [
     /^link:([a-z]+\d*)-([a-z]+\d*)$/,

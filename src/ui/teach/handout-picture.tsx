@@ -1,27 +1,43 @@
 // The cluster on paper: each store with what it has, or the accounts. The same models as on the wall, without color.
 
+import type { Scene } from '../../lab/scene-format.ts';
+import { duration } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
 import { bankModel } from '../bank/bank-model.ts';
-import { wallModel } from '../present/wall-model.ts';
+import { afterName, footOf, wallModelOf } from '../present/wall-model.ts';
 import { regionShown } from '../session/readings.ts';
 
-export function HandoutPicture({ world, accounts }: { world: World; accounts: readonly string[] }) {
+export function HandoutPicture({ world, scene }: { world: World; scene: Scene }) {
+  const { accounts } = scene.cluster;
   if (accounts.length > 0) return <Accounts world={world} keys={accounts} />;
+  const model = wallModelOf(scene)(world, world.at, regionShown(world, null));
   return (
-    <ul className="paper-picture">
-      {wallModel(world, world.at, regionShown(world, null)).cards.map((card) => (
-        <li key={card.node} data-look={card.look}>
-          <strong>{card.name}</strong> {card.word}
-          <span className="paper-boxes">
-            {card.writes.map(({ key, value, has }) => (
-              <span key={`${key} ${value}`} data-has={has}>
-                {has !== 'no' && `${key} ${value}`}
+    <>
+      <ul className="paper-picture">
+        {model.cards.map(({ node, look, name, word, log, asks, writes }) => (
+          <li key={node} data-look={look}>
+            <strong>{name}</strong> {word}
+            {log && `, term ${log.term}`}
+            {asks !== null && <span>asks in {duration(asks.to - world.at)}</span>}
+            {log?.rows.map(({ index, term, what, has }) => (
+              <span key={index} className="paper-boxes">
+                <span data-has={has}>
+                  #{index} term {term}: {what}
+                </span>
               </span>
             ))}
-          </span>
-        </li>
-      ))}
-    </ul>
+            <span className="paper-boxes">
+              {writes.map(({ key, value, has }) => (
+                <span key={`${key} ${value}`} data-has={has}>
+                  {has !== 'no' && `${key} ${value}`}
+                </span>
+              ))}
+            </span>
+          </li>
+        ))}
+      </ul>
+      {footOf(world, model).dashes && <small>What is in a dashed box is not committed.</small>}
+    </>
   );
 }
 
@@ -29,16 +45,18 @@ function Accounts({ world, keys }: { world: World; keys: readonly string[] }) {
   const { accounts, tellers } = bankModel(world, world.at, keys, true);
   return (
     <ul className="paper-picture">
-      {accounts.map(({ key, name, value, waiting, shortFoot }) => (
+      {accounts.map(({ key, name, value, waiting, role, shortFoot }) => (
         <li key={key}>
           <strong>{name}</strong> {value}
-          {waiting !== null && ` (${waiting} waits)`}
+          {waiting !== null && ` → ${waiting}`}
           <span>{shortFoot}</span>
+          <span>{role}</span>
         </li>
       ))}
-      {tellers.map(({ client, words, dead }) => (
-        <li key={client} data-look={dead ? 'down' : undefined}>
-          <strong>{client}</strong> {dead ? 'is dead' : words}
+      {tellers.map((teller) => (
+        <li key={teller.client} data-look={teller.dead ? 'down' : undefined}>
+          <strong>{teller.client}</strong>
+          {afterName(teller)}
         </li>
       ))}
     </ul>

@@ -125,7 +125,7 @@ function Sheet({ scene, made, answers }: SheetProps) {
               key={question.text}
               number={i + 1}
               question={question}
-              accounts={scene.cluster.accounts}
+              scene={scene}
               answers={answers}
             />
           ))}
@@ -142,16 +142,16 @@ function Sheet({ scene, made, answers }: SheetProps) {
 interface QuestionProps {
   readonly number: number;
   readonly question: HandoutQuestion;
-  readonly accounts: readonly string[];
+  readonly scene: Scene;
   readonly answers: boolean;
 }
 
-function Question({ number, question, accounts, answers }: QuestionProps) {
+function Question({ number, question, scene, answers }: QuestionProps) {
   const { story, text, options, answer, rule, world } = question;
   return (
     <section>
       {story.length > 0 && <p>{story.join(' ')}</p>}
-      <HandoutPicture world={world} accounts={accounts} />
+      <HandoutPicture world={world} scene={scene} />
       <h2>
         {number}. {text}
       </h2>
