@@ -1,6 +1,7 @@
 // What a teacher does around a lesson: a link that opens at a question, and the runs that a class hands in.
 
 import { expect, test } from 'playwright/test';
+import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { axeFindings } from './screen-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -12,7 +13,9 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.goto(`/${fast}&scene=two-leaders`);
+  const own = JSON.stringify({ ...twoLeaders, id: 'mine' });
+  await page.route('**/mine.json', (route) => route.fulfill({ body: own }));
+  await page.goto(`/${fast}&scene=mine.json`);
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await page.evaluate(async () => {
     await window.lab.run('pause s1');
@@ -24,6 +27,8 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await expect(page.locator('.result-said')).toContainText('Copied.');
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
+  // The teacher's browser does not know the challenge.
+  await page.evaluate(() => localStorage.clear());
   await page.goto(link);
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
   await expect(page.locator('.challenge')).toContainText('Mia Park');
@@ -34,6 +39,10 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await page
     .getByLabel('Links')
     .fill([link, link.replace('Mia', 'Tom'), link.slice(0, -9)].join('\n'));
+  await page.getByRole('button', { name: 'Check' }).click();
+  // The table does not trust the challenge in a learner's link.
+  await expect(page.getByText('0 of 3 runs solved')).toBeVisible();
+  await page.getByLabel('Links').fill(own);
   await page.getByRole('button', { name: 'Check' }).click();
   await expect(page.getByText('2 of 3 runs solved')).toBeVisible();
   await expect(page.getByRole('row', { name: /^Tom Park .* Mia Park$/ })).toBeVisible();
@@ -46,9 +55,12 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   browser,
 }) => {
   await page.goto(`/${fast}&scene=who-can-win&question=2&say=Vote+by+raising+hands.`);
-  await expect(page.locator('.link-note')).toContainText('Vote by raising hands.');
+  await expect(page.locator('.teacher-note')).toContainText('Vote by raising hands.');
   await expect(page.getByText('Question 2 of')).toBeVisible();
   await expect(page.getByText('Time is paused until you answer.')).toBeVisible();
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: /^Class links/ }).click();
+  await expect(page.getByLabel('Begins')).toContainText('question 2: S1 ');
 
   await page.goto('/');
   await page.getByRole('button', { name: 'Kill the leader' }).click();
@@ -87,7 +99,7 @@ script:
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 
-test('a handout fits one sheet of paper, with its answers and without', async ({ page }) => {
+test('a handout has a page for each question, and one for all answers', async ({ page }) => {
   await page.goto(`/${fast}`);
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: /^Handouts/ }).click();
@@ -99,7 +111,8 @@ test('a handout fits one sheet of paper, with its answers and without', async ({
   await page.setViewportSize({ width: 688, height: 900 });
   await page.emulateMedia({ media: 'print' });
   const height = () => sheet.evaluate((element) => element.scrollHeight);
-  expect(await height()).toBeLessThan(1016);
+  await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
+  await expect(sheet.locator('footer')).toContainText(/http:\S+\?scene=who-can-win/);
   await page.emulateMedia({ media: 'screen' });
   await page.getByLabel('With answers').check();
   await page.emulateMedia({ media: 'print' });

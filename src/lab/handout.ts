@@ -11,7 +11,11 @@ export interface HandoutQuestion {
   /** What happened since the question before. */
   readonly story: readonly string[];
   readonly text: string;
-  readonly options: readonly { readonly text: string; readonly right: boolean }[];
+  readonly options: readonly {
+    readonly text: string;
+    readonly note: string | null;
+    readonly right: boolean;
+  }[];
   readonly answer: string;
   readonly rule: string | null;
   /** The cluster when the question is asked. */
@@ -42,7 +46,11 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     questions.push({
       story,
       text: say(ask.question),
-      options: ask.options.map(({ id, text }) => ({ text: say(text), right: id === step.answer })),
+      options: ask.options.map(({ id, text, note }) => ({
+        text: say(text),
+        note: note === null ? null : say(note),
+        right: id === step.answer,
+      })),
       answer: step.say,
       rule: ask.rule === null ? null : say(ask.rule),
       world: lab.world,

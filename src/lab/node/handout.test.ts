@@ -11,7 +11,9 @@ test('a handout has the story, the cluster at each question, and the right answe
   if (!made.ok) throw new Error(made.reason);
   const [, next] = made.handout.questions;
   expect(next?.story).toEqual(['S1 has lost power. S3 missed the last write, joe = 30.']);
-  expect(next?.options.filter(({ right }) => right)).toEqual([{ text: 'S2', right: true }]);
+  expect(next?.options.filter(({ right }) => right)).toEqual([
+    { text: 'S2', note: expect.any(String), right: true },
+  ]);
   expect(next && leaderOf(next.world, 1)).toBeNull();
   expect(made.handout.questions).toHaveLength(3);
 });

@@ -1,6 +1,6 @@
 // Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
 
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import type { Scene } from '../../lab/scene-format.ts';
 import { Button } from '../chart/button.tsx';
 import { LearnBar } from '../learn/learn-bar.tsx';
@@ -10,6 +10,7 @@ import { sceneAddress } from '../scenes/scene-address.ts';
 import { SAY_MAX, type Place } from '../scenes/scene-places.ts';
 import { copyText } from '../session/page-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
+import { useHandouts } from './use-handouts.ts';
 import './teach.css';
 
 export function ClassLinks() {
@@ -69,11 +70,7 @@ export function ClassLinks() {
             onChange={({ target }) => setQuestion(Number(target.value))}
           >
             <option value={0}>at the beginning</option>
-            {questionsOf(chosen).map((text, i) => (
-              <option key={text} value={i + 1}>
-                at question {i + 1}: {text}
-              </option>
-            ))}
+            <Questions scene={chosen} />
           </select>
         </label>
         <label>
@@ -110,5 +107,14 @@ export function ClassLinks() {
   );
 }
 
-const questionsOf = ({ script }: Scene): string[] =>
-  script.flatMap(({ ask }) => (ask === null ? [] : [ask.question]));
+function Questions({ scene }: { scene: Scene }) {
+  const made = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
+  const texts = made?.ok
+    ? made.handout.questions.map(({ text }) => text)
+    : scene.script.flatMap(({ ask }) => ask?.question.replaceAll(/\{\{.*?\}\}/g, '…') ?? []);
+  return texts.map((text, i) => (
+    <option key={i} value={i + 1}>
+      at question {i + 1}: {text}
+    </option>
+  ));
+}

@@ -1,21 +1,19 @@
-// Handouts: one page to print for each lesson, with its questions, room for answers, or the answers themselves. Each lesson is
-// played for it, so paper says what the cluster does.
+// Handouts: a lesson's questions to print, with room for answers or the answers themselves. Each lesson is played for it, so
+// paper says what the cluster does.
 
-import { useEffect, useMemo, useState } from 'react';
-import { create } from 'zustand';
-import { handOut } from '../../browser/replays.ts';
-import type { Read } from '../../lab/recording-format.ts';
-import type { Handout, HandoutQuestion } from '../../lab/handout.ts';
+import { useMemo, useState } from 'react';
+import type { HandoutQuestion } from '../../lab/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { Button } from '../chart/button.tsx';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { knownGroups } from '../scenes/known-scenes.ts';
-import { reportFailure, setViewer } from '../session/viewer-store.ts';
+import { isOwn } from '../scenes/own-scenes.ts';
+import { addressOf } from '../session/page-link.ts';
+import { setViewer } from '../session/viewer-store.ts';
 import { HandoutPicture } from './handout-picture.tsx';
+import { useHandouts, type Made } from './use-handouts.ts';
 import './teach.css';
 import './handouts.css';
-
-type Made = Read<{ readonly handout: Handout }>;
 
 export function Handouts() {
   const [groups] = useState(() =>
@@ -85,24 +83,6 @@ export function Handouts() {
   );
 }
 
-/** By the ids of the lessons, as each has been played. */
-const useMade = create<Readonly<Record<string, Made>>>()(() => ({}));
-
-function useHandouts(scenes: readonly Scene[]): Readonly<Record<string, Made>> {
-  useEffect(() => {
-    const stop = new AbortController();
-    const missing = scenes.filter(({ id }) => useMade.getState()[id] === undefined);
-    const told = ({ id }: Scene, made: Made) => useMade.setState({ [id]: made });
-    if (missing.length > 0) handOut(missing, { told, signal: stop.signal }).catch(reportFailure);
-    return () => {
-      stop.abort();
-      // One of your own may be another the next time.
-      useMade.setState({}, true);
-    };
-  }, [scenes]);
-  return useMade();
-}
-
 interface SheetProps {
   readonly scene: Scene;
   readonly made: Made | undefined;
@@ -111,7 +91,7 @@ interface SheetProps {
 
 function Sheet({ scene, made, answers }: SheetProps) {
   return (
-    <article className="paper" aria-label={scene.title}>
+    <article className="paper" aria-label={scene.title} data-answers={answers}>
       <header>
         <h1>{scene.title}</h1>
         <p>{answers ? 'Answers' : 'Name:'}</p>
@@ -120,6 +100,11 @@ function Sheet({ scene, made, answers }: SheetProps) {
       {made?.ok === false && <p role="alert">{made.reason}</p>}
       {made?.ok === true && (
         <>
+          {!answers && made.handout.questions.length > 1 && (
+            <p>
+              <i>Answer each question before you turn the page.</i>
+            </p>
+          )}
           {made.handout.questions.map((question, i) => (
             <Question
               key={question.text}
@@ -133,7 +118,9 @@ function Sheet({ scene, made, answers }: SheetProps) {
         </>
       )}
       <footer>
-        Loom, lesson “{scene.id}”. Play it in the page: ?scene={scene.id}
+        {isOwn(scene.id)
+          ? 'Play this lesson in Loom: your teacher has the link.'
+          : `Play this lesson in Loom: ${addressOf(`?scene=${scene.id}`)}`}
       </footer>
     </article>
   );
@@ -159,6 +146,7 @@ function Question({ number, question, scene, answers }: QuestionProps) {
         {options.map((option) => (
           <li key={option.text} data-right={(answers && option.right) || undefined}>
             {option.text}
+            {option.note !== null && ` (${option.note})`}
             {answers && option.right && <span className="unseen">, right</span>}
           </li>
         ))}

@@ -7,7 +7,7 @@ export function LinkNote() {
   const { note, steps } = useScene();
   if (note === null || steps.length > note.until) return null;
   return (
-    <div className="lesson-rule link-note">
+    <div className="lesson-rule teacher-note">
       <small>From your teacher</small>
       {note.text}
     </div>

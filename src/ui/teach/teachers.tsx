@@ -12,7 +12,7 @@ interface Page {
 }
 
 const PAGES: readonly Page[] = [
-  { icon: 'print', title: 'Handouts', about: 'Print one page per lesson', page: 'handouts' },
+  { icon: 'print', title: 'Handouts', about: 'Print questions or answers', page: 'handouts' },
   {
     ...{ icon: 'link', title: 'Class links', page: 'class-links' },
     about: 'Open a lesson at any question',
