@@ -7,7 +7,7 @@ import { transactionsInSight } from '../../projections/facts/transaction.ts';
 import type { World } from '../../projections/world.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
 import { doomWords } from '../../projections/words/loss-words.ts';
-import { clock, nodeName } from '../../projections/words/format.ts';
+import { clock, nodeName, withStop } from '../../projections/words/format.ts';
 import { txnStateWords } from '../../projections/words/txn-words.ts';
 import { momentOf } from '../../projections/words/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
@@ -21,7 +21,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
   // Only the words that stay: a running clock would be read for ever.
   const { title, lines } = momentOf(world, region, world.at);
   return {
-    moment: [title, ...lines].join('. '),
+    moment: [withStop(title), ...lines].join(' '),
     stores: ring.stores.map(({ node, says }) => ({ node, says })),
     others: [...ring.clients.map((card) => card.says), ...(ring.pd ? [ring.pd.says] : [])],
     transactions: transactionsInSight(world, world.at)
@@ -123,5 +123,5 @@ function LatestWords() {
 
 function pastWords({ world, at }: Looking, region: RegionId): string {
   const { title, lines } = momentOf(world, region, at);
-  return `You are viewing the past, at ${clock(at)} seconds. ${title}. ${lines.join(' ')}`;
+  return `You are viewing the past, at ${clock(at)} seconds. ${withStop(title)} ${lines.join(' ')}`;
 }

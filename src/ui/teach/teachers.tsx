@@ -1,6 +1,7 @@
 // What the list of lessons offers to teachers.
 
 import { Icon, type IconName } from '../chart/icon.tsx';
+import { useOffline } from '../session/offline.ts';
 import { setViewer, type ViewerState } from '../session/viewer-store.ts';
 import './teach.css';
 
@@ -20,10 +21,18 @@ const PAGES: readonly Page[] = [
   { icon: 'inbox', title: 'Hand-ins', about: 'Check the whole class at once', page: 'hand-ins' },
 ];
 
+const OFFLINE = {
+  'not-yet': 'Getting ready for offline use …',
+  'until-reload': 'Ready for offline use, until you reload.',
+  always: 'Ready for offline use.',
+} as const;
+
 export function Teachers() {
+  const works = useOffline((offline) => offline.works);
   return (
     <section className="teachers" aria-label="For teachers">
       <h2>For teachers</h2>
+      <p role="status">{OFFLINE[works]}</p>
       {PAGES.map(({ icon, title, about, page }) => (
         <button
           key={page}
