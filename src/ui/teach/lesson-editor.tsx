@@ -77,7 +77,7 @@ export function LessonEditor() {
           icon="download"
           onClick={() => offerFile(useEditor.getState().text ?? EXAMPLE, 'lesson.yaml')}
         >
-          Save as a file
+          Save
         </Button>
         <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
           Guide
