@@ -68,6 +68,9 @@ export class Demo {
     this.loom = (await element?.contentFrame()) ?? this.loom;
     await this.loom.waitForFunction(() => window.lab?.status().phase.name === 'running');
     await this.loom.locator('.present-words, .desk').first().waitFor();
+    // The bank is set up after the first picture; its last client's read is the end of that.
+    if (given.has('bank'))
+      await this.see("ops().some(o => o.client == 'c2' && o.ended) && quiet()");
     await this.loom.addStyleTag({ content: QUIET });
     // Its fonts, for the captions.
     await this.page.evaluate(() => {
@@ -180,6 +183,8 @@ function save({ chapters, captions }, { pictures, length, to }) {
     writeFileSync(join(folder, name), data);
     return [`file ${name}`, `duration ${((pictures[i + 1]?.at ?? length) - at) / 1000}`];
   });
+  // ffmpeg ignores the duration of the last file.
+  list.push(list.at(-2) ?? '');
   writeFileSync(join(folder, 'list.txt'), `${list.join('\n')}\n`);
   const marks = chapters.map(
     ({ at, title }, i) =>
@@ -191,7 +196,17 @@ function save({ chapters, captions }, { pictures, length, to }) {
     'ffmpeg',
     [
       ...['-y', '-loglevel', 'error', '-f', 'concat', '-i', 'list.txt', '-i', 'chapters.txt'],
-      ...['-map_metadata', '1', '-r', '30', '-pix_fmt', 'yuv420p', `${to}.mp4`],
+      ...[
+        '-map_metadata',
+        '1',
+        '-vf',
+        'fps=30',
+        '-t',
+        `${length / 1000}`,
+        '-pix_fmt',
+        'yuv420p',
+        `${to}.mp4`,
+      ],
     ],
     { cwd: folder, stdio: ['ignore', 'inherit', 'inherit'] },
   );
