@@ -74,20 +74,22 @@ const lessonTable = ({ lessons, more }: Group): string =>
   table(
     ['Lesson', 'Minutes', 'What the class can say afterwards', 'Link'],
     [...lessons, ...more].map((source) => [
-      inLanguage(source.title),
+      `${inLanguage(source.title)}${more.includes(source) ? ' (extra)' : ''}`,
       `${source.minutes ?? ''}`,
       rulesOf(source).join(' '),
       `\`?scene=${source.id}\``,
     ]),
   );
 
-/** The answers, as rules. A lesson without a question shows what its last sentence says. */
+/** The answers, as rules. A lesson without a question shows its last headline or sentence. */
 function rulesOf({ script }: SceneSource): string[] {
   const rules = script.flatMap(({ ask }) =>
     ask?.rule === undefined ? [] : [inLanguage(ask.rule)],
   );
   if (rules.length > 0) return rules;
-  const said = script.map(({ say }) => inLanguage(say)).filter((say) => !say.includes('{{'));
+  const said = script
+    .map(({ title, say }) => inLanguage(title ?? say))
+    .filter((say) => !say.includes('{{'));
   return said.slice(-1);
 }
 

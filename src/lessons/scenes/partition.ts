@@ -117,7 +117,7 @@ export const partition = defineScene({
         "op(2).status == 'undetermined'",
       ],
       hi: ['entry:{{$lost}}'],
-      title: '3.',
+      title: 'ann is 3.',
       say: 'Entry {{$lost}} of term {{$term}} was never committed, so the one of term {{$next}} replaces it. c1 was told “outcome unknown”. What c2 was promised is on every store.',
     },
   ],

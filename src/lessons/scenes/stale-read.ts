@@ -54,6 +54,7 @@ export const staleRead = defineScene({
       within: '5s',
       expect: ["op(3).value == '1'"],
       hi: ['client:c1', 'store:{{$old}}'],
+      title: 'Without a lease, a leader can return old data.',
       say: 'c1 asks {{$old}} and gets 1. The write of 2 had ended before this read began, so 1 was out of date. The lease prevents exactly that.',
     },
   ],
