@@ -100,11 +100,11 @@ export const partition = defineScene({
         options: [
           {
             id: 'two',
-            text: '2',
+            text: 'ann = 2',
             note: 'It was written first',
             why: 'It never reached a majority, so it was never committed, and c1 never got a yes.',
           },
-          { id: 'three', text: '3' },
+          { id: 'three', text: 'ann = 3' },
         ],
         answer: "key('ann').value == '3' ? 'three' : 'two'",
         rule: 'A committed write stays. One that is not committed may be replaced.',

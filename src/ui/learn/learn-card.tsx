@@ -123,11 +123,11 @@ function Log({ log, asks, x, width }: LogProps) {
   if (log === undefined) return null;
   return (
     <g className="learn-log" transform={`translate(${x} 0)`}>
-      <text className="learn-word" y={51}>
+      <text className="learn-word" y={49}>
         term {log.term}
       </text>
       {asks !== null && (
-        <g transform="translate(0 13)">
+        <g transform="translate(0 14)">
           <Asks {...asks} x={width} words={width > ASKS_WIDTH + 50} narrow={false} />
         </g>
       )}
