@@ -15,7 +15,7 @@ import { plainVisit } from '../learn/first-visit.tsx';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../scenes/scene-marks.tsx';
 import { useScene, type SceneState } from '../scenes/scene-store.ts';
-import { useLive, useModel } from '../session/live.ts';
+import { useLive, useModel, useStageModel } from '../session/live.ts';
 import { BankWall } from './bank-wall.tsx';
 import {
   arrangePresent,
@@ -109,7 +109,7 @@ function Wall({ size }: { size: Size }) {
 
 function Foot() {
   const make = useScene(({ scene }) => wallModelOf(scene));
-  const { clients, dashes } = useModel(
+  const { clients, dashes } = useStageModel(
     (world, now, region) => footOf(world, make(world, now, region)),
     [make],
   );

@@ -17,7 +17,7 @@ export function HandoutPicture({ world, scene }: { world: World; scene: Scene })
         {model.cards.map(({ node, look, name, word, log, asks, writes }) => (
           <li key={node} data-look={look}>
             <strong>{name}</strong> {word}
-            {log && `, term ${log.term}`}
+            {log && <span>term {log.term}</span>}
             {asks !== null && <span>asks in {duration(asks.to - world.at)}</span>}
             {log?.rows.map(({ index, term, what, has }) => (
               <span key={index} className="paper-boxes">
