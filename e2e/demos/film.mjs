@@ -165,6 +165,13 @@ async function film(script, { address, pace, to }) {
         onFrame: ({ data }) => void pictures.push({ data, at: Date.now() - began }),
       });
     };
+    // The browser drops pictures that follow each other closely, and a still page sends no later one.
+    const rest = demo.rest.bind(demo);
+    demo.rest = async (seconds) => {
+      const data = await page.screenshot({ type: 'jpeg', quality: 90 });
+      pictures.push({ data, at: Date.now() - began });
+      await rest(seconds);
+    };
     await script(demo);
     await page.screencast.stop();
     return save(demo, { pictures, length: Date.now() - began, to });
