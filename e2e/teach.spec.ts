@@ -38,7 +38,7 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await page.getByRole('button', { name: /^Hand-ins/ }).click();
   await page
     .getByLabel('Links')
-    .fill([link, link.replace('Mia', 'Tom'), link.slice(0, -9)].join('\n'));
+    .fill([link, link.replace('Mia', 'Tom'), link.slice(0, link.indexOf('&s=') - 9)].join('\n'));
   await page.getByRole('button', { name: 'Check' }).click();
   // The table does not trust the challenge in a learner's link.
   await expect(page.getByText('0 of 3 runs solved')).toBeVisible();

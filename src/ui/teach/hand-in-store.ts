@@ -4,7 +4,6 @@ import { create } from 'zustand';
 import { gradeAll } from '../../browser/replays.ts';
 import type { Grade } from '../../lab/grade.ts';
 import { findHandIns, type FoundHandIn } from '../../lab/hand-in.ts';
-import { readSceneText } from '../../lab/scene-text.ts';
 import { knownChallenges } from '../scenes/known-scenes.ts';
 import { keepScene, useOwnScenes } from '../scenes/own-scenes.ts';
 import { reportFailure } from '../session/viewer-store.ts';
@@ -28,12 +27,12 @@ export const useHandIns = create<HandIns>()(() => ({ runs: [], taken: null }));
 let stop = new AbortController();
 
 /** Adds all hand-ins of these texts, and grades them. A run that is there already is not added again. */
-export function addHandIns(
+export async function addHandIns(
   texts: readonly { readonly name: string; readonly text: string }[],
-): void {
-  const all = texts.flatMap(({ name, text }) =>
-    take(text, name).map((found) => ({ found, source: name, grade: null })),
-  );
+): Promise<void> {
+  const all: HandedIn[] = [];
+  for (const { name, text } of texts)
+    for (const found of await take(text, name)) all.push({ found, source: name, grade: null });
   const before = useHandIns.getState().runs;
   const known = new Set(before.map(keyOf));
   const added: HandedIn[] = [];
@@ -46,9 +45,10 @@ export function addHandIns(
 }
 
 /** The runs in a text. A challenge's own file has none: it is kept, to judge them. */
-function take(text: string, name: string): FoundHandIn[] {
+async function take(text: string, name: string): Promise<FoundHandIn[]> {
   if (!/^script:|"script":/m.test(text))
     return findHandIns(text, name.replace(/(?:\.loom)?\.\w+$/, ''));
+  const { readSceneText } = await import('../../lab/scene-text.ts');
   const read = readSceneText(text);
   if (!read.ok) return [{ ...read, by: name }];
   keepScene(read.scene);

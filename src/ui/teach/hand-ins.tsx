@@ -85,7 +85,7 @@ function Inbox() {
   const [text, setText] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const take = (links: string) => {
-    if (links.trim() !== '') addHandIns([{ name: 'pasted', text: links }]);
+    if (links.trim() !== '') void addHandIns([{ name: 'pasted', text: links }]);
     setText('');
   };
   const onDrop = (event: DragEvent) => {
