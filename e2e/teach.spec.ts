@@ -47,6 +47,10 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   await expect(page.getByText('2 of 3 runs solved')).toBeVisible();
   await expect(page.getByRole('row', { name: /^Tom Park .* Mia Park$/ })).toBeVisible();
   await expect(page.getByRole('row', { name: /The end of this link is missing/ })).toBeVisible();
+  // Nor can a learner hand in a challenge that replaces the teacher's.
+  await page.getByLabel('Links').fill(JSON.stringify({ ...twoLeaders, id: 'mine', seed: 99 }));
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expect(page.getByText('2 of 4 runs solved')).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });
 
@@ -99,7 +103,7 @@ script:
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 
-test('a handout has a page for each question, and one for all answers', async ({ page }) => {
+test('a handout fits one sheet of paper, with its answers and without', async ({ page }) => {
   await page.goto(`/${fast}`);
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: /^Handouts/ }).click();
@@ -111,13 +115,16 @@ test('a handout has a page for each question, and one for all answers', async ({
   await page.setViewportSize({ width: 688, height: 900 });
   await page.emulateMedia({ media: 'print' });
   const height = () => sheet.evaluate((element) => element.scrollHeight);
-  await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
+  expect(await height()).toBeLessThan(1016);
   await expect(sheet.locator('footer')).toContainText(/http:\S+\?scene=who-can-win/);
   await page.emulateMedia({ media: 'screen' });
   await page.getByLabel('With answers').check();
   await page.emulateMedia({ media: 'print' });
   await expect(sheet.getByText('A store never votes for a log')).toBeVisible();
   expect(await height()).toBeLessThan(1016);
+  await page.emulateMedia({ media: 'screen' });
+  await page.getByLabel('One question per page').check();
+  await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
 });
 
 test('a lesson is written beside its cluster: completion, a mistake in its place, and played', async ({

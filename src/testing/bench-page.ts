@@ -55,18 +55,12 @@ export const measurePage = (rounds: number): Promise<Figure[]> =>
     const page = await browser.newPage();
     await page.goto(`http://127.0.0.1:${PORT}/`);
     await page.waitForFunction(() => 'lab' in window, undefined, { polling: 50 });
-    await page.evaluate(async () => {
-      const { lab } = window as unknown as { lab: BrowserLab };
-      await lab.clusters.create({ stores: 5, clients: 1, seed: 7, settings: {} });
-      await lab.stop();
-      await lab.until("leader('r1')");
-    });
     const name = `five stores in Chromium ${browser.version()} on IndexedDB`;
     return medians(rounds, async () => {
       const { idle, loaded, transactions } = await page.evaluate(measureInPage);
       return [
         { name: `${name}, idle`, value: idle, unit: 'virtual s/s' },
-        { name: `${name}, 10 puts a virtual second`, value: loaded, unit: 'virtual s/s' },
+        { name: `${name}, 50 puts a virtual second`, value: loaded, unit: 'virtual s/s' },
         { name: 'IndexedDB there, one put a transaction', value: transactions, unit: '/s' },
       ];
     });
@@ -80,13 +74,12 @@ async function measureInPage() {
     await work();
     return (times * 1000) / (performance.now() - began);
   };
-  const idle = await rate(5, () => lab.run('wait 5s'));
-  const loaded = await rate(5, async () => {
-    for (let i = 0; i < 50; i++) {
-      await lab.run(`put k${i} v`);
-      await lab.run('wait 100ms');
-    }
-  });
+  await lab.clusters.create({ stores: 5, clients: 1, seed: 7, settings: {} });
+  await lab.stop();
+  await lab.until("leader('r1')");
+  const idle = await rate(120, () => lab.run('wait 2m'));
+  await lab.run('load uniform 50/s');
+  const loaded = await rate(20, () => lab.run('wait 20s'));
   const database = await new Promise<IDBDatabase>((settle, refuse) => {
     const request = indexedDB.open('bench', 1);
     request.addEventListener('upgradeneeded', () => request.result.createObjectStore('rows'));

@@ -53,7 +53,7 @@ export const elect = defineScene({
       bind: { $term: 'peer($first).term' },
       expect: ['$term == $old + 1', 'peer($first).vote == $first'],
       hi: ['store:{{$first}}'],
-      say: 'One yes and its own vote are a majority. {{$first}} is now a candidate: it raises its term to {{$term}} and votes for itself.',
+      say: 'It could win, so {{$first}} is now a candidate: it raises its term to {{$term}} and votes for itself.',
     },
     {
       id: 'vote',

@@ -58,7 +58,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
   // The other client has done nothing, and says so.
   expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toEqual([
     'A is committed',
-    'can do the same now',
+    'ready',
   ]);
   const txn = transferInFocus(now());
   const of = { txn, client: 'c1', primary: 'ann' };

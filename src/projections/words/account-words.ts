@@ -190,19 +190,14 @@ export function tellerWords(
   bank: Bank,
   teller: Teller,
 ): { readonly words: string; readonly tone: Tone } {
-  const { client, deadSince, txn, op } = teller;
+  const { deadSince, txn, op } = teller;
   if (deadSince !== null) return { words: `since ${clock(deadSince)}`, tone: 'fault' };
   const name = txn === null ? '' : letterOf(txn);
   if (op !== null && (op.request.type === 'read' || op.request.type === 'txn-get')) {
     const keys = op.request.type === 'read' ? op.request.keys : [op.request.key];
     return { words: `reads ${keysWord(keys)}`, tone: 'plain' };
   }
-  if (txn === null) {
-    const others = bank.transfers.some(
-      (each) => each.client !== client && each.phase !== 'abandoned',
-    );
-    return { words: others ? 'can do the same now' : 'ready', tone: 'quiet' };
-  }
+  if (txn === null) return { words: 'ready', tone: 'quiet' };
   if (txn.phase === 'undetermined') return { words: `${name}: outcome unknown`, tone: 'plain' };
   const held = lockedKeys(txn);
   switch (txnState(txn)) {

@@ -77,16 +77,7 @@ export const BankStage = memo(function BankStage({ width, height, phone, keys }:
       {accounts.slice(0, half)}
       {model.tellers.map((teller, i) => {
         const box = layout.tellers[i];
-        return (
-          box && (
-            <TellerCard
-              key={teller.client}
-              teller={teller}
-              box={box}
-              short={layout.look !== 'large'}
-            />
-          )
-        );
+        return box && <TellerCard key={teller.client} teller={teller} box={box} />;
       })}
       {accounts.slice(half)}
       {view === 'ring' && !phone ? (

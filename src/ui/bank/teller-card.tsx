@@ -16,10 +16,9 @@ import { useOpening } from './open-bank.ts';
 interface TellerProps {
   readonly teller: TellerModel;
   readonly box: Box;
-  readonly short: boolean;
 }
 
-export const TellerCard = memo(function TellerCard({ teller, box, short }: TellerProps) {
+export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps) {
   const { client, words, tone, dead, busy, move, txn } = teller;
   const session = useSession();
   const isOpening = useOpening((state) => state.isOpening);
@@ -64,7 +63,7 @@ export const TellerCard = memo(function TellerCard({ teller, box, short }: Telle
         onClick={() => txn !== null && select({ type: 'transaction', startTs: txn })}
       >
         <ToneMark tone={tone} />
-        {short ? words.replace('can do the same now', 'can do the same') : words}
+        {words}
       </button>
     </section>
   );

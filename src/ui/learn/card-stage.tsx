@@ -12,7 +12,8 @@ import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { laneLength, spotOn } from '../ring/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { useStageModel, type Make } from '../session/live.ts';
+import { useScene } from '../scenes/scene-store.ts';
+import { useSessionState, useStageModel, type Make } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
 import { cardsModel, type CardsModel } from './card-model.ts';
 import { LearnStoreCard, type CardPart } from './learn-card.tsx';
@@ -104,6 +105,9 @@ export function CardsPicture(props: PictureProps) {
   const { phone } = useScreenKind();
   const byNode = new Map(model.cards.map((card) => [card.node, card]));
   const { centre } = layout;
+  // A lesson says so in its column.
+  const isHome = useScene(({ scene }) => scene === null);
+  const isPaused = !useSessionState().playing && isHome;
   const obstacles = useMemo(
     () => [
       ...layout.stores.map(({ box }) => box),
@@ -129,7 +133,7 @@ export function CardsPicture(props: PictureProps) {
           transform={`translate(${centre.x} ${centre.y})`}
         >
           <text className="learn-centre-head" y={-6}>
-            {model.title}
+            {isPaused ? 'Paused' : model.title}
           </text>
           {(lines ? model.lines : []).map((line, i) => (
             <text key={line} className="learn-centre-line" y={22 + i * 23}>

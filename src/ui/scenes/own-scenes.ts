@@ -41,6 +41,12 @@ export function keepScene(given: Scene): Scene {
 const sameScene = (read: ReturnType<typeof readScene>, scene: Scene): boolean =>
   read.ok && writeScene(read.scene) === writeScene(scene);
 
+/** Another one is kept under its id. */
+export const wouldReplace = (given: Scene): boolean =>
+  useOwnScenes
+    .getState()
+    .scenes.some((scene) => scene.id === given.id && writeScene(scene) !== writeScene(given));
+
 /** The answer brings it back. */
 export function removeScene(id: string): () => void {
   const { scenes } = useOwnScenes.getState();

@@ -26,6 +26,8 @@ const SHOWN_MS = 9000;
 function newest(world: World) {
   const step = newestUndo(world);
   if (step === null || step.why !== null || step.done > 0) return null;
+  // The bank's panel shows this one and takes it back. A toast would cover the transfer.
+  if (step.command.type === 'kill-at') return null;
   return { n: step.n, words: doneWords(step.command) };
 }
 

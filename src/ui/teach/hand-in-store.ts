@@ -5,7 +5,7 @@ import { gradeAll } from '../../browser/replays.ts';
 import type { Grade } from '../../lab/grade.ts';
 import { findHandIns, type FoundHandIn } from '../../lab/hand-in.ts';
 import { knownChallenges } from '../scenes/known-scenes.ts';
-import { keepScene, useOwnScenes } from '../scenes/own-scenes.ts';
+import { keepScene, useOwnScenes, wouldReplace } from '../scenes/own-scenes.ts';
 import { reportFailure } from '../session/viewer-store.ts';
 
 export interface HandedIn {
@@ -51,6 +51,11 @@ async function take(text: string, name: string): Promise<FoundHandIn[]> {
   const { readSceneText } = await import('../../lab/scene-text.ts');
   const read = readSceneText(text);
   if (!read.ok) return [{ ...read, by: name }];
+  // The file may be a learner's, with easier goals.
+  if (wouldReplace(read.scene)) {
+    const reason = `This file differs from your challenge ${read.scene.id}, so it is ignored. To use it instead, open it under Lessons.`;
+    return [{ ok: false, reason, by: name }];
+  }
   keepScene(read.scene);
   useHandIns.setState({ taken: read.scene.title });
   return [];

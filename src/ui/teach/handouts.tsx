@@ -25,6 +25,7 @@ export function Handouts() {
   /** A lesson's id, or the title of a group. */
   const [chosen, setChosen] = useState(groups[0]?.scenes[0]?.id ?? '');
   const [answers, setAnswers] = useState(false);
+  const [apart, setApart] = useState(false);
   const scenes = useMemo(
     () =>
       groups.find(({ title }) => title === chosen)?.scenes ??
@@ -71,12 +72,26 @@ export function Handouts() {
             />{' '}
             With answers
           </label>
+          <label>
+            <input
+              type="checkbox"
+              checked={apart}
+              onChange={({ target }) => setApart(target.checked)}
+            />{' '}
+            One question per page
+          </label>
           <Button look="primary" icon="print" disabled={!ready} onClick={() => print()}>
             Print
           </Button>
         </div>
         {scenes.map((scene) => (
-          <Sheet key={scene.id} scene={scene} made={made[scene.id]} answers={answers} />
+          <Sheet
+            key={scene.id}
+            scene={scene}
+            made={made[scene.id]}
+            answers={answers}
+            apart={apart}
+          />
         ))}
       </main>
     </div>
@@ -87,11 +102,13 @@ interface SheetProps {
   readonly scene: Scene;
   readonly made: Made | undefined;
   readonly answers: boolean;
+  /** Each question has a page of its own. */
+  readonly apart: boolean;
 }
 
-function Sheet({ scene, made, answers }: SheetProps) {
+function Sheet({ scene, made, answers, apart }: SheetProps) {
   return (
-    <article className="paper" aria-label={scene.title} data-answers={answers}>
+    <article className="paper" aria-label={scene.title} data-apart={apart}>
       <header>
         <h1>{scene.title}</h1>
         <p>{answers ? 'Answers' : 'Name:'}</p>
@@ -102,7 +119,7 @@ function Sheet({ scene, made, answers }: SheetProps) {
         <>
           {!answers && made.handout.questions.length > 1 && (
             <p>
-              <i>Answer each question before you turn the page.</i>
+              <i>Answer each question before you read on.</i>
             </p>
           )}
           {made.handout.questions.map((question, i) => (
