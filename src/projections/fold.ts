@@ -51,7 +51,10 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   else if (isOf(event, 'client')) {
     foldClient(world, at, id.node, event);
     foldTransactions(world, at, id.node, event);
-    if (event.type === 'client/trap-met') foldTrapMet(world, id.node);
+    if (event.type === 'client/trap-met') {
+      foldTrapMet(world, id.node);
+      markFault(world, at, { type: 'kill', node: id.node });
+    }
   } else if (isOf(event, 'mvcc') || isOf(event, 'txn')) {
     foldTxnKeys(world, at, event);
     foldVersions(world, at, id.node, event);

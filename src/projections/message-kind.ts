@@ -234,7 +234,7 @@ const PD_WORDS: Readonly<Record<PdCall['type'] | 'gc-state', string>> = {
   tso: 'timestamp',
   'store-heartbeat': 'store heartbeat',
   'region-heartbeat': 'Region heartbeat',
-  'ask-batch-split': 'ids for a split',
+  'ask-batch-split': 'new Region ids',
   'report-batch-split': 'split',
   'scan-regions': 'Regions',
   'get-gc-state': 'safe point?',

@@ -78,7 +78,8 @@ async function measureInPage() {
   await lab.stop();
   await lab.until("leader('r1')");
   const idle = await rate(120, () => lab.run('wait 2m'));
-  await lab.run('load uniform 50/s');
+  // This load only writes.
+  await lab.run('load hot 50/s');
   const loaded = await rate(20, () => lab.run('wait 20s'));
   const database = await new Promise<IDBDatabase>((settle, refuse) => {
     const request = indexedDB.open('bench', 1);

@@ -19,7 +19,7 @@ export const lease = defineScene({
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
       hi: ['store:{{$old}}', 'client:c1'],
-      say: '{{$old}} is the leader in term {{$term}}, and x is 1. A majority has just confirmed it, so it holds a lease. The lease ends before any other store can be elected.',
+      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, the shortest election timeout. So {{$old}} is sure to lead for the next 0.9 s: its lease.',
     },
     {
       id: 'cut',
@@ -50,12 +50,12 @@ export const lease = defineScene({
       until: '1000ms',
       expect: ["leaders('r1').length == 1", "leader('r1') == $old"],
       hi: ['store:{{$old}}'],
-      say: 'The lease ran out before the others could elect a leader. {{$old}} still thinks it is the leader.',
+      say: 'The lease is over. It is shorter than the election timeout on purpose: it has to end before a new leader can change x, even if clocks run a little unevenly.',
     },
     {
       id: 'silent',
       ask: {
-        question: 'A second has passed. c1 reads x again. What happens?',
+        question: '{{$old}} still thinks it leads, and c1 reads x again. What happens?',
         options: [
           {
             id: 'yes',

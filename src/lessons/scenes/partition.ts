@@ -102,7 +102,7 @@ export const partition = defineScene({
             id: 'two',
             text: 'ann = 2',
             note: 'It was written first',
-            why: 'It never reached a majority, so it was never committed, and c1 never got a yes.',
+            why: 'The write of 2 never reached a majority, so it was never committed, and c1 never got a yes.',
           },
           { id: 'three', text: 'ann = 3' },
         ],

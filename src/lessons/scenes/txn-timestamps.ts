@@ -48,7 +48,7 @@ export const txnTimestamps = defineScene({
             id: 'new',
             text: '130',
             note: 'The transfer began before it did',
-            why: 'What counts is when the transfer committed, not when it began.',
+            why: 'Then the report would add 100 and 130, and find 230. That is why the start timestamp is not enough: what counts is when the transfer committed.',
           },
         ],
         answer: "op(11).value == '100' ? 'old' : 'new'",

@@ -27,9 +27,7 @@ export const nodes: WordsTable<NodesCommand['type']> = {
             `, ${COMMIT_STEP_WORDS[step].when}`,
           ),
     mark: ({ node, step }) =>
-      step === null
-        ? mends(`disarm ${nodeName(node)}`)
-        : breaks(`kill ${nodeName(node)} at a step`),
+      step === null ? mends(`disarm ${nodeName(node)}`) : asks(`plan to kill ${nodeName(node)}`),
     back: ({ node }, { clients }) => [{ type: 'kill-at', node, step: clients[node]?.trap ?? null }],
   },
   restart: {

@@ -163,7 +163,7 @@ function settledWords(
     case 'rolled-back':
       return `${me} resolved ${lock}: ${other} is rolled back`;
     case 'pushed':
-      return `${other} is still running, and will commit after ${me}'s timestamp ${tsWord(world, event.startTs)}`;
+      return `${other} is undecided, and can now only commit after timestamp ${tsWord(world, event.startTs)}`;
     case 'unlocked':
       return `${me} removed ${lock}: it expired`;
     case 'alive':

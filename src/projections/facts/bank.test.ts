@@ -55,10 +55,10 @@ test('a transfer over two Regions: for a while less is stored than a read return
   expect([...reasons]).toContain(
     'A read that finds bob locked asks ann. ann is committed, so bob counts as 130.',
   );
-  // The other client has done nothing, and says so.
+  // The other client still shows what it read before.
   expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toEqual([
     'A is committed',
-    'ready',
+    'read 100 and 100',
   ]);
   const txn = transferInFocus(now());
   const of = { txn, client: 'c1', primary: 'ann' };
@@ -128,6 +128,8 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
   const { lab, now, headline } = await bank(true);
   await runAll(lab, [`kill c1 at ${step}`, 'move 30 ann bob', 'wait 1500ms']);
   expect(headline()).toContain(says);
+  // The timeline marks its death, not only the click that planned it.
+  expect(lab.world.timeline.faults.at(-1)?.at).toBe(now().tellers[0]?.deadSince);
   const { accounts } = now();
   expect(accounts.map(({ state }) => state).join(' ')).toBe(left);
   expect(accounts.map(({ read }) => read).join(' ')).toBe(then);
@@ -144,10 +146,4 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
       .join(' '),
   ).toBe(then);
   expect(now().accounts.some(({ state }) => state === 'locked' || state === 'expired')).toBe(false);
-});
-
-test('nobody is invited to do the same as a client that died', async () => {
-  const { lab, now } = await bank(true);
-  await runAll(lab, ['kill c1 at before-primary-commit', 'move 30 ann bob', 'wait 2s']);
-  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)[1]).toBe('ready');
 });

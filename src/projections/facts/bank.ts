@@ -48,6 +48,8 @@ export interface Teller {
   readonly txn: Transaction | null;
   /** What it works on. */
   readonly op: Operation | null;
+  /** What its last operation has read. */
+  readonly got: readonly (readonly [key: Bytes, value: Bytes])[];
 }
 
 export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank {
@@ -166,6 +168,15 @@ function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
       deadSince: dead ? node.since : null,
       txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
+      got: readBy(world.clients[client]?.ended.at(-1)),
     };
   });
+}
+
+function readBy(op: Operation | undefined): Teller['got'] {
+  if (op?.outcome?.status !== 'ok') return [];
+  const { result } = op.outcome;
+  if (result.type === 'read') return result.pairs;
+  if (op.request.type !== 'txn-get' || result.type !== 'get' || result.value === null) return [];
+  return [[op.request.key, result.value]];
 }

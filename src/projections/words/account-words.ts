@@ -6,7 +6,7 @@ import type { Account, Bank, Teller } from '../facts/bank.ts';
 import { lockedKeys, txnState, type TxnState } from '../facts/transaction.ts';
 import type { Transaction } from '../mvcc.ts';
 import type { World } from '../world.ts';
-import { clock, counted, capital, shown } from './format.ts';
+import { clock, counted, capital, shown, listed } from './format.ts';
 import { endedWords } from './outcome-words.ts';
 import { keysWord, tsWord } from './txn-words.ts';
 
@@ -165,7 +165,7 @@ export function accountRole({ key, state, txn, primary }: Account, short: boolea
 export function accountAside({ state, other }: Account): string | null {
   if (other === null) return null;
   if (state === 'committed') return `was ${shown(other)}`;
-  return state === 'undone' ? `${shown(other)} is gone` : null;
+  return state === 'undone' ? `${shown(other)} discarded` : null;
 }
 
 /** For those who listen: `bob, 100, locked by transaction A; the lock points to ann`. */
@@ -197,6 +197,12 @@ export function tellerWords(
     const keys = op.request.type === 'read' ? op.request.keys : [op.request.key];
     return { words: `reads ${keysWord(keys)}`, tone: 'plain' };
   }
+  if (op === null && teller.got.length > 0 && (txn === null || lockedKeys(txn).length === 0)) {
+    const values = teller.got.map(([key, value], _, all) =>
+      all.length === 1 ? `${shown(key)} = ${shown(value)}` : shown(value),
+    );
+    return { words: `read ${listed(values)}`, tone: 'plain' };
+  }
   if (txn === null) return { words: 'ready', tone: 'quiet' };
   if (txn.phase === 'undetermined') return { words: `${name}: outcome unknown`, tone: 'plain' };
   const held = lockedKeys(txn);
@@ -204,7 +210,7 @@ export function tellerWords(
     case 'open':
       return held.length > 0
         ? { words: `${name} holds ${keysWord(held)}`, tone: 'lock' }
-        : { words: `${name} is reading`, tone: 'plain' };
+        : { words: `${name} is ${op === null ? 'open' : 'reading'}`, tone: 'plain' };
     case 'locking':
       return { words: `${name} is locking`, tone: 'lock' };
     case 'locked':
@@ -299,7 +305,7 @@ function deadReason(bank: Bank, txn: Transaction, primary: string): string {
   const expired = bank.accounts.some(({ state }) => state === 'expired') || left === undefined;
   return expired
     ? `${primary} was never committed, and the lock has expired: the transfer never happened.`
-    : `${primary} is not committed, so a reader gets the old value. Once the lock expires, it undoes the transfer.`;
+    : `${primary} is not committed, so readers get the old value. Once the lock expires, a reader undoes the transfer.`;
 }
 
 /** What others did when they ran into the locks, each in a sentence. */
@@ -314,7 +320,7 @@ export function meetingWords(txn: Transaction): { readonly at: Micros; readonly 
     const valid = `The ${met.length === 1 ? 'lock' : 'locks'} on ${keys} ${met.length === 1 ? 'was' : 'were'} still valid.`;
     const expired = `The ${met.length === 1 ? 'lock' : 'locks'} on ${keys} had expired.`;
     const says: Record<typeof status, string> = {
-      pushed: `${valid} ${client} got the old value without waiting, and ${name} could only commit after this read.`,
+      pushed: `${valid} So ${client} may take the old value, and ${name} can only commit after this read.`,
       alive: `${valid} ${client} waited.`,
       'rolled-back': `${expired} ${client} asked ${primary}, undid ${name} and read on.`,
       committed: `${client} asked ${primary}. ${name} was committed, so ${client} finished ${keys} and read the new value.`,

@@ -231,7 +231,7 @@ function Answer({ state, ask, chosen }: AnswerProps) {
       </h2>
       {wrongWay !== null && (
         <p className="lesson-asked">
-          You said: {say(own?.text ?? '')}
+          Not quite. You said: {say(own?.text ?? '')}
           {own?.note ? `. ${say(own.note)}` : ''}.
         </p>
       )}
