@@ -101,8 +101,7 @@ export class Checkpoints {
     for (const [node, life] of conductor.generations()) {
       const disk = await IdbDisk.openExisting(diskName(id, generation, node, life));
       if (disk === null) continue;
-      disks.push([node, await disk.load()]);
-      disk.close();
+      disks.push([node, await disk.load().finally(() => disk.close())]);
     }
     const saved = await conductor.save();
     // A reload never ends before a checkpoint that it finds.

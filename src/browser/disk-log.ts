@@ -243,8 +243,7 @@ export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock
     for (const group of groups) for (const [disk, ops] of group.writes) addTo(writes, disk, ops);
     for (const [name, each] of writes) {
       const disk = await IdbDisk.openExisting(name);
-      await disk?.write(each.ops());
-      disk?.close();
+      await disk?.write(each.ops()).finally(() => disk.close());
     }
     // Done twice, they would undo what is written from here on.
     if (writes.size > 0) {

@@ -15,7 +15,7 @@ import type { InputKey } from '../sim/key.ts';
 import { NodeLoop } from '../sim/node-loop.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { DiskLog } from './disk-log.ts';
-import { deleteDisk, diskName } from './idb-disk.ts';
+import { deleteDisk, diskName, type IdbDisk } from './idb-disk.ts';
 import { IdbNode, keptOf, openDisk, type NodeAnswer, type NodePlace } from './idb-node.ts';
 import type { Locks, Release } from './locks.ts';
 import { connect, type Caller, type Port } from './rpc.ts';
@@ -147,8 +147,10 @@ async function startTogether(
   saved?: Plain,
 ): Promise<RunningNode> {
   const release = await options.locks.hold(place.name);
+  let opened: IdbDisk | null = null;
   try {
     const disk = await openDisk(place);
+    opened = disk;
     const backend = log.attach(disk);
     const loop =
       saved === undefined ? new NodeLoop(boot, backend) : NodeLoop.resumeFrom(boot, backend, saved);
@@ -165,6 +167,7 @@ async function startTogether(
       },
     };
   } catch (error) {
+    opened?.close();
     release();
     throw error;
   }

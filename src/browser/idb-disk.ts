@@ -170,8 +170,7 @@ export class IdbDisk implements DiskBackend {
 /** The disk holds this image from now on, and no window: what it had is gone. */
 export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   const disk = await IdbDisk.open(name);
-  await disk.fill(image);
-  disk.close();
+  await disk.fill(image).finally(() => disk.close());
 }
 
 /** Takes a disk away; resolves when it is gone, also where it never was. */

@@ -40,12 +40,15 @@ export class IdbNode {
     saved?: Plain,
   ): Promise<IdbNode> {
     const release = await place.locks.hold(place.name);
+    let disk: IdbDisk | null = null;
     try {
-      const disk = await openDisk(place);
+      disk = await openDisk(place);
       const loop =
         saved === undefined ? new NodeLoop(boot, disk) : NodeLoop.resumeFrom(boot, disk, saved);
       return new IdbNode(release, disk, loop);
     } catch (error) {
+      // A database that stays open can never be deleted.
+      disk?.close();
       release();
       throw error;
     }

@@ -159,6 +159,19 @@ test('recordings whose disks were changed', async () => {
   });
 }, 7_200_000);
 
+test('disks that the browser stumbles over leave no database open, which could never be deleted', async () => {
+  const base = withDisks.base?.map(([node, disk]) => [
+    node,
+    node === 'pd1' ? { ...disk, cf_default: [['', 'no key']] } : disk,
+  ]);
+  const done = await page.call.import({ ...withDisks, base }, 'end');
+  expect(done).toMatchObject({
+    ok: false,
+    reason: expect.stringContaining('a key is never empty'),
+  });
+  await expectHome('after it');
+});
+
 test('links', async () => {
   await openAll((chance) => {
     const recording = damaged(empty, chance) as Recording;
