@@ -55,10 +55,10 @@ test('a transfer over two Regions: for a while less is stored than a read return
   expect([...reasons]).toContain(
     'A read that finds bob locked asks ann. ann is committed, so bob counts as 130.',
   );
-  // The other client still shows what it read before.
+  // The other client has done nothing, and says so.
   expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toEqual([
     'A is committed',
-    'read 100 and 100',
+    'ready',
   ]);
   const txn = transferInFocus(now());
   const of = { txn, client: 'c1', primary: 'ann' };
@@ -74,6 +74,10 @@ test('a transfer over two Regions: for a while less is stored than a read return
   ]);
   for (const step of steps.filter(({ kind }) => kind !== 'read' && kind !== 'answer'))
     expect(stepUnder(lab.world, step, of)).toMatch(/^\d\.\d{3} · entry \d+ of R1(001)?$/);
+  await runAll(lab, ['c2: read ann bob', 'wait 1s']);
+  expect(now().tellers.map((teller) => tellerWords(now(), teller).words)).toContain(
+    'read 70 and 130',
+  );
 });
 
 test('in one Region both keys are locked by one entry, and committed by one', async () => {

@@ -48,7 +48,7 @@ export interface Teller {
   readonly txn: Transaction | null;
   /** What it works on. */
   readonly op: Operation | null;
-  /** What its last operation has read. */
+  /** What its last operation has read, unless a transfer has begun since. */
   readonly got: readonly (readonly [key: Bytes, value: Bytes])[];
 }
 
@@ -158,17 +158,19 @@ function overAt({ endedAt, keys }: Transaction): Micros | null {
 const TELLERS = 2;
 
 function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
+  const since = transfers.at(-1)?.begunAt ?? Infinity;
   const busy = transfers.map(({ client }) => client).toReversed();
   const clients = [...new Set([...busy, ...Object.keys(world.clients)])].slice(0, TELLERS);
   return clients.toSorted().map((client) => {
     const node = world.nodes[client];
+    const last = world.clients[client]?.ended.at(-1);
     const dead = node !== undefined && node.status !== 'up' && node.status !== 'paused';
     return {
       client,
       deadSince: dead ? node.since : null,
       txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
-      got: readBy(world.clients[client]?.ended.at(-1)),
+      got: last !== undefined && last.startedAt >= since ? readBy(last) : [],
     };
   });
 }
