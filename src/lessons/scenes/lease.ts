@@ -19,7 +19,7 @@ export const lease = defineScene({
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
       hi: ['store:{{$old}}', 'client:c1'],
-      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, the shortest election timeout. So {{$old}} is sure to lead for the next 0.9 s: its lease.',
+      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, the shortest election timeout. So each confirmed write gives {{$old}} a lease: 0.9 s in which only it can lead.',
     },
     {
       id: 'cut',
