@@ -68,8 +68,8 @@ async function expectHome(about: string): Promise<void> {
   expect((await page.call.list()).clusters.map(({ name }) => name)).toEqual(['Cluster 1']);
 }
 
-/** A sentence, or one that ends in a line to type. */
-const SENTENCE = /^[A-Za-z`].{8,400}[.\w]$/s;
+/** A sentence, or one that ends in a place or in something to type. */
+const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
 
 /** Of computing: other programs may be busy, too. */
 function millis(since: NodeJS.CpuUsage): number {
