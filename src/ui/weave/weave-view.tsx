@@ -129,7 +129,8 @@ interface Painted {
 /** How calm a picture without motion is. */
 const CALM_MS = 250;
 
-function Canvases({ layout, focus, width, height }: CanvasProps) {
+/** Each rendering paints every cell again, so it must not follow the headline and the flags. */
+const Canvases = memo(function Canvases({ layout, focus, width, height }: CanvasProps) {
   const { source } = useLive();
   const { heartbeats, messages } = useTempo();
   const ink = useInk();
@@ -169,4 +170,4 @@ function Canvases({ layout, focus, width, height }: CanvasProps) {
       <canvas ref={movesCanvas} className="weave-canvas weave-moves" aria-hidden="true" />
     </>
   );
-}
+});
