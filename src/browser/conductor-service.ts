@@ -103,6 +103,7 @@ class ConductorService {
         }),
       pump: (stretch, onlyToGoal) => this.#pump(stretch, onlyToGoal),
       leave: () => cluster.running?.live.noteClock(true),
+      heard: (count) => cluster.outbox.heard(count),
       dismiss: (notice) => cluster.dismiss(notice),
       skipRerun: () => cluster.endRerun('disks'),
       ...this.#lab,
@@ -249,6 +250,7 @@ class ConductorService {
     const { running } = this.#cluster;
     if (running === null || this.#waiting > 0) return GOES_ON;
     const { lab, live, underWay, judging } = running;
+    const { violations } = judging;
     live.moves(true);
     try {
       const ended = await lab.serve(() => {
@@ -264,7 +266,8 @@ class ConductorService {
       if (ended) running.playback = null;
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
-      return ended ? { ended } : GOES_ON;
+      // The page has to hear of a broken promise before it asks for another frame.
+      return ended || judging.violations !== violations ? { ended } : GOES_ON;
     } catch (error) {
       await this.#stumbled(running, error);
       return { ended: true };

@@ -45,6 +45,7 @@ function surroundings(records: JournalRecord[] = []): Surroundings {
     onBase: () => undefined,
     followers: { save: () => null, load: () => undefined },
     checkpointEvery: 300,
+    room: () => null,
     onProgress: () => Promise.resolve(),
     onDeath: () => undefined,
     onNotStored: (reason) => expect.fail(reason),

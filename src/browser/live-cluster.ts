@@ -39,6 +39,8 @@ export interface Surroundings {
   /** The fingerprint of the engine's sources. */
   readonly build: string;
   readonly onRecords: (records: readonly JournalRecord[]) => void;
+  /** Resolves once the page can take more records; null: it can. */
+  readonly room: () => Promise<void> | null;
   /** The records that follow are of a history that begins with these disks. */
   readonly onBase: (base: NonNullable<Recording['base']>) => void;
   /** Those who hear of the records, for checkpoints; and the records between two of them. */
@@ -129,7 +131,9 @@ function live(
       if (!again) await ahead.command(timed, index);
     },
     betweenWindows: (conductor: Conductor) =>
-      opening ? null : (checkpoints.note(conductor) ?? whereabouts.note(conductor)),
+      opening
+        ? null
+        : (checkpoints.note(conductor) ?? whereabouts.note(conductor) ?? surroundings.room()),
   };
   /** From here on, commands are new; before, they were run again and are stored already. */
   const goOn = (done: readonly TimedCommand[]): void => {

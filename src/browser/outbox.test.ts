@@ -75,3 +75,14 @@ test('nothing leaves before it is stored, and everything in its order', async ()
   expect(posted).toEqual(['1@10', '2@30']);
   expect(outbox.told).toBeNull();
 });
+
+test('time waits for a page that is far behind, until it has caught up', async () => {
+  const { outbox } = setUp();
+  for (let n = 0; n < 60_000; n++) outbox.take([record(n)]);
+  outbox.heard(10_000);
+  const room = outbox.room();
+  expect(room).not.toBeNull();
+  outbox.heard(10_000);
+  await room;
+  expect(outbox.room()).toBeNull();
+});

@@ -9,6 +9,8 @@ import type { News } from './protocol.ts';
 const EVERY_MS = 33;
 /** A batch is never longer: one message that takes the page a blink to fold. */
 const LONGEST = 5000;
+/** With more records than this on their way, time waits for the page. They would pile up by the gigabyte. */
+const UNREAD_MAX = 40_000;
 
 export class Outbox {
   readonly #post: (news: News) => void;
@@ -21,9 +23,16 @@ export class Outbox {
   /** Resolves once the page was told everything that was flushed; null: it was. */
   told: Promise<void> | null = null;
   readonly #waiting = new Set<News>();
+  #unread = 0;
+  /** Only a page that has reported once is waited for. */
+  #reports = false;
+  readonly #held: (() => void)[] = [];
 
   constructor(post: (news: News) => void, wallMs: () => number) {
-    this.#post = post;
+    this.#post = (news) => {
+      if (news.news === 'records') this.#unread += news.batch.length;
+      post(news);
+    };
     this.#wallMs = wallMs;
   }
 
@@ -34,6 +43,19 @@ export class Outbox {
     this.told = null;
     this.#waiting.clear();
     this.#post({ news: 'reset', begin });
+  }
+
+  /** The page has taken in so many more records. */
+  heard(count: number): void {
+    this.#reports = true;
+    this.#unread -= count;
+    if (this.#unread <= UNREAD_MAX) for (const goOn of this.#held.splice(0)) goOn();
+  }
+
+  /** Resolves once the page has caught up enough; null: it has. */
+  room(): Promise<void> | null {
+    if (!this.#reports || this.#unread <= UNREAD_MAX) return null;
+    return new Promise((goOn) => void this.#held.push(goOn));
   }
 
   take(records: readonly JournalRecord[]): void {

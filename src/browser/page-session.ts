@@ -15,6 +15,9 @@ type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind'>;
 /** How long a person waits for something to come about. */
 const UNTIL_WITHIN = '60s';
 
+/** Records between two reports to the conductor, which waits for a page that is far behind (outbox.ts). */
+const REPORT_EVERY = 10_000;
+
 /** The page's own notices have numbers below zero. */
 const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
 
@@ -29,6 +32,7 @@ export class PageSession implements Session {
   #state: SessionState = { ...this.#engine, ...this.#own };
   #visible = true;
   #drawn = true;
+  #unreported = 0;
   #onlyToGoal = false;
 
   constructor(caller: Caller<ConductorCalls>) {
@@ -88,11 +92,19 @@ export class PageSession implements Session {
         return this.#journal.reset(news.begin);
       case 'records':
         this.#drawn = this.#drawn && news.batch.length === 0;
+        this.#report(news.batch.length);
         return this.#journal.take(news.batch, news.reached);
       default:
         // An answer to a call.
         return;
     }
+  }
+
+  #report(records: number): void {
+    this.#unreported += records;
+    if (this.#unreported < REPORT_EVERY) return;
+    this.#caller.call.heard(this.#unreported).catch(this.#failed);
+    this.#unreported = 0;
   }
 
   #changed(): void {

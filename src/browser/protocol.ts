@@ -81,6 +81,8 @@ export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'cl
   pump(stretch: Stretch | 'max', onlyToGoal: boolean): PumpAnswer;
   /** The page is hidden or left: how far time has come is stored at once. */
   leave(): void;
+  /** The page has taken in so many more records. */
+  heard(count: number): void;
   dismiss(notice: number): void;
   skipRerun(): void;
   give(command: Command): Given;
@@ -109,7 +111,7 @@ export function answersOfEnded(reason: string) {
   return {
     ...{ begin: { linked: false }, pump: { ended: false }, step: { moved: false, at: 0 } },
     ...{ leave: undefined, dismiss: undefined, skipRerun: undefined, hurry: undefined },
-    ...{ cancel: undefined, bind: undefined },
+    ...{ cancel: undefined, bind: undefined, heard: undefined },
     ...{ until: unmet, reach: unmet },
     run: { ...refused, from: null, to: null, at: 0 },
     ...{ give: refused, ask: refused, evaluate: refused, import: refused, openLink: refused },

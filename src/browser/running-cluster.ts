@@ -184,6 +184,7 @@ export class RunningCluster {
         this.outbox.take(records);
         if (judging.take(records, () => lab.journal.since(0))) this.#judged(hearers);
       },
+      room: () => this.outbox.room(),
       onBase: (base) => {
         lab.begin(base);
         this.outbox.reset(lab.world);
@@ -191,6 +192,7 @@ export class RunningCluster {
       followers: this.#followers(hearers),
       checkpointEvery,
       onProgress: async (whose, done, of) => {
+        await this.outbox.room();
         await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
         const ended = this.#rerunEnds;
         this.#rerunEnds = null;
