@@ -1,6 +1,8 @@
+import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rolldown } from 'vite';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { root } from './.ci/house.mjs';
 import { pageFiles } from './.ci/page-files.mjs';
 import { fingerprint } from './.ci/sources.mjs';
 
@@ -28,7 +30,14 @@ const ownFilesOnly: Plugin = {
   ],
 };
 
-const OWN_WORLD = ['browser/**/*.test.ts', 'lab/node/**/*.test.ts', 'ui/session/*.test.ts'];
+/** Node loads these by itself (.ci/strip-types.mjs), except what must run for each file, or imports `browser`. */
+const PURE_FLOORS =
+  /\/src\/(?:base|tikv|sim|projections|lab|testing)\/(?!fresh-|room-of).*(?<!\.test)\.ts$/;
+const OWN_WORLD = [
+  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,scene-session,strangers}.test.ts',
+  'lab/node/**/*.test.ts',
+  'ui/session/*.test.ts',
+];
 
 const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   // One style sheet, so that its parts keep their order.
@@ -60,13 +69,13 @@ export default defineConfig(({ isSsrBuild }) => ({
     rolldownOptions: isSsrBuild ? {} : { output: { codeSplitting: { groups: PAGE_PARTS } } },
   },
   // The headless tools are built as one file each that stands alone.
-  ssr: { noExternal: true },
+  ssr: isSsrBuild ? { noExternal: true } : {},
   test: {
     testTimeout: 60_000,
     hookTimeout: 60_000,
     // Vitest would leave one core free.
     maxWorkers: '100%',
-    // Pure files share what they import. Files that stand in for storage, locks or output each have a world of their own.
+    // Pure files share what they import. Files that patch storage, locks or output each have a world of their own.
     projects: [
       {
         extends: true,
@@ -75,6 +84,13 @@ export default defineConfig(({ isSsrBuild }) => ({
           include: ['**/*.test.{ts,tsx}'],
           exclude: [...configDefaults.exclude, ...OWN_WORLD],
           isolate: false,
+          setupFiles: [join(root, 'src/testing/fresh-databases.ts')],
+          execArgv: [
+            '--import',
+            new URL('.ci/strip-types.mjs', import.meta.url).href,
+            '--min-semi-space-size=32',
+          ],
+          server: { deps: { external: [PURE_FLOORS] } },
         },
       },
       { extends: true, test: { name: 'own world', include: OWN_WORLD } },

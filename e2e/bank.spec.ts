@@ -2,7 +2,7 @@
 // What the panel foretells is what comes.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
+import { frames, openLoom, run } from './live-page.ts';
 import { axeFindings, scrolls, showStill, smallTexts } from './screen-page.ts';
 import { shoot } from './shots.ts';
 import { recorded } from '../src/testing/lab-of.ts';
@@ -37,6 +37,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   expect(new Set(leaders).size, 'each account has a leader of its own').toBe(2);
 
   await move(page).click();
+  await page.evaluate(() => window.lab.until('locks().length == 2'));
   // Time stops by itself where the client has its answer and bob is still locked.
   const goOn = page.getByRole('button', { name: 'Go on' });
   await expect(goOn).toBeVisible({ timeout: 90_000 });
@@ -58,10 +59,19 @@ test('one click moves money between two Regions', async ({ page }) => {
   expect(await balances(page)).toBe('70 130');
 
   // Both at once: the second one waits, starts over, and no money is lost.
+  await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Both clients at once' }).click();
-  await expect(headline(page)).toContainText(/locked (?:ann|bob) first, so c\d waits|starts over/);
+  await expect(page.getByRole('button', { name: /^c2: move 30/ })).toBeDisabled();
+  await expect(async () => {
+    await run(page, 'wait 40ms');
+    await frames(page, 2);
+    expect(await headline(page).textContent()).toMatch(
+      /locked (?:ann|bob) first, so c\d waits|starts over/,
+    );
+  }).toPass({ intervals: [0], timeout: 60_000 });
   await page.evaluate(() => window.lab.until("txns().some(t => t.phase == 'failed')"));
   await quiet(page);
+  await run(page, 'wait 1s');
   await expect.poll(() => balances(page)).toBe('10 190');
 });
 

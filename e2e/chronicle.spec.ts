@@ -59,7 +59,8 @@ test('one line reads every key at one timestamp', async ({ page }) => {
 });
 
 test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
+  await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Type a command' }).click();
   const input = page.getByRole('textbox', { name: 'Command' });
   await input.fill('compare move 30 ann bob');

@@ -26,7 +26,7 @@ async function enter(page: Page, line: string): Promise<void> {
 }
 
 test('what may come next, taken by keyboard', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.evaluate(() => window.lab.stop());
   await openConsole(page);
@@ -59,7 +59,7 @@ test('what may come next, taken by keyboard', async ({ page }) => {
 });
 
 test('the next line may be typed before the answer to this one', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await openConsole(page);
   await page.keyboard.type('put ann 43');
@@ -75,7 +75,7 @@ test('the next line may be typed before the answer to this one', async ({ page }
 test('answers come when they come; & does not wait; lines come back after a reload', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7&clients=2');
+  await openLoom(page, '?seed=7&clients=2&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await openConsole(page);
   await enter(page, 'put ann 43');
@@ -99,7 +99,7 @@ test('answers come when they come; & does not wait; lines come back after a relo
 test('beside a command stands what it caused first, and no more; in another history it stays', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.evaluate(() => window.lab.run('wait 3s'));
@@ -137,7 +137,7 @@ test('beside a command stands what it caused first, and no more; in another hist
 });
 
 test('an error is marked where it is', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await openConsole(page);
   await enter(page, 'partition s1|s9');
@@ -150,7 +150,7 @@ test('an error is marked where it is', async ({ page }) => {
 });
 
 test('help groups the words, and its lines can be clicked', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await openConsole(page);
   await enter(page, 'help');
@@ -174,7 +174,7 @@ test('help groups the words, and its lines can be clicked', async ({ page }) => 
 
 test('on a phone it stands in the sheet of the client', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.getByRole('button', { name: 'Client', exact: true }).click();
   await page.getByRole('button', { name: 'Type a command' }).click();
   await enter(page, 'help put');
@@ -187,7 +187,7 @@ test('on a phone it stands in the sheet of the client', async ({ page }) => {
 });
 
 test('why is asked of the chosen thing, by key and by button', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.evaluate(() => window.lab.stop());
   const leader = await page.evaluate(
@@ -210,7 +210,7 @@ test('why is asked of the chosen thing, by key and by button', async ({ page }) 
 });
 
 test('time is moved from the console', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await openConsole(page);
   await enter(page, 'stop');
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
@@ -221,7 +221,7 @@ test('time is moved from the console', async ({ page }) => {
 });
 
 test('damaged lines and links: the page stays, and says what is wrong', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await openConsole(page);
   const lines = SAME_LINES.map(({ line }) => line.replace('MESSAGE', 's1#42'));

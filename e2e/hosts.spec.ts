@@ -4,7 +4,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { between, newChance, type Chance } from '../src/base/chance.ts';
-import { openLoom } from './live-page.ts';
+import { openLoom, SMALL_WINDOW } from './live-page.ts';
 import {
   countOf,
   eventfulRecording,
@@ -14,6 +14,8 @@ import {
   membersRecording,
   type Recorded,
 } from './recordings.ts';
+
+test.use(SMALL_WINDOW);
 
 test.describe.configure({ timeout: 480_000 });
 

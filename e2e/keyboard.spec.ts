@@ -11,7 +11,7 @@ const line = (page: Page) => page.getByTestId('console-line');
 const strip = (page: Page) => page.getByTestId('broken');
 
 test('a run by keyboard alone', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   // Time: stop, one step, slower, faster.
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
@@ -93,7 +93,7 @@ test('a run by keyboard alone', async ({ page }) => {
 });
 
 test('kill, drop, heal: without a mouse', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   await page.keyboard.press('Space');
 
@@ -183,7 +183,7 @@ const focusIsIn = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate((wanted) => document.activeElement?.matches(wanted) === true, selector);
 
 test('keys are not taken from a field', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.getByRole('textbox', { name: 'Value' }).fill('');
   await page.keyboard.type('k. h/');
   await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('k. h/');
@@ -191,7 +191,7 @@ test('keys are not taken from a field', async ({ page }) => {
 });
 
 test('every stop of the Tab key can be seen', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   const seen = new Set<string>();
   for (let i = 0; i < 200; i++) {

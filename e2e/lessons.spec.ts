@@ -168,6 +168,7 @@ test.describe('on a phone', () => {
     await fits();
     // The store in the picture is an answer too.
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
+    await page.evaluate(() => window.lab.play('max'));
     await expect(
       page.getByRole('heading', { name: 'Right. S2 is the next leader.' }),
     ).toBeVisible();
@@ -178,6 +179,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: /^S1, leader/ }).tap();
     await page.getByRole('button', { name: 'Start election' }).tap();
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
+    await page.evaluate(() => window.lab.play('max'));
     await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
     await expect(page.getByRole('button', { name: 'Copy the link to hand in' })).toBeInViewport();
   });

@@ -37,7 +37,7 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
   page,
   browser,
 }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   const { link, hash, now } = await makeMoment(page);
 
   const other = await (await browser.newContext()).newPage();
@@ -70,7 +70,7 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
 
 test('whoever looks back shares the moment that is looked at', async ({ page, browser }) => {
   await closeClipboard(page);
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await run(page, 'kill s2');
@@ -127,7 +127,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
 });
 
 test('damaged, cut short, older: what is so is said, and nothing is touched', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   const { link } = await makeMoment(page);
   const before = await place(page);
   const bad: [string, RegExp][] = [
@@ -149,13 +149,14 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   await page.goto(`/?seed=7&again=1${link.slice(0, 80)}`);
   await waitForPhase(page, 'running');
   await waitForNotice(page, 'link-refused');
+  await page.evaluate(() => window.lab.stop());
   expect((await place(page)).clusters).toEqual(before.clusters);
   expect(await axeFindings(page)).toEqual([]);
   expect(await scrolls(page)).toBe(false);
 });
 
 test('a link whose history is another one here says so', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   const { link } = await makeMoment(page);
   const read = readLink(link);
   if (!read.ok) throw new Error(read.reason);
@@ -181,7 +182,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
       },
     });
   });
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Copy a link to this moment' }).click();
   await expect(page.getByTestId('console-line')).toContainText(/Copied a link to [\d.]+\ss/);

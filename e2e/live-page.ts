@@ -12,6 +12,9 @@ declare global {
   }
 }
 
+/** For tests of threads and disks: the smallest picture leaves the processor to them. */
+export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
+
 /** Opens the page and waits until it shows `phase`. */
 export async function openLoom(page: Page, query = '', phase = 'running'): Promise<SessionState> {
   await page.goto(`/${query}`);

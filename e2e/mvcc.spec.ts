@@ -26,7 +26,7 @@ async function bothThemes(page: Page, take: (theme: string) => Promise<void>): P
 }
 
 test('begin, put, put, commit: the inspector shows both keys', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await type(page, 'begin', 'put ann 43', 'put bob 57', 'commit');
   await page.evaluate(() => window.lab.until("count('mvcc/lock-removed') == 6"));

@@ -1,6 +1,7 @@
 // The network may go after the first visit: lessons go on, and where the browser keeps pages, a reload works too.
 
 import { expect, test, type Page } from 'playwright/test';
+import { waitForPhase } from './live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -14,6 +15,8 @@ async function playLesson(page: Page): Promise<void> {
 }
 
 async function helpSays(page: Page, words: RegExp): Promise<void> {
+  await waitForPhase(page, 'running');
+  await page.evaluate(() => window.lab.stop());
   await page.getByRole('button', { name: 'Help' }).click();
   await expect(page.getByText(words)).toBeVisible();
   await expect(page.getByText(/^Loom \d+\.\d+\.\d+, revision [0-9a-f]{16}\./)).toBeVisible();

@@ -2,9 +2,11 @@
 // that bad input at any of its doors is refused in words and changes nothing.
 
 import { expect, test, type Page } from 'playwright/test';
-import { complete, openLoom, run, waitForPhase } from './live-page.ts';
+import { complete, openLoom, run, waitForPhase, SMALL_WINDOW } from './live-page.ts';
 import { eventfulRecording, inNode } from './recordings.ts';
 import type { Recording } from '../src/sim/recording.ts';
+
+test.use(SMALL_WINDOW);
 
 /** A stopped cluster at its opening instant: the same on every page. */
 async function stoppedAtOpening(page: Page): Promise<void> {

@@ -11,7 +11,8 @@ export default defineConfig({
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
   retries: 0,
-  workers: Math.min(2, cpus().length),
+  // One more than two cores, because every test waits for something now and then.
+  workers: Math.min(3, cpus().length + 1),
   // A slow machine is no failure.
   timeout: 180_000,
   expect: { timeout: 30_000 },
@@ -28,6 +29,8 @@ export default defineConfig({
         },
       ],
     },
+    // Compressing the page for each test would cost more than sending it.
+    extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
     screenshot: 'only-on-failure',
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),

@@ -14,8 +14,11 @@ import {
   reload,
   run,
   waitForNotice,
+  SMALL_WINDOW,
 } from './live-page.ts';
 import { countOf, inNode } from './recordings.ts';
+
+test.use(SMALL_WINDOW);
 
 const RELOADS = countOf('LOOM_RELOADS', 2);
 const TERMINATIONS = countOf('LOOM_TERMINATIONS', 2);

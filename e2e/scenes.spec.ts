@@ -36,7 +36,7 @@ async function openElect(page: Page, query = ''): Promise<void> {
 }
 
 test('the visitor’s cluster is as it was when the scene is closed', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   await run(page, 'put ann 43');
   const before = await page.evaluate(async () => [
@@ -200,7 +200,7 @@ async function chooseFile(page: Page, text: string): Promise<void> {
 }
 
 test('a scene from a file: a damaged one changes nothing and says where', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   const before = await hash(page);
   await chooseFile(page, OWN.replace("leader('r1') != null", "leeder('r1') != null"));
@@ -239,7 +239,7 @@ const evil = (step: object): string =>
 test('a scene made to freeze the page ends with a sentence, or is closed while it is busy', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await run(page, 'put ann 43');
   const endless = `[1]${'.map(a => [a, a])'.repeat(40)}`;
   await chooseFile(page, evil({ bind: { $x: endless }, say: 'It is {{$x}}.' }));
@@ -266,7 +266,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
 });
 
 test('a link to a scene that does not exist says which there are', async ({ page }) => {
-  await openLoom(page, '?scene=no-such-scene');
+  await openLoom(page, '?scene=no-such-scene&host=one');
   await expect(page.locator('.notice')).toContainText('elect, lose-the-leader');
 });
 

@@ -97,9 +97,12 @@ export const scrolls = (page: Page): Promise<boolean> =>
     return scrollWidth > clientWidth || scrollHeight > clientHeight;
   });
 
+/** These two look at every element, and what they find would not count. */
+const NEVER_SERIOUS = { region: { enabled: false }, 'aria-allowed-role': { enabled: false } };
+
 /** Serious and critical findings of axe in both themes, with the elements that are meant. */
 export async function axeFindings(page: Page): Promise<string[]> {
-  const first = await findings(page, {});
+  const first = await findings(page, { rules: NEVER_SERIOUS });
   // Another theme is other colors, and nothing else.
   await changeTheme(page);
   const second = await findings(page, { runOnly: ['color-contrast', 'link-in-text-block'] });

@@ -9,7 +9,7 @@ const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
 
 test('watch, kill by touch, read on', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   const elected = await page.evaluate(() => window.lab.until('leader() != null', { within: '5s' }));
   expect(elected).toMatchObject({ met: true });
   await page.evaluate(() => window.lab.stop());
@@ -35,7 +35,7 @@ test('watch, kill by touch, read on', async ({ page }) => {
 });
 
 test('what is touched is at least 44 pixels high and wide', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   for (const tab of ['Stage', 'Client', 'Faults']) {
     await page.getByRole('button', { name: tab, exact: true }).tap();
@@ -90,7 +90,7 @@ test('the tape is scrubbed by a finger', async ({ page }) => {
 test('a tool is picked up, touches a store and is put down; the squares cut; a long press opens a menu', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until('leader() != null', { within: '5s' }));
   await page.evaluate(() => window.lab.stop());
   const strip = page.getByTestId('broken');

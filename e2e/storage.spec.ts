@@ -3,8 +3,10 @@
 
 import { expect, test, type Frame, type Page } from 'playwright/test';
 import type { Recording } from '../src/sim/recording.ts';
-import { complete, openLoom, reload, run, waitForPhase } from './live-page.ts';
+import { complete, openLoom, reload, run, waitForPhase, SMALL_WINDOW } from './live-page.ts';
 import { inNode } from './recordings.ts';
+
+test.use(SMALL_WINDOW);
 
 const VALUE = { status: 'ok', result: { type: 'get', value: '43' } };
 const MISSING = { status: 'ok', result: { type: 'get', value: null } };

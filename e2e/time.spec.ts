@@ -182,7 +182,7 @@ test('a fault is taken back by key and by press; each is an ordinary command', a
 });
 
 test('speed and standing time survive a reload', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.keyboard.press('Space');
   await page.keyboard.press('-');
   await page.reload();

@@ -8,7 +8,7 @@ import { shoot } from './shots.ts';
 const run = (page: Page, line: string) => page.evaluate((text) => window.lab.run(text), line);
 
 async function filled(page: Page): Promise<void> {
-  await openLoom(page, '?seed=7');
+  await openLoom(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.stop());
   expect(
     await page.evaluate(() => window.lab.until('leader() != null', { within: '20s' })),

@@ -29,6 +29,8 @@ for (const [title, story] of Object.entries(STORIES))
     await show(page, story());
     await page.locator('[data-cell]').first().waitFor({ state: 'attached' });
     await fitsEverySize(page, title);
+    // The last size is a phone's.
+    if (title === 'weave') expect(await axeFindings(page)).toEqual([]);
   });
 
 for (const title of ['weave', '300 Regions'] as const)
@@ -39,12 +41,6 @@ for (const title of ['weave', '300 Regions'] as const)
     await page.getByRole('region', { name: 'Inspector' }).waitFor();
     expect(await axeFindings(page)).toEqual([]);
   });
-
-test('axe: the Weave on a phone', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await show(page, weaveStory());
-  expect(await axeFindings(page)).toEqual([]);
-});
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {
   await show(page, weaveStory());

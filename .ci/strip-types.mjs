@@ -1,0 +1,20 @@
+// Lets Node import TypeScript by itself. Vitest turns every use of an import into a call of a getter, which makes the engine
+// a fifth slower, so the unit tests load the pure floors through this instead (vite.config.ts).
+import { readFileSync } from 'node:fs';
+import { register } from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { isMainThread } from 'node:worker_threads';
+
+// Node runs hooks in a thread of their own, which loads this file once more.
+if (isMainThread) register(import.meta.url);
+
+/** @type {import('node:module').LoadHook} */
+export async function load(url, context, next) {
+  if (!url.endsWith('.ts')) return next(url, context);
+  const { transformWithOxc } = await import('vite');
+  const path = fileURLToPath(url);
+  const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path);
+  const places = Buffer.from(JSON.stringify(map)).toString('base64');
+  const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${places}`;
+  return { format: 'module', source, shortCircuit: true };
+}
