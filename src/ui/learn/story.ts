@@ -46,11 +46,12 @@ function tellNow(world: World, at: Micros, region: RegionId): Told {
   return { at, what, then };
 }
 
-/** Writes the story down while the page is open. */
-export function useStoryKept(): void {
+/** Writes the story down while the page is open. It renders whenever time moves, so it must have no children. */
+export function StoryKeeper(): null {
   const { source } = useLive();
   const now = useLiveModel(tellNow);
   useEffect(() => useStory.setState((story) => toldNow(story, source.history, now)), [now, source]);
+  return null;
 }
 
 /** Time stops, and the picture shows that moment. */

@@ -6,7 +6,7 @@ import { later } from '../chart/later.ts';
 import { useScreenKind, type ScreenKind } from '../chart/use-size.ts';
 import { listenToMenus } from '../faults/open-menu.ts';
 import { LearnScreen } from '../learn/learn-screen.tsx';
-import { useStoryKept } from '../learn/story.ts';
+import { StoryKeeper } from '../learn/story.ts';
 import { StageTerms } from '../learn/terms.tsx';
 import { listenToKeys } from '../session/keys.ts';
 import { useLive } from '../session/live.ts';
@@ -61,7 +61,6 @@ const LinkEditor = later(
 
 export function Screen() {
   const live = useLive();
-  useStoryKept();
   const kind = useScreenKind();
   const { phone } = kind;
   useEffect(() => listenToKeys(live), [live]);
@@ -71,6 +70,7 @@ export function Screen() {
   }, [phone]);
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
+      <StoryKeeper />
       <StageTerms />
       <Suspense>
         <Frame {...kind} />

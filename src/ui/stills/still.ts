@@ -6,6 +6,7 @@ import { PageSession } from '../../browser/page-session.ts';
 import { answersOfEnded, type ConductorCalls, type News } from '../../browser/protocol.ts';
 import { connect, type Port } from '../../browser/rpc.ts';
 import type { Session, SessionState } from '../../browser/session-types.ts';
+import { recordsUntil } from '../../projections/past.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
@@ -44,8 +45,7 @@ export function stillSession({ records, at, state, runs = false }: Still): Sessi
   let told = 0;
   let reached = at;
   const tellUntil = (instant: Micros) => {
-    const next = records.findIndex((record, n) => n >= told && record.at > instant);
-    const batch = records.slice(told, runs && next >= 0 ? next : records.length);
+    const batch = records.slice(told, runs ? recordsUntil(records, instant) : records.length);
     told += batch.length;
     reached = instant;
     tell({ news: 'records', batch, reached } satisfies News);
