@@ -5,6 +5,7 @@ import type { RecordListener, Session } from '../../browser/session-types.ts';
 import { recorded } from '../../testing/lab-of.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
+vi.spyOn(performance, 'now').mockReturnValue(0);
 const { WorldSource } = await import('./world-source.ts');
 
 test('every panel hears of changes, also where each frame begins a round', () => {

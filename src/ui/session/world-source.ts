@@ -22,6 +22,8 @@ let histories = 0;
 
 /** A round of the panels is spread over so many frames. */
 const ROUND_FRAMES = 4;
+/** Once panels have taken this long in a frame, the others wait for the next one. */
+const PANELS_MS = 1;
 
 /** Follows a session through its histories. The `announce` methods tell the views, and are called at their rates. */
 export class WorldSource {
@@ -161,7 +163,12 @@ export class WorldSource {
 
   /** The next few of a round, so that no frame has to redraw every panel. */
   announceSome(): void {
-    for (const listener of this.#due.splice(0, this.#share))
+    const end = performance.now() + PANELS_MS;
+    for (let told = 0; told < this.#share; told++) {
+      const listener = this.#due.shift();
+      if (listener === undefined) return;
       if (this.#listeners.has(listener)) listener();
+      if (performance.now() > end) return;
+    }
   }
 }
