@@ -218,7 +218,12 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await page.evaluate(() => window.lab.play('max'));
   await expect.poll(kinds, { intervals: [50], timeout: 45_000 }).toContain('nothing-stored');
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
-  await page.waitForFunction(() => window.lab.status().notices.length === 0, null, { polling: 50 });
+  // The recording may have met the full storage first. Its notice stays until it is closed.
+  await page.waitForFunction(
+    () => window.lab.status().notices.every(({ kind }) => kind === 'recording-not-stored'),
+    null,
+    { polling: 50 },
+  );
   await reload(page);
   await page.evaluate(() => window.lab.stop());
   expect(await complete(page, 'get ann')).toEqual(VALUE);
