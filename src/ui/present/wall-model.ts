@@ -128,5 +128,5 @@ export function footOf(world: World, { cards }: CardsModel) {
 export function afterName({ dead, tone, words }: TellerModel): string {
   if (dead) return ' is dead';
   if (tone === 'quiet') return ' is ready';
-  return words.startsWith('reads ') ? ` ${words}` : `: transaction ${words}`;
+  return /^reads? /.test(words) ? ` ${words}` : `: transaction ${words}`;
 }
