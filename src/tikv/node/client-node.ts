@@ -7,7 +7,7 @@ import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
-import { firstCall } from './calls.ts';
+import { firstCall } from './call-ids.ts';
 import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';

@@ -30,7 +30,7 @@ import { RawCommands } from '../raftstore/raw.ts';
 import { Store } from '../raftstore/store.ts';
 import { txnObserver } from '../txn/apply-observer.ts';
 import { TxnStorage } from '../txn/storage.ts';
-import { firstCall } from './calls.ts';
+import { firstCall } from './call-ids.ts';
 import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';

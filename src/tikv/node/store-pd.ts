@@ -6,7 +6,7 @@ import { PD_NODE, type RegionId, type StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdOrder } from '../pd/message.ts';
 import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
-import type { SplitAsk } from '../raftstore/peer-parts.ts';
+import type { SplitAsk } from '../raftstore/peer-context.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/store.ts';
 import type { OrderedAdmin } from '../raftstore/store-admin.ts';
@@ -14,7 +14,7 @@ import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import { beatOf, isNews, reportOf, type Report } from './region-report.ts';
 import type { RegionWatch } from './region-watch.ts';
-import { WANTING_MAX, type Wanting } from './wanting.ts';
+import { WANTING_MAX, type Wanting } from './pending-member-change.ts';
 
 const STORE_HEARTBEAT_TIMER = 'pd-store-heartbeat';
 const REGION_HEARTBEAT_TIMER = 'pd-region-heartbeat';

@@ -6,7 +6,7 @@ import { CmdEpochChecker, epochNeeds, NEEDS_OF_WRITES } from './cmd-epoch-checke
 import { boundOf } from './key-space.ts';
 import { newMessage } from '../raft/message.ts';
 import type { Region } from './region.ts';
-import { wayToNobody } from './store-door.ts';
+import { wayToNobody } from './route-raft-message.ts';
 import { checkSplit } from './split-check.ts';
 import { regionsAfterSplit, type SplitRequest } from './split.ts';
 

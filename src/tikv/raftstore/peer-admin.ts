@@ -21,7 +21,7 @@ import { encodeCommand } from './command.ts';
 import type { Engines } from './engines.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { PeerHeartbeats } from './peer-heartbeats.ts';
-import type { PeerSink, SplitAsk } from './peer-parts.ts';
+import type { PeerSink, SplitAsk } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import { peerOn, type Peer, type Region, type RegionEpoch } from './region.ts';
 import { confVerCurrent, epochCurrent, transferReady } from './rules.ts';

@@ -10,7 +10,7 @@ import type { RawNode } from '../raft/raw-node.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
 import type { RegionError } from './message.ts';
-import type { PeerResult, PeerSink } from './peer-parts.ts';
+import type { PeerResult, PeerSink } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import { ReadIndexQueue, type PendingRead } from './read-queue.ts';
 import type { Region } from './region.ts';

@@ -26,7 +26,7 @@ import {
   type Doom,
   type PeerOptions,
   type Unpersisted,
-} from './peer-parts.ts';
+} from './peer-context.ts';
 import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';

@@ -12,7 +12,7 @@ import type { Message, SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
-import { SNAPSHOT_TIMER, type Changing } from './peer-parts.ts';
+import { SNAPSHOT_TIMER, type Changing } from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
 import { peerOn } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';

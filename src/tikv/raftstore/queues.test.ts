@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../config.ts';
 import { Latches } from './latches.ts';
-import type { PeerResult } from './peer-parts.ts';
+import type { PeerResult } from './peer-context.ts';
 import { PeerReads, type ReadingPeer, type ReadsOptions } from './peer-reads.ts';
 import { ProposalQueue } from './proposals.ts';
 import { ReadIndexQueue } from './read-queue.ts';

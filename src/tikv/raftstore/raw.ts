@@ -16,7 +16,7 @@ import type {
   RegionError,
   RequestContext,
 } from './message.ts';
-import type { PeerResult } from './peer-parts.ts';
+import type { PeerResult } from './peer-context.ts';
 import { decodeRawKey, decodeRawValue, encodeRawKey, RAW_END, rawWrite } from './raw-codec.ts';
 import { regionHolds, type Region } from './region.ts';
 import { writeInTermOfRead } from './rules.ts';

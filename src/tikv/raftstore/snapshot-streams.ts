@@ -8,7 +8,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { storeNode, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import type { RaftMessage, SnapshotAnswer, SnapshotChunk, SnapshotMessage } from './message.ts';
-import type { PeerSink } from './peer-parts.ts';
+import type { PeerSink } from './peer-context.ts';
 
 const SEND_TIMER = 'send-snapshot-chunk';
 const PATIENCE_TIMER = 'snapshot-patience';

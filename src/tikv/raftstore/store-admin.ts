@@ -5,7 +5,7 @@ import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { AdminRequest, PeerChange, WantedSplit } from './admin-command.ts';
 import { newPeers } from './change-peer.ts';
 import type { PeerFsm } from './peer.ts';
-import type { PeerSink, SplitAsk } from './peer-parts.ts';
+import type { PeerSink, SplitAsk } from './peer-context.ts';
 import { peerOn, type RegionEpoch } from './region.ts';
 import { epochStale } from './rules.ts';
 import type { NewRegionIds } from './split.ts';

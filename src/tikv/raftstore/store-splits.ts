@@ -7,7 +7,7 @@ import { RAFT_INIT_LOG_TERM } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
 import type { RaftMessage } from './message.ts';
 import type { PeerFsm } from './peer.ts';
-import type { RegionSplit } from './peer-parts.ts';
+import type { RegionSplit } from './peer-context.ts';
 import { clearRange } from './stale-data.ts';
 
 /** First messages for Regions that a split has yet to bring; the oldest is dropped first. (PENDING_MSG_CAP) */

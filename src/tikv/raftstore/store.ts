@@ -16,7 +16,7 @@ import {
 import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
-import { Burials } from './burial.ts';
+import { Burials } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { Engines } from './engines.ts';
 import type { RaftMessage, RegionError, RequestContext, SnapshotMessage } from './message.ts';
@@ -28,7 +28,7 @@ import {
   type PeerSink,
   type RegionSplit,
   type SplitAsk,
-} from './peer-parts.ts';
+} from './peer-context.ts';
 import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
 import { proposeWrite, type Proposed } from './propose-write.ts';
@@ -45,7 +45,7 @@ import {
   snapshotVerdict,
   wayToNobody,
   wayToPeer,
-} from './store-door.ts';
+} from './route-raft-message.ts';
 
 const TICK_TIMER = 'raft-tick';
 const LOG_GC_TIMER = 'raft-log-gc';

@@ -10,7 +10,7 @@ import type { Sink } from '../outbox.ts';
 import { RAFT_INIT_LOG_TERM } from '../raftstore/bootstrap.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
-import type { PeerResult } from '../raftstore/peer-parts.ts';
+import type { PeerResult } from '../raftstore/peer-context.ts';
 import { regionHolds, type Region } from '../raftstore/region.ts';
 import { writeInTermOfRead } from '../raftstore/rules.ts';
 import type { Store } from '../raftstore/store.ts';

@@ -11,7 +11,7 @@ import { useLines, useSessionState } from '../session/live.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { regionBefore } from './log-rows.ts';
-import { Slots } from './slots.ts';
+import { Slots } from './row-recycling.ts';
 import './panel.css';
 
 /** Lines drawn; the console and `window.lab.events` have the rest. */

@@ -33,7 +33,7 @@ import {
   inspectOperation,
   inspectPd,
   inspectRegion,
-} from './inspect-more.ts';
+} from './inspect-cluster.ts';
 import {
   field,
   fieldsOf,

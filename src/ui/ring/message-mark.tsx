@@ -1,7 +1,7 @@
 // The mark of a message on a drawing.
 
 import { memo } from 'react';
-import { markParts } from './mark-parts.ts';
+import { markParts } from './mark-shapes.ts';
 import type { MessageLook } from './message-look.ts';
 
 export interface MessageMarkProps {

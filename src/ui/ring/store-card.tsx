@@ -10,7 +10,7 @@ import type { Box } from '../chart/geometry.ts';
 import { button } from '../chart/press.ts';
 import { cardPlaces, type CardPlaces } from './card-places.ts';
 import type { CardSize } from './cluster-layout.ts';
-import { CardMore } from './card-more.tsx';
+import { CardMore } from './card-menu-button.tsx';
 import { Dial, LeaseDial, WritingMark } from './dial.tsx';
 import type { StoreCardModel } from './ring-model.ts';
 

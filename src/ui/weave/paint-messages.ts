@@ -1,7 +1,7 @@
 // Threads and messages on the canvas. A thread is a hairline that takes the colour of what travels on it; a message is
 // the same mark as in the ring, smaller.
 
-import { markParts } from '../ring/mark-parts.ts';
+import { markParts } from '../ring/mark-shapes.ts';
 import type { MessageLook, Tone } from '../ring/message-look.ts';
 import { cross, type Pen, type Token } from './pen.ts';
 import { spotOn, type Spot } from '../ring/message-path.ts';

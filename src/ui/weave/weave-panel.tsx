@@ -11,7 +11,7 @@ import { TxnList } from '../mvcc/txn-list.tsx';
 import { useLive, useModel } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { pdStores } from '../panel/inspect-more.ts';
+import { pdStores } from '../panel/inspect-cluster.ts';
 import { Table } from '../panel/inspector.tsx';
 import { GlyphMark } from '../panel/glyph.tsx';
 import type { AlarmKind } from '../../projections/alarms.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Slots } from './slots.ts';
+import { Slots } from './row-recycling.ts';
 
 test('a line keeps its row, and a new line takes the row of one that has gone', () => {
   const slots = new Slots();
