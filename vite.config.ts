@@ -66,7 +66,10 @@ export default defineConfig(({ isSsrBuild }) => ({
     emptyOutDir: true,
     sourcemap: true,
     chunkSizeWarningLimit: 2000,
-    rolldownOptions: isSsrBuild ? {} : { output: { codeSplitting: { groups: PAGE_PARTS } } },
+    // Node runs a program faster whose constants stay constants.
+    rolldownOptions: isSsrBuild
+      ? { output: { topLevelVar: false } }
+      : { output: { codeSplitting: { groups: PAGE_PARTS } } },
   },
   // The headless tools are built as one file each that stands alone.
   ssr: isSsrBuild ? { noExternal: true } : {},

@@ -25,7 +25,7 @@ export function newChance(seed: number, owner: string): Chance {
   return chance;
 }
 
-/** The next 32 bits, unsigned. */
+/** The next 32 bits. */
 function nextWord(chance: Chance): number {
   const sum = (chance.a + chance.b + chance.d) | 0;
   chance.d = (chance.d + 1) | 0;
@@ -33,12 +33,12 @@ function nextWord(chance: Chance): number {
   chance.b = (chance.c + (chance.c << 3)) | 0;
   chance.c = ((chance.c << 21) | (chance.c >>> 11)) + sum;
   chance.c |= 0;
-  return sum >>> 0;
+  return sum;
 }
 
 /** A whole number in [0, n), n from 1 to 2^32. Always draws exactly one word. */
 export function below(chance: Chance, n: number): number {
-  return Math.floor((nextWord(chance) / 4294967296) * n);
+  return Math.floor(((nextWord(chance) >>> 0) / 4294967296) * n);
 }
 
 /** A whole number in [low, high]. */

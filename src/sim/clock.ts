@@ -17,13 +17,18 @@ export const PPM_MAX = 100_000;
 
 export const newClock = (): Clock => ({ since: 0, base: 0, ppm: 0, shown: 0 });
 
+export const copyClock = ({ since, base, ppm, shown }: Clock): Clock => ({
+  since,
+  base,
+  ppm,
+  shown,
+});
+
 /** What the clock shows at a virtual instant; remembered, so that it never shows less afterwards. */
 export function readClock(clock: Clock, at: Micros): Micros {
   const passed = at - clock.since;
-  clock.shown = Math.max(
-    clock.shown,
-    clock.base + passed + Math.floor((passed * clock.ppm) / 1_000_000),
-  );
+  const gained = clock.ppm === 0 ? 0 : Math.floor((passed * clock.ppm) / 1_000_000);
+  clock.shown = Math.max(clock.shown, clock.base + passed + gained);
   return clock.shown;
 }
 

@@ -56,11 +56,14 @@ export interface DiskState {
 const NEVER: Micros = 2 ** 52;
 
 export function newDisk(
-  disk: { fsync: Micros; jitter: Micros; chance: Chance },
+  { fsync, jitter, chance }: { fsync: Micros; jitter: Micros; chance: Chance },
   fault: DiskFault,
 ): DiskState {
-  return { ...disk, fault, pending: { raft: [], kv: [] }, unflushed: [] };
+  return { fsync, jitter, chance, fault, pending: { raft: [], kv: [] }, unflushed: [] };
 }
+
+const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): PendingWrite[] =>
+  queue === 'raft' ? pending.raft : pending.kv;
 
 /** Takes a write in at `at`. Every write draws once, so that a change of syncs reshuffles nothing. */
 export function submit(
@@ -70,15 +73,16 @@ export function submit(
   cause: RecordId | null,
 ): PendingWrite {
   const fsync = between(disk.chance, disk.fsync - disk.jitter, disk.fsync + disk.jitter);
-  const queue = disk.pending[write.queue];
+  const queue = queueOf(disk, write);
   const previous = queue.at(-1);
   assert(previous === undefined || previous.write.n < write.n, 'writes of a queue are numbered up');
   const slower = disk.fault.type === 'slow' ? disk.fault.by : 0;
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
   if (write.sync) {
-    const busyUntil = queue.findLast((pending) => pending.write.sync)?.dueAt ?? 0;
-    dueAt = Math.max(dueAt, busyUntil);
-    for (const pending of queue) pending.dueAt = Math.min(pending.dueAt, dueAt);
+    let synced = queue.length - 1;
+    while (synced >= 0 && queue[synced]?.write.sync === false) synced--;
+    if (synced >= 0) dueAt = Math.max(dueAt, (queue[synced] as PendingWrite).dueAt);
+    for (const pending of queue) if (pending.dueAt > dueAt) pending.dueAt = dueAt;
   } else if (previous !== undefined) {
     dueAt = Math.max(dueAt, previous.dueAt);
   }
@@ -90,14 +94,20 @@ export function submit(
 
 /** What completes next: by instant, then by the number of the write. */
 export function nextCompletion(disk: DiskState): PendingWrite | undefined {
-  return sooner(
-    sooner(sooner(undefined, disk.pending.raft[0]), disk.pending.kv[0]),
-    disk.unflushed[0],
-  );
+  const {
+    pending: { raft, kv },
+    unflushed,
+  } = disk;
+  return sooner(sooner(sooner(undefined, raft), kv), unflushed);
 }
 
-function sooner(first?: PendingWrite, other?: PendingWrite): PendingWrite | undefined {
-  if (other === undefined || other.dueAt === NEVER) return first;
+function sooner(
+  first: PendingWrite | undefined,
+  queue: readonly PendingWrite[],
+): PendingWrite | undefined {
+  if (queue.length === 0) return first;
+  const other = queue[0] as PendingWrite;
+  if (other.dueAt === NEVER) return first;
   if (first === undefined) return other;
   return (other.dueAt - first.dueAt || other.write.n - first.write.n) < 0 ? other : first;
 }
@@ -108,10 +118,7 @@ export function complete(disk: DiskState, pending: PendingWrite): readonly DiskO
     assert(disk.unflushed.shift() === pending, 'a lying disk writes in order');
     return pending.write.ops;
   }
-  assert(
-    disk.pending[pending.write.queue].shift() === pending,
-    'writes of a queue complete in order',
-  );
+  assert(queueOf(disk, pending.write).shift() === pending, 'writes of a queue complete in order');
   const lies = disk.fault.type === 'lying' || disk.unflushed.length > 0;
   if (!lies) return pending.write.ops;
   const dueAt = Math.max(pending.dueAt + UNSYNCED_AFTER, disk.unflushed.at(-1)?.dueAt ?? 0);

@@ -1,15 +1,20 @@
 // The order of everything that happened, and its fingerprint. The conductor keeps no record: it numbers them, hashes
 // them and hands them on; views and judges keep what they need. (rules 21, 22)
 
-import { hashDigits, hashQuickly, newHash, type Hash } from '../base/hash.ts';
+import { hashDigits, hashWord, newHash, type Hash } from '../base/hash.ts';
 import type { Plain } from '../base/plain.ts';
+import { OF_NULL, ofInteger, ofText } from '../base/summary.ts';
 import type { Micros } from '../tikv/ids.ts';
+import { ofEvent, ofId } from './event-summary.ts';
 import type { JournalRecord, LoomEvent, RecordId } from './record.ts';
 
 export class Journal {
   #hash: Hash = newHash();
   #count = 0;
   #batch: JournalRecord[] = [];
+  /** The last record's, and its summary: all records of a step have the same cause. */
+  #cause: RecordId | null = null;
+  #ofCause = OF_NULL;
 
   get count(): number {
     return this.#count;
@@ -17,13 +22,18 @@ export class Journal {
 
   append(at: Micros, id: RecordId, cause: RecordId | null, event: LoomEvent): void {
     const record: JournalRecord = { n: this.#count, at, id, cause, event };
-    hashQuickly(this.#hash, at, 'at');
-    hashQuickly(this.#hash, id.node, 'node');
-    hashQuickly(this.#hash, id.n, 'n');
-    hashQuickly(this.#hash, cause, 'cause');
-    hashQuickly(this.#hash, event, 'event');
+    const hash = this.#hash;
+    hashWord(hash, ofInteger(at, 'at'));
+    hashWord(hash, ofText(id.node));
+    hashWord(hash, ofInteger(id.n, 'n'));
+    if (cause !== this.#cause) {
+      this.#cause = cause;
+      this.#ofCause = cause === null ? OF_NULL : ofId(cause);
+    }
+    hashWord(hash, this.#ofCause);
+    hashWord(hash, ofEvent(event));
     this.#count += 1;
-    this.#batch.push(record);
+    this.#batch[this.#batch.length] = record;
   }
 
   /** The records since the last call. */

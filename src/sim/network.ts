@@ -5,9 +5,9 @@ import { assert } from '../base/assert.ts';
 import { between, luck, newChance, type Chance } from '../base/chance.ts';
 import { Heap } from '../base/heap.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
-import type { Micros, NodeId } from '../tikv/ids.ts';
+import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Message } from '../tikv/node/message.ts';
-import { compareKeys, KIND, keyOf, type InputKey } from './key.ts';
+import { compareKeys, KIND, type InputKey } from './key.ts';
 import type { Arrival } from './host.ts';
 import type { LinkQuality } from './command.ts';
 import type { LossReason } from './record.ts';
@@ -70,14 +70,35 @@ export interface Held {
   readonly left: Micros;
 }
 
+/** The wires that lead to one node. */
+interface Receiver {
+  readonly rank: number;
+  /** Messages so far. */
+  count: number;
+  /** By sender. */
+  readonly links: Map<NodeId, Link>;
+}
+
+const byKey = (a: Flight, b: Flight): number => compareKeys(a.key, b.key);
+
+const nextKeyOf = (receiver: Receiver, at: Micros): InputKey => [
+  at,
+  KIND.message,
+  receiver.rank,
+  receiver.count++,
+];
+
+function flightOf(sending: Sending, key: InputKey, reason: LossReason | null): Flight {
+  const { from, to, sent, message, incarnation } = sending;
+  return { key, from, to, sent, message, reason, word: false, incarnation };
+}
+
 export class Network {
   readonly #seed: number;
-  /** By sender, then by receiver. */
-  #links = new Map<NodeId, Map<NodeId, Link>>();
+  readonly #receivers = new Map<NodeId, Receiver>();
   /** Null: a link may have changed. */
   #lookahead: Micros | null = null;
-  readonly #counters: Map<NodeId, number>;
-  #flights: Heap<Flight>;
+  #flights = new Heap(byKey);
   holds: Hold[] = [];
   held: Held[] = [];
   readonly #latency: Micros;
@@ -90,8 +111,6 @@ export class Network {
     this.#seed = seed;
     this.#latency = latency;
     this.#jitter = jitter;
-    this.#counters = new Map();
-    this.#flights = new Heap((a, b) => compareKeys(a.key, b.key));
   }
 
   /** The link, to be read or changed at once. */
@@ -101,7 +120,7 @@ export class Network {
   }
 
   #link(from: NodeId, to: NodeId): Link {
-    let link = this.#links.get(from)?.get(to);
+    let link = this.#receiver(to).links.get(from);
     if (link === undefined) {
       link = {
         latency: this.#latency,
@@ -113,7 +132,7 @@ export class Network {
         lastArrival: 0,
         chance: newChance(this.#seed, `link ${from}>${to}`),
       };
-      this.#links.set(from, (this.#links.get(from) ?? new Map<NodeId, Link>()).set(to, link));
+      this.#receiver(to).links.set(from, link);
     }
     return link;
   }
@@ -122,7 +141,7 @@ export class Network {
   get lookahead(): Micros {
     if (this.#lookahead !== null) return this.#lookahead;
     let least = this.#latency - this.#jitter;
-    for (const links of this.#links.values())
+    for (const { links } of this.#receivers.values())
       for (const link of links.values()) least = Math.min(least, link.latency - link.jitter);
     return (this.#lookahead = least);
   }
@@ -133,7 +152,8 @@ export class Network {
    */
   send(sending: Sending): Fate {
     const { from, to, at } = sending;
-    const link = this.#link(from, to);
+    const receiver = this.#receiver(to);
+    const link = receiver.links.get(from) ?? this.#link(from, to);
     const { chance } = link;
     const latency = between(chance, link.latency - link.jitter, link.latency + link.jitter);
     const unlucky = luck(chance, link.lossPerMillion);
@@ -141,46 +161,41 @@ export class Network {
     const doubled = luck(chance, link.duplicatePerMillion);
     const overtaken = luck(chance, link.reorderPerMillion);
     const later = between(chance, 0, link.latency);
-    const raft = sending.message.type === 'raft';
+    const raft = (doubled || overtaken) && sending.message.type === 'raft';
     const reason = link.cut ? 'cut' : unlucky ? 'chance' : null;
     if (reason !== null) {
       const lostAt = at + Math.max(1, Math.floor((latency * share) / 100));
-      this.#push(sending, lostAt, reason);
+      this.#add(flightOf(sending, nextKeyOf(receiver, lostAt), reason));
       return { arrivesAt: null, lostAt, twinArrivesAt: null, held: false };
     }
-    if (this.holds.some((hold) => isHeldBy(hold, sending))) {
-      this.held.push({ flight: this.#flight(sending, at, null), left: latency });
+    if (this.holds.length > 0 && this.#isHeld(sending)) {
+      this.held.push({ flight: flightOf(sending, nextKeyOf(receiver, at), null), left: latency });
       return { arrivesAt: null, lostAt: null, twinArrivesAt: null, held: true };
     }
     const inOrder = Math.max(at + latency, link.lastArrival);
     const arrivesAt = overtaken && raft ? inOrder + later : inOrder;
     if (arrivesAt === inOrder) link.lastArrival = arrivesAt;
-    this.#push(sending, arrivesAt, null);
+    this.#add(flightOf(sending, nextKeyOf(receiver, arrivesAt), null));
     const twinArrivesAt = doubled && raft ? arrivesAt + later : null;
-    if (twinArrivesAt !== null) this.#push(sending, twinArrivesAt, null);
+    if (twinArrivesAt !== null)
+      this.#add(flightOf(sending, nextKeyOf(receiver, twinArrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt, held: false };
   }
 
-  #push(sending: Sending, at: Micros, reason: LossReason | null): void {
-    this.#add(this.#flight(sending, at, reason));
-  }
-
-  #flight(sending: Sending, at: Micros, reason: LossReason | null): Flight {
-    const { from, to, sent, message, incarnation } = sending;
-    const key = keyOf(at, KIND.message, to, this.#count(to));
-    return { key, from, to, sent, message, reason, word: false, incarnation };
+  #isHeld(sending: Sending): boolean {
+    return this.holds.some((hold) => isHeldBy(hold, sending));
   }
 
   /** The message gets another moment of arrival. */
   arriveAt(flight: Flight, at: Micros): void {
-    this.#add({ ...flight, key: keyOf(at, KIND.message, flight.to, this.#count(flight.to)) });
+    this.#add({ ...flight, key: nextKeyOf(this.#receiver(flight.to), at) });
   }
 
   /** The message is the very next input: nothing that has run at this instant stands behind it. */
   arriveNext(flight: Flight, now: Micros, last: InputKey | null): void {
     const kind =
       last !== null && last[0] === now ? Math.max(last[1], KIND.message) + 1 : KIND.message + 1;
-    const [, , rank, n] = keyOf(now, KIND.message, flight.to, this.#count(flight.to));
+    const [, , rank, n] = nextKeyOf(this.#receiver(flight.to), now);
     this.#add({ ...flight, key: [now, kind, rank, n] });
   }
 
@@ -189,16 +204,19 @@ export class Network {
     this.#flights.push(flight);
   }
 
-  #count(receiver: NodeId): number {
-    const n = this.#counters.get(receiver) ?? 0;
-    this.#counters.set(receiver, n + 1);
-    return n;
+  #receiver(node: NodeId): Receiver {
+    let receiver = this.#receivers.get(node);
+    if (receiver === undefined) {
+      receiver = { rank: nodeRank(node), count: 0, links: new Map() };
+      this.#receivers.set(node, receiver);
+    }
+    return receiver;
   }
 
   /** Word of a failed sending goes back to the sender, one link latency after the failure. */
   reportFailure(flight: Flight, at: Micros): void {
     const back = this.#link(flight.from, flight.to);
-    const key = keyOf(at + back.latency, KIND.message, flight.from, this.#count(flight.from));
+    const key = nextKeyOf(this.#receiver(flight.from), at + back.latency);
     this.#flights.push({
       ...flight,
       key,
@@ -226,7 +244,7 @@ export class Network {
 
   /** Takes out the messages that `matches`, in key order: they die now. */
   take(matches: (flight: Flight) => boolean): Flight[] {
-    return this.#flights.remove(matches).toSorted((a, b) => compareKeys(a.key, b.key));
+    return this.#flights.remove(matches).toSorted(byKey);
   }
 
   /** What is under way, in order. */
@@ -236,8 +254,7 @@ export class Network {
 
   save(): Plain {
     return clonePlain({
-      links: [...this.#links].map(([from, links]) => [from, [...links]]),
-      counters: [...this.#counters],
+      receivers: [...this.#receivers].map(([to, { count, links }]) => [to, count, [...links]]),
       flights: this.#flights.sorted(),
       holds: this.holds,
       held: this.held,
@@ -247,17 +264,16 @@ export class Network {
   /** Goes on from what `save` gave. */
   load(saved: Plain): void {
     const state = clonePlain(saved) as unknown as {
-      links: [NodeId, [NodeId, Link][]][];
-      counters: [NodeId, number][];
+      receivers: [NodeId, number, [NodeId, Link][]][];
       flights: Flight[];
       holds: Hold[];
       held: Held[];
     };
-    this.#links = new Map(state.links.map(([from, links]) => [from, new Map(links)]));
     this.#lookahead = null;
-    this.#counters.clear();
-    for (const [node, n] of state.counters) this.#counters.set(node, n);
-    this.#flights = new Heap((a, b) => compareKeys(a.key, b.key), state.flights);
+    this.#receivers.clear();
+    for (const [to, count, links] of state.receivers)
+      this.#receivers.set(to, { rank: nodeRank(to), count, links: new Map(links) });
+    this.#flights = new Heap(byKey, state.flights);
     this.holds = state.holds;
     this.held = state.held;
   }

@@ -126,7 +126,9 @@ export class Simulation {
   }
 
   statuses(): NodeStatuses {
-    return new Map([...this.nodes.values()].map((node) => [node.id, node.status]));
+    const statuses = new Map<NodeId, NodeStatus>();
+    for (const { id, status } of this.nodes.values()) statuses.set(id, status);
+    return statuses;
   }
 
   /** What a check of a command may look at. */

@@ -14,6 +14,8 @@ interface Answer {
   readonly node: WorldNode;
   readonly result: RunResult;
   merged: number;
+  /** The key of what is merged next; undefined: all is merged. */
+  next: InputKey | undefined;
 }
 
 interface Window {
@@ -64,10 +66,10 @@ function ask(node: WorldNode, window: Window): Promise<void> | null {
     const result = node.host.run({ type: 'window', from, until, arrivals });
     if (result instanceof Promise)
       return result.then(
-        (late) => void answers.push({ node, result: late, merged: 0 }),
+        (late) => void answers.push(answerOf(node, late)),
         (error: unknown) => noteDeath(window, error),
       );
-    answers.push({ node, result, merged: 0 });
+    answers.push(answerOf(node, result));
   } catch (error) {
     noteDeath(window, error);
   }
@@ -90,7 +92,7 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
     let key = flights[landed]?.key;
     let first: Answer | null = null;
     for (const answer of answers) {
-      const next = nextKeyOf(answer);
+      const { next } = answer;
       if (next === undefined || (key !== undefined && compareKeys(next, key) >= 0)) continue;
       key = next;
       first = answer;
@@ -102,19 +104,30 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
   }
 }
 
-function nextKeyOf({ result: { steps, end }, merged }: Answer): InputKey | undefined {
-  return merged === steps.length ? end?.key : steps[merged]?.key;
+const answerOf = (node: WorldNode, result: RunResult): Answer => ({
+  node,
+  result,
+  merged: 0,
+  next: keyAt(result, 0),
+});
+
+function keyAt({ steps, end }: RunResult, merged: number): InputKey | undefined {
+  if (merged < steps.length) return steps[merged]?.key;
+  return merged === steps.length ? end?.key : undefined;
 }
 
 function mergeNext(sim: Simulation, answer: Answer): void {
   const { node, result } = answer;
   const step = result.steps[answer.merged++];
+  answer.next = keyAt(result, answer.merged);
   if (step !== undefined) mergeStep(sim, node, step);
   else if (result.end !== null) mergeEnd(sim, node, result.end);
 }
 
 /** Losses that were decided inside the window take their place in it. */
 function loseBefore(sim: Simulation, until: InputKey): void {
+  const next = sim.network.nextKey();
+  if (next === null || compareKeys(next, until) >= 0) return;
   for (const flight of sim.network.due(until)) {
     assert(flight.reason !== null, 'a message arrives at the earliest one window later');
     mergeFlight(sim, flight);

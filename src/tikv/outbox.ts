@@ -1,5 +1,6 @@
 // Where a node's parts put what they hand out during one step. The parts see a `Sink`; the node takes the output.
 
+import { NONE, pushed } from '../base/lists.ts';
 import type { Micros, NodeId } from './ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite } from './disk.ts';
 
@@ -27,29 +28,29 @@ export class Outbox<M, E> implements Sink<M, E> {
   now: Micros = 0;
   /** Writes so far: saved with the node. */
   written = 0;
-  #events: E[] = [];
-  #messages: { to: NodeId; message: M }[] = [];
-  #writes: DiskWrite[] = [];
-  #timers: { name: string; at: Micros | null }[] = [];
+  #events: StepOutput<M, E>['events'] = NONE;
+  #messages: StepOutput<M, E>['messages'] = NONE;
+  #writes: StepOutput<M, E>['writes'] = NONE;
+  #timers: StepOutput<M, E>['timers'] = NONE;
   /** What there was when the node lost its power. */
   #last: StepOutput<M, E> | null = null;
 
   emit(event: E): void {
-    this.#events.push(event);
+    this.#events = pushed(this.#events, event);
   }
 
   send(to: NodeId, message: M): void {
-    this.#messages.push({ to, message });
+    this.#messages = pushed(this.#messages, { to, message });
   }
 
   write(queue: DiskQueue, sync: boolean, ops: readonly DiskOp[]): number {
     this.written += 1;
-    this.#writes.push({ n: this.written, queue, sync, ops });
+    this.#writes = pushed(this.#writes, { n: this.written, queue, sync, ops });
     return this.written;
   }
 
   timer(name: string, at: Micros | null): void {
-    this.#timers.push({ name, at });
+    this.#timers = pushed(this.#timers, { name, at });
   }
 
   /** The node loses its power here. What it still does in this step is lost. */
@@ -75,9 +76,9 @@ export class Outbox<M, E> implements Sink<M, E> {
   }
 
   #clear(): void {
-    this.#events = [];
-    this.#messages = [];
-    this.#writes = [];
-    this.#timers = [];
+    this.#events = NONE;
+    this.#messages = NONE;
+    this.#writes = NONE;
+    this.#timers = NONE;
   }
 }

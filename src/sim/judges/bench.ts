@@ -8,7 +8,13 @@ import { Chronicle, type SavedChronicle } from './chronicle.ts';
 import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
 import { electionSafety, termMonotonic } from './elections.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
-import { restoreMemory, type Judge, type Memory, type Violation } from './judge.ts';
+import {
+  restoreMemory,
+  violation as violationOf,
+  type Judge,
+  type Memory,
+  type Violation,
+} from './judge.ts';
 import { onlyGarbage } from './garbage.ts';
 import { leaseExclusivity } from './leases.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
@@ -124,9 +130,10 @@ export class Bench {
       const judges = this.#listening.get(record.event.type);
       if (judges !== undefined) {
         for (const judge of judges) {
-          if (this.#violations.has(judge)) continue;
-          const violation = judge.observe(record, this.#past);
-          if (violation === null) continue;
+          if (this.#violations.size > 0 && this.#violations.has(judge)) continue;
+          const finding = judge.find(record, this.#past);
+          if (finding === null) continue;
+          const violation = violationOf(judge, record, finding);
           this.#violations.set(judge, violation);
           found.push(violation);
         }

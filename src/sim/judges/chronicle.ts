@@ -170,6 +170,14 @@ export class Chronicle {
   take(record: JournalRecord): void {
     const { event, id } = record;
     switch (event.type) {
+      // Cases are tried in order, and these are half of the journal.
+      case 'network/delivered':
+      case 'raft/timeout-set':
+      case 'raft/progress-changed':
+        return;
+      case 'network/sent':
+        if (event.message.type === 'raft') this.#sent(event.message, id);
+        return;
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);
       case 'node/killed':
@@ -181,9 +189,6 @@ export class Chronicle {
         return;
       case 'node/destroyed':
         for (const peer of this.peersOn(event.node)) peer.destroy();
-        return;
-      case 'network/sent':
-        if (event.message.type === 'raft') this.#sent(event.message, id);
         return;
       case 'disk/durable':
         if (event.queue === 'raft')

@@ -5,9 +5,9 @@ import { storeNode } from '../../tikv/ids.ts';
 import type { Region, RegionEpoch } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { partOf } from '../../tikv/raftstore/apply.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 
-type Epochs = Map<string, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
+type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
 
 /**
  * While a store runs, it never goes back behind what it knows. After a power loss, not behind what its messages have
@@ -40,7 +40,7 @@ export function epochMonotonic(): Judge {
           : 'to' in event
             ? event.to
             : event.region;
-      const place = `${id.node} ${region.id}`;
+      const place = replicaKey(region.id, id.node);
       const before = (event.type === 'raftstore/peer-started' ? told : known).get(place);
       known.set(place, { epoch: region.epoch, by: id });
       return before === undefined ? null : wentBack(before, region, id);
@@ -50,7 +50,7 @@ export function epochMonotonic(): Judge {
 
 /** Each half of the epoch, as far as it has come. */
 function raise(epochs: Epochs, region: RegionId, epoch: RegionEpoch, by: RecordId): void {
-  const place = `${by.node} ${region}`;
+  const place = replicaKey(region, by.node);
   const before = epochs.get(place)?.epoch;
   if (before === undefined) return void epochs.set(place, { epoch, by });
   if (epoch.confVer <= before.confVer && epoch.version <= before.version) return;

@@ -20,7 +20,8 @@ export class Indexed<T> {
   }
 
   at(index: number): T | undefined {
-    return this.items[index - this.floor - 1];
+    const at = index - this.floor - 1;
+    return at >= 0 && at < this.items.length ? this.items[at] : undefined;
   }
 
   /** Puts an item at `index`; whatever stood there and after is gone. Beyond the end, only the item is known. */

@@ -2,7 +2,7 @@
 // database is broken. Judges stand outside: no node knows of them, and they change nothing.
 
 import type { Plain } from '../../base/plain.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
@@ -22,7 +22,7 @@ export interface Judge {
    * `past` is everything before this record: the Bench takes the record in after all judges have seen it. Null: nothing
    * is wrong. A judge may keep a memory of its own, so each is for one journal.
    */
-  observe(record: JournalRecord, past: Chronicle): Violation | null;
+  readonly find: (record: JournalRecord, past: Chronicle) => Finding | null;
 }
 
 export type Memory = Record<string, unknown>;
@@ -83,21 +83,12 @@ export function judgeOf<T extends EventType>(parts: {
   readonly memory?: Memory;
   readonly find: (record: RecordOf<T>, past: Chronicle) => Finding | null;
 }): Judge {
-  const { id, name, says, reads, memory, find } = parts;
-  const types: ReadonlySet<EventType> = new Set(reads);
-  return {
-    id,
-    name,
-    says,
-    reads,
-    ...(memory === undefined ? {} : { memory }),
-    observe(record, past) {
-      if (!types.has(record.event.type)) return null;
-      const finding = find(record as RecordOf<T>, past);
-      return finding === null ? null : violation({ id, name }, record, finding);
-    },
-  };
+  return parts as unknown as Judge;
 }
 
 /** A node as people read it: S2. */
 export const called = (node: string): string => node.toUpperCase();
+
+/** A Region on a store, as a key. A number is found much faster than a text that is put together each time. */
+export const replicaKey = (region: RegionId, node: NodeId): number =>
+  region * 10_000 + nodeRank(node);

@@ -5,7 +5,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { newClock, readClock, setClock, type Clock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 
 const LEASE_READS = 'client.lease-reads';
@@ -24,10 +24,10 @@ interface Lease {
  */
 export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, Clock>();
-  const leases = new Map<string, Lease>();
+  const leases = new Map<number, Lease>();
   const memory = { clocks, leases, isUsed: KNOBS[LEASE_READS].teach };
   const held = (peer: PeerPast, at: Micros): Lease | null => {
-    const lease = leases.get(`${peer.region} ${peer.node}`);
+    const lease = leases.get(replicaKey(peer.region, peer.node));
     if (!memory.isUsed || lease === undefined || !peer.alive || peer.appliedTerm !== peer.term)
       return null;
     const clock = clocks.get(peer.node);
@@ -64,15 +64,15 @@ export function leaseExclusivity(): Judge {
           return null;
         }
         case 'raftstore/peer-started':
-          leases.delete(`${event.region.id} ${node}`);
+          leases.delete(replicaKey(event.region.id, node));
           return null;
         case 'raftstore/lease-changed': {
           const { region, state, until } = event;
           if (state !== 'valid' || until === null) {
-            leases.delete(`${region} ${node}`);
+            leases.delete(replicaKey(region, node));
             return null;
           }
-          leases.set(`${region} ${node}`, { until, by: id });
+          leases.set(replicaKey(region, node), { until, by: id });
           const peer = past.peer(region, node);
           return peer === undefined || held(peer, at) === null ? null : overtaken(peer, past);
         }

@@ -3,7 +3,7 @@
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import { votersOf } from './peer-past.ts';
 
 interface ConfEntry {
@@ -14,9 +14,9 @@ interface ConfEntry {
 /** Changes that a new leader finds in its log do not count: it proposes none before they are applied. */
 export function singleConfChange(): Judge {
   /** Membership changes in a peer's log, ascending, by Region and node. */
-  const pending = new Map<string, ConfEntry[]>();
+  const pending = new Map<number, ConfEntry[]>();
   /** Replicas that have taken a snapshot in: its configuration is no change, and comes next. */
-  const restored = new Set<string>();
+  const restored = new Set<number>();
   return judgeOf({
     id: 'inv:R12',
     name: 'single-conf-change',
@@ -30,9 +30,14 @@ export function singleConfChange(): Judge {
     ],
     memory: { pending, restored },
     find({ event, id }, past) {
+      if (
+        event.type === 'raftstore/entries-taken' &&
+        !event.entries.some(({ content }) => content.type === 'admin')
+      )
+        return null;
       if (event.type === 'raftstore/peer-started') {
         // What a power loss took away is no change that waits.
-        const started = `${event.region.id} ${id.node}`;
+        const started = replicaKey(event.region.id, id.node);
         const kept = pending.get(started) ?? [];
         pending.set(
           started,
@@ -43,7 +48,7 @@ export function singleConfChange(): Judge {
       const { region } = event;
       const peer = past.peer(region, id.node);
       if (peer === undefined) return null;
-      const key = `${region} ${id.node}`;
+      const key = replicaKey(region, id.node);
       if (event.type === 'raft/snapshot-restored') {
         restored.add(key);
         pending.delete(key);

@@ -162,10 +162,8 @@ export class PeerPast {
       const end = entries.at(-1);
       return end?.index === index && end.term === term;
     });
-    if (found < 0) return;
-    const done = this.underWay.slice(0, found + 1);
-    this.underWay = this.underWay.slice(found + 1);
-    for (const entries of done) for (const entry of entries) this.disk.put(entry.index, entry);
+    for (let i = 0; i <= found; i++)
+      for (const entry of this.underWay.shift() ?? []) this.disk.put(entry.index, entry);
   }
 
   /** In memory a snapshot takes the place of the log. */
@@ -193,6 +191,7 @@ export class PeerPast {
 
   /** The disk has this write, and all before it. */
   keep(write: number): void {
+    if (this.promises.length === 0) return;
     let done = 0;
     for (const promise of this.promises) {
       if (promise.write > write) break;

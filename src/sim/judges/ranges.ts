@@ -2,11 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { Atlas, RANGE_EVENTS } from './atlas.ts';
-import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
 const rangeOf = ({ startKey, endKey }: Region): string =>
@@ -177,7 +177,11 @@ type Taken = RecordOf<'raftstore/entries-taken'>['event']['entries'][number]['co
 /** Raw keys: of a transaction's keys the events of its versions tell. */
 export function keyInRegion(): Judge {
   const atlas = new Atlas();
-  const open = new Map<string, { readonly key: Bytes; readonly by: RecordId }>();
+  /** By replica: writes in its log that it has not applied, ascending. */
+  const open = new Map<
+    number,
+    { readonly index: number; readonly key: Bytes; readonly by: RecordId }[]
+  >();
   return judgeOf({
     id: 'inv:key-in-region',
     name: 'key-in-region',
@@ -186,26 +190,28 @@ export function keyInRegion(): Judge {
     memory: { held: atlas.held, open },
     find({ event, id }) {
       if (event.type === 'raftstore/entries-taken') {
+        const replica = replicaKey(event.region, id.node);
+        let writes = open.get(replica);
+        if (writes === undefined) open.set(replica, (writes = []));
         for (const { index, content } of event.entries) {
-          const place = `${id.node} ${event.region} ${index}`;
+          while ((writes.at(-1)?.index ?? 0) >= index) writes.pop();
           const key = keyOf(content);
-          open.delete(place);
-          if (key !== null) open.set(place, { key, by: id });
+          if (key !== null) writes.push({ index, key, by: id });
+          if (writes.length > OPEN_MAX) writes.shift();
         }
-        for (const place of open.size > OPEN_MAX ? [...open.keys()].slice(0, OPEN_MAX / 2) : [])
-          open.delete(place);
         return null;
       }
       if (event.type !== 'raftstore/applied') {
         atlas.take({ event, id } as Parameters<Atlas['take']>[0]);
         return null;
       }
-      const place = `${id.node} ${event.region} ${event.index}`;
-      const entry = open.get(place);
-      open.delete(place);
+      const writes = open.get(replicaKey(event.region, id.node)) ?? [];
+      let entry;
+      while ((writes[0]?.index ?? Infinity) <= event.index) entry = writes.shift();
       const region = atlas.on(id.node).get(event.region)?.region;
-      if (entry === undefined || region === undefined || event.refused === true) return null;
-      if (regionHolds(region, boundOf('raw', entry.key))) return null;
+      if (entry?.index !== event.index || region === undefined || event.refused === true)
+        return null;
+      if (regionHolds(region, encodeRawKey(entry.key))) return null;
       return {
         text: `${called(id.node)} applied a write of "${entry.key}" in Region ${region.id}, which has only the keys from ${rangeOf(region)}.`,
         facts: { node: id.node, region: region.id, index: event.index, key: entry.key },

@@ -1,8 +1,10 @@
 // R15: what a read may miss.
 
-import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { RecordId } from '../record-id.ts';
+import type { JournalRecord } from '../record.ts';
+import type { RegionPast } from './chronicle.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 
 /** What was committed somewhere when a read was asked. */
@@ -35,24 +37,24 @@ export function readIndex(): Judge {
       'raftstore/read-served',
     ],
     memory: { rounds, calls },
-    find({ event, id, at }, past) {
-      const { node } = id;
-      const note = (map: Map<string, Asked>, key: string, region: RegionId) => {
-        const committed = past.region(region)?.committed;
-        if (committed === undefined) return;
-        const committedBy = committed.at(committed.last)?.by ?? null;
-        remember(map, key, { committed: committed.last, committedBy, at, by: id });
-      };
+    find(record, past) {
+      const { event } = record;
+      const { node } = record.id;
       switch (event.type) {
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
           // A replica asks again where no answer comes. The leader has the question already.
-          if (!rounds.has(round)) note(rounds, round, event.region);
+          if (!rounds.has(round)) note(rounds, round, record, past.region(event.region));
           return null;
         }
         case 'network/sent':
           if (isCall(event.message))
-            note(calls, `${node} ${event.message.id}`, event.message.context.regionId);
+            note(
+              calls,
+              `${node} ${event.message.id}`,
+              record,
+              past.region(event.message.context.regionId),
+            );
           else if (isAnswer(event.message)) calls.delete(`${event.to} ${event.message.id}`);
           return null;
         case 'raft/read-index-dropped':
@@ -89,8 +91,16 @@ const isCall = (message: Message): message is Call =>
 const isAnswer = (message: Message): message is Answer =>
   message.type === 'kv-response' || message.type === 'txn-response';
 
-function remember(map: Map<string, Asked>, key: string, asked: Asked): void {
-  map.set(key, asked);
+function note(
+  map: Map<string, Asked>,
+  key: string,
+  { at, id }: JournalRecord,
+  region?: RegionPast,
+): void {
+  if (region === undefined) return;
+  const { committed } = region;
+  const committedBy = committed.at(committed.last)?.by ?? null;
+  map.set(key, { committed: committed.last, committedBy, at, by: id });
   if (map.size <= ASKED_MAX) return;
   for (const oldest of map.keys()) {
     map.delete(oldest);

@@ -181,14 +181,13 @@ export class Client {
 
   /** Answers the part that waits for this call, if somebody still does. */
   #endCall(call: number, answer: Answer | PdAnswer): void {
-    for (const running of this.#running.values()) {
-      const waiting = [...running.calls].find(([, id]) => id === call);
-      if (waiting === undefined) continue;
-      const [part] = waiting;
-      running.calls.delete(part);
-      this.#options.sink.timer(callTimer(call), null);
-      return this.#feed({ running, part }, this.#learn(answer));
-    }
+    for (const running of this.#running.values())
+      for (const part of running.calls.keys()) {
+        if (running.calls.get(part) !== call) continue;
+        running.calls.delete(part);
+        this.#options.sink.timer(callTimer(call), null);
+        return this.#feed({ running, part }, this.#learn(answer));
+      }
   }
 
   // ---- operations ------------------------------------------------------------------------------------------
@@ -311,7 +310,8 @@ export class Client {
 
   #locate(asker: Asker, wait: Extract<Wait, { type: 'locate' }>): Answer | null {
     const cached = this.#cache.locate(wait.key);
-    if (cached !== null) return { type: 'located', ...cached, cached: true };
+    if (cached !== null)
+      return { type: 'located', region: cached.region, leader: cached.leader, cached: true };
     return this.#callPd(asker, { type: 'get-region', key: wait.key });
   }
 

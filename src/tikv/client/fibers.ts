@@ -2,6 +2,7 @@
 // that number. The same answers in the same order give the same parts, so answers are all that has to be saved.
 // (client-go has goroutines: txnkv/transaction/2pc.go batchExecutor)
 
+import { drain } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { ClientOutcome } from './request.ts';
 import type { Answer, Fork, Operation, Part, Wait } from './wait.ts';
@@ -31,7 +32,7 @@ type Step = IteratorResult<Wait | Fork, unknown>;
 export class Fibers {
   readonly #fibers = new Map<number, Fiber>();
   readonly #asked: Asked[] = [];
-  #dropped: number[] = [];
+  readonly #dropped: number[] = [];
   #next = 0;
   /** How the operation ended; parts in the background may still be at work. */
   outcome: ClientOutcome | null = null;
@@ -51,9 +52,7 @@ export class Fibers {
 
   /** Parts that were ended from outside: what they waited for matters no more. */
   takeDropped(): readonly number[] {
-    const dropped = this.#dropped;
-    this.#dropped = [];
-    return dropped;
+    return drain(this.#dropped);
   }
 
   feed(id: number, answer: Answer): void {

@@ -42,7 +42,7 @@ export class RegionCache {
   setLeader(regionId: RegionId, leader: Peer): CachedRegion | null {
     const cached = this.#regions.get(regionId);
     if (cached === undefined) return null;
-    const next = { ...cached, leader };
+    const next = { region: cached.region, leader };
     this.#regions.set(regionId, next);
     return next;
   }

@@ -34,8 +34,8 @@ export interface NodeOptions {
 export function createNode(options: NodeOptions): Node {
   const { id, seed, incarnation, stores, saved } = options;
   const { labels = [], broken = [], diskUsage = 'Normal' } = options;
-  // The node's own: it is changed by command.
-  const settings = { ...options.settings };
+  // The node's own: it is changed by command. Copied like this, all nodes' settings have one shape, and are fast to read.
+  const settings = Object.fromEntries(Object.entries(options.settings)) as unknown as Settings;
   const { kind } = must(parseNodeId(id), `a node called ${id}`);
   assert(Number.isSafeInteger(incarnation) && incarnation >= 0, 'incarnations are counted');
   const chance = newChance(seed, `${id}#${incarnation}`);

@@ -22,12 +22,12 @@ export const reportOf = ({ term, region: { epoch }, behind }: PeerFsm): Report =
 });
 
 /** A new leader, a new epoch, or a peer that has caught up: PD may wait for it. (any_new_peer_catch_up) */
-export const isNews = (before: Report | undefined, now: Report): boolean =>
+export const isNews = (before: Report | undefined, now: PeerFsm): boolean =>
   before === undefined ||
   before.term !== now.term ||
-  before.epoch.confVer !== now.epoch.confVer ||
-  before.epoch.version !== now.epoch.version ||
-  before.pending.some((id) => !now.pending.includes(id));
+  before.epoch.confVer !== now.region.epoch.confVer ||
+  before.epoch.version !== now.region.epoch.version ||
+  before.pending.some((id) => !now.behind.some((peer) => peer.id === id));
 
 /** What a leader says of its Region. */
 export const beatOf = (peer: PeerFsm, counted: Counted): RegionHeartbeat => ({

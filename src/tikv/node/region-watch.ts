@@ -7,6 +7,7 @@ import type { RegionId } from '../ids.ts';
 import type { StepOutput } from '../outbox.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 import { regionHolds } from '../raftstore/region.ts';
+import type { Store } from '../raftstore/store.ts';
 import type { Message } from './message.ts';
 
 export interface Counted {
@@ -48,21 +49,23 @@ export class RegionWatch {
   /** What the node hands out in this step: applied writes on their way to the kv engine, and answers to reads. */
   onOutput(
     { writes, messages }: Pick<StepOutput<Message, never>, 'writes' | 'messages'>,
-    leaders: () => readonly PeerFsm[],
+    store: Store,
   ): void {
-    for (const { message } of messages) this.#countAnswer(message);
     if (this.#watched.size === 0) return;
-    const puts: DataOp[] = [];
+    for (const { message } of messages) if (message.type !== 'raft') this.#countAnswer(message);
     for (const { queue, ops } of writes)
-      if (queue === 'kv') for (const op of ops) if (isData(op)) puts.push(op);
-    if (puts.length === 0) return;
-    const led = leaders();
-    for (const { key, size } of puts.map(sized)) {
-      const region = led.find((peer) => regionHolds(peer.region, key));
-      const counted = region && this.#watched.get(region.regionId)?.counted;
-      if (counted === undefined) continue;
-      counted.writtenBytes += size;
+      if (queue === 'kv') for (const op of ops) if (isData(op)) this.#countWrite(op, store);
+  }
+
+  #countWrite(op: DataOp, store: Store): void {
+    for (const regionId of this.#watched.keys()) {
+      const peer = store.peer(regionId);
+      if (peer === undefined || !regionHolds(peer.region, op.key)) continue;
+      const { counted } = this.#watched.get(regionId) as Watched;
+      const value = op.type === 'put' && typeof op.value === 'string' ? op.value.length : 0;
+      counted.writtenBytes += op.key.length + value;
       counted.writtenKeys += 1;
+      return;
     }
   }
 
@@ -101,9 +104,4 @@ export class RegionWatch {
 type DataOp = Exclude<DiskOp, { type: 'delete-range' }> & { readonly key: string };
 
 const isData = (op: DiskOp): op is DataOp =>
-  op.type !== 'delete-range' && op.store.startsWith('cf_') && typeof op.key === 'string';
-
-function sized(op: DataOp): { readonly key: Bytes; readonly size: number } {
-  const value = op.type === 'put' && typeof op.value === 'string' ? op.value.length : 0;
-  return { key: op.key, size: op.key.length + value };
-}
+  op.type !== 'delete-range' && typeof op.key === 'string' && op.store !== 'meta';

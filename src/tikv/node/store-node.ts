@@ -168,7 +168,7 @@ export class StoreNode implements Node {
     this.#drain();
     this.#follow();
     const output = this.#out.take();
-    this.#watch.onOutput(output, () => this.#store.leaders());
+    this.#watch.onOutput(output, this.#store);
     return output;
   }
 
@@ -243,6 +243,11 @@ export class StoreNode implements Node {
   }
 
   #onMessage(from: NodeId, message: Message): void {
+    if (message.type !== 'raft') this.#onOtherMessage(from, message);
+    else if (this.#progress.stage === 'running') this.#store.onRaftMessage(message);
+  }
+
+  #onOtherMessage(from: NodeId, message: Message): void {
     if (message.type === 'pd-response') {
       if (message.answer.type === 'tso')
         return this.#txn.onTimestamp(message.id, message.answer.timestamp);
@@ -256,7 +261,6 @@ export class StoreNode implements Node {
     } else if (message.type === 'kv-request') this.#raw.onRequest(from, message);
     else if (message.type === 'txn-request') this.#txn.onRequest(from, message);
     else if (this.#progress.stage !== 'running') return;
-    else if (message.type === 'raft') this.#store.onRaftMessage(message);
     else if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
       this.#store.onSnapshotMessage(from, message);
     else if (message.type === 'pd-order') this.#pd.onOrder(message);

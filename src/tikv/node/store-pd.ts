@@ -199,8 +199,7 @@ export class StorePd {
         this.#reported.delete(regionId);
         continue;
       }
-      if (peer.settled && isNews(this.#reported.get(regionId), reportOf(peer)))
-        this.#heartbeat(peer);
+      if (peer.settled && isNews(this.#reported.get(regionId), peer)) this.#heartbeat(peer);
     }
   }
 

@@ -26,6 +26,7 @@ function splitAt(
   desc: string,
   ranges: readonly (KeyRange & { readonly id: string })[],
 ): Proposal | null {
+  if (ranges.length === 0) return null;
   const keys = boundsInside(ranges, region);
   if (keys.length === 0) return null;
   const groups = ranges

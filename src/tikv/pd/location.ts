@@ -26,6 +26,7 @@ export function distinctScore(
   others: readonly KnownStore[],
   store: KnownStore,
 ): number {
+  if (store.labels.length === 0) return 0;
   let score = 0;
   for (const other of others) if (other.id !== store.id) score += distance(store, other, labels);
   return score;

@@ -42,6 +42,8 @@ export class RegionTree {
   readonly #byKey: SortedMap<RegionId>;
   /** What all Regions take in a second: every heartbeat asks for the average. */
   readonly #taken = { written: 0, read: 0 };
+  /** All of them in key order; null: one has changed since. */
+  #sorted: readonly KnownRegion[] | null = null;
 
   constructor(regions: readonly KnownRegion[]) {
     this.#regions = new Map(regions.map((known) => [known.region.id, known]));
@@ -77,7 +79,9 @@ export class RegionTree {
     return { type: 'new', save, replaced };
   }
 
+  /** Every description that comes or goes passes here. */
   #count({ rates }: Flow, times: 1 | -1): void {
+    this.#sorted = null;
     this.#taken.written += times * rates.writtenBytes;
     this.#taken.read += times * rates.readBytes;
   }
@@ -112,7 +116,9 @@ export class RegionTree {
     if (known === undefined) return;
     this.#count(known.flow, -1);
     this.#count(said.flow, 1);
-    this.#regions.set(regionId, { ...known, ...said });
+    const { region, leader, term } = known;
+    const { pending, down, flow } = said;
+    this.#regions.set(regionId, { region, leader, term, pending, down, flow });
   }
 
   byId(regionId: RegionId): KnownRegion | null {
@@ -130,6 +136,7 @@ export class RegionTree {
 
   /** In key order, from the one that holds `startKey` (or follows it) up to `endKey` (empty: no end). */
   scan(startKey: Bytes, endKey: Bytes, limit: number): KnownRegion[] {
+    if (startKey === '' && endKey === '') return this.all().slice(0, limit);
     const first = this.byKey(startKey);
     const found = first === null ? [] : [first];
     for (const [, id] of this.#byKey.range(startKey, endKey === '' ? null : endKey)) {
@@ -141,8 +148,10 @@ export class RegionTree {
   }
 
   /** In key order. */
-  all(): KnownRegion[] {
-    return [...this.#byKey.range()].flatMap(([, id]) => this.#regions.get(id) ?? []);
+  all(): readonly KnownRegion[] {
+    return (this.#sorted ??= [...this.#byKey.range()].flatMap(
+      ([, id]) => this.#regions.get(id) ?? [],
+    ));
   }
 
   /** Those that have a peer on a store. */

@@ -149,7 +149,13 @@ export class Schedulers {
       const proposal = look(each, view());
       if (proposal !== null) add(proposal);
       const interval = proposal === null ? Math.min(each.interval * 2, INTERVAL_MAX) : INTERVAL_MIN;
-      return { ...each, pausedUntil: null, interval, nextAt: now + interval };
+      return {
+        name: each.name,
+        stores: each.stores,
+        pausedUntil: null,
+        interval,
+        nextAt: now + interval,
+      };
     });
     return changed;
   }

@@ -84,7 +84,7 @@ export class StoreList {
   judge(now: Micros): KnownStore[] {
     const changed: KnownStore[] = [];
     const { disconnect, down } = this.#patience();
-    for (const store of this.all()) {
+    for (const store of this.#stores.values()) {
       if (!isMember(store)) continue;
       const silent = now - store.heardAt;
       const state = silent >= down ? 'Down' : silent >= disconnect ? 'Disconnected' : store.state;
@@ -93,7 +93,7 @@ export class StoreList {
       this.#stores.set(store.id, next);
       changed.push(next);
     }
-    return changed;
+    return changed.length < 2 ? changed : changed.toSorted((a, b) => a.id - b.id);
   }
 
   /** When the clock has to be looked at next; null: there is nothing to wait for. */

@@ -10,7 +10,7 @@ import { isPinned, rulesOf, type Placement, type PlacementRule } from './placeme
 import { fitRegion, isSatisfied, mayReplace, type FitPlace, type RegionFit } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import type { StoreLimits } from './store-limit.ts';
-import type { KnownStore, StoreList } from './stores.ts';
+import { isMember, type KnownStore, type StoreList } from './stores.ts';
 
 /** An empty Region counts as so many bytes. (PD: 1 MiB of 256) */
 const SIZE_MIN = 128;
@@ -168,7 +168,18 @@ export class ClusterView {
   }
 
   /** Its replicas are as the rules want them. (PD: filter.IsRegionReplicated) */
-  isReplicated = (known: KnownRegion): boolean => isSatisfied(this.fitOf(known));
+  isReplicated = (known: KnownRegion): boolean =>
+    this.isPlainlyWell(known) || isSatisfied(this.fitOf(known));
+
+  /** Without rules or labels, the right number of living voters needs no search for a fit. Nearly every look ends here. */
+  isPlainlyWell({ region, down }: KnownRegion): boolean {
+    const { rules, maxReplicas } = this.placement;
+    if (rules.length > 0 || down.length > 0 || region.peers.length !== maxReplicas) return false;
+    return region.peers.every(({ role, storeId }) => {
+      const store = this.stores.get(storeId);
+      return role === 'Voter' && store?.labels.length === 0 && isMember(store);
+    });
+  }
 
   /** May a replica, or the leadership, go from one store to another as far as the rules are concerned? */
   mayReplace = (known: KnownRegion, from: StoreId, to: KnownStore): boolean =>

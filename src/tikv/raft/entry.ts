@@ -1,6 +1,7 @@
 // An entry of the log, and what it weighs.                                      (TiKV: eraftpb.proto, raft-rs util.rs)
 // Entries are never changed once made: every array may share them.
 
+import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
@@ -14,7 +15,7 @@ export interface Entry {
 }
 
 /** No entries, shared. */
-export const NO_ENTRIES: readonly Entry[] = Object.freeze([]);
+export const NO_ENTRIES: readonly Entry[] = NONE;
 
 /** A limit that is none. */
 export const NO_LIMIT: number = Number.MAX_SAFE_INTEGER;

@@ -1,6 +1,7 @@
 // The tail of the log that has not been handed to the store, and a snapshot that waits for it. (raft-rs log_unstable.rs)
 // Entry i of `entries` has index `offset + i`. Where there is a snapshot, it ends just before `offset`.
 
+import { pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Entry } from './entry.ts';
 import type { Snapshot } from './message.ts';
@@ -64,7 +65,8 @@ export class Unstable {
     const end = this.offset + this.entries.length;
     assert(after <= end, 'an append would leave a hole in the log');
     if (after === end) {
-      for (let i = 0; i < entries.length; i++) this.entries.push(entries[i] as Entry);
+      for (let i = 0; i < entries.length; i++)
+        this.entries = pushed(this.entries, entries[i] as Entry);
     } else if (after <= this.offset) {
       this.offset = after;
       this.entries = entries.slice();

@@ -128,6 +128,13 @@ export function isResponse(type: MessageType): boolean {
   }
 }
 
+/** Appends, heartbeats and their answers. */
+export const isReplication = (type: MessageType): boolean =>
+  type === 'MsgAppend' ||
+  type === 'MsgAppendResponse' ||
+  type === 'MsgHeartbeat' ||
+  type === 'MsgHeartbeatResponse';
+
 export const EMPTY_CONF_STATE: ConfState = {
   voters: [],
   learners: [],

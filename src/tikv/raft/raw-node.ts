@@ -1,6 +1,7 @@
 // A peer as its host holds it: messages, ticks and proposals in, Readys out.             (TiKV: raft-rs raw_node.rs)
 // Between ready() and advance…() the host writes and sends; nothing that changes the log may be called meanwhile.
 
+import { NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { commitApply, onPersistEntries, onPersistSnapshot } from './commit.ts';
@@ -35,14 +36,12 @@ import {
 } from './ready.ts';
 import { bcastAppend, bcastHeartbeat } from './replicate.ts';
 import { loadRaft, saveRaft } from './save.ts';
-import { progressEvents, statusOf, type Status } from './status.ts';
+import { statusOf, tellProgress, type Status } from './status.ts';
 import { step } from './step.ts';
 import type { Storage } from './storage.ts';
 import { tick } from './tick.ts';
 
 export type { LightReady, Ready } from './ready.ts';
-
-const NOTHING: readonly never[] = Object.freeze([]);
 
 export class RawNode {
   readonly raft: Raft;
@@ -199,8 +198,8 @@ export class RawNode {
     if (readStates.length > 0) raft.readStates = [];
     const ready: Draft<Ready> = {
       number: record.number,
-      readStates: readStates.length > 0 ? readStates : NOTHING,
-      entries: entries.length > 0 ? entries : NOTHING,
+      readStates: readStates.length > 0 ? readStates : NONE,
+      entries: entries.length > 0 ? entries : NONE,
       committedEntries: takeCommitted(raft, told),
       mustSync: raft.rules.mustSync({
         hardState: hs.term !== told.hs.term || hs.vote !== told.hs.vote,
@@ -297,8 +296,7 @@ export class RawNode {
         term = record.lastTerm;
       }
     }
-    if (done === this.#records.length) this.#records.length = 0;
-    else this.#records.splice(0, done);
+    for (; done > 0; done--) this.#records.shift();
     if (snapshot !== 0) onPersistSnapshot(this.raft, snapshot);
     if (index !== 0) onPersistEntries(this.raft, index, term);
   }
@@ -368,12 +366,14 @@ export class RawNode {
 
   /** What has happened since this was last called. */
   takeEvents(): RaftEvent[] {
+    return this.pendingEvents().splice(0);
+  }
+
+  /** The same without a copy: the caller takes the events out of this list. */
+  pendingEvents(): RaftEvent[] {
     const { raft } = this;
-    if (!raft.trace) return [];
-    const { events } = raft;
-    raft.events = [];
-    for (const event of progressEvents(raft)) events.push(event);
-    return events;
+    if (raft.trace && raft.role === 'Leader') tellProgress(raft);
+    return raft.events;
   }
 
   /** Plain data; load gives a node that behaves the same from here on. */

@@ -6,6 +6,7 @@
 //   4 apply `committedEntries`         in order, once
 //   5 advance                          and handle the LightReady in the same way
 
+import { NONE } from '../../base/lists.ts';
 import type { Entry } from './entry.ts';
 import {
   equalHardState,
@@ -85,23 +86,21 @@ export function hasWork(raft: Raft, told: Told): boolean {
   return raft.log.hasNextEntries(told.commitSince);
 }
 
-const NO_MESSAGES: readonly Message[] = Object.freeze([]);
-
 /** The outbox, divided by what may leave at once. */
 export function takeMessages(
   raft: Raft,
   hardStateChanged: boolean,
 ): { atOnce: readonly Message[]; persisted: readonly Message[] } {
   const { msgs, rules } = raft;
-  if (msgs.length === 0) return { atOnce: NO_MESSAGES, persisted: NO_MESSAGES };
+  if (msgs.length === 0) return { atOnce: NONE, persisted: NONE };
   raft.msgs = [];
   const leader = raft.role === 'Leader';
   const mayLeave = ({ msgType }: Message) =>
     rules.persistBeforeSend({ message: msgType, leader, hardStateChanged }).holds;
   let leaving = 0;
   for (const message of msgs) if (mayLeave(message)) leaving++;
-  if (leaving === msgs.length) return { atOnce: msgs, persisted: NO_MESSAGES };
-  if (leaving === 0) return { atOnce: NO_MESSAGES, persisted: msgs };
+  if (leaving === msgs.length) return { atOnce: msgs, persisted: NONE };
+  if (leaving === 0) return { atOnce: NONE, persisted: msgs };
   return {
     atOnce: msgs.filter(mayLeave),
     persisted: msgs.filter((message) => !mayLeave(message)),

@@ -1,5 +1,6 @@
 // Puts a message into the outbox, stamped with sender and term.
 
+import { pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Draft, Message } from './message.ts';
 import type { Raft } from './raft.ts';
@@ -24,5 +25,5 @@ export function send(raft: Raft, message: Draft<Message>): void {
     default:
       if (message.term === 0) message.term = raft.term;
   }
-  raft.msgs.push(message);
+  raft.msgs = pushed(raft.msgs, message);
 }

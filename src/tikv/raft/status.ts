@@ -1,6 +1,5 @@
 // A look at a peer: a copy, and looking changes nothing.                                 (TiKV: raft-rs status.rs)
 
-import type { RaftEvent } from './event.ts';
 import type { ConfState, HardState, SoftState } from './message.ts';
 import type { Progress as PeerProgress, ProgressState } from './progress.ts';
 import { hardState, softState, type Raft } from './raft.ts';
@@ -76,10 +75,8 @@ function flat(peer: PeerProgress, learner: boolean): Progress {
   };
 }
 
-/** What has changed in the leader's view of its peers since this was last asked. */
-export function progressEvents(raft: Raft): RaftEvent[] {
-  const events: RaftEvent[] = [];
-  if (raft.role !== 'Leader') return events;
+/** Tells what has changed in the leader's view of its peers since this was last asked. */
+export function tellProgress(raft: Raft): void {
   for (const peer of raft.tracker.peers) {
     if (peer.id === raft.id) continue;
     const { shown, matched, nextIdx, state, pendingSnapshot, recentActive } = peer;
@@ -95,9 +92,23 @@ export function progressEvents(raft: Raft): RaftEvent[] {
       shown.recentActive === recentActive
     )
       continue;
-    const now = { matched, nextIdx, state, paused, inflight, pendingSnapshot, recentActive };
-    Object.assign(shown, now);
-    events.push({ type: 'raft/progress-changed', peer: peer.id, ...now });
+    shown.matched = matched;
+    shown.nextIdx = nextIdx;
+    shown.state = state;
+    shown.paused = paused;
+    shown.inflight = inflight;
+    shown.pendingSnapshot = pendingSnapshot;
+    shown.recentActive = recentActive;
+    raft.events.push({
+      type: 'raft/progress-changed',
+      peer: peer.id,
+      matched,
+      nextIdx,
+      state,
+      paused,
+      inflight,
+      pendingSnapshot,
+      recentActive,
+    });
   }
-  return events;
 }

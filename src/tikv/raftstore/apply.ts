@@ -2,7 +2,7 @@
 // engine in one write without a sync: after a power loss the entries are applied again from the log, and the apply
 // state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
 
-import { assert, must } from '../../base/assert.ts';
+import { assert, AssertionFailed, must } from '../../base/assert.ts';
 import { hashPlain, newHash } from '../../base/hash.ts';
 import { CFS, type Cf, type KvOp, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -149,10 +149,12 @@ export class Applier {
     const results: ApplyResult[] = [];
     for (const entry of entries) {
       const next = this.#state.appliedIndex + 1;
-      assert(entry.index === next, `entry ${entry.index} is committed where ${next} is due`);
+      if (entry.index !== next)
+        throw new AssertionFailed(`entry ${entry.index} is committed where ${next} is due`);
       const { index, term } = entry;
       const commitIndex = Math.min(index, persisted);
-      this.#state = { ...this.#state, appliedIndex: index, commitIndex, commitTerm: term };
+      const { truncatedState } = this.#state;
+      this.#state = { appliedIndex: index, commitIndex, commitTerm: term, truncatedState };
       const result = this.#applyEntry(entry);
       results.push(result);
       if (isSlow(result.exec)) break;
@@ -168,15 +170,15 @@ export class Applier {
   #applyEntry(entry: Entry): ApplyResult {
     const empty = entry.data === '' && entry.entryType === 'EntryNormal';
     const result = empty ? DONE : this.#execute(entry);
-    this.#sink.emit({
+    const applied = {
       type: 'raftstore/applied',
       region: this.#regionId,
       index: entry.index,
       term: entry.term,
       digest: entryDigest(entry),
       state: this.#stats.digest,
-      ...(result.error === null ? {} : { refused: true }),
-    });
+    } as const;
+    this.#sink.emit(result.error === null ? applied : { refused: true, ...applied });
     return result;
   }
 

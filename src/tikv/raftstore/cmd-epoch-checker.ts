@@ -2,6 +2,7 @@
 // proposes next is applied. Who depends on that half of the epoch waits for the change, and is told then which Regions
 // there are; nothing of it goes into the log. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
 
+import { NONE } from '../../base/lists.ts';
 import type { AdminCommand } from './admin-command.ts';
 
 /** Which half of the epoch a command changes or depends on. */
@@ -77,7 +78,8 @@ export class CmdEpochChecker {
   }
 
   /** Everything up to `index` is applied: those who waited for it. */
-  applied(index: number): number[] {
+  applied(index: number): readonly number[] {
+    if (this.#proposed.length === 0) return NONE;
     const done = this.#proposed.filter((each) => each.index <= index);
     if (done.length > 0) this.#proposed = this.#proposed.filter((each) => each.index > index);
     return done.flatMap(({ tags }) => tags);

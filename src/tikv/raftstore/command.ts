@@ -1,6 +1,7 @@
 // What a log entry carries: the epoch that the proposer believed in, and the changes to make. Written compactly, so
 // that the sizes of messages and entries are near TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
 
+import { remembering } from '../../base/remember.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
 import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
@@ -64,9 +65,12 @@ function decodeOp(reader: ByteReader): KvOp {
   return { type, cf, from, to: reader.byte() === BOUNDED ? reader.sized() : null };
 }
 
+/** Every replica reads each entry twice: for the journal, and to apply it. */
+const decoded = remembering(decodeCommand);
+
 /** The command of an entry; a membership change carries it as its context. */
 export function commandOf(entry: Entry): RaftCommand {
-  if (entry.entryType === 'EntryNormal') return decodeCommand(entry.data);
+  if (entry.entryType === 'EntryNormal') return decoded(entry.data);
   return decodeCommand(decodeConfChange(entry).context ?? '');
 }
 
@@ -78,12 +82,15 @@ export function contentOf(
   if (entry.data === '' && entry.entryType === 'EntryNormal') return { type: 'empty' };
   const { ops, admin } = commandOf(entry);
   if (admin !== undefined) return { type: 'admin', command: admin.type, detail: adminWords(admin) };
-  const described = describe(ops);
-  if (described !== null) return described;
+  return describe(ops) ?? rawContent(entry.data);
+}
+
+const rawContent = remembering((data): EntryContent => {
+  const { ops } = decoded(data);
   const [op] = ops;
   if (ops.length !== 1 || op?.type !== 'put') return { type: 'admin', command: 'write' };
   const key = decodeRawKey(op.key);
   if (key === null) return { type: 'admin', command: 'write' };
   const value = decodeRawValue(op.value);
   return value === null ? { type: 'delete', key } : { type: 'put', key, value };
-}
+});

@@ -47,8 +47,8 @@ export class DiskUsage {
 
   /** Every Raft message says how the disk of its sender is. */
   hear({ fromPeer, diskUsage }: RaftMessage): void {
-    if (diskUsage === undefined) this.#others.delete(fromPeer.storeId);
-    else this.#others.set(fromPeer.storeId, diskUsage);
+    if (diskUsage !== undefined) this.#others.set(fromPeer.storeId, diskUsage);
+    else if (this.#others.size > 0) this.#others.delete(fromPeer.storeId);
   }
 
   of(store: StoreId): Usage {

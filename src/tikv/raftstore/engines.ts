@@ -3,6 +3,7 @@
 // queues of the node. What a power loss takes is the disk's business; after it, a new `Engines` reads what is left.
 // (TiKV: components/engine_traits/src/engines.rs; the keys: components/keys/src/lib.rs)
 
+import { NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -78,15 +79,22 @@ export interface RaftWrite {
 
 type MetaName = 'ident' | 'prepareBootstrap';
 
+/** What both engines hold of one Region. */
+export interface RegionRows {
+  region_state: RegionLocalState | null;
+  apply_state: RaftApplyState | null;
+  raft_state: RaftLocalState | null;
+  snap_raft_state: SnapRaftState | null;
+  raft_log: Entry[];
+}
+
+const STATES = ['raft_state', 'snap_raft_state', 'apply_state', 'region_state'] as const;
+
 export class Engines {
   readonly #sink: Sink<never, never>;
   readonly #kv: KvEngine;
   readonly #meta = new Map<MetaName, Plain>();
-  readonly #regionStates = new Map<RegionId, RegionLocalState>();
-  readonly #applyStates = new Map<RegionId, RaftApplyState>();
-  readonly #raftStates = new Map<RegionId, RaftLocalState>();
-  readonly #snapRaftStates = new Map<RegionId, SnapRaftState>();
-  readonly #logs = new Map<RegionId, Entry[]>();
+  readonly #regions = new Map<RegionId, RegionRows>();
   #staged: DiskOp[] = [];
 
   /** Reads a disk, or what `image()` gave. */
@@ -100,14 +108,12 @@ export class Engines {
       write: data('cf_write'),
     });
     for (const [key, value] of rows('meta')) this.#meta.set(key as MetaName, value);
-    for (const [key, value] of rows('region_state')) this.#regionStates.set(key as RegionId, value);
-    for (const [key, value] of rows('apply_state')) this.#applyStates.set(key as RegionId, value);
-    for (const [key, value] of rows('raft_state')) this.#raftStates.set(key as RegionId, value);
-    for (const [key, value] of rows('snap_raft_state'))
-      this.#snapRaftStates.set(key as RegionId, value);
+    for (const store of STATES)
+      for (const [key, value] of rows(store))
+        this.#rows(key as RegionId)[store] = must(value, `the value of a row in ${store}`);
     for (const [key, value] of rows('raft_log')) {
       const [regionId, index] = key as [number, number];
-      const log = this.#log(regionId);
+      const log = this.#rows(regionId).raft_log;
       const previous = log.at(-1);
       assert(previous === undefined || previous.index + 1 === index, 'the log has a hole');
       log.push(value);
@@ -128,33 +134,40 @@ export class Engines {
 
   /** Ids of the Regions that this store holds or has held, ascending. */
   regionIds(): RegionId[] {
-    return [...this.#regionStates.keys()].toSorted((a, b) => a - b);
+    return [...this.#regions.keys()]
+      .filter((id) => this.regionState(id) !== null)
+      .toSorted((a, b) => a - b);
+  }
+
+  /** Always up to date, so a peer can hold on to it. */
+  rowsOf(regionId: RegionId): Readonly<RegionRows> {
+    return this.#rows(regionId);
   }
 
   regionState(regionId: RegionId): RegionLocalState | null {
-    return this.#regionStates.get(regionId) ?? null;
+    return this.#regions.get(regionId)?.region_state ?? null;
   }
 
   region(regionId: RegionId): Region {
-    return must(this.#regionStates.get(regionId), `the state of Region ${regionId}`).region;
+    return must(this.regionState(regionId), 'the state of the Region').region;
   }
 
   /** Null: no peer of the Region is here, or it has nothing yet. */
   applyState(regionId: RegionId): RaftApplyState | null {
-    return this.#applyStates.get(regionId) ?? null;
+    return this.#regions.get(regionId)?.apply_state ?? null;
   }
 
   snapRaftState(regionId: RegionId): SnapRaftState | null {
-    return this.#snapRaftStates.get(regionId) ?? null;
+    return this.#regions.get(regionId)?.snap_raft_state ?? null;
   }
 
   raftState(regionId: RegionId): RaftLocalState | null {
-    return this.#raftStates.get(regionId) ?? null;
+    return this.#regions.get(regionId)?.raft_state ?? null;
   }
 
   /** All entries of the log, ascending. Not to be changed. */
   log(regionId: RegionId): readonly Entry[] {
-    return this.#log(regionId);
+    return this.#rows(regionId).raft_log;
   }
 
   /** Changes data: readable at once, and part of the next write, which has to come in the same step. */
@@ -173,23 +186,31 @@ export class Engines {
     const ops = this.#staged;
     this.#staged = [];
     if (write.applyState !== undefined)
-      ops.push(setRow(this.#applyStates, 'apply_state', ...write.applyState));
-    if (write.snapRaftState !== undefined)
-      ops.push(setRow(this.#snapRaftStates, 'snap_raft_state', ...write.snapRaftState));
-    if (write.regionState !== undefined) {
-      this.#regionStates.set(...write.regionState);
-      ops.push(putOp('region_state', ...write.regionState));
+      ops.push(this.#setApplyState(write.applyState[0], write.applyState[1]));
+    if (write.snapRaftState !== undefined) {
+      const [regionId, state] = write.snapRaftState;
+      this.#rows(regionId).snap_raft_state = state;
+      ops.push(rowOp('snap_raft_state', regionId, state));
     }
-    for (const { region, applyState } of write.children ?? []) {
-      const state: RegionLocalState = { state: 'Normal', region };
-      this.#regionStates.set(region.id, state);
-      ops.push(putOp('region_state', region.id, state));
-      ops.push(setRow(this.#applyStates, 'apply_state', region.id, applyState));
+    if (write.regionState !== undefined) ops.push(this.#setRegionState(...write.regionState));
+    for (const { region, applyState } of write.children ?? NONE) {
+      ops.push(this.#setRegionState(region.id, { state: 'Normal', region }));
+      ops.push(this.#setApplyState(region.id, applyState));
     }
     if (write.ident !== undefined) ops.push(this.#setMeta('ident', write.ident));
     if (write.prepareBootstrap !== undefined)
       ops.push(this.#setMeta('prepareBootstrap', write.prepareBootstrap));
     return this.#sink.write('kv', sync, ops);
+  }
+
+  #setApplyState(regionId: RegionId, state: RaftApplyState | null): DiskOp {
+    this.#rows(regionId).apply_state = state;
+    return rowOp('apply_state', regionId, state);
+  }
+
+  #setRegionState(regionId: RegionId, state: RegionLocalState): DiskOp {
+    this.#rows(regionId).region_state = state;
+    return rowOp('region_state', regionId, state);
   }
 
   #setMeta(name: MetaName, value: object | null): DiskOp {
@@ -205,8 +226,9 @@ export class Engines {
   writeRaft(write: RaftWrite, sync: boolean): number {
     const { regionId, entries, state } = write;
     const ops: DiskOp[] = [];
+    const rows = this.#rows(regionId);
     if (write.clear === true) {
-      this.#logs.delete(regionId);
+      rows.raft_log = [];
       ops.push({
         type: 'delete-range',
         store: 'raft_log',
@@ -214,92 +236,87 @@ export class Engines {
         to: [regionId + 1, 0],
       });
     }
-    ops.push(...this.#append(regionId, entries));
-    ops.push(setRow(this.#raftStates, 'raft_state', regionId, state));
+    this.#append(regionId, entries, ops);
+    rows.raft_state = state;
+    ops.push(rowOp('raft_state', regionId, state));
     return this.#sink.write('raft', sync, ops);
   }
 
-  #append(regionId: RegionId, entries: readonly Entry[]): DiskOp[] {
-    const [first] = entries;
-    if (first === undefined) return [];
-    const ops: DiskOp[] = [];
-    const log = this.#log(regionId);
+  #append(regionId: RegionId, entries: readonly Entry[], ops: DiskOp[]): void {
+    const first = entries[0];
+    if (first === undefined) return;
+    const log = this.#rows(regionId).raft_log;
     const last = log.at(-1)?.index ?? first.index - 1;
     const end = first.index + entries.length;
     if (last >= end) ops.push(cutOp(regionId, end, last + 1));
     const kept = log.length - (last + 1 - first.index);
     assert(kept >= 0, 'an append would overwrite what is no longer in the log');
-    log.length = kept;
+    if (kept < log.length) log.length = kept;
     for (const entry of entries) {
       log.push(entry);
       ops.push(putOp('raft_log', [regionId, entry.index], entry));
     }
-    return ops;
   }
 
   /** In memory alone: a snapshot takes the place of the log. What the disk will hold follows with the next write. */
   replaceLog(regionId: RegionId, entries: readonly Entry[], state: RaftLocalState): void {
-    this.#logs.set(regionId, [...entries]);
-    this.#raftStates.set(regionId, state);
+    const rows = this.#rows(regionId);
+    rows.raft_log = [...entries];
+    rows.raft_state = state;
   }
 
   /** Drops the entries below `index` from the disk. The kv engine has to hold already that they are not needed. */
   dropLog(regionId: RegionId, index: number): void {
-    const log = this.#log(regionId);
+    const log = this.#rows(regionId).raft_log;
     const first = log[0]?.index ?? index;
     if (first >= index) return;
     log.splice(0, index - first);
     this.#sink.write('raft', false, [cutOp(regionId, 0, index)]);
   }
 
-  #log(regionId: RegionId): Entry[] {
-    let log = this.#logs.get(regionId);
-    if (log === undefined) {
-      log = [];
-      this.#logs.set(regionId, log);
+  #rows(regionId: RegionId): RegionRows {
+    let rows = this.#regions.get(regionId);
+    if (rows === undefined) {
+      rows = {
+        region_state: null,
+        apply_state: null,
+        raft_state: null,
+        snap_raft_state: null,
+        raft_log: [],
+      };
+      this.#regions.set(regionId, rows);
     }
-    return log;
+    return rows;
   }
 
   /** Everything as a disk would hold it: the constructor takes it back. */
   image(): DiskImage {
-    const byRegion = <T>(map: ReadonlyMap<RegionId, T>) =>
-      [...map].toSorted(([a], [b]) => a - b) as [number, Plain][];
-    const logs = [...this.#logs].toSorted(([a], [b]) => a - b);
+    const regions = [...this.#regions].toSorted(([a], [b]) => a - b);
+    const byRegion = (store: (typeof STATES)[number]) =>
+      regions.flatMap(([id, rows]) => (rows[store] === null ? [] : [[id, rows[store]]]));
     return {
       meta: [...this.#meta].toSorted(([a], [b]) => (a < b ? -1 : 1)),
-      raft_log: logs.flatMap(([regionId, log]) =>
+      raft_log: regions.flatMap(([regionId, { raft_log: log }]) =>
         log.map((entry) => [[regionId, entry.index], entry as unknown as Plain] as const),
       ),
-      raft_state: byRegion(this.#raftStates),
-      snap_raft_state: byRegion(this.#snapRaftStates),
-      apply_state: byRegion(this.#applyStates),
-      region_state: byRegion(this.#regionStates),
+      ...Object.fromEntries(STATES.map((store) => [store, byRegion(store)])),
       ...Object.fromEntries(CFS.map((cf) => [`cf_${cf}`, this.#kv.entries(cf)])),
     };
   }
 }
 
+const STORE_OF = { default: 'cf_default', lock: 'cf_lock', write: 'cf_write' } as const;
+
 function dataOp(op: KvOp): DiskOp {
-  const store = `cf_${op.cf}` as const;
+  const store = STORE_OF[op.cf];
   if (op.type === 'put') return { type: 'put', store, key: op.key, value: op.value };
   if (op.type === 'delete') return { type: 'delete', store, key: op.key };
   return { type: 'delete-range', store, from: op.from, to: op.to };
 }
 
 /** Writes a Region's record, or (null) takes it away. */
-function setRow<T extends object>(
-  rows: Map<RegionId, T>,
-  store: DiskStore,
-  ...[regionId, row]: readonly [RegionId, T | null]
-): DiskOp {
-  if (row === null) {
-    rows.delete(regionId);
-    return { type: 'delete', store, key: regionId };
-  }
-  rows.set(regionId, row);
-  return putOp(store, regionId, row);
-}
+const rowOp = (store: DiskStore, key: RegionId, row: object | null): DiskOp =>
+  row === null ? { type: 'delete', store, key } : putOp(store, key, row);
 
 const cutOp = (regionId: RegionId, from: number, to: number): DiskOp => ({
   type: 'delete-range',

@@ -63,7 +63,7 @@ export interface PeerOptions {
     reserve(regionId: RegionId): boolean;
   };
   /** Regions in whose peer something may be new since its store looked. */
-  readonly touched: Set<RegionId>;
+  readonly touched: RegionId[];
   /** Splits for which PD has to be asked. */
   readonly splitAsks: SplitAsk[];
   /** Splits that are on the disk here, for the store to bring the new peers up. */

@@ -2,6 +2,7 @@
 // its leader for one. And the lease itself, which proposals and read indexes renew.
 // (TiKV: raftstore/src/store/peer.rs inspect, read_local, read_index, maybe_renew_leader_lease)
 
+import { NONE } from '../../base/lists.ts';
 import { u32Bytes, u64Bytes, type Bytes } from '../../base/bytes.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
@@ -149,7 +150,7 @@ export class PeerReads {
 
   /** What a replica has asked for may have been lost, or there was nobody to ask. */
   tick(): void {
-    const waiting = this.#queue.unanswered();
+    const waiting = this.size === 0 ? NONE : this.#queue.unanswered();
     if (waiting.length === 0) return void (this.#ticks = 0);
     this.#ticks += 1;
     if (this.#ticks < this.#options.settings['raftstore.raft-read-index-retry-interval-ticks'])
@@ -161,6 +162,7 @@ export class PeerReads {
   // ---- answering ---------------------------------------------------------------------------------------------
 
   confirm(states: readonly ReadState[]): void {
+    if (states.length === 0) return;
     const askedAt = this.#queue.confirm(states);
     if (askedAt === null || !this.#peer.isLeader) return;
     // Another store may be about to take over: only a committed proposal makes such a lease good again.
@@ -169,6 +171,10 @@ export class PeerReads {
 
   /** Answers what the state machine has reached. The Region may have been split since. (peer.rs handle_read) */
   serve(): void {
+    if (this.size > 0) this.#serve();
+  }
+
+  #serve(): void {
     const { region, applied, isSplitting } = this.#peer;
     if (isSplitting) return;
     const { results, broken } = this.#options;
@@ -194,7 +200,7 @@ export class PeerReads {
 
   /** A round that a leader began dies with its leadership. */
   dropUnlessLeader(): void {
-    if (this.#peer.isLeader) return;
+    if (this.size === 0 || this.#peer.isLeader) return;
     for (const { tag } of this.#queue.takeUnconfirmed())
       this.#refuse(tag, { type: 'StaleCommand' });
   }

@@ -1,6 +1,7 @@
 // What one replica is and knows, before it does anything: its storage, its Raft, who waits for it, what it says to others
 // and to the journal. The order of its work is peer.ts. (TiKV: raftstore/src/store/peer.rs)
 
+import { NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
@@ -122,7 +123,9 @@ export abstract class PeerState {
 
   /** Something may be new here: its store looks. */
   protected touch(): void {
-    this.options.touched.add(this.regionId);
+    const { touched } = this.options;
+    if (touched.at(-1) !== this.regionId && !touched.includes(this.regionId))
+      touched.push(this.regionId);
   }
 
   /** The layer above hears this error of each. */
@@ -199,12 +202,12 @@ export abstract class PeerState {
   }
 
   /** Peers that lack what the log has given up, as far as this leader knows: a snapshot must come to them. */
-  get behind(): Peer[] {
-    if (!this.isLeader) return [];
+  get behind(): readonly Peer[] {
+    if (!this.isLeader) return NONE;
     const given = this.storage.applyState.truncatedState.index;
-    const lacking = this.raw.raft.tracker.peers.filter(({ matched }) => matched < given);
-    if (lacking.length === 0) return [];
-    const ids = new Set(lacking.map(({ id }) => id));
+    const { peers } = this.raw.raft.tracker;
+    if (peers.every(({ matched }) => matched >= given)) return NONE;
+    const ids = new Set(peers.filter(({ matched }) => matched < given).map(({ id }) => id));
     return this.region.peers.filter(({ id }) => id !== this.me.id && ids.has(id));
   }
 
@@ -417,17 +420,17 @@ export abstract class PeerState {
 
   /** With the peers and the epoch of now: a message that waits for a write keeps them, or it would bring back a peer that is
    * removed meanwhile. (build_raft_messages) */
-  protected address(messages: readonly Message[]): RaftMessage[] {
-    const { region } = this;
+  protected address(messages: readonly Message[]): readonly RaftMessage[] {
+    const { region, me } = this;
     const { usage } = this.options.disk;
-    const envelopes: RaftMessage[] = [];
+    let envelopes: readonly RaftMessage[] = NONE;
     for (const message of messages) {
       const toPeer = this.peer(message.to) ?? this.others.get(message.to);
       if (toPeer === undefined) continue;
       const envelope: Draft<RaftMessage> = {
         type: 'raft',
         regionId: this.regionId,
-        fromPeer: this.me,
+        fromPeer: me,
         toPeer,
         regionEpoch: region.epoch,
         message,
@@ -437,7 +440,7 @@ export abstract class PeerState {
         envelope.startKey = region.startKey;
         envelope.endKey = region.endKey;
       }
-      envelopes.push(envelope);
+      envelopes = pushed(envelopes, envelope);
     }
     return envelopes;
   }
@@ -469,7 +472,8 @@ export abstract class PeerState {
   });
 
   protected tellRaftEvents(): void {
-    for (const event of this.raw.takeEvents()) this.tell(event);
+    const events = this.raw.pendingEvents();
+    while (events.length > 0) this.tell(events.shift() as RaftEvent);
   }
 
   save() {

@@ -13,7 +13,7 @@ import {
   UNINITIALIZED_RAFT_STATE,
   unknownRegion,
 } from './bootstrap.ts';
-import type { Engines, RaftApplyState, RaftLocalState } from './engines.ts';
+import type { Engines, RaftApplyState, RaftLocalState, RegionRows } from './engines.ts';
 import type { PeerRole, Region } from './region.ts';
 import { snapshotValid } from './rules.ts';
 
@@ -30,18 +30,20 @@ type Saved = ReturnType<PeerStorage['save']>;
 export class PeerStorage implements Storage {
   readonly #engines: Engines;
   readonly #regionId: RegionId;
+  readonly #rows: Readonly<RegionRows>;
   #raftState: RaftLocalState;
   #snapshot: SnapshotState;
 
   constructor(engines: Engines, regionId: RegionId, state?: Saved) {
     this.#engines = engines;
     this.#regionId = regionId;
+    this.#rows = engines.rowsOf(regionId);
     this.#raftState = state?.raftState ?? recoveredState(engines, regionId);
     this.#snapshot = state?.snapshot ?? { type: 'none' };
   }
 
   get region(): Region {
-    const kept = this.#engines.regionState(this.#regionId);
+    const kept = this.#rows.region_state;
     return kept === null || kept.state === 'Tombstone'
       ? unknownRegion(this.#regionId)
       : kept.region;
@@ -53,7 +55,7 @@ export class PeerStorage implements Storage {
   }
 
   get applyState(): RaftApplyState {
-    return this.#engines.applyState(this.#regionId) ?? UNINITIALIZED_APPLY_STATE;
+    return this.#rows.apply_state ?? UNINITIALIZED_APPLY_STATE;
   }
 
   get raftState(): RaftLocalState {
@@ -85,15 +87,16 @@ export class PeerStorage implements Storage {
   entries(low: number, high: number, maxSize?: number): readonly Entry[] {
     if (low < this.firstIndex()) throw new StorageError('Compacted');
     if (high > this.lastIndex() + 1) throw new StorageError('Unavailable');
-    const log = this.#engines.log(this.#regionId);
+    const log = this.#rows.raft_log;
     const first = log[0]?.index ?? low;
+    if (high - low === 1) return [log[low - first] as Entry];
     const found = log.slice(low - first, high - first);
     return maxSize === undefined ? found : limitSize(found, maxSize);
   }
 
   #entry(index: number): Entry {
     if (index < this.firstIndex()) throw new StorageError('Compacted');
-    const log = this.#engines.log(this.#regionId);
+    const log = this.#rows.raft_log;
     const entry = log[index - (log[0]?.index ?? index)];
     if (entry === undefined) throw new StorageError('Unavailable');
     return entry;

@@ -2,6 +2,7 @@
 // which their work is done. A leader's messages leave before its disk has the entries, everybody else's after; what is
 // committed is applied once it is durable here. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 
+import { NONE } from '../../base/lists.ts';
 import { microsOf } from '../config.ts';
 import { type PeerId, type StoreId } from '../ids.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
@@ -12,7 +13,7 @@ import type { Message, SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
-import { SNAPSHOT_TIMER, type Changing } from './peer-context.ts';
+import { SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
 import { peerOn } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
@@ -25,7 +26,7 @@ import {
   type Installing,
 } from './snapshot-install.ts';
 
-import type { SlowExec } from './apply.ts';
+import type { ApplyResult, SlowExec } from './apply.ts';
 import { PeerState } from './peer-state.ts';
 
 type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
@@ -41,6 +42,7 @@ export class PeerFsm extends PeerState {
    * election at once. `recovery`: the write that brings the raft engine up to such a snapshot; 0: none. */
   start(recovery = 0): void {
     const { created, engines } = this.options;
+    this.touch();
     if (this.storage.initialized) this.tellStart();
     else if (created !== undefined)
       this.tell({
@@ -112,8 +114,8 @@ export class PeerFsm extends PeerState {
   step(envelope: RaftMessage): void {
     const { message, fromPeer } = envelope;
     this.options.disk.hear(envelope);
-    this.others.set(fromPeer.id, fromPeer);
-    this.heartbeats.heard(fromPeer.id, this.options.sink.now);
+    if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
+    if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
     if (envelope.extra !== undefined) return this.#onBeside(envelope);
     if (OF_A_LEADER.includes(message.msgType)) this.stale.heard();
     if (this.hibernation.onMessage(message.msgType, message.context === undefined))
@@ -182,19 +184,24 @@ export class PeerFsm extends PeerState {
     if (this.installation?.stage === 'raft' && this.installation.write <= write)
       this.#installStep(exchangeData(this.place(), this.installation));
     // Every peer of the store hears of every write: most wait for none.
-    if (this.unpersisted.length === 0) return;
-    const durable = this.unpersisted.filter(
-      (ready) => persistedBeforeSend(ready.write, write).holds,
-    );
-    this.unpersisted = this.unpersisted.slice(durable.length);
-    for (const done of durable) {
-      if (done.last !== null) this.tell({ type: 'raftstore/persisted', ...done.last });
+    if (this.unpersisted.length > 0) this.#sendDurable(write);
+  }
+
+  #sendDurable(write: number): void {
+    let latest: number | null = null;
+    while (this.unpersisted.length > 0) {
+      const done = this.unpersisted[0] as Unpersisted;
+      if (!persistedBeforeSend(done.write, write).holds) break;
+      this.unpersisted.shift();
+      const { last } = done;
+      if (last !== null)
+        this.tell({ type: 'raftstore/persisted', index: last.index, term: last.term });
       this.post(done.envelopes);
       this.send(done.messages);
+      latest = done.number;
     }
-    const latest = durable.at(-1);
-    if (latest === undefined) return;
-    this.raw.onPersistReady(latest.number);
+    if (latest === null) return;
+    this.raw.onPersistReady(latest);
     this.handleReady();
   }
 
@@ -217,7 +224,8 @@ export class PeerFsm extends PeerState {
 
   /** Does all that Raft has ready, until it has no more. While a snapshot is being installed, Raft waits. */
   handleReady(): void {
-    this.touch();
+    // Of a follower that stays one, the store has nothing to tell PD or the transaction layer.
+    if (this.isLeader) this.touch();
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot is taken up when all writes before it are durable.
@@ -229,6 +237,7 @@ export class PeerFsm extends PeerState {
       this.reads.confirm(ready.readStates);
       if (ready.snapshot !== undefined) {
         this.#install(ready);
+        this.tellRaftEvents();
         break;
       }
       this.tellEntries(ready.entries);
@@ -239,7 +248,6 @@ export class PeerFsm extends PeerState {
       this.tellRaftEvents();
     }
     this.#askForRoom();
-    this.tellRaftEvents();
   }
 
   // ---- snapshots ---------------------------------------------------------------------------------------------
@@ -338,6 +346,7 @@ export class PeerFsm extends PeerState {
     this.soft = soft;
     this.refuse(this.epochChecker.leave(this.term), { type: 'StaleCommand' });
     if (led === this.isLeader) return;
+    this.touch();
     // The entries before a new leader's first one wait for it.
     if (this.isLeader) this.urge(this.raw.raft.log.lastIndex());
     const { now } = this.options.sink;
@@ -383,13 +392,12 @@ export class PeerFsm extends PeerState {
       this.send(light.messages);
       return light.committedEntries;
     }
-    return [];
+    return NONE;
   }
 
   /** What follows a change of the Region is applied when that is on the disk; meanwhile Raft goes on. */
   #apply(entries: readonly Entry[]): void {
-    const { index: last = 0 } = entries.at(-1) ?? {};
-    if (this.urgentIndex !== null && last >= this.urgentIndex) {
+    if (this.urgentIndex !== null && (entries.at(-1)?.index ?? 0) >= this.urgentIndex) {
       this.urgentIndex = null;
       this.raw.setSkipBcastCommit(true);
     }
@@ -398,7 +406,8 @@ export class PeerFsm extends PeerState {
     const { results } = this.options;
     const before = this.region;
     const outcomes = this.applier.apply(entries, this.raw.raft.log.persisted);
-    for (const [i, { error, exec }] of outcomes.entries()) {
+    for (let i = 0; i < outcomes.length; i++) {
+      const { error, exec } = outcomes[i] as ApplyResult;
       const entry = entries[i] as Entry;
       const { own, stale } = this.proposals.take(entry);
       for (const { tag } of stale)
@@ -426,7 +435,8 @@ export class PeerFsm extends PeerState {
       const limit = this.options.settings['raftstore.max-apply-unpersisted-log-limit'];
       this.raw.setMaxApplyUnpersistedLogLimit(limit);
     }
-    this.refuse(this.epochChecker.applied(this.applied), this.epochNotMatch());
+    const waited = this.epochChecker.applied(this.applied);
+    if (waited.length > 0) this.refuse(waited, this.epochNotMatch());
     this.reads.serve();
   }
 

@@ -2,6 +2,7 @@
 // value followed by a byte of flags. A delete is a tombstone that is put. (TiKV: components/api_version/src/api_v2.rs)
 // Left out, and said in the README: the keyspace id after `r`, the timestamp after the key, TTL.
 
+import { remembering } from '../../base/remember.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvOp } from '../kv/engine.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
@@ -12,7 +13,7 @@ const PLAIN = '\0';
 const DELETED = '\x02';
 
 /** The engine key, without the `z` under which TiKV keeps data. */
-export const encodeRawKey = (key: Bytes): Bytes => encodeBytes(PREFIX + key);
+export const encodeRawKey = remembering((key: Bytes): Bytes => encodeBytes(PREFIX + key));
 
 /** Where raw keys end. */
 export const RAW_END: Bytes = encodeBytes(AFTER_PREFIX);

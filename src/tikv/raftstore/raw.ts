@@ -90,8 +90,8 @@ export class RawCommands {
     if (!proposed.ok) return this.#finish(tag, proposed);
     if (proposed.place === null) return;
     const region = context.regionId;
-    const told = { region, client, request: call, ...proposed.place };
-    this.#sink.emit({ type: 'raftstore/proposed', ...told });
+    const { index, term } = proposed.place;
+    this.#sink.emit({ type: 'raftstore/proposed', region, client, request: call, index, term });
   }
 
   onResult(result: PeerResult): void {
@@ -155,7 +155,7 @@ export class RawCommands {
   }
 
   #command(tag: number): Command {
-    return must(this.#commands.get(tag), `the command ${tag}`);
+    return must(this.#commands.get(tag), 'the command of a tag');
   }
 
   /** Answers, and lets the next command of the key begin. */

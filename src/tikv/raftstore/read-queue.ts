@@ -37,7 +37,7 @@ export class ReadIndexQueue {
   }
 
   push(read: Omit<PendingRead, 'readIndex'>): void {
-    this.#reads.push({ ...read, readIndex: null });
+    this.#reads.push({ readIndex: null, ...read });
   }
 
   /** When the newest was asked; null: none waits. */

@@ -3,6 +3,7 @@
 // is thrown away, and Raft hears that it failed and tries again. Nothing of it is on a disk: a restart of either side ends it.
 // (TiKV: src/server/snap.rs send_snap, recv_snap; raftstore/src/store/snap.rs SnapManager)
 
+import { drain } from '../../base/lists.ts';
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -86,8 +87,8 @@ export class SnapshotStreams {
   }
 
   /** Oldest first; each is told once. */
-  takeReports(): SnapshotReport[] {
-    return this.#reports.splice(0);
+  takeReports(): readonly SnapshotReport[] {
+    return drain(this.#reports);
   }
 
   // ---- the sender --------------------------------------------------------------------------------------------

@@ -55,14 +55,24 @@ export function regionsAfterSplit(
   if (requests.some(({ newPeerIds }) => newPeerIds.length !== region.peers.length))
     return `the Region has ${region.peers.length} peers`;
   const version = region.epoch.version + requests.length;
-  const epoch = { ...region.epoch, version };
+  const epoch = { confVer: region.epoch.confVer, version };
   const bounds = [region.startKey, ...keys, region.endKey];
-  const part = (i: number) => ({ startKey: bounds[i] as Bytes, endKey: bounds[i + 1] as Bytes });
+  const part = (i: number, id: RegionId, peers: Region['peers']): Region => ({
+    id,
+    startKey: bounds[i] as Bytes,
+    endKey: bounds[i + 1] as Bytes,
+    epoch,
+    peers,
+  });
   const offset = rightDerive ? 0 : 1;
   const made = requests.map(({ newRegionId, newPeerIds }, i): Region => {
-    const peers = region.peers.map((peer, j) => ({ ...peer, id: newPeerIds[j] as PeerId }));
-    return { id: newRegionId, ...part(i + offset), epoch, peers };
+    const peers = region.peers.map(({ storeId, role }, j) => ({
+      id: newPeerIds[j] as PeerId,
+      storeId,
+      role,
+    }));
+    return part(i + offset, newRegionId, peers);
   });
-  const derived: Region = { ...region, ...part(rightDerive ? requests.length : 0), epoch };
+  const derived = part(rightDerive ? requests.length : 0, region.id, region.peers);
   return rightDerive ? [...made, derived] : [derived, ...made];
 }

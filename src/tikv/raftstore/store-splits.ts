@@ -2,6 +2,7 @@
 // where the old Region's leader is here, and get what others sent them before.
 // (TiKV: fsm/peer.rs on_ready_split_region, maybe_campaign; fsm/store.rs pending_msgs)
 
+import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
 import { RAFT_INIT_LOG_TERM } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
@@ -84,7 +85,7 @@ export class StoreSplits {
 
   take(): readonly RegionSplit[] {
     const done = this.#done;
-    this.#done = [];
+    this.#done = NONE;
     return done;
   }
 

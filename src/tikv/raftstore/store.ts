@@ -2,6 +2,7 @@
 // messages. Above it are the commands (raw.ts); below it one Raft group per Region.
 // (TiKV: raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
 
+import { drain, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import { between, type Chance } from '../../base/chance.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -14,6 +15,7 @@ import {
   type StoreId,
 } from '../ids.ts';
 import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
+import { isReplication } from '../raft/message.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
 import { Burials } from './tombstones.ts';
@@ -84,14 +86,14 @@ export class Store {
   readonly #results: PeerResult[] = [];
   readonly #burials: Burials;
   /** Regions in whose peer something may be new. */
-  readonly #touched = new Set<RegionId>();
+  readonly #touched: RegionId[] = [];
   readonly #splitAsks: SplitAsk[] = [];
   readonly #splits: RegionSplit[] = [];
   readonly admin: StoreAdmin;
   readonly #after: StoreSplits;
   readonly #snapshots: SnapshotStreams;
   /** Regions of which PD has to be asked whether this store is still a member. */
-  #doubts: RegionId[] = [];
+  readonly #doubts: RegionId[] = [];
   #startedAt: Micros = 0;
   /** Names given to what the layers above ask for. */
   #tags = 0;
@@ -149,9 +151,21 @@ export class Store {
     sink.timer(name, sink.now + microsOf(settings[INTERVALS[name]]));
   }
 
+  /** Field by field: in Node 20 each extended copy has a shape of its own, which slows down all code that reads it. */
   #peerOptions(regionId: RegionId) {
-    const { settings, chance, broken } = this.#options;
-    const own = {
+    const { sink, engines, storeId, incarnation, settings, chance, observer, broken, disk } =
+      this.#options;
+    return {
+      sink,
+      engines,
+      storeId,
+      incarnation,
+      settings,
+      chance,
+      observer,
+      broken,
+      disk,
+      regionId,
       results: this.#results,
       raft: raftConfigOf(settings, chance, broken.rules),
       touched: this.#touched,
@@ -160,7 +174,6 @@ export class Store {
       snapshots: this.#snapshots,
       peerWithoutData: this.#peerWithoutData,
     };
-    return { ...this.#options, regionId, ...own };
   }
 
   #peerWithoutData = (regionId: RegionId): PeerId | null => {
@@ -171,18 +184,16 @@ export class Store {
   /** True where the timer is the store's. */
   onTimer(name: string): boolean {
     const { sink } = this.#options;
-    if (name.startsWith(SNAPSHOT_TIMER)) {
-      const [regionId, to] = name.slice(SNAPSHOT_TIMER.length).split('/').map(Number);
-      this.#peers.get(regionId ?? 0)?.generateSnapshot(to ?? 0);
-    } else if (name === TICK_TIMER) {
+    if (name === TICK_TIMER) {
       for (const peer of this.#peers.values()) peer.tick();
       sink.timer(TICK_TIMER, sink.now + this.#tick);
     } else if (name === LOG_GC_TIMER) {
-      for (const peer of this.#awake()) peer.admin.collectLog();
+      for (const peer of this.#peers.values())
+        if (!peer.hibernation.asleep) peer.admin.collectLog();
       this.#setTimer(name);
     } else if (name === LEASE_TIMER) {
-      for (const peer of this.#awake()) {
-        if (!peer.isLeader) continue;
+      for (const peer of this.#peers.values()) {
+        if (!peer.isLeader || peer.hibernation.asleep) continue;
         peer.reads.checkLease();
         peer.handleReady();
       }
@@ -194,6 +205,9 @@ export class Store {
       this.#doubtPeers();
       for (const peer of this.#peers.values()) peer.lookAsleep();
       this.#setTimer(name);
+    } else if (name.startsWith(SNAPSHOT_TIMER)) {
+      const [regionId, to] = name.slice(SNAPSHOT_TIMER.length).split('/').map(Number);
+      this.#peers.get(regionId ?? 0)?.generateSnapshot(to ?? 0);
     } else if (!this.#snapshots.onTimer(name)) return false;
     this.#sweep();
     return true;
@@ -206,7 +220,7 @@ export class Store {
     const { regionId, toPeer } = envelope;
     if (toPeer.storeId !== storeId || this.#burials.isUnderWay(regionId)) return;
     const peer = this.#peers.get(regionId);
-    const kept = engines.regionState(regionId);
+    const kept = peer === undefined ? engines.regionState(regionId) : null;
     const way =
       peer === undefined
         ? wayToNobody(envelope, kept, { storeId, regions: this.#neighbours() })
@@ -220,8 +234,8 @@ export class Store {
     } else if (way.type === 'park') this.#after.park(envelope);
     else if (way.type === 'create') {
       const created = new PeerFsm({
-        ...this.#peerOptions(regionId),
         created: { peer: toPeer, verdict: way.verdict },
+        ...this.#peerOptions(regionId),
       });
       this.#peers.set(regionId, created);
       created.start();
@@ -237,10 +251,6 @@ export class Store {
     this.#sweep();
   }
 
-  #awake(): PeerFsm[] {
-    return [...this.#peers.values()].filter(({ hibernation }) => !hibernation.asleep);
-  }
-
   /** The Regions of initialized peers, and those that snapshots bring. */
   #regions(): Region[] {
     return [...this.#peers.values()].map(({ claimed }) => claimed).filter(isKnown);
@@ -253,6 +263,11 @@ export class Store {
   }
 
   #take(peer: PeerFsm, envelope: RaftMessage): void {
+    if (isReplication(envelope.message.msgType)) peer.step(envelope);
+    else this.#takeChecked(peer, envelope);
+  }
+
+  #takeChecked(peer: PeerFsm, envelope: RaftMessage): void {
     const { settings, sink, broken } = this.#options;
     const { message } = envelope;
     const voteTaken = voteAfterStart({
@@ -294,15 +309,15 @@ export class Store {
   #bringUp(regionId: RegionId): PeerFsm {
     const inherited = this.#peers.get(regionId)?.lastWrite;
     const options = this.#peerOptions(regionId);
-    const peer = new PeerFsm(inherited === undefined ? options : { ...options, inherited });
+    const peer = new PeerFsm(inherited === undefined ? options : { inherited, ...options });
     this.#peers.set(regionId, peer);
     peer.start();
     return peer;
   }
 
   /** Splits for which PD has to be asked. */
-  takeSplitAsks(): SplitAsk[] {
-    return this.#splitAsks.splice(0);
+  takeSplitAsks(): readonly SplitAsk[] {
+    return drain(this.#splitAsks);
   }
 
   /** Splits that have been made on this store. */
@@ -327,10 +342,8 @@ export class Store {
   }
 
   /** Regions of which PD is to be asked; each once. */
-  takeDoubts(): RegionId[] {
-    const doubts = this.#doubts;
-    this.#doubts = [];
-    return doubts;
+  takeDoubts(): readonly RegionId[] {
+    return drain(this.#doubts);
   }
 
   /** PD's answer to a doubt. A newer description without this peer means that it is gone. */
@@ -405,7 +418,8 @@ export class Store {
   ): Proposed {
     const admission = this.admit(context);
     if (!admission.ok) return admission;
-    return proposeWrite(admission.peer, { context, ops, ...how }, this.#options);
+    const { tag, diskFullOpt } = how;
+    return proposeWrite(admission.peer, { context, ops, tag, diskFullOpt }, this.#options);
   }
 
   /** As its peer knows it, or as a peer that is gone has left it. */
@@ -419,11 +433,11 @@ export class Store {
   }
 
   /** Regions in whose peer something may be new since this was asked last, ascending. */
-  takeTouched(): RegionId[] {
-    if (this.#touched.size === 0) return [];
-    const touched = [...this.#touched];
-    this.#touched.clear();
-    return touched.length === 1 ? touched : touched.toSorted((a, b) => a - b);
+  takeTouched(): readonly RegionId[] {
+    const touched = this.#touched;
+    if (touched.length > 1) return touched.splice(0).toSorted((a, b) => a - b);
+    const only = touched.pop();
+    return only === undefined ? NONE : [only];
   }
 
   /** A name for what is asked next; its result bears it. */

@@ -15,7 +15,7 @@ export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserve
   return {
     contentOf: txnContentOf,
     onApplied: (region, ops) => {
-      for (const event of eventsOfBatch(ops)) emit({ ...event, region });
+      for (const event of eventsOfBatch(ops)) emit({ region, ...event });
     },
   };
 }
@@ -27,8 +27,7 @@ type WriteWritten = Extract<MvccEvent, { type: 'mvcc/write-written' }>;
 /** What a batch does to transactional keys; null where it touches none. */
 function txnContentOf(ops: WriteBatch): TxnContent | null {
   const events = eventsOfBatch(ops);
-  const [first] = events;
-  if (first === undefined) return null;
+  if (events.length === 0) return null;
   const writes = events.filter((event) => event.type === 'mvcc/write-written');
   const locks = events.filter((event) => event.type === 'mvcc/lock-written');
   const committed = writes.filter(({ writeType }) => writeType !== 'Rollback');

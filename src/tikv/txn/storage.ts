@@ -149,7 +149,7 @@ export class TxnStorage {
     this.#maxTs = new MaxTsSync({ ...options, concurrency: this.#concurrency }, state?.maxTs);
     const ttl = SCHEDULER.waitForLockTimeout;
     const refuse = (token: number, deadlock: Deadlock) => this.#refuseWait(token, deadlock);
-    this.#deadlocks = new DeadlockDetection({ ...options, ttl, refuse }, state?.deadlocks);
+    this.#deadlocks = new DeadlockDetection({ ttl, refuse, ...options }, state?.deadlocks);
   }
 
   // ---- inputs ----------------------------------------------------------------------------------------------

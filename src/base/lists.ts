@@ -1,0 +1,23 @@
+// Lists that are nearly always empty or hold one item. An array's first `push` makes room for seventeen.
+
+/** The empty list, shared. Not frozen: engines take a slower path wherever a frozen array has passed. */
+export const NONE: readonly never[] = [null].slice(1) as never[];
+
+/** The list with one more item: the same list, unless it was empty. Only for the list's owner. */
+export const pushed = <T>(list: readonly T[], item: T): T[] => {
+  if (list.length === 0) return [item];
+  (list as T[]).push(item);
+  return list as T[];
+};
+
+/** Takes all items out. */
+export const drain = <T>(list: T[]): readonly T[] => (list.length === 0 ? NONE : list.splice(0));
+
+/** A new list with the items of both. For a few items, `concat` and spreading take several times as long. */
+export const joined = <A, B>(first: readonly A[], second: readonly B[]): readonly (A | B)[] => {
+  // oxlint-disable-next-line no-new-array
+  const all = new Array<A | B>(first.length + second.length);
+  for (let i = 0; i < first.length; i++) all[i] = first[i] as A;
+  for (let i = 0; i < second.length; i++) all[first.length + i] = second[i] as B;
+  return all;
+};

@@ -1,0 +1,73 @@
+// Plain data summed up in 31 bits, for the journal's fingerprint. An object is the sum of its fields, so their order does not
+// matter, and code that knows an object's fields can add them up without looking for their names.
+
+export type Summary = number;
+
+const INTEGER = 4;
+const TEXT = 5;
+const LIST = 6;
+const OBJECT = 7;
+export const OF_NULL: Summary = 1;
+
+/** A name and its value, or a list so far and its next item. 31 bits, so that no engine allocates a number for it. */
+export const mix = (a: Summary, b: Summary): Summary => {
+  const x = Math.imul(Math.imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
+  return Math.imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
+};
+
+export const ofBoolean = (value: boolean): Summary => (value ? 3 : 2);
+
+/** Of an object whose fields add up to this. */
+export const ofFields = (sum: number): Summary => mix(OBJECT, sum);
+
+export const ofInteger = (value: number, place: string): Summary =>
+  (value | 0) === value ? mix(INTEGER, value) : ofLarge(value, place);
+
+function ofLarge(value: number, place: string): Summary {
+  if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
+  return mix(mix(INTEGER, Math.floor(value / 4294967296)), value | 0);
+}
+
+export const ofText = (value: string): Summary => {
+  const { length } = value;
+  let sum = 0x811c9dc5 ^ length;
+  for (let i = 0; i < length; i++) sum = Math.imul(sum ^ value.charCodeAt(i), 0x01000193);
+  return mix(TEXT, sum);
+};
+
+/** Beyond so many, a name is read each time. */
+const NAMES_KEPT = 4096;
+const names = new Map<string, Summary>();
+
+/** Like `ofText`, for the few texts that come again and again. */
+export const ofName = (name: string): Summary => {
+  const known = names.get(name);
+  if (known !== undefined) return known;
+  const sum = ofText(name);
+  if (names.size < NAMES_KEPT) names.set(name, sum);
+  return sum;
+};
+
+export const ofList = <T>(
+  items: readonly T[],
+  ofItem: (item: T, place: string) => Summary,
+  place: string,
+): Summary => {
+  let sum = items.length;
+  for (let i = 0; i < items.length; i++) sum = mix(sum, ofItem(items[i] as T, place));
+  return mix(LIST, sum);
+};
+
+/** Throws a TypeError that names the place of anything that is not canonical plain data. */
+export const ofPlain = (value: unknown, place: string): Summary => {
+  if (typeof value === 'number') return ofInteger(value, place);
+  if (typeof value === 'string') return place === 'type' ? ofName(value) : ofText(value);
+  if (typeof value === 'boolean') return ofBoolean(value);
+  if (typeof value !== 'object') throw new TypeError(`${place}: ${typeof value} is not plain data`);
+  if (value === null) return OF_NULL;
+  if (Array.isArray(value)) return ofList(value, ofPlain, place);
+  const fields = value as Record<string, unknown>;
+  let sum = 0;
+  for (const key in fields) sum = (sum + mix(ofName(key), ofPlain(fields[key], key))) | 0;
+  return ofFields(sum);
+};
