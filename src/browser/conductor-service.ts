@@ -7,6 +7,7 @@ import type { ImportAnswer, RunAnswer, UntilAnswer } from '../lab/page-api.ts';
 import { assert } from '../base/assert.ts';
 import { readLink } from '../lab/moment-link.ts';
 import { CHECKPOINT_EVERY } from './checkpoints.ts';
+import { packRecords } from './packed-records.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { LogRefused } from './disk-log.ts';
 import { RunningCluster, type Running } from './running-cluster.ts';
@@ -63,7 +64,10 @@ class ConductorService {
     const locks = browserLocks();
     this.#spawn = spawn;
     this.#cluster = new RunningCluster({
-      post: (news) => port.postMessage(news),
+      post: (news) =>
+        port.postMessage(
+          news.news === 'records' ? { ...news, batch: packRecords(news.batch) } : news,
+        ),
       locks,
       loom,
       build,

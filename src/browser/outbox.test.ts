@@ -86,3 +86,17 @@ test('time waits for a page that is far behind, until it has caught up', async (
   await room;
   expect(outbox.room()).toBeNull();
 });
+
+test('the page hears when a call turns out long, and when it is over', () => {
+  let wall = 0;
+  const rushes: unknown[] = [];
+  const outbox = new Outbox(
+    (news) => news.news === 'records' && rushes.push(news.rushes),
+    () => (wall += 40),
+  );
+  for (let n = 1; n <= 4; n++) outbox.take([record(n)]);
+  // Nothing is new but the end of the call.
+  outbox.flush(40);
+  outbox.take([record(5)]);
+  expect(rushes).toEqual([false, false, true, true, false, false]);
+});

@@ -11,6 +11,8 @@ const EVERY_MS = 33;
 const LONGEST = 5000;
 /** With more records than this on their way, time waits for the page. They would pile up by the gigabyte. */
 const UNREAD_MAX = 40_000;
+/** A call is long from so many batches on. */
+const LONG_CALL = 3;
 
 export class Outbox {
   readonly #post: (news: News) => void;
@@ -18,6 +20,8 @@ export class Outbox {
   #batch: JournalRecord[] = [];
   #reached: Micros | null = null;
   #postedMs = 0;
+  /** Batches since the last call ended. */
+  #midway = 0;
   /** Resolves once everything up to now is stored; null: it is. */
   settle: () => Promise<void> | null = () => null;
   /** Resolves once the page was told everything that was flushed; null: it was. */
@@ -40,6 +44,7 @@ export class Outbox {
   reset(begin: World | null = null): void {
     this.#batch = [];
     this.#reached = null;
+    this.#midway = 0;
     this.told = null;
     this.#waiting.clear();
     this.#post({ news: 'reset', begin });
@@ -62,17 +67,26 @@ export class Outbox {
     this.#batch.push(...records);
     const late = this.#wallMs() - this.#postedMs >= EVERY_MS;
     const last = this.#batch.at(-1);
-    if (last !== undefined && (late || this.#batch.length >= LONGEST)) this.flush(last.at);
+    if (last === undefined || (!late && this.#batch.length < LONGEST)) return;
+    this.#midway += 1;
+    this.#send(last.at);
   }
 
   /** Posts what there is, and that the engine stands at `reached`; nothing where that is known. */
   flush(reached: Micros): void {
+    const isKnown = this.#batch.length === 0 && this.#reached !== null && reached <= this.#reached;
+    const rushed = this.#midway >= LONG_CALL;
+    this.#midway = 0;
+    if (rushed || !isKnown) this.#send(reached);
+  }
+
+  #send(reached: Micros): void {
     const batch = this.#batch;
-    if (batch.length === 0 && this.#reached !== null && reached <= this.#reached) return;
     this.#reached = Math.max(reached, this.#reached ?? 0);
     this.#batch = [];
     this.#postedMs = this.#wallMs();
-    const news: News = { news: 'records', batch, reached: this.#reached };
+    const rushes = this.#midway >= LONG_CALL;
+    const news: News = { news: 'records', batch, reached: this.#reached, rushes };
     const settled = this.settle();
     if (settled === null && this.told === null) return this.#post(news);
     const told = Promise.all([this.told, settled]).then(

@@ -3,6 +3,7 @@
 
 import type { RunAnswer } from '../lab/page-api.ts';
 import { FrameClock } from './frame-clock.ts';
+import { unpackRecords } from './packed-records.ts';
 import { PageJournal } from './page-journal.ts';
 import { OPENING_SPEED } from './pace.ts';
 import { STARTING, type ConductorCalls, type News, type OpenRequest } from './protocol.ts';
@@ -32,6 +33,7 @@ export class PageSession implements Session {
   #state: SessionState = { ...this.#engine, ...this.#own };
   #visible = true;
   #drawn = true;
+  #rushes = false;
   #unreported = 0;
   #onlyToGoal = false;
 
@@ -42,7 +44,9 @@ export class PageSession implements Session {
 
   /** From now on the news come from here. */
   hear(port: Port): void {
-    port.addEventListener('message', ({ data }: MessageEvent<News>) => this.#hear(data));
+    port.addEventListener('message', ({ data }: MessageEvent<News | News<string>>) =>
+      this.#hear(data),
+    );
   }
 
   /** The first call: which cluster this page is about. */
@@ -77,7 +81,7 @@ export class PageSession implements Session {
     this.#failed(error);
   }
 
-  #hear(news: News): void {
+  #hear(news: News | News<string>): void {
     switch (news.news) {
       case 'state': {
         const known = this.#engine.violations.length;
@@ -88,12 +92,16 @@ export class PageSession implements Session {
         return this.#changed();
       }
       case 'reset':
+        this.#rushes = false;
         this.#clock.stand();
         return this.#journal.reset(news.begin);
-      case 'records':
-        this.#drawn = this.#drawn && news.batch.length === 0;
-        this.#report(news.batch.length);
-        return this.#journal.take(news.batch, news.reached);
+      case 'records': {
+        const batch = typeof news.batch === 'string' ? unpackRecords(news.batch) : news.batch;
+        this.#drawn = this.#drawn && batch.length === 0 && !this.#rushes;
+        this.#rushes = news.rushes === true;
+        this.#report(batch.length);
+        return this.#journal.take(batch, news.reached);
+      }
       default:
         // An answer to a call.
         return;
@@ -168,6 +176,7 @@ export class PageSession implements Session {
     if (this.#clock.behind !== this.#own.behind) this.#set({ behind: this.#clock.behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
+  readonly rushes = (): boolean => this.#rushes;
   readonly setVisible: Session['setVisible'] = (visible) => {
     const back = visible && !this.#visible && this.#own.playing;
     this.#visible = visible;

@@ -120,12 +120,15 @@ export function answersOfEnded(reason: string) {
   } satisfies Answers<ConductorCalls>;
 }
 
-export type News =
+/** Between threads, a batch is a text (packed-records.ts). */
+export type News<Batch = readonly JournalRecord[]> =
   | { readonly news: 'state'; readonly state: EngineState }
   /** Another history begins: with its first record, or with this world and what came after it. */
   | { readonly news: 'reset'; readonly begin: World | null }
   | {
       readonly news: 'records';
-      readonly batch: readonly JournalRecord[];
+      readonly batch: Batch;
       readonly reached: Micros;
+      /** The engine is in the middle of a long call, such as `wait 10m`: more batches follow. */
+      readonly rushes?: boolean;
     };

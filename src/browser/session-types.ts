@@ -191,6 +191,8 @@ export interface Session {
   frame(wallMs: number): void;
   /** The instant to draw: what the engine has reached, and what the records go up to. */
   shownAt(): Micros;
+  /** The engine runs towards a distant moment as fast as it can, not frame by frame. */
+  rushes(): boolean;
   /** Call with false when the page is hidden or left, with true when it is back: time stands still between. */
   setVisible(visible: boolean): void;
 

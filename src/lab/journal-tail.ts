@@ -57,12 +57,12 @@ export class JournalTail {
     // Cut in pieces: taking one from the front each time would move all the others.
     if (this.#newest.length > KEPT * 1.25) this.#newest.splice(0, this.#newest.length - KEPT);
     const { type } = record.event;
-    const ofType = this.#byType.get(type) ?? { total: 0, kept: [] };
+    let ofType = this.#byType.get(type);
+    if (ofType === undefined) this.#byType.set(type, (ofType = { total: 0, kept: [] }));
     ofType.total += 1;
     ofType.kept.push(record);
     if (ofType.kept.length > KEPT_PER_TYPE * 1.25)
       ofType.kept.splice(0, ofType.kept.length - KEPT_PER_TYPE);
-    this.#byType.set(type, ofType);
   }
 
   /** How many records there were in all. */

@@ -1,6 +1,6 @@
 // One record more: the world as it is after it. Only records change a world, in journal order, each once.
 
-import { assert } from '../base/assert.ts';
+import { AssertionFailed } from '../base/assert.ts';
 import { PD_NODE } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord, LoomEvent } from '../sim/record.ts';
@@ -32,7 +32,8 @@ const isOf = <Chapter extends string>(
 
 /** Changes `world` into what is true after `record`. Throws where a record is left out or folded twice. */
 export function foldRecord(world: Own<World>, record: JournalRecord): void {
-  assert(record.n === world.records, `record ${record.n} is folded where ${world.records} is due`);
+  if (record.n !== world.records)
+    throw new AssertionFailed(`record ${record.n} is folded where ${world.records} is due`);
   const { at, id, event } = record;
   world.at = at;
   world.records += 1;

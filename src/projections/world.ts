@@ -1,6 +1,7 @@
 // What is true at the cursor: plain data, made from journal records by `foldRecord` (fold.ts) and from nothing else.
 // Who has a world that is being folded sees it change; `keepWorld` (own.ts) gives one that stays as it is.
 
+import { remembering } from '../base/remember.ts';
 import { settingsFrom, type Settings } from '../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
 import type { Hold } from '../sim/network.ts';
@@ -45,7 +46,10 @@ export interface World {
 }
 
 /** The key of one direction of a link in `World.links`. */
-export const linkKey = (from: NodeId, to: NodeId): string => `${from}>${to}`;
+export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
+
+/** A text that was a key before is found much faster than a new one. */
+const keysFrom = remembering((from) => remembering((to) => `${from}>${to}`));
 
 /** A world of which no record has been folded. */
 export function newWorld(): World {

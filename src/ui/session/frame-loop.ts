@@ -12,6 +12,8 @@ export type FrameListener = (now: Micros, wallMs: number) => void;
 const PANELS_EVERY_MS = 80;
 /** Faster than this no message is drawn, and the stage is as calm as the panels. */
 const STAGE_UP_TO: Micros = 2_000_000;
+/** While the engine rushes through a long wait, nobody can follow the picture, and every frame takes time from the engine. */
+const RUSH_EVERY_MS = 250;
 
 /** Drawing goes on for this long after the last change, so that every glide arrives. */
 const REST_AFTER_MS = 1000;
@@ -45,7 +47,11 @@ export function startFrames(session: Session, world: WorldSource): () => void {
     try {
       session.frame(wallMs);
       world.lookBack.frame(wallMs);
-      if (!session.state().playing) world.announce();
+      if (session.rushes() && world.looking === null) {
+        if (wallMs - told < RUSH_EVERY_MS) return void requestAnimationFrame(frame);
+        told = wallMs;
+        world.announce();
+      } else if (!session.state().playing) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
           told = wallMs;
