@@ -4,16 +4,12 @@
 // (determinism: rules 12 to 16)
 
 import { assert, must } from '../base/assert.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor, type ConductorOptions } from '../sim/conductor.ts';
 import type { Hosts } from '../sim/host.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import {
-  RECORDING_FORMAT,
-  type ClusterConfig,
-  type Recording,
-  type TimedCommand,
-} from '../sim/recording.ts';
+import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../sim/recording.ts';
 import { replay, replayOn } from '../sim/replay.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';

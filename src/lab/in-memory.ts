@@ -1,9 +1,9 @@
 // A cluster of its own in memory, for programs: no page, no disk, and time moves only when somebody waits.
 
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import { Lab } from './lab.ts';
 
 export interface InMemory {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
 import { leaderOf } from '../projections/questions.ts';
 import { Lab } from './lab.ts';

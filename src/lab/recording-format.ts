@@ -3,16 +3,14 @@
 
 import * as v from 'valibot';
 import { isPlain, type Plain } from '../base/plain.ts';
-import { compareKeys, type InputKey } from '../sim/key.ts';
 import {
   CLIENTS_MAX,
-  RECORDING_FORMAT,
   STORE_NUMBER_MAX,
   STORES_AT_START,
   type ClusterConfig,
-  type Recording,
-  type TimedCommand,
-} from '../sim/recording.ts';
+} from '../sim/cluster-config.ts';
+import { compareKeys, type InputKey } from '../sim/key.ts';
+import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../sim/recording.ts';
 import { nodesOf } from '../sim/commands/all.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { settingsProblem, type SettingChanges } from '../tikv/config.ts';

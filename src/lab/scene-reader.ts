@@ -2,9 +2,9 @@
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
+import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from './commands/atoms.ts';
 import { durationOf } from './line-args.ts';
-import { CLIENTS_MAX, STORES_AT_START } from '../sim/recording.ts';
 import { canonicalJson, SEED_MAX } from './recording-format.ts';
 import {
   inLanguage,

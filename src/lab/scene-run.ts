@@ -5,9 +5,9 @@
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import type { Evaluation, PartValue } from './evaluation.ts';
 import { durationOf } from './line-args.ts';
 import type { RunAnswer, UntilAnswer } from './page-api.ts';

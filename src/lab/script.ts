@@ -7,7 +7,7 @@
 //   wait until {leader('r1')}
 //   put ann 43
 
-import type { ClusterConfig } from '../sim/recording.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { clusterProblem, refuse, seedProblem, type Read } from './recording-format.ts';
 
 export interface Script {

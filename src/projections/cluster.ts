@@ -1,7 +1,7 @@
 // Nodes and links, as they are at the cursor, and what is known of Regions.
 
-import type { LinkQuality } from '../sim/command.ts';
 import type { DiskFault } from '../sim/disk.ts';
+import type { LinkQuality } from '../sim/event.ts';
 import type { Micros, NodeId, NodeKind } from '../tikv/ids.ts';
 import type { DiskQueue } from '../tikv/node/node.ts';
 import type { Region } from '../tikv/raftstore/region.ts';

@@ -1,6 +1,6 @@
 // Clients: caches and operations.
 
-import type { SimEvent } from '../sim/record.ts';
+import type { SimEvent } from '../sim/event.ts';
 import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
 import type { ClientEvent } from '../tikv/client/event.ts';

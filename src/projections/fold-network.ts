@@ -1,10 +1,11 @@
 // Links and messages: what is under way, what is known of its fate, what was lost.
 
+import type { LossReason, SimEvent } from '../sim/event.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
 import type { Command } from '../sim/command.ts';
 import { sameHold } from '../sim/network.ts';
-import type { LossReason, RecordId, SimEvent } from '../sim/record.ts';
+import type { RecordId } from '../sim/record.ts';
 import type { LinkState } from './cluster.ts';
 import { endFlight, putFlight } from './flights.ts';
 import { isHeartbeat, traitsOf } from './message-kind.ts';

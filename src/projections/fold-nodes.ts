@@ -1,8 +1,8 @@
 // The life of nodes and their disks.
 
+import type { SimEvent } from '../sim/event.ts';
 import { nodeRank, parseNodeId, PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../tikv/config.ts';
-import type { SimEvent } from '../sim/record.ts';
 import type { NodeState, NodeStatus } from './cluster.ts';
 import { doomFlightsTo, hear, newLink, saveFlightsTo } from './fold-network.ts';
 import { endCampaign, endLeadership, endWrite } from './fold-timeline.ts';

@@ -1,7 +1,8 @@
 // Messages that are under way, what kind each is, and what is already known of its fate.
 
+import type { LossReason } from '../sim/event.ts';
 import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
-import type { LossReason, RecordId } from '../sim/record.ts';
+import type { RecordId } from '../sim/record.ts';
 import type { Message } from '../tikv/node/message.ts';
 
 /** How a message is drawn: one shape for each. */

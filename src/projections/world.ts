@@ -2,10 +2,10 @@
 // Who has a world that is being folded sees it change; `keepWorld` (own.ts) gives one that stays as it is.
 
 import { remembering } from '../base/remember.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { settingsFrom, type Settings } from '../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
 import type { Hold } from '../sim/network.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';

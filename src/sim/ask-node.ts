@@ -3,12 +3,11 @@
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { NodeCommand } from '../tikv/node/command.ts';
-import type { Command } from './command.ts';
 import { HostDied, type RunRequest, type RunResult } from './host.ts';
 import { KIND, keyOf, type InputKey } from './key.ts';
 import { mergeResult } from './merge.ts';
-import { crashNode } from './node-lifecycle.ts';
-import type { Simulation, WorldNode } from './simulation.ts';
+import { crashNode, type Missable } from './node-lifecycle.ts';
+import type { Simulation, WorldNode, AnyCommand } from './simulation.ts';
 
 export async function ask(node: WorldNode, request: RunRequest): Promise<RunResult> {
   assert(node.host !== null, `${node.id} runs`);
@@ -21,7 +20,7 @@ export const commandKey = (sim: Simulation, node: WorldNode): InputKey =>
 /** A command that is an input of one node. */
 export async function tellNode(
   sim: Simulation,
-  command: Command,
+  command: AnyCommand,
   to: { readonly node: NodeId; readonly op?: number; readonly input: NodeCommand },
 ): Promise<void> {
   const node = sim.node(to.node);
@@ -33,12 +32,10 @@ export async function tellNode(
   mergeResult(sim, node, result);
 }
 
-type ToldToMany = Extract<Command, { type: 'set-timer' | 'mutate' | 'config-set' }>;
-
 /** A command that is an input of several nodes: all of them take it, or die, then it is told. */
 export async function tellNodes(
   sim: Simulation,
-  command: ToldToMany,
+  command: Missable,
   inputs: readonly (readonly [NodeId, NodeCommand])[],
 ): Promise<void> {
   const cause = sim.nextWorldRecord();
@@ -66,9 +63,9 @@ export async function tellNodes(
 /** Hosts died in the middle: the recording says who has not taken the command; the others have. */
 async function withoutDead(
   sim: Simulation,
-  command: ToldToMany,
+  command: Missable,
   { index, deaths }: { index: number; deaths: readonly HostDied[] },
-): Promise<ToldToMany> {
+): Promise<Missable> {
   const missed = [...(command.missed ?? []), ...deaths.map(({ node }) => node)];
   const told = { ...command, missed };
   const timed = sim.commands[index];

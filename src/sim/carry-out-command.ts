@@ -23,7 +23,7 @@ export function refusal(command: Command, world: Refusing): string | null {
 }
 
 export async function giveCommand(
-  sim: Simulation,
+  sim: Simulation<Command>,
   command: Command,
   options: GiveOptions = {},
 ): Promise<Given> {

@@ -21,7 +21,8 @@ import { RECORDING_FORMAT, TIME_MAX, type Recording, type TimedCommand } from '.
 import { Simulation, type SimulationOptions, type WorldNode } from './simulation.ts';
 import { runWindow } from './window.ts';
 
-export interface ConductorOptions extends SimulationOptions {
+export interface ConductorOptions extends SimulationOptions<Command> {
+  readonly base?: Recording['base'];
   /** After every window and command, in journal order. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
   /** Between two windows, when nothing is under way in any host: may save the conductor. Time waits for its promise. */
@@ -43,7 +44,7 @@ interface SavedConductor {
 
 export class Conductor {
   readonly #options: ConductorOptions;
-  readonly #sim: Simulation;
+  readonly #sim: Simulation<Command>;
 
   private constructor(options: ConductorOptions) {
     this.#options = options;

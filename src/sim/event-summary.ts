@@ -18,9 +18,10 @@ import type { Message } from '../tikv/raft/message.ts';
 import type { EntryContent } from '../tikv/raftstore/event.ts';
 import type { RaftMessage } from '../tikv/raftstore/message.ts';
 import type { Peer } from '../tikv/raftstore/region.ts';
+import type { EventOf } from './event.ts';
 import type { RecordId } from './record-id.ts';
-import type { LoomEvent } from './record.ts';
 
+type LoomEvent = EventOf<unknown>;
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 
 // oxfmt-ignore

@@ -6,38 +6,47 @@ import type { Plain } from '../base/plain.ts';
 import { OF_NULL, ofInteger, ofText } from '../base/summary.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ofEvent, ofId } from './event-summary.ts';
-import type { JournalRecord, LoomEvent, RecordId } from './record.ts';
+import type { EventOf, RecordOf } from './event.ts';
+import type { RecordId } from './record-id.ts';
 
-export class Journal {
+export class Journal<C> {
   #hash: Hash = newHash();
   #count = 0;
-  #batch: JournalRecord[] = [];
-  /** The last record's, and its summary: all records of a step have the same cause. */
-  #cause: RecordId | null = null;
-  #ofCause = OF_NULL;
+  #batch: RecordOf<C>[] = [];
+  /** So many records of the batch are in the hash. */
+  #hashed = 0;
 
   get count(): number {
     return this.#count;
   }
 
-  append(at: Micros, id: RecordId, cause: RecordId | null, event: LoomEvent): void {
-    const record: JournalRecord = { n: this.#count, at, id, cause, event };
+  append(at: Micros, id: RecordId, cause: RecordId | null, event: EventOf<C>): void {
+    this.#batch[this.#batch.length] = { n: this.#count++, at, id, cause, event };
+  }
+
+  /** The hash of everything so far. Many records in a row are hashed faster than each as it comes. */
+  #caughtUp(): Hash {
     const hash = this.#hash;
-    hashWord(hash, ofInteger(at, 'at'));
-    hashWord(hash, ofText(id.node));
-    hashWord(hash, ofInteger(id.n, 'n'));
-    if (cause !== this.#cause) {
-      this.#cause = cause;
-      this.#ofCause = cause === null ? OF_NULL : ofId(cause);
+    // All records of a step have the same cause.
+    let lastCause: RecordId | null = null;
+    let ofCause = OF_NULL;
+    while (this.#hashed < this.#batch.length) {
+      const { at, id, cause, event } = this.#batch[this.#hashed++] as RecordOf<C>;
+      if (cause !== lastCause) ofCause = cause === null ? OF_NULL : ofId(cause);
+      lastCause = cause;
+      hashWord(hash, ofInteger(at, 'at'));
+      hashWord(hash, ofText(id.node));
+      hashWord(hash, ofInteger(id.n, 'n'));
+      hashWord(hash, ofCause);
+      hashWord(hash, ofEvent(event));
     }
-    hashWord(hash, this.#ofCause);
-    hashWord(hash, ofEvent(event));
-    this.#count += 1;
-    this.#batch[this.#batch.length] = record;
+    return hash;
   }
 
   /** The records since the last call. */
-  take(): JournalRecord[] {
+  take(): RecordOf<C>[] {
+    this.#caughtUp();
+    this.#hashed = 0;
     const batch = this.#batch;
     this.#batch = [];
     return batch;
@@ -45,16 +54,16 @@ export class Journal {
 
   /** Sixteen digits: the fingerprint of everything so far. */
   digits(): string {
-    return hashDigits(this.#hash);
+    return hashDigits(this.#caughtUp());
   }
 
   save(): Plain {
-    return { hash: { ...this.#hash }, count: this.#count };
+    return { hash: { ...this.#caughtUp() }, count: this.#count };
   }
 
-  static load(saved: Plain): Journal {
+  static load<C>(saved: Plain): Journal<C> {
     const state = saved as unknown as { hash: Hash; count: number };
-    const journal = new Journal();
+    const journal = new Journal<C>();
     journal.#hash = { ...state.hash };
     journal.#count = state.count;
     return journal;

@@ -2,9 +2,9 @@
 // in that order, so that each link's chance is drawn in the same order in every host.
 
 import { assert } from '../base/assert.ts';
+import type { LossReason } from './event.ts';
 import type { RunResult, StepResult } from './host.ts';
 import { isStreamed, type Flight } from './network.ts';
-import type { LossReason } from './record.ts';
 import type { RecordId } from './record-id.ts';
 import type { NodeStatus } from './commands/refusing.ts';
 import type { Simulation, WorldNode } from './simulation.ts';

@@ -7,10 +7,9 @@ import { Heap } from '../base/heap.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Message } from '../tikv/node/message.ts';
+import type { LossReason, LinkQuality } from './event.ts';
 import { compareKeys, KIND, type InputKey } from './key.ts';
 import type { Arrival } from './host.ts';
-import type { LinkQuality } from './command.ts';
-import type { LossReason } from './record.ts';
 import type { RecordId } from './record-id.ts';
 
 /** Nothing is faster: the simulation runs windows of this length in parallel. (rule 7) */

@@ -3,14 +3,31 @@
 
 import { must } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
-import type { Command } from './command.ts';
+import type { SimEvent } from './event.ts';
 import { HostDied, type Hosts } from './host.ts';
 import { compareKeys, type InputKey } from './key.ts';
 import { isFor, mergeResult, takeDown } from './merge.ts';
 import { arrivalOf } from './network.ts';
-import type { SimEvent } from './record.ts';
 import type { RecordId } from './record-id.ts';
-import { newWorldNode, type Simulation, type WorldNode } from './simulation.ts';
+import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
+
+/**
+ * Nodes whose hosts died before they took the command. Only a recording contains this. If several nodes take a command, the
+ * death of each follows as its own command. If the host died during the command, the node counts as never started.
+ */
+export type Missed = readonly NodeId[];
+
+/** A command that several nodes take, or that starts nodes. */
+export interface Missable extends AnyCommand {
+  readonly missed?: Missed;
+}
+
+/** A node's worker died on its own, or its disk refused a commit. The simulation records this command itself. */
+export interface Crash {
+  readonly type: 'crash';
+  readonly node: NodeId;
+  readonly kept: InputKey | null;
+}
 
 type Death = Extract<SimEvent, { type: 'node/killed' }>['why'];
 
@@ -26,9 +43,6 @@ export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId
   mergeResult(sim, node, result);
 }
 
-/** Commands that begin lives. */
-export type Booting = Extract<Command, { type: 'restart' | 'join' | 'power-cut' }>;
-
 /** The newest command begins a life, which may end before its first step: nothing of it was ever there, and the recording
  * says who missed it. Then a replay starts no host for it. The death that was met; null: none. */
 async function bootUnlessMissed(
@@ -38,7 +52,7 @@ async function bootUnlessMissed(
 ): Promise<HostDied | null> {
   const index = sim.commands.length - 1;
   const timed = must(sim.commands[index], 'a command that is carried out is recorded');
-  const command = timed.command as Booting;
+  const command: Missable = timed.command;
   const missed = command.missed ?? [];
   let met: HostDied | null = null;
   if (missed.includes(node.id)) node.incarnation += 1;
@@ -75,7 +89,7 @@ export async function restartNode(
 /** A node that was not there before: it lives from here on in every host, like those that the cluster begins with. */
 export async function joinNode(
   sim: Simulation,
-  { node: id, labels }: Extract<Command, { type: 'join' }>,
+  { node: id, labels }: { readonly node: NodeId; readonly labels: WorldNode['labels'] },
   cause: RecordId,
 ): Promise<void> {
   const node = newWorldNode(id, labels);
@@ -117,7 +131,7 @@ export async function crash(sim: Simulation, from: InputKey, death: HostDied): P
 /** Records the crash and carries it out; `index` where it takes the place of a command that the dead host never had. */
 export async function crashNode(
   sim: Simulation,
-  command: Extract<Command, { type: 'crash' }>,
+  command: Crash,
   index = sim.commands.length,
 ): Promise<void> {
   const timed = { at: sim.now, after: sim.lastKey, command };

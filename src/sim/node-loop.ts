@@ -20,10 +20,10 @@ import {
   type DiskState,
   type PendingWrite,
 } from './disk.ts';
+import type { SimEvent } from './event.ts';
 import { compareKeys, KIND, keyOf, type InputKey } from './key.ts';
 import { imageDigest } from './memory-disk.ts';
 import type { Arrival, Boot, DiskBackend, RunRequest, RunResult, StepResult } from './host.ts';
-import type { SimEvent } from './record.ts';
 import type { RecordId } from './record-id.ts';
 
 interface Timer {

@@ -5,21 +5,16 @@ import { assert } from '../base/assert.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';
+import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
+import type { EventOf } from './event.ts';
 import { Journal } from './journal.ts';
 import { compareKeys, type InputKey } from './key.ts';
 import type { Boot, Hosts, NodeHost } from './host.ts';
 import { Network, type Flight } from './network.ts';
-import type { LoomEvent } from './record.ts';
 import { sameId, WORLD, type RecordId } from './record-id.ts';
 import type { NodeStatus, NodeStatuses, Refusing } from './commands/refusing.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
-import {
-  STORES_AT_START,
-  type ClusterConfig,
-  type Recording,
-  type TimedCommand,
-} from './recording.ts';
 
 /** A node as the conductor sees it: whether it lives, where it runs, what waits for it, and when it acts next. */
 export interface WorldNode {
@@ -42,25 +37,36 @@ export interface WorldNode {
   waiting: Flight[];
 }
 
-export interface SimulationOptions {
-  readonly seed: number;
-  readonly cluster: ClusterConfig;
-  readonly base?: Recording['base'];
-  readonly hosts: Hosts;
-  /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (rule 12) */
-  readonly beforeCommand?: (timed: TimedCommand, index: number) => void | Promise<void>;
+/** All that the simulation knows about a command. It only records them; the conductor says which ones there are. */
+export interface AnyCommand {
+  readonly type: string;
 }
 
-export class Simulation {
-  readonly options: SimulationOptions;
+/** `after` is the last input that ran before the command (null: none); replay stops there and gives it. */
+export interface Timed<C> {
+  readonly at: Micros;
+  readonly after: InputKey | null;
+  readonly command: C;
+}
+
+export interface SimulationOptions<C> {
+  readonly seed: number;
+  readonly cluster: ClusterConfig;
+  readonly hosts: Hosts;
+  /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (rule 12) */
+  beforeCommand?(timed: Timed<C>, index: number): void | Promise<void>;
+}
+
+export class Simulation<C extends AnyCommand = AnyCommand> {
+  readonly options: SimulationOptions<C>;
   readonly network: Network;
   readonly nodes = new Map<NodeId, WorldNode>();
   hosts: Hosts;
-  commands: TimedCommand[] = [];
+  commands: Timed<C>[] = [];
   /** As commands have left them. */
   settings: Settings;
   broken: readonly string[];
-  journal = new Journal();
+  journal = new Journal<C>();
   now: Micros;
   /** The last input that ran. */
   lastKey: InputKey | null = null;
@@ -68,7 +74,7 @@ export class Simulation {
   ops = 0;
   worldRecords = 0;
 
-  constructor(options: SimulationOptions) {
+  constructor(options: SimulationOptions<C>) {
     this.options = options;
     this.hosts = options.hosts;
     const settings = settingsFrom(options.cluster.settings);
@@ -85,7 +91,7 @@ export class Simulation {
   }
 
   /** A record of the world's own. */
-  tell(event: LoomEvent, cause: RecordId | null, at = this.now): RecordId {
+  tell(event: EventOf<C>, cause: RecordId | null, at = this.now): RecordId {
     const id = this.nextWorldRecord();
     this.worldRecords += 1;
     this.journal.append(at, id, cause, event);

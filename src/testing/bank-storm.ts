@@ -4,9 +4,9 @@
 
 import { must } from '../base/assert.ts';
 import { below, between, luck, newChance, pick, type Chance } from '../base/chance.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import { PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';

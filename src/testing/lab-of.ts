@@ -1,9 +1,9 @@
 // A lab over a cluster in memory, for tests.
 
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import { Lab } from '../lab/lab.ts';
 
 /** `watch` hears of every record after the lab has. */

@@ -12,8 +12,8 @@
 import { below, between, luck, newChance, pick, type Chance } from '../base/chance.ts';
 import { openOperations, storesOf } from '../projections/questions.ts';
 import type { World } from '../projections/world.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Command } from '../sim/command.ts';
-import type { ClusterConfig } from '../sim/recording.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import type { NodeId } from '../tikv/ids.ts';

@@ -3,12 +3,13 @@
 import type { Lab } from '../lab/lab.ts';
 import { leaderOf, openOperations, replicasOf } from '../projections/questions.ts';
 import type { World } from '../projections/world.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { Bench } from '../sim/judges/bench.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { ClusterConfig, Recording } from '../sim/recording.ts';
+import type { Recording } from '../sim/recording.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';

@@ -3,9 +3,9 @@
 import type { Operation } from '../../projections/clients.ts';
 import { nextTransaction, operation } from '../../projections/questions.ts';
 import type { World } from '../../projections/world.ts';
+import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextClient } from '../../sim/commands/nodes.ts';
-import { CLIENTS_MAX } from '../../sim/recording.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Lab } from '../lab.ts';

@@ -2,7 +2,8 @@
 
 import * as v from 'valibot';
 import { wordOf } from '../../projections/words/line-word.ts';
-import type { Command, ClientsCommand } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { RATE_MAX } from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';

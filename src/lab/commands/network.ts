@@ -1,7 +1,8 @@
 // Links, and messages under way.
 
 import * as v from 'valibot';
-import type { Command, NetworkCommand } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

@@ -2,7 +2,8 @@
 
 import * as v from 'valibot';
 import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';
-import type { Command, NodesCommand } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import { COMMIT_STEPS, type CommitStep } from '../../tikv/client/commit-step.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';

@@ -3,7 +3,8 @@
 import * as v from 'valibot';
 import { wordOf } from '../../projections/words/line-word.ts';
 import { ruleGroupWords } from '../../projections/words/operator-words.ts';
-import type { Command, AskPd } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';

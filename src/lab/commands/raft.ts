@@ -3,8 +3,9 @@
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
-import type { Command, RaftCommand } from '../../sim/command.ts';
-import { STORE_NUMBER_MAX } from '../../sim/recording.ts';
+import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import type { RaftCommand } from '../../sim/commands/raft.ts';
 import { parseNodeId, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { boundOf, keyOfBound } from '../../tikv/raftstore/key-space.ts';

@@ -3,7 +3,8 @@
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
-import type { Command, SettingsCommand } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { changeableKnobs } from '../../tikv/changeable-settings.ts';
 import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
 import { durationOf, type Args } from '../line-args.ts';

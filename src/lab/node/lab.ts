@@ -9,10 +9,11 @@
 import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
 import { isTrue } from '../../base/expression-interpreter.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { ClusterConfig, Recording } from '../../sim/recording.ts';
+import type { Recording } from '../../sim/recording.ts';
 import { replay, ReplayRefused } from '../../sim/replay.ts';
 import { clock, commas, nodeName } from '../../projections/words/format.ts';
 import { momentOf } from '../../projections/words/moment.ts';

@@ -1,6 +1,6 @@
 // What clients are asked for: reads, writes, transactions, loads.
 
-import type { ClientsCommand } from '../../sim/command.ts';
+import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import type { Load } from '../../tikv/client/load.ts';
 import { mending } from '../words/event-line.ts';
 import { duration, nodeName } from '../words/format.ts';

@@ -1,6 +1,7 @@
 // Links, and messages under way.
 
-import type { Command, NetworkCommand } from '../../sim/command.ts';
+import type { Command } from '../../sim/command.ts';
+import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';

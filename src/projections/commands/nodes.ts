@@ -1,6 +1,6 @@
 // Nodes, their disks and their clocks; nodes that join; what only hosts report.
 
-import type { NodesCommand } from '../../sim/command.ts';
+import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { leaderOf } from '../questions.ts';

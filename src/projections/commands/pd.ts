@@ -1,7 +1,7 @@
 // What PD is asked. The answer, or the refusal, is an event of PD's own.
 
 import { textOf } from '../../base/bytes.ts';
-import type { AskPd } from '../../sim/command.ts';
+import type { AskPd } from '../../sim/commands/pd.ts';
 import { PD_NODE, storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { mending } from '../words/event-line.ts';

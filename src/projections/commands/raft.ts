@@ -1,7 +1,7 @@
 // Elections, timers, and what a replica is asked.
 
 import { byType, type ByType } from '../../base/by-type.ts';
-import type { RaftCommand } from '../../sim/command.ts';
+import type { RaftCommand } from '../../sim/commands/raft.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';

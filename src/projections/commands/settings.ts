@@ -1,6 +1,6 @@
 // Settings, and rules that are broken on purpose.
 
-import type { SettingsCommand } from '../../sim/command.ts';
+import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { fault, mending } from '../words/event-line.ts';
 import { strong } from '../words/line.ts';
 import { brokenName } from '../words/mutation-words.ts';

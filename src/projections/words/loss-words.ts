@@ -1,6 +1,6 @@
 // Why a message does not arrive.
 
-import type { LossReason } from '../../sim/record.ts';
+import type { LossReason } from '../../sim/event.ts';
 import type { Flight } from '../messages.ts';
 import { nodeName } from './format.ts';
 

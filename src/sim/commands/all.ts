@@ -10,7 +10,7 @@ import { raft } from './raft.ts';
 import { settings } from './settings.ts';
 import type { CommandRules, CommandTable } from './table.ts';
 
-const COMMANDS: CommandTable<Command['type']> = {
+const COMMANDS: CommandTable<Command> = {
   ...nodes,
   ...network,
   ...raft,

@@ -1,12 +1,20 @@
 // What clients are asked for: reads, writes, transactions, loads.
 
-import { RATE_MAX } from '../../tikv/client/load.ts';
+import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { tellNode } from '../ask-node.ts';
-import type { ClientsCommand } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const clients: CommandTable<ClientsCommand['type']> = {
+export type ClientsCommand =
+  /** A client begins an operation. */
+  | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  /** A client works on its own until it is stopped, or its time is over. One at a time. */
+  | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
+  | { readonly type: 'load-stop'; readonly client: NodeId };
+
+export const clients: CommandTable<ClientsCommand> = {
   request: {
     nodes: ({ client }) => [client],
     refusal: ({ client, request }, world) =>

@@ -1,7 +1,7 @@
 // Links, and messages under way.
 
-import type { NodeId } from '../../tikv/ids.ts';
-import type { Command, NetworkCommand } from '../command.ts';
+import type { NodeId, Micros } from '../../tikv/ids.ts';
+import type { LinkQuality } from '../event.ts';
 import { lose } from '../merge.ts';
 import {
   delayMessage,
@@ -20,9 +20,63 @@ import type { Simulation } from '../simulation.ts';
 import { nameOf, type Refusing } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
 
-type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
+export type NetworkCommand =
+  /** Cuts all links between different groups, both ways (or only from the first group to the others). */
+  | {
+      readonly type: 'partition';
+      readonly groups: readonly (readonly NodeId[])[];
+      readonly oneWay: boolean;
+    }
+  /** Cuts a node from every other node. */
+  | { readonly type: 'isolate'; readonly node: NodeId }
+  /** Opens every cut link, or every cut link of one node. */
+  | { readonly type: 'heal'; readonly node: NodeId | null }
+  /** One way through the link, both directions. `jitter` to either side. */
+  | {
+      readonly type: 'latency';
+      readonly a: NodeId;
+      readonly b: NodeId;
+      readonly latency: Micros;
+      readonly jitter: Micros;
+    }
+  /** The same latency on every link of a node. */
+  | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
+  /** Chance that a message on the link is lost, both directions; per million. */
+  | { readonly type: 'loss'; readonly a: NodeId; readonly b: NodeId; readonly perMillion: number }
+  /** Cuts a link one way. */
+  | { readonly type: 'cut'; readonly from: NodeId; readonly to: NodeId }
+  /** Opens a link one way. */
+  | { readonly type: 'mend'; readonly from: NodeId; readonly to: NodeId }
+  /** Everything about a link, one way. */
+  | ({ readonly type: 'link'; readonly from: NodeId; readonly to: NodeId } & LinkQuality)
+  /** A message that is under way, by the id of its `network/sent` record. */
+  | { readonly type: 'drop'; readonly message: RecordId }
+  | { readonly type: 'duplicate'; readonly message: RecordId }
+  | { readonly type: 'delay'; readonly message: RecordId; readonly by: Micros }
+  /** It is the next input of all. */
+  | { readonly type: 'deliver'; readonly message: RecordId }
+  /** It waits until it is released. */
+  | { readonly type: 'hold'; readonly message: RecordId }
+  /** Holds every message of a kind (raft-rs's name, or the name of the call), from and to; null: any. */
+  | {
+      readonly type: 'hold-kind';
+      readonly kind: string | null;
+      readonly from: NodeId | null;
+      readonly to: NodeId | null;
+    }
+  /** Ends one such holding; what it held goes on, but for what another one holds too. */
+  | {
+      readonly type: 'release-kind';
+      readonly kind: string | null;
+      readonly from: NodeId | null;
+      readonly to: NodeId | null;
+    }
+  /** Lets one message go on, or (null) all of them and holds no more. */
+  | { readonly type: 'release'; readonly message: RecordId | null };
 
-export const network: CommandTable<NetworkCommand['type']> = {
+type Of<Type extends NetworkCommand['type']> = Extract<NetworkCommand, { readonly type: Type }>;
+
+export const network: CommandTable<NetworkCommand> = {
   partition: {
     nodes: ({ groups }) => groups.flat(),
     refusal: ({ groups }) => partitionProblem(groups),

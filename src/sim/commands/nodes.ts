@@ -1,13 +1,16 @@
 // Nodes, their disks and their clocks; nodes that join; what only hosts report.
 
-import { parseNodeId, PD_NODE, storeNode, type NodeId } from '../../tikv/ids.ts';
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import { parseNodeId, PD_NODE, storeNode, type NodeId, type Micros } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
+import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Usage } from '../../tikv/raftstore/message.ts';
 import { ask, commandKey, tellNode } from '../ask-node.ts';
 import { PPM_MAX, setClock } from '../clock.ts';
-import type { Command, NodesCommand } from '../command.ts';
-import { usageOn } from '../disk.ts';
+import { CLIENTS_MAX, STORE_NUMBER_MAX, STORES_AT_ONCE } from '../cluster-config.ts';
+import { usageOn, type DiskFault } from '../disk.ts';
 import type { RunRequest, RunResult } from '../host.ts';
+import type { InputKey } from '../key.ts';
 import { mergeResult } from '../merge.ts';
 import { arrivalOf } from '../network.ts';
 import {
@@ -17,15 +20,46 @@ import {
   killNode,
   restartNode,
   runKept,
+  type Missed,
+  type Crash,
 } from '../node-lifecycle.ts';
-import { CLIENTS_MAX, STORE_NUMBER_MAX, STORES_AT_ONCE } from '../recording.ts';
 import type { Simulation, WorldNode } from '../simulation.ts';
 import { actorProblem, nameOf, type NodeStatuses } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
 
-type Of<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
+export type NodesCommand =
+  /** Power loss: memory is gone, and what was not synced; the rest of the disk stays. */
+  | { readonly type: 'kill'; readonly node: NodeId }
+  /** The same to a client, at this step of its next commit. Null: it is spared. */
+  | { readonly type: 'kill-at'; readonly node: NodeId; readonly step: CommitStep | null }
+  /** From its disk. */
+  | { readonly type: 'restart'; readonly node: NodeId; readonly missed?: Missed }
+  /** SIGSTOP: takes nothing in; arrivals wait; its clock runs on. */
+  | { readonly type: 'pause'; readonly node: NodeId }
+  | { readonly type: 'resume'; readonly node: NodeId }
+  /** Power loss, and the disk is gone too. */
+  | { readonly type: 'destroy'; readonly node: NodeId }
+  | { readonly type: 'disk'; readonly node: NodeId; readonly fault: DiskFault }
+  /** The node's clock is `offset` away from virtual time and gains `ppm` millionths. */
+  | { readonly type: 'skew'; readonly node: NodeId; readonly offset: Micros; readonly ppm: number }
+  /** A new store, with an empty disk and a number that no store had; or the next client. */
+  | {
+      readonly type: 'join';
+      readonly node: NodeId;
+      readonly labels: readonly StoreLabel[];
+      readonly missed?: Missed;
+    }
+  /** The tab was closed or died: every node lost its power at this point; what it kept beyond is said per node. */
+  | {
+      readonly type: 'power-cut';
+      readonly kept: readonly (readonly [NodeId, InputKey])[];
+      readonly missed?: Missed;
+    }
+  | Crash;
 
-export const nodes: CommandTable<NodesCommand['type']> = {
+type Of<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly type: Type }>;
+
+export const nodes: CommandTable<NodesCommand> = {
   kill: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'it has no power to lose'),

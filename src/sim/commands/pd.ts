@@ -1,12 +1,16 @@
 // What PD is asked. Whether it agrees is PD's own answer, and recorded.
 
 import { PD_NODE } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import { tellNode } from '../ask-node.ts';
-import type { AskPd } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const pd: CommandTable<AskPd['type']> = {
+export type AskPd =
+  /** PD is asked for something, as pd-ctl asks it. */
+  { readonly type: 'pd'; readonly request: PdCommand };
+
+export const pd: CommandTable<AskPd> = {
   pd: {
     nodes: () => [],
     refusal: (_, world) => actorProblem(PD_NODE, world, 'pd', 'answer'),

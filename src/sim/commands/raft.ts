@@ -1,13 +1,30 @@
 // Elections, timers, and what a replica is asked.
 
-import { storeNode, type NodeId } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type Micros, type RegionId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { tellNode, tellNodes } from '../ask-node.ts';
-import type { RaftCommand } from '../command.ts';
+import type { Missed } from '../node-lifecycle.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
-export const raft: CommandTable<RaftCommand['type']> = {
+export type RaftCommand =
+  | { readonly type: 'campaign'; readonly node: NodeId; readonly region: RegionId }
+  /** What is asked of the peer of a store besides reading and writing: members, leadership, the log. */
+  | {
+      readonly type: 'admin';
+      readonly node: NodeId;
+      readonly region: RegionId;
+      readonly request: AdminRequest;
+    }
+  /** How long each of these stores waits for a leader, until its timer is set again. */
+  | {
+      readonly type: 'set-timer';
+      readonly region: RegionId;
+      readonly timers: readonly (readonly [NodeId, Micros])[];
+      readonly missed?: Missed;
+    };
+
+export const raft: CommandTable<RaftCommand> = {
   campaign: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, world) => actorProblem(node, world, 'store', 'start an election'),

@@ -2,19 +2,36 @@
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
+import type { KnobName } from '../../tikv/config.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
+import type { Missed } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
-import type { SettingsCommand } from '../command.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
+
+export type SettingsCommand =
+  /** Breaks a rule on every node, on purpose, or mends it. */
+  | {
+      readonly type: 'mutate';
+      readonly rule: string;
+      readonly on: boolean;
+      readonly missed?: Missed;
+    }
+  /** Changes a setting on every node. */
+  | {
+      readonly type: 'config-set';
+      readonly name: KnobName;
+      readonly value: number | boolean;
+      readonly missed?: Missed;
+    };
 
 /** Settings that PD keeps. */
 const OF_PD = /^(replication|schedule)\./;
 
-export const settings: CommandTable<SettingsCommand['type']> = {
+export const settings: CommandTable<SettingsCommand> = {
   mutate: {
     nodes: () => [],
     refusal: ({ rule, on }, { broken }) => {

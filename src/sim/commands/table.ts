@@ -1,10 +1,10 @@
 // What the simulation knows of each command: a table per family. A command without an entry does not compile.
 
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Command } from '../command.ts';
 import type { Hosts } from '../host.ts';
+import type { Missable } from '../node-lifecycle.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Simulation } from '../simulation.ts';
+import type { Simulation, AnyCommand } from '../simulation.ts';
 import type { Refusing } from './refusing.ts';
 
 export interface GiveOptions {
@@ -21,13 +21,13 @@ export interface CommandRules<C> {
   readonly carryOut: (sim: Simulation, command: C, options: GiveOptions) => Promise<number | null>;
 }
 
-export type CommandTable<Type extends Command['type']> = {
-  readonly [Each in Type]: CommandRules<Extract<Command, { readonly type: Each }>>;
+export type CommandTable<Family extends AnyCommand> = {
+  readonly [Each in Family['type']]: CommandRules<Extract<Family, { readonly type: Each }>>;
 };
 
 /** For a command that changes the world around the nodes: the journal tells it first, then what it led to. */
 export const told =
-  <C extends Command>(
+  <C extends AnyCommand>(
     change: (
       sim: Simulation,
       command: C,
@@ -40,11 +40,8 @@ export const told =
     return null;
   };
 
-/** Without those whose new life ended at once: that is told where it happens. */
-function asWanted(command: Command): Command {
-  if (command.type !== 'restart' && command.type !== 'join' && command.type !== 'power-cut')
-    return command;
-  const { missed: _missed, ...wanted } = command;
+/** Without the nodes that died while they started: the journal tells that where it happens. */
+function asWanted({ missed: _missed, ...wanted }: Missable): AnyCommand {
   return wanted;
 }
 

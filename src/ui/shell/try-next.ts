@@ -12,8 +12,8 @@ import {
 import { withoutRoom } from '../../projections/pd.ts';
 import type { World } from '../../projections/world.ts';
 import { longName, nodeName, shown } from '../../projections/words/format.ts';
+import { STORES_AT_ONCE } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
-import { STORES_AT_ONCE } from '../../sim/recording.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { IconName } from '../chart/icon.tsx';

@@ -1,0 +1,29 @@
+// What a cluster begins with, and how large it can grow.
+
+import type { Bytes } from '../base/bytes.ts';
+import type { SettingChanges } from '../tikv/config.ts';
+import type { Micros, NodeId } from '../tikv/ids.ts';
+import type { StoreLabel } from '../tikv/pd/message.ts';
+
+/** The most stores that a cluster begins with; others may join later. */
+export const STORES_AT_START = 7;
+/** The most stores that a cluster has at a time, and the largest number that a store can have. */
+export const STORES_AT_ONCE = 9;
+export const STORE_NUMBER_MAX = 99;
+export const CLIENTS_MAX = 4;
+
+export interface ClusterConfig {
+  /** 1 to `STORES_AT_START`. */
+  readonly stores: number;
+  /** 1 to `CLIENTS_MAX`. */
+  readonly clients: number;
+  readonly settings: SettingChanges;
+  /** Stores that had joined an earlier history, from whose disks this one begins; by number. */
+  readonly joined?: readonly (readonly [NodeId, readonly StoreLabel[]])[];
+  /** When it starts, if an earlier history ended there: clocks never go back. Else at 0. */
+  readonly begins?: Micros;
+  /** Rules broken on purpose from the start: mutations (`mut:M03`) or rules (`raft/vote-log`). */
+  readonly broken?: readonly string[];
+  /** Keys whose values are amounts: a judge watches that transactions never change their total. */
+  readonly accounts?: readonly Bytes[];
+}
