@@ -3,12 +3,11 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { leaderOf } from '../../projections/questions.ts';
 import type { World } from '../../projections/world.ts';
-import { LOAD_VERBS } from '../commands/clients.ts';
+import { LOAD_VERBS, DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
 import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
 import { NODE_VERBS } from '../commands/nodes.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
-import { DATA_VERBS, TXN_VERBS } from './data.ts';
 import { NO_MERGE } from './pd-operators.ts';
 import { PD_VERBS } from './pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from './raft-looks.ts';

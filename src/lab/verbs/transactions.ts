@@ -3,8 +3,7 @@
 import { locksText, mvccText, transactionsText } from '../../projections/words/versions-text.ts';
 import { AMOUNT_MAX } from '../line-args.ts';
 import { LineProblem } from '../line-tokens.ts';
-import { key } from './data.ts';
-import { looks, type Verb } from './verb.ts';
+import { looks, type Verb, key } from './verb.ts';
 
 export const LOOK_VERBS: readonly Verb[] = [
   {

@@ -7,6 +7,7 @@ import type { Asked } from '../../projections/words/why-reason.ts';
 import type { World } from '../../projections/world.ts';
 import type { Comparison, TransferToCompare } from '../compare.ts';
 import type { Args } from '../line-args.ts';
+import { LineProblem } from '../line-tokens.ts';
 
 /** What was looked at, for callers that can show it better than as text. */
 export type Look =
@@ -80,3 +81,10 @@ export const looks = <T>(
 const ANY_NODE = ['store', 'pd', 'client'] as const;
 
 export const anyNode = (args: Args): NodeId => args.node(ANY_NODE, 'a node');
+
+/** Keys are not empty, in TiKV neither. */
+export function key(args: Args, what = 'a key'): Bytes {
+  const token = args.key(what);
+  if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
+  return token.bytes;
+}
