@@ -185,7 +185,7 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant('delay' as const), message, by: micros }),
   fc.record({ type: fc.constant('release' as const), message: fc.option(message) }),
   fc.record({
-    type: fc.constant('hold-kind' as const),
+    type: fc.constantFrom('hold-kind', 'drop-kind'),
     kind: fc.option(fc.constantFrom('MsgAppend', 'raw-put')),
     from: fc.option(node),
     to: fc.option(node),

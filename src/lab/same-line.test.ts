@@ -77,6 +77,7 @@ test('every command that people can give has a row', async () => {
     ...{ isolate: true, heal: true, latency: true, loss: true, cut: true, mend: true, link: true },
     ...{ drop: true, duplicate: true, delay: true, deliver: true, hold: true, release: true },
     ...{
+      'drop-kind': true,
       'hold-kind': true,
       'release-kind': true,
       disk: true,

@@ -69,6 +69,7 @@ const NETWORK: readonly SameLine[] = [
 
 const MESSAGES: readonly SameLine[] = [
   { name: 'drop', line: 'drop MESSAGE' },
+  { name: 'drop a kind', line: 'discard MsgHeartbeat from s3' },
   { name: 'duplicate', line: 'duplicate MESSAGE' },
   { name: 'delay', line: 'delay MESSAGE 50ms' },
   { name: 'deliver now', line: 'deliver MESSAGE' },

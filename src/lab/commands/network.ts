@@ -25,7 +25,7 @@ const printJitter = (jitter: Micros): string =>
 
 const oneWay = entry({ from: node, to: node }, ({ type, from, to }) => `${type} ${from} ${to}`);
 const ofMessage = entry({ message }, (command) => `${command.type} ${printId(command.message)}`);
-const ofKind = (word: 'hold' | 'release') =>
+const ofKind = (word: 'discard' | 'hold' | 'release') =>
   entry({ kind, from: someNode, to: someNode }, (command) => {
     const from = command.from === null ? '' : ` from ${command.from}`;
     const to = command.to === null ? '' : ` to ${command.to}`;
@@ -89,6 +89,7 @@ export const network: Table<Command, NetworkCommand['type']> = {
   release: entry({ message: v.nullable(message) }, (command) =>
     command.message === null ? 'release all' : `release ${printId(command.message)}`,
   ),
+  'drop-kind': ofKind('discard'),
   'hold-kind': ofKind('hold'),
   'release-kind': ofKind('release'),
 };
@@ -221,6 +222,15 @@ const messageVerb = (word: MessageVerb, what: string): Verb => ({
 
 export const MESSAGE_VERBS: readonly Verb[] = [
   messageVerb('drop', 'Drops a message in flight.'),
+  {
+    usage: 'discard all|KIND [from NODE] [to NODE]',
+    what: 'Drops every message of a kind that is in flight or held now. To lose the next one, hold its kind first.',
+    example: 'discard kv-commit from c1',
+    read: (args) => {
+      const what = args.take('a message kind', { type: 'words', words: ['all', ...KINDS] });
+      return does({ type: 'drop-kind', ...kindAndEnds(what, args) });
+    },
+  },
   messageVerb('duplicate', 'Sends a second copy of a Raft message in flight.'),
   messageVerb('deliver', 'Delivers a message in flight now.'),
   {

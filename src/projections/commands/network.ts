@@ -100,6 +100,12 @@ export const network: WordsTable<NetworkCommand['type']> = {
     mark: () => breaks('drop'),
     back: () => 'The message is lost. Its sender sends it again where the protocol says so.',
   },
+  'drop-kind': {
+    line: ({ kind, from, to }) =>
+      fault([], strong(`You dropped any ${kind ?? 'message'} on its way`), ends(from, to)),
+    mark: ({ kind }) => breaks(`drop ${kind ?? 'all'}`),
+    back: () => 'The messages are lost. Their senders send them again where the protocol says so.',
+  },
   duplicate: {
     line: ({ message }, world) => messageLine(world, message, 'duplicated'),
     mark: () => breaks('duplicate'),

@@ -14,7 +14,7 @@ import {
   releaseKind,
   takeFromLink,
 } from '../messages-under-way.ts';
-import { LATENCY_MIN, sameHold, type Hold, type LinkProperties } from '../network.ts';
+import { isHeldBy, LATENCY_MIN, sameHold, type Hold, type LinkProperties } from '../network.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation } from '../simulation.ts';
 import { nameOf, type Refusing } from './refusing.ts';
@@ -71,6 +71,8 @@ export type NetworkCommand =
       readonly from: NodeId | null;
       readonly to: NodeId | null;
     }
+  /** Drops every message of a kind that is in flight or held now. Later ones are not affected. */
+  | ({ readonly type: 'drop-kind' } & Hold)
   /** Lets one message go on, or (null) all of them and holds no more. */
   | { readonly type: 'release'; readonly message: RecordId | null };
 
@@ -153,6 +155,15 @@ export const network: CommandTable<NetworkCommand> = {
     nodes: () => [],
     refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: told((sim, { message }) => dropMessage(sim, message)),
+  },
+  'drop-kind': {
+    nodes: endsOf,
+    refusal: never,
+    carryOut: told((sim, rule) => {
+      const held = sim.network.held.map(({ flight }) => flight);
+      for (const flight of [...held, ...sim.network.inFlight()])
+        if (!flight.word && isHeldBy(rule, flight)) dropMessage(sim, flight.sent);
+    }),
   },
   duplicate: {
     nodes: () => [],
