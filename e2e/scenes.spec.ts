@@ -132,6 +132,12 @@ test('C1, C7, C8, T3: the console opens, time may pass, and no Next is lost', as
   await lane.hover({ force: true });
   await expect(lane).not.toHaveCSS('stroke', red);
   await expect(lane).not.toHaveCSS('stroke', 'rgba(0, 0, 0, 0)');
+  // With the Cut tool it is, because a click would cut it.
+  const cut = page.locator('.tools-bar').getByRole('button', { name: /^Cut/ });
+  await cut.click();
+  await lane.hover({ force: true });
+  await expect(lane).toHaveCSS('stroke', red);
+  await cut.click();
   // C1, T3: looking something up is no deed, and neither is letting time pass.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');

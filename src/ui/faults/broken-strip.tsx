@@ -126,19 +126,18 @@ function InHand({ tool }: { tool: Tool }) {
   const kept = useViewer((viewer) => viewer.toolKept);
   const end = useViewer((viewer) => viewer.toolEnd);
   const { word, icon, on } = toolKind(tool);
-  const keys =
-    on === 'a message'
-      ? 'or choose one in the list'
-      : on === 'a link'
-        ? end === null
-          ? 'or press the numbers of two stores'
-          : `or press the number of the store at the other end from ${nodeName(end)}`
-        : 'or press its number';
+  const keys = on.includes('message')
+    ? 'or choose one in the list'
+    : !on.includes('store')
+      ? end === null
+        ? 'or press the numbers of two stores'
+        : `or press the number of the store at the other end from ${nodeName(end)}`
+      : 'or press its number';
   return (
     <>
       <p className="broken-hand">
         <Icon name={icon} size={14} />
-        <strong>{word}:</strong> click {on}, {keys}.
+        <strong>{word}:</strong> click a {on.join(' or a ')}, {keys}.
       </p>
       <Button
         look="small"

@@ -10,6 +10,8 @@ import type { IconName } from '../chart/icon.tsx';
 import { isCut, isIsolated, statusOf } from '../session/readings.ts';
 import type { Target, Tool } from '../session/viewer-store.ts';
 
+type ToolTarget = 'store' | 'link' | 'message';
+
 export interface ToolKind {
   readonly tool: Tool;
   readonly word: string;
@@ -18,7 +20,7 @@ export interface ToolKind {
   readonly key?: string;
   readonly means: string;
   /** What it is pointed at, where that is not a store. */
-  readonly on?: 'a store or a link' | 'a link' | 'a message';
+  readonly on?: readonly ToolTarget[];
 }
 
 export const SLOW_LINK: Micros = 400_000;
@@ -48,7 +50,7 @@ export const TOOLS: readonly ToolKind[] = [
     icon: 'cut',
     key: 'X',
     means: 'Cut a link in both directions, or a store off from all others. Use it again to repair',
-    on: 'a store or a link',
+    on: ['store', 'link'],
   },
   {
     tool: 'drop',
@@ -56,7 +58,7 @@ export const TOOLS: readonly ToolKind[] = [
     icon: 'drop',
     key: 'D',
     means: 'Drop a message in flight. Its menu can also duplicate, delay, hold or deliver it',
-    on: 'a message',
+    on: ['message'],
   },
   {
     tool: 'restart',
@@ -70,7 +72,7 @@ export const TOOLS: readonly ToolKind[] = [
     icon: 'slow',
     key: 'S',
     means: 'Make messages on a link take 400 ms, both ways. Use it again to undo',
-    on: 'a link',
+    on: ['link'],
   },
   {
     tool: 'lossy',
@@ -78,7 +80,7 @@ export const TOOLS: readonly ToolKind[] = [
     icon: 'lossy',
     key: 'O',
     means: 'Make a link lose 20% of its messages, both ways. Use it again to undo',
-    on: 'a link',
+    on: ['link'],
   },
   {
     tool: 'disk-slow',
@@ -122,7 +124,7 @@ export const TOOLS: readonly ToolKind[] = [
 ];
 
 export const toolKind = (tool: Tool) => ({
-  on: 'a store' as const,
+  on: ['store'] as readonly ToolTarget[],
   ...(TOOLS.find((kind) => kind.tool === tool) as ToolKind),
 });
 

@@ -16,7 +16,7 @@ export interface AtPoint {
 
 export function useTouch(tool: Tool | null) {
   const live = useLive();
-  const isNodeTarget = tool !== null && toolKind(tool).on.startsWith('a store');
+  const isNodeTarget = tool !== null && toolKind(tool).on.includes('store');
   return useMemo(
     () => ({
       /** The tool in hand can be pointed at stores. */

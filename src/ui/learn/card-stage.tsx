@@ -119,7 +119,7 @@ export function CardsPicture(props: PictureProps) {
   );
   return (
     <svg
-      className={`ring card-ring ${tool === null ? '' : 'tool-in-hand tool-on-a-store'}`}
+      className={`ring card-ring ${tool === null ? '' : 'tool-in-hand'}`}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={`${model.cards.length} stores`}

@@ -33,7 +33,7 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
   const messages = useViewer((viewer) => viewer.messagesOpen);
   const { lowPanel } = useScreenKind();
   // Where the panel is low, the squares come with the tools that are pointed at them.
-  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('line'));
+  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('link'));
   const view = useView();
   const weave = view === 'weave';
   const apart = isApart(view);

@@ -57,7 +57,8 @@ export const RingView = memo(function RingView(props: RingViewProps) {
   const pointed = useViewer((viewer) => viewer.pointedMark);
   return (
     <svg
-      className={`ring ${tool === null ? '' : `tool-in-hand tool-on-${toolKind(tool).on.replaceAll(' ', '-')}`}`}
+      className={`ring ${tool === null ? '' : 'tool-in-hand'}`}
+      data-tool-on={tool === null ? undefined : toolKind(tool).on.join(' ')}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={`Region ${model.region}: ${plural(model.stores.length, 'store')} in a ring`}

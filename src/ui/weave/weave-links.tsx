@@ -86,7 +86,7 @@ function noteOf(row: readonly LinkSquare[]): string | null {
 
 function Square({ square, style }: { square: LinkSquare; style: CSSProperties }) {
   const live = useLive();
-  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('line'));
+  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('link'));
   const { from, to, state, rate, name, words } = square;
   if (state === 'self') return <span className="weave-link weave-link-self" style={style} />;
   const shade = { '--rate': `${rate === 0 ? 0 : Math.min(42, 12 + rate)}%` } as CSSProperties;
