@@ -36,6 +36,8 @@ export class PageSession implements Session {
   #rushes = false;
   #unreported = 0;
   #onlyToGoal = false;
+  /** How many callers expect violations. */
+  #expecting = 0;
 
   constructor(caller: Caller<ConductorCalls>) {
     this.#caller = caller;
@@ -88,7 +90,7 @@ export class PageSession implements Session {
         this.#engine = news.state;
         // What a recording that is run again holds has been seen.
         const seen = news.state.phase.name !== 'running';
-        if (news.state.violations.length > known && !seen) this.stop();
+        if (news.state.violations.length > known && !seen && this.#expecting === 0) this.stop();
         return this.#changed();
       }
       case 'reset':
@@ -202,6 +204,10 @@ export class PageSession implements Session {
   readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#failed);
   readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
   readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
+  readonly expectViolations: Session['expectViolations'] = () => {
+    this.#expecting += 1;
+    return () => void (this.#expecting -= 1);
+  };
   readonly dismiss: Session['dismiss'] = (notice) => {
     if (notice > 0) return void this.#caller.call.dismiss(notice).catch(this.#failed);
     this.#notices = this.#notices.filter(({ id }) => id !== notice);

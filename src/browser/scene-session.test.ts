@@ -100,3 +100,18 @@ test.each([0, 1, 3])('frames never pass the end of a step, %i frames late', asyn
   expect(await played(late, false)).toBe(now);
   expect(await played(late, true)).toBe(now);
 });
+
+test.each([true, false])(
+  'time runs on after a violation only while one is expected: %s',
+  async (expected) => {
+    const { scene, session, caller } = await pageWith(0);
+    await caller.call.run('wait 4s');
+    const stopExpecting = session.expectViolations();
+    if (!expected) stopExpecting();
+    await caller.call.run('mutate M10 on');
+    await caller.call.run('put ann 1 &');
+    await expect.poll(() => session.state().violations, { timeout: 10_000 }).not.toEqual([]);
+    expect(session.state().playing).toBe(expected);
+    scene.close();
+  },
+);

@@ -35,11 +35,11 @@ export function newSceneSession(
     // When the page hears that it is there, further frames have been asked for.
     session.onlyToGoal(true);
     session.play();
-    const goesOn = goOnAfterViolations(session);
+    const stopExpecting = session.expectViolations();
     try {
       return await answer;
     } finally {
-      goesOn();
+      stopExpecting();
       session.stop();
       session.onlyToGoal(false);
     }
@@ -83,17 +83,6 @@ export function newSceneSession(
     },
   };
   return scene;
-}
-
-/** A broken promise stops time; where a scene breaks a rule on purpose, it goes on from there. The answer ends this. */
-function goOnAfterViolations(session: PageSession): () => void {
-  let known = session.state().violations.length;
-  return session.subscribe(() => {
-    const { violations, playing } = session.state();
-    if (violations.length === known) return;
-    known = violations.length;
-    if (!playing) session.play();
-  });
 }
 
 const beginningOf = (scene: Scene): Recording => ({

@@ -198,6 +198,8 @@ export interface Session {
 
   play(): void;
   stop(): void;
+  /** A violation stops time, except from this call until its result is called: scenes and challenges break rules on purpose. */
+  expectViolations(): () => void;
   /** Stops, then runs exactly one input. Resolves when it is drawn up to. False where nothing will ever come. */
   step(): Promise<boolean>;
   /** Stops, then runs input after input until the expression of the lab holds; within 60 s of virtual time. */

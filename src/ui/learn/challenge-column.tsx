@@ -10,7 +10,7 @@ import { ruleIdOf } from '../../sim/broken-rules.ts';
 import { Icon } from '../chart/icon.tsx';
 import { offerFile } from '../clusters/say-done.ts';
 import { addressOf, copyText } from '../session/page-link.ts';
-import { useSession, useSessionState } from '../session/live.ts';
+import { useSession } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { backTo, openSceneNamed } from '../scenes/scene-player.ts';
 import { isOwn } from '../scenes/own-scenes.ts';
@@ -40,12 +40,8 @@ export function ChallengeColumn({ scene, challenge }: Props) {
   }, [solved, scene.id, attempt?.actions, session]);
   // Nobody has to start time: in a challenge the cluster lives.
   useEffect(() => session.play(), [session]);
-  // A broken promise stops time, but here it is part of the plan.
-  const broken = useSessionState().violations.length;
   const isOver = solved || failed !== null;
-  useEffect(() => {
-    if (broken > 0 && !isOver) session.play();
-  }, [session, isOver, broken]);
+  useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
   return (
     <section className="lesson challenge" aria-label={`Challenge: ${scene.title}`}>
       <LinkNote />
