@@ -184,7 +184,7 @@ script:
   - id: leads
     until: leader('r1') != null
     bind: { $leader: leader('r1') }
-    hi: ['store:{{$leader}}']
+    highlight: ['store:{{$leader}}']
     say: "{{$leader}} leads."
   - id: never
     until: leader('r1') == null

@@ -137,7 +137,7 @@ test('a lesson is written beside its cluster: completion, a mistake in its place
   await editor.getByText('do: isolate s3').click();
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
-  await page.keyboard.type('hi: [store:s3]');
+  await page.keyboard.type('highlight: [store:s3]');
   await page.keyboard.press('Enter');
   await page.keyboard.type('exp');
   await page.getByRole('option', { name: /^expect/ }).click();

@@ -41,7 +41,7 @@ test.each([
     `ask: { question: Which?, options: [{ id: a, text: A, why: Not A. }, { id: b, text: B }], answer: "'a'" }\nuntil: 10ms`,
     'the right answer is a, but its `why`',
   ],
-  ['hi: [keys:ann]', 'Did you mean `key`?'],
+  ['highlight: [keys:ann]', 'Did you mean `key`?'],
   ["until: not client('c1').up", 'Write `!` instead of `not`'],
   ['until: 1s\nexpect: ["count(\'mvcc/lock-written\') == 2"]', 'is 6'],
   ['do: [wait 3s]', 'Write until: 500ms'],

@@ -22,7 +22,7 @@ test.each([
   ['    bind: { $term: reg', 'region('],
   ["    do: ['put ann 1', 'ki", 'kill'],
   ['    do:\n      - rest', 'restart'],
-  ['    hi: [store:s1, mess', 'message:vote'],
+  ['    highlight: [store:s1, mess', 'message:vote'],
   ['challenge:\n  so', 'solved: '],
   ['challenge:\n  goals:\n    - te', 'text: '],
   ['challenge:\n  solution: [[ca', 'campaign'],

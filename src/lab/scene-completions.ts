@@ -24,7 +24,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const of = field === undefined || parent === 'bind' ? parent : field;
   if (LINES.includes(of)) return inside(lastItem(value), cursor, world, '');
   if (CONDITIONS.includes(of)) return inside(value.replace(/^[["']+/, ''), cursor, world, '{');
-  if (of === 'hi')
+  if (of === 'highlight')
     return starting(
       lastItem(value),
       cursor,

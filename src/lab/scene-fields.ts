@@ -47,7 +47,7 @@ const step: Says<StepSource> = {
   within: 'the scene fails if `until` takes longer. `30s` if you leave it out',
   bind: 'values to remember, such as `{ $term: "region(\'r1\').term" }`',
   expect: 'conditions that must hold now. They keep your sentence true',
-  hi: `what the picture points at: ${HIGHLIGHTS.map((ref) => `\`${ref}\``).join(', ')}`,
+  highlight: `what the picture points at: ${HIGHLIGHTS.map((ref) => `\`${ref}\``).join(', ')}`,
   title: 'a short sentence above `say`. After a question: its answer',
   say: 'one or two short sentences. `{{$term}}` is replaced by what you bound',
 };

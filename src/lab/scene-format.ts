@@ -15,7 +15,7 @@
 //       within: 5s                             # else the scene fails here; 30s where nothing is said
 //       bind: { $term: "region('r1').term" }   # values to remember
 //       expect: [leaders('r1').length == 1]    # must be true now
-//       hi: [store:s1, timer:s2]               # what the picture points at
+//       highlight: [store:s1, timer:s2]        # what the picture points at
 //       say: S1 leads term {{$term}}.
 //
 // A step may ask before it shows, and a scene may end in a challenge. Both stand in the same file, so one file is a lesson,
@@ -102,7 +102,7 @@ export interface SceneSource {
   readonly challenge?: ChallengeSource;
 }
 
-/** In this order: ask, do, until, bind, expect, then the picture points at `hi` and `say` is said. */
+/** In this order: ask, do, until, bind, expect, then the picture points at `highlight` and `say` is said. */
 export interface StepSource {
   readonly id: string;
   readonly ask?: AskSource;
@@ -111,7 +111,7 @@ export interface StepSource {
   readonly within?: string;
   readonly bind?: Readonly<Record<string, string>>;
   readonly expect?: readonly string[];
-  readonly hi?: readonly string[];
+  readonly highlight?: readonly string[];
   /** One short sentence above `say`. */
   readonly title?: Text;
   readonly say: Text;

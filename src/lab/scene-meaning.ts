@@ -130,7 +130,7 @@ function stepWrong(step: Step, path: ScenePath, check: Check): Problem {
   }
   return (
     look(step.expect, 'expect', (text) => check.expression(text)) ??
-    look(step.hi, 'hi', (ref) => check.text(ref) ?? refProblem(ref, check.nodes)) ??
+    look(step.highlight, 'highlight', (ref) => check.text(ref) ?? refProblem(ref, check.nodes)) ??
     at([...path, 'title'], check.text(step.title ?? '')) ??
     at([...path, 'say'], check.text(step.say)) ??
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))

@@ -185,10 +185,22 @@ const plain = {
   within: v.optional(duration, '30s'),
   bind: v.optional(v.record(bound, line), {}),
   expect: lines,
-  hi: lines,
+  highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
   say: words(LONGEST_SAY),
 };
+
+/** Files and links that teachers have already handed out say `hi` for `highlight`. */
+const orOlder = <Step extends v.GenericSchema>(schema: Step) =>
+  v.pipe(
+    v.unknown(),
+    v.transform((given) => {
+      if (fieldOf(given, 'hi') === undefined) return given;
+      const { hi, ...rest } = given as { hi: unknown };
+      return { highlight: hi, ...rest };
+    }),
+    schema,
+  );
 
 const worldStep = v.strictObject({ ...plain, ask: v.optional(v.null(), null) });
 
@@ -208,7 +220,7 @@ const option = v.strictObject({
       v.strictObject({
         name: words(80),
         script: v.pipe(
-          v.array(worldStep, 'must be a list of steps'),
+          v.array(orOlder(worldStep), 'must be a list of steps'),
           v.minLength(1, 'is empty. A world needs at least one step'),
           v.maxLength(8, 'has more than 8 steps'),
         ),
@@ -296,7 +308,7 @@ const SceneSchema = v.strictObject({
     null,
   ),
   script: v.pipe(
-    v.array(step, 'must be a list of steps'),
+    v.array(orOlder(step), 'must be a list of steps'),
     v.minLength(1, 'is empty. A scene needs at least one step'),
     v.maxLength(STEPS_MAX, `has more than ${STEPS_MAX} steps. Divide this scene in two`),
   ),

@@ -38,7 +38,7 @@ export interface StepDone {
   /** The commands that it gave, as they are recorded. */
   readonly lines: readonly string[];
   readonly bound: Readonly<Record<string, Value>>;
-  readonly hi: readonly string[];
+  readonly highlight: readonly string[];
   /** Of its question: the id of the option that has turned out right. */
   readonly answer: string | null;
   readonly title: string | null;
@@ -151,7 +151,7 @@ export class SceneRun {
       at: await this.#lab.now(),
       lines: given,
       bound: { ...this.#bound },
-      hi: step.hi.map((ref) => plainText(ref, this.#bound)),
+      highlight: step.highlight.map((ref) => plainText(ref, this.#bound)),
       answer,
       title: step.title === null ? null : sayText(step.title, this.#bound),
       say: sayText(step.say, this.#bound),

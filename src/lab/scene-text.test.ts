@@ -18,7 +18,7 @@ script:
     until: leader('r1') == 's1'
     within: 5s
     bind: { $term: "region('r1').term" }
-    hi: store:s1
+    highlight: store:s1
     say: S1 leads term {{$term}}.
   - id: writes
     do: put ann 43
@@ -43,6 +43,10 @@ test('YAML and its canonical JSON are the same scene', () => {
   expect(yaml.scene.script[1]?.do).toEqual(['put ann 43']);
 });
 
+test('an older scene may say hi for highlight', () => {
+  expect(readSceneText(SCENE.replace('highlight:', 'hi:'))).toEqual(readSceneText(SCENE));
+});
+
 test('T9: an operation that failed says why', async () => {
   const twice = SCENE.replace('do: put ann 43', "do: ['begin as one', 'begin as two']")
     .replace('op(1).ended', 'op(2).ended')
@@ -58,7 +62,7 @@ test('a scene is played step by step, with what it bound in its words', async ()
   const { steps, lab } = await playScene(read.scene);
   const term = lab.world.replicas['s1']?.[1]?.term;
   expect(steps).toMatchObject([
-    { ok: true, id: 'leads', lines: [], hi: ['store:s1'] },
+    { ok: true, id: 'leads', lines: [], highlight: ['store:s1'] },
     { ok: true, id: 'writes', lines: ['put ann 43'], say: 'The write is there.' },
   ]);
   expect(steps[0]).toMatchObject({ say: `S1 leads term ${term}.` });
@@ -85,9 +89,24 @@ test.each([
   ['raftstore.prevote: true', 'raftstore.prevote: 12', 'cluster', 'raftstore.prevote'],
   ['s1: 1200ms', 's9: 1200ms', 'steer[0]', 'There is no store s9'],
   ['s1: 1200ms', 's1: soon', 'steer[0]', 'electionTimeout'],
-  ['hi: store:s1', 'hi: stor:s1', 'script[0] (leads).hi[0]', 'Did you mean `store`?'],
-  ['hi: store:s1', 'hi: store:s4', 'script[0] (leads).hi[0]', 'There is no node s4'],
-  ['hi: store:s1', 'hi: lock:ann and bob', 'script[0] (leads).hi[0]', 'like lock:ann'],
+  [
+    'highlight: store:s1',
+    'highlight: stor:s1',
+    'script[0] (leads).highlight[0]',
+    'Did you mean `store`?',
+  ],
+  [
+    'highlight: store:s1',
+    'highlight: store:s4',
+    'script[0] (leads).highlight[0]',
+    'There is no node s4',
+  ],
+  [
+    'highlight: store:s1',
+    'highlight: lock:ann and bob',
+    'script[0] (leads).highlight[0]',
+    'like lock:ann',
+  ],
   ['seed: 7', 'seed: 7\npicture: bank', 'picture', 'accounts: [ann, bob]'],
   ['term {{$term}}', 'term {{$trm}}', 'script[0] (leads).say', '$trm has no value yet'],
   ['term {{$term}}', 'term {{term}}', 'script[0] (leads).say', 'Between {{ and }}'],

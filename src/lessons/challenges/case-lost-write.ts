@@ -26,14 +26,14 @@ export const caseLostWrite = defineScene({
       within: '10s',
       bind: { $joe: "peer('s1').lastIndex" },
       expect: ['op(2).ok'],
-      hi: ['store:s1', 'store:s2'],
+      highlight: ['store:s1', 'store:s2'],
       say: 'S3 is down, and the disk of S2 is very slow today. c1 writes joe, and gets its yes at once.',
     },
     {
       id: 'dark',
       do: ['destroy s1', 'kill s2', 'disk s2 ok'],
       until: '100ms',
-      hi: ['store:s1'],
+      highlight: ['store:s1'],
       say: 'A moment later the power fails everywhere, and the disk of S1 is ruined.',
     },
     {

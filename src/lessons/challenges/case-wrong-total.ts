@@ -21,7 +21,7 @@ export const caseWrongTotal = defineScene({
         "client('c1').open.length == 0 && client('c2').open.length == 0 && locks().length == 0",
       within: '20s',
       expect: ['op(5).ok && op(6).ok', "seen('client/lock-met', e => e.node == 'c2')"],
-      hi: ['client:c1', 'client:c2'],
+      highlight: ['client:c1', 'client:c2'],
       say: 'c1 moves 30 from ann to bob, and c2 moves 50, at the same moment. Both hear that it worked.',
     },
     {
@@ -48,7 +48,7 @@ export const caseWrongTotal = defineScene({
       until: 'op(7).ended',
       within: '5s',
       expect: ["versions('ann').at(0).value == '50'"],
-      hi: ['client:c2'],
+      highlight: ['client:c2'],
       title: 'One transfer was forgotten.',
       say: 'Both read ann = 100. The second one wrote its own result over that of the first, as if the first had never been.',
     },

@@ -21,7 +21,7 @@ export const awayForLong = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $last: "peer('s3').lastIndex" },
       expect: ["$leader != 's3'"],
-      hi: ['log:s3'],
+      highlight: ['log:s3'],
       say: 'Three logs, identical up to entry {{$last}}.',
     },
     {
@@ -31,7 +31,7 @@ export const awayForLong = defineScene({
       within: '10s',
       bind: { $first: 'peer($leader).firstIndex' },
       expect: ['ops().every(o => o.ok)'],
-      hi: ['store:s3'],
+      highlight: ['store:s3'],
       say: 'S3 loses power, and its log ends at entry {{$last}}. Two of three stores are a majority, so writes go on.',
     },
     {
@@ -40,7 +40,7 @@ export const awayForLong = defineScene({
       until: 'ops().every(o => o.ended) && peer($leader).firstIndex > $last + 1',
       within: '20s',
       bind: { $begins: 'peer($leader).firstIndex' },
-      hi: ['log:{{$leader}}'],
+      highlight: ['log:{{$leader}}'],
       say: 'A log must not grow forever. {{$leader}} has waited for S3 for a while; now it deletes its oldest entries, and its log starts at entry {{$begins}}.',
     },
     {
@@ -67,7 +67,7 @@ export const awayForLong = defineScene({
         "['s1', 's2'].every(s => peer(s).firstIndex > peer('s3').lastIndex + 1)",
         "peer('s3').lastIndex == $last",
       ],
-      hi: ['message:snapshot', 'store:s3'],
+      highlight: ['message:snapshot', 'store:s3'],
       title: 'All the data at once.',
       say: 'S3 is back and needs the entry after {{$last}}. No store has it any longer, so {{$leader}} sends a snapshot of the data instead.',
     },
@@ -77,7 +77,7 @@ export const awayForLong = defineScene({
       within: '20s',
       bind: { $to: "peer('s3').applied" },
       expect: ["seen('raft/snapshot-restored', e => e.node == 's3')"],
-      hi: ['store:s3', 'log:s3'],
+      highlight: ['store:s3', 'log:s3'],
       say: 'S3 has replaced its own log and data with the snapshot, which covers everything up to entry {{$to}}.',
     },
     {
@@ -91,7 +91,7 @@ export const awayForLong = defineScene({
         "leader('r1') == $leader",
         'stores().every(s => peer(s.id).persisted >= $new)',
       ],
-      hi: ['entry:{{$new}}'],
+      highlight: ['entry:{{$new}}'],
       say: 'From here on S3 gets log entries again, like any follower. Entry {{$new}} is on all three stores.',
     },
   ],

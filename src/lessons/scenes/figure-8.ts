@@ -28,7 +28,7 @@ export const figure8 = defineScene({
         "leader('r1') == 's1' && stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
       within: '10s',
       bind: { $first: "region('r1').term", $same: "region('r1').commit" },
-      hi: ['store:s1'],
+      highlight: ['store:s1'],
       say: 'Five stores with identical logs up to entry {{$same}}. S1 is the leader in term {{$first}}.',
     },
     {
@@ -38,7 +38,7 @@ export const figure8 = defineScene({
       within: '2s',
       bind: { $x: "peer('s1').persisted" },
       expect: ["region('r1').commit == $same"],
-      hi: ['entry:{{$x}}'],
+      highlight: ['entry:{{$x}}'],
       say: 'The network is cut. c1 writes ann: entry {{$x}} of term {{$first}} reaches only S2. Next, S1 will lose power.',
     },
     {
@@ -51,7 +51,7 @@ export const figure8 = defineScene({
         "entry('s5', 'r1', $x).term == $second",
         "['s3', 's4'].every(s => peer(s).vote == 's5' && peer(s).lastIndex == $same)",
       ],
-      hi: ['store:s5', 'entry:s5/{{$x}}'],
+      highlight: ['store:s5', 'entry:s5/{{$x}}'],
       say: 'S5 wins term {{$second}} with the votes of S3 and S4. Its first entry is number {{$x}} as well, but only in its own log, because we hold its messages.',
     },
     {
@@ -59,7 +59,7 @@ export const figure8 = defineScene({
       do: ['kill s5', DROP_FROM_S5, DROP_FROM_S5, 'heal', 'restart s1'],
       until: "count('raftstore/store-started', e => e.node == 's1') == 2",
       within: '5s',
-      hi: ['store:s1', 'log:s1'],
+      highlight: ['store:s1', 'log:s1'],
       say: 'S5 loses power with that entry on its disk. S1 comes back, and the network is whole again.',
     },
     {
@@ -69,7 +69,7 @@ export const figure8 = defineScene({
       within: '5s',
       bind: { $third: "peer('s1').term" },
       expect: ["entry('s3', 'r1', $x).term == $first", '$third > $second'],
-      hi: ['store:s1', 'entry:{{$x}}'],
+      highlight: ['store:s1', 'entry:{{$x}}'],
       say: 'S1 is the leader again, now in term {{$third}}. It sends the old entry {{$x}} to S3 and S4.',
     },
     {
@@ -81,7 +81,7 @@ export const figure8 = defineScene({
         "region('r1').commit == $same",
         "['s1', 's2', 's3', 's4'].every(s => peer(s).persisted >= $x && entry(s, 'r1', $x).term == $first)",
       ],
-      hi: ['entry:{{$x}}'],
+      highlight: ['entry:{{$x}}'],
       say: 'Entry {{$x}} is on four of five disks, and S1 knows of three. S1 still does not commit it, because it counts disks only for entries of its own term {{$third}}.',
     },
     {
@@ -93,7 +93,7 @@ export const figure8 = defineScene({
         "entry('s5', 'r1', peer('s5').lastIndex).term == $second",
         "['s2', 's3', 's4'].every(s => entry(s, 'r1', peer(s).lastIndex).term == $first)",
       ],
-      hi: ['entry:s5/{{$x}}'],
+      highlight: ['entry:s5/{{$x}}'],
       say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, the others’ is from term {{$first}}.',
     },
     {
@@ -118,7 +118,7 @@ export const figure8 = defineScene({
       within: '5s',
       bind: { $last: "peer('s5').term" },
       expect: ["leader('r1') == 's5'", '!op(1).ok'],
-      hi: ['entry:{{$x}}'],
+      highlight: ['entry:{{$x}}'],
       title: 'Yes, and it replaces the entry.',
       say: 'S5 is the leader in term {{$last}} and replaces entry {{$x}} on S2, S3 and S4 with its own. If S1 had committed its entry, an acknowledged write would be lost now.',
     },

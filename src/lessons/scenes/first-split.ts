@@ -19,7 +19,7 @@ export const firstSplit = defineScene({
       until: "leader('r1') != null && region('r1').commit == region('r1').lastIndex",
       within: '10s',
       bind: { $leader: "leader('r1')" },
-      hi: ['store:{{$leader}}'],
+      highlight: ['store:{{$leader}}'],
       say: 'One Region holds all keys: one log, one leader, three replicas. {{$leader}} is the leader.',
     },
     {
@@ -28,7 +28,7 @@ export const firstSplit = defineScene({
       until: "region('r1').keys >= 20",
       within: '10s',
       bind: { $keys: "region('r1').keys" },
-      hi: ['client:c1', 'store:{{$leader}}'],
+      highlight: ['client:c1', 'store:{{$leader}}'],
       say: 'A client writes one key after another. There are {{$keys}} by now, and every write went through {{$leader}}.',
     },
     {
@@ -37,7 +37,7 @@ export const firstSplit = defineScene({
       within: '10s',
       bind: { $full: "region('r1').keys" },
       expect: ['regions().length == 1', '$full > 24'],
-      hi: ['pd', 'store:{{$leader}}'],
+      highlight: ['pd', 'store:{{$leader}}'],
       say: '{{$leader}} checks the size now and then, and finds {{$full}} keys. The limit is 24 here, and 384 MB in TiKV. So it splits the Region; PD only hands out the new ids.',
     },
     {
@@ -49,7 +49,7 @@ export const firstSplit = defineScene({
         $new: 'regions().map(r => r.id).find(id => id != 1)',
       },
       expect: ["count('raftstore/region-split') == 1"],
-      hi: ['store:{{$first}}'],
+      highlight: ['store:{{$first}}'],
       say: 'The split is a log entry, like any write. {{$first}} has applied it and now has two Regions. The other stores still have one.',
     },
     {
@@ -75,7 +75,7 @@ export const firstSplit = defineScene({
         "key('log000000').region == $new",
         "!seen('raft/snapshot-sent')",
       ],
-      hi: ['store:s1', 'store:s2', 'store:s3'],
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'None.',
       say: 'Each store splits its own replica when it applies that entry, so no key is copied. The left part is the new Region {{$new}}; the right part keeps its id.',
     },
@@ -85,7 +85,7 @@ export const firstSplit = defineScene({
       within: '10s',
       bind: { $led: 'leader($new)' },
       expect: ['$led == $leader'],
-      hi: ['store:{{$led}}'],
+      highlight: ['store:{{$led}}'],
       say: 'The new Region elects a leader of its own. {{$led}} asked for votes at once, because it was the leader before the split.',
     },
     {
@@ -96,7 +96,7 @@ export const firstSplit = defineScene({
         'ops().every(o => o.ok)',
         "seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')",
       ],
-      hi: ['client:c1'],
+      highlight: ['client:c1'],
       say: 'The client knew only the old Region. A store rejected its request and sent the new borders along, so the client tried again. No write was lost.',
     },
   ],

@@ -28,7 +28,7 @@ export const hotRegion = defineScene({
       until: "op(1).ended && leader('r1') == 's1'",
       within: '10s',
       expect: ['op(1).ok', "store('s4').regions.length == 0"],
-      hi: ['store:s1', 'region:r1'],
+      highlight: ['store:s1', 'region:r1'],
       say: 'One Region with three replicas, and a fourth store that is empty. PD’s other balancing is off here, so only load can make it move anything.',
     },
     {
@@ -37,7 +37,7 @@ export const hotRegion = defineScene({
       until:
         "regions().length == 3 && regions().every(r => r.leader == 's1') && operators().length == 0",
       within: '10s',
-      hi: ['store:s1'],
+      highlight: ['store:s1'],
       say: 'PD had the Region split at two keys. Now there are three Regions, and S1 is the leader of all three.',
     },
     {
@@ -52,7 +52,7 @@ export const hotRegion = defineScene({
       expect: [
         "regions().every(r => r.id == $hot || last('pd/region-measured', e => e.regionId == r.id).flow.writtenBytesRate * 4 < $rate)",
       ],
-      hi: ['client:c1', 'region:r{{$hot}}', 'pd'],
+      highlight: ['client:c1', 'region:r{{$hot}}', 'pd'],
       say: 'A client writes 40 times a second, mostly to ten keys in Region {{$hot}}. S1 now reports {{$rate}} bytes a second to PD, which calls a Region hot after two such reports.',
     },
     {
@@ -71,7 +71,7 @@ export const hotRegion = defineScene({
         "$from == 's1'",
         "$to == 's4'",
       ],
-      hi: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
+      highlight: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
       say: '{{$from}} takes {{$before}} bytes a second and {{$to}} none. Even with Region {{$hot}}, {{$to}} would take less than {{$from}} does now, so PD orders the move.',
     },
     {
@@ -85,7 +85,7 @@ export const hotRegion = defineScene({
         'store($to).regions.includes($hot)',
         'ops().every(o => !o.ended || o.ok)',
       ],
-      hi: ['store:{{$to}}', 'store:{{$led}}', 'region:r{{$hot}}'],
+      highlight: ['store:{{$to}}', 'store:{{$led}}', 'region:r{{$hot}}'],
       say: '{{$to}} has a replica now, {{$from}} has none, and {{$led}} is the leader of Region {{$hot}}. The client never had to stop.',
     },
     {
@@ -112,7 +112,7 @@ export const hotRegion = defineScene({
         $rest: '$after.at(0) + $after.at(1)',
       },
       expect: ['$rest * 4 < $before', '$still > $rate', 'ops().every(o => !o.ended || o.ok)'],
-      hi: ['store:{{$from}}', 'store:{{$led}}'],
+      highlight: ['store:{{$from}}', 'store:{{$led}}'],
       title: 'No.',
       say: '{{$from}} now takes {{$rest}} bytes a second and Region {{$hot}} {{$still}}: the load is as high as before, only on another store. It is still one Region with one leader.',
     },

@@ -18,7 +18,7 @@ export const powerCut = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term", $safe: "region('r1').commit" },
       expect: ['op(1).ok'],
-      hi: ['entry:{{$safe}}', 'client:c1'],
+      highlight: ['entry:{{$safe}}', 'client:c1'],
       say: 'c1 wrote ann: entry {{$safe}} is on every disk, and c1 has its confirmation.',
     },
     {
@@ -28,7 +28,7 @@ export const powerCut = defineScene({
       within: '3s',
       bind: { $new: 'peer($leader).lastIndex' },
       expect: ["messages().some(m => m.kind == 'append')"],
-      hi: ['entry:{{$leader}}/{{$new}}', 'store:{{$leader}}'],
+      highlight: ['entry:{{$leader}}/{{$new}}', 'store:{{$leader}}'],
       say: 'Now c1 writes bob. {{$leader}} has entry {{$new}} in memory and already sends it, while its own disk is still writing.',
     },
     {
@@ -36,7 +36,7 @@ export const powerCut = defineScene({
       do: ['kill s1', 'kill s2', 'kill s3'],
       until: '100ms',
       expect: ['stores().every(s => !s.up)', '!op(2).ok'],
-      hi: ['store:s1', 'store:s2', 'store:s3'],
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       say: 'Every store loses power. What was only in memory is gone: who was the leader, the messages in flight, entry {{$new}}. The disks keep what was synced.',
     },
     {
@@ -50,7 +50,7 @@ export const powerCut = defineScene({
         "stores().every(s => peer(s.id).role == 'follower' && peer(s.id).lastIndex == $safe)",
         'stores().every(s => peer(s.id).term == $term)',
       ],
-      hi: ['log:s1', 'log:s2', 'log:s3'],
+      highlight: ['log:s1', 'log:s2', 'log:s3'],
       say: 'The stores start from their disks. Each knows its term {{$term}}, its vote and its log up to entry {{$safe}}. None knows a leader, because that is never written to disk.',
     },
     {
@@ -60,7 +60,7 @@ export const powerCut = defineScene({
       within: '10s',
       bind: { $now: "leader('r1')", $next: "region('r1').term" },
       expect: ['$next > $term'],
-      hi: ['store:{{$now}}'],
+      highlight: ['store:{{$now}}'],
       say: 'They elect a leader just as they did the first time: {{$now}}, in term {{$next}}.',
     },
     {
@@ -88,7 +88,7 @@ export const powerCut = defineScene({
       until: 'op(3).ended && op(4).ended',
       within: '10s',
       expect: ["op(3).value == '43'", 'op(4).ok && op(4).value == null', '!op(2).ok'],
-      hi: ['client:c1', 'entry:{{$safe}}'],
+      highlight: ['client:c1', 'entry:{{$safe}}'],
       title: 'ann is there.',
       say: 'ann is there, because it was acknowledged. bob is gone, but c1 was never told that it was written.',
     },

@@ -18,7 +18,7 @@ export const preVote = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       expect: ["$leader != 's3'"],
-      hi: ['store:{{$leader}}'],
+      highlight: ['store:{{$leader}}'],
       say: '{{$leader}} is the leader in term {{$term}}. This time PreVote is on, as it is by default in TiKV.',
     },
     {
@@ -27,7 +27,7 @@ export const preVote = defineScene({
       until: "peer('s3').role == 'pre-candidate'",
       within: '5s',
       expect: ["peer('s3').term == $term"],
-      hi: ['store:s3'],
+      highlight: ['store:s3'],
       say: 'S3 is cut off and hears no leader. It asks whether it could win an election, and stays in term {{$term}} while it asks.',
     },
     {
@@ -36,7 +36,7 @@ export const preVote = defineScene({
       until: "count('raft/became-pre-candidate', e => e.node == 's3') >= 3",
       within: '15s',
       expect: ["peer('s3').term == $term", 'op(1).ok', "leader('r1') == $leader"],
-      hi: ['store:s3'],
+      highlight: ['store:s3'],
       say: 'S3 keeps asking and gets no answer, so its term does not change. Meanwhile ann is written without it.',
     },
     {
@@ -45,7 +45,7 @@ export const preVote = defineScene({
       until: "peer('s3').leader == $leader && peer('s3').applied == region('r1').lastIndex",
       within: '10s',
       expect: ["leader('r1') == $leader", "region('r1').term == $term"],
-      hi: ['store:s3', 'log:s3'],
+      highlight: ['store:s3', 'log:s3'],
       say: 'The network is whole again. {{$leader}} is still in the same term as S3, so S3 simply follows it and gets what it missed.',
     },
     {
@@ -54,7 +54,7 @@ export const preVote = defineScene({
       until: 'op(2).ended',
       within: '5s',
       expect: ['op(2).ok', "count('raft/became-leader') == 1"],
-      hi: ['client:c1'],
+      highlight: ['client:c1'],
       say: 'There was no election, and c1 never had to wait. PreVote has a second half: a store that has just heard from its leader refuses pre-votes.',
     },
   ],

@@ -25,7 +25,7 @@ export const removed = defineScene({
       within: '10s',
       bind: { $epoch: "region('r1').confVer" },
       expect: ["leader('r1') == 's1'", "store('s4').regions.length == 0"],
-      hi: ['store:s1', 'store:s2', 'store:s3'],
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       say: 'Region 1 has replicas on S1, S2 and S3, and S1 is the leader. S4 is empty.',
     },
     {
@@ -33,7 +33,7 @@ export const removed = defineScene({
       do: ['isolate s3', 'operator add transfer-peer r1 s3 s4'],
       until: "peer('s4') != null",
       within: '10s',
-      hi: ['store:s3', 'store:s4', 'pd'],
+      highlight: ['store:s3', 'store:s4', 'pd'],
       say: 'S3 is cut off. We ask PD to move its replica to S4, which starts as a learner.',
     },
     {
@@ -42,7 +42,7 @@ export const removed = defineScene({
         "seen('raftstore/region-changed', e => e.node == 's1' && e.to.peers.some(p => p.role == 'IncomingVoter'))",
       within: '20s',
       expect: ["seen('raft/snapshot-restored', e => e.node == 's4')"],
-      hi: ['store:s1', 'store:s2', 'store:s4'],
+      highlight: ['store:s1', 'store:s2', 'store:s4'],
       say: 'S4 has caught up. One log entry adds S4 and removes S3. Until that change is complete, each decision needs a majority of the old three and of the new three.',
     },
     {
@@ -56,7 +56,7 @@ export const removed = defineScene({
         "store('s3').regions.includes(1)",
         '$now > $epoch',
       ],
-      hi: ['store:s3'],
+      highlight: ['store:s3'],
       say: 'S3 is no longer a member: the Region’s conf_ver went from {{$epoch}} to {{$now}}. S3 cannot know that. It hears no leader and asks for votes, but no store hears it.',
     },
     {
@@ -81,7 +81,7 @@ export const removed = defineScene({
       within: '10s',
       bind: { $why: "first('raftstore/peer-destroyed').reason" },
       expect: ["$why == 'told'"],
-      hi: ['store:s3'],
+      highlight: ['store:s3'],
       title: 'The news that it was removed.',
       say: 'The network is whole again. S3 still asks for votes, with its old epoch. Instead of a vote it gets a tombstone message: it was removed. So S3 deletes its replica.',
     },
@@ -96,7 +96,7 @@ export const removed = defineScene({
         "region('r1').term == $term",
         "store('s3').regions.length == 0",
       ],
-      hi: ['store:s1'],
+      highlight: ['store:s1'],
       say: 'S1 is still the leader in term {{$term}}. S3 keeps a tombstone, so that a late message cannot bring its replica back to life.',
     },
   ],

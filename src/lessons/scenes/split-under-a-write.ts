@@ -21,7 +21,7 @@ export const splitUnderAWrite = defineScene({
       within: '10s',
       bind: { $version: "region('r1').version" },
       expect: ["leader('r1') == 's1'", "client('c1').cached.length == 1"],
-      hi: ['client:c1', 'region:r1'],
+      highlight: ['client:c1', 'region:r1'],
       say: 'One Region holds ann and zoe. c1 has cached that S1 is its leader and that its epoch has version {{$version}}.',
     },
     {
@@ -30,7 +30,7 @@ export const splitUnderAWrite = defineScene({
       until: "messages().some(m => m.from == 'c1' && m.to == 's1')",
       within: '2s',
       expect: ['!op(3).ended'],
-      hi: ['link:c1-s1', 'client:c1'],
+      highlight: ['link:c1-s1', 'client:c1'],
       say: 'c1 writes ann again. The request names Region 1, version {{$version}}. We hold it on the wire.',
     },
     {
@@ -45,7 +45,7 @@ export const splitUnderAWrite = defineScene({
         $cut: 'now',
       },
       expect: ["key('ann').region == $new", "key('zoe').region == 1", '$now == $version + 1'],
-      hi: ['region:r1', 'region:r{{$new}}'],
+      highlight: ['region:r1', 'region:r{{$new}}'],
       say: 'Meanwhile the Region is split at m on all three stores. ann now belongs to Region {{$new}}, and both Regions have version {{$now}}.',
     },
     {
@@ -75,7 +75,7 @@ export const splitUnderAWrite = defineScene({
         "last('raftstore/request-refused').node == 's1'",
         "last('raftstore/request-refused').error.currentRegions.length == 2",
       ],
-      hi: ['store:s1', 'client:c1'],
+      highlight: ['store:s1', 'client:c1'],
       title: 'No.',
       say: 'The request arrives. S1 is the leader of both Regions and still rejects it: {{$error}}. Otherwise a write could end up in the log of the wrong Region.',
     },
@@ -87,7 +87,7 @@ export const splitUnderAWrite = defineScene({
         "client('c1').cached.some(r => r.region == $new)",
         "!seen('pd/region-answered', e => e.t > $cut)",
       ],
-      hi: ['client:c1'],
+      highlight: ['client:c1'],
       say: 'The rejection contains both Regions. c1 caches them in place of the old one, without asking PD.',
     },
     {
@@ -96,7 +96,7 @@ export const splitUnderAWrite = defineScene({
       within: '5s',
       bind: { $attempts: 'op(3).attempts', $value: "key('ann').value" },
       expect: ['op(3).ok', "$value == '2'", "key('ann').region == $new"],
-      hi: ['client:c1', 'region:r{{$new}}'],
+      highlight: ['client:c1', 'region:r{{$new}}'],
       say: 'c1 sends the same write to Region {{$new}}, and ann is {{$value}}. It took {{$attempts}} attempts, and the program that wrote ann noticed nothing.',
     },
   ],

@@ -15,7 +15,7 @@ export const splitVote = defineScene({
       id: 'aligned',
       until: '300ms',
       expect: ["leader('r1') == null"],
-      hi: ['timer:s1', 'timer:s2', 'timer:s3'],
+      highlight: ['timer:s1', 'timer:s2', 'timer:s3'],
       say: 'There is no leader, and all three stores wait equally long. That is rare in practice; here we set the timers that way.',
     },
     {
@@ -24,14 +24,14 @@ export const splitVote = defineScene({
       within: '5s',
       bind: { $term: "region('r1').term" },
       expect: ['stores().every(s => peer(s.id).vote == s.id)'],
-      hi: ['store:s1', 'store:s2', 'store:s3'],
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       say: 'All three ask for votes at once. Each raises its term to {{$term}} and votes for itself. A store has only one vote per term.',
     },
     {
       id: 'requests',
       until: '22ms',
       expect: ["messages().filter(m => m.kind == 'vote').length == 6"],
-      hi: ['message:vote'],
+      highlight: ['message:vote'],
       say: 'Six vote requests cross. Each one reaches a store that has already voted for itself in this term.',
     },
     {
@@ -39,7 +39,7 @@ export const splitVote = defineScene({
       until: "messages().filter(m => m.kind == 'vote-answer').length >= 5",
       within: '1s',
       expect: ["count('raft/voted', e => e.granted && e.term == $term) == 0"],
-      hi: ['message:vote-answer'],
+      highlight: ['message:vote-answer'],
       say: 'So every answer is no.',
     },
     {
@@ -79,7 +79,7 @@ export const splitVote = defineScene({
       within: '5s',
       bind: { $next: "peer('s2').term" },
       expect: ["['s1', 's3'].every(s => peer(s).term == $term)"],
-      hi: ['timer:s2', 'store:s2'],
+      highlight: ['timer:s2', 'store:s2'],
       say: 'The stores wait and try again, and the next attempt is term {{$next}}. Each of them could vote for itself once more.',
     },
     {
@@ -102,7 +102,7 @@ export const splitVote = defineScene({
       within: '5s',
       bind: { $leader: "leader('r1')" },
       expect: ["region('r1').term == $next", "leaders('r1').length == 1"],
-      hi: ['store:{{$leader}}'],
+      highlight: ['store:{{$leader}}'],
       title: 'Chance does.',
       say: 'Each store drew a new random timeout. {{$leader}} asked while the others still waited, and is the leader in term {{$next}}.',
     },

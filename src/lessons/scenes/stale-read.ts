@@ -18,14 +18,14 @@ export const staleRead = defineScene({
       within: '10s',
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
-      hi: ['store:{{$old}}', 'client:c1'],
+      highlight: ['store:{{$old}}', 'client:c1'],
       say: '{{$old}} is the leader in term {{$term}}, x is 1, and every rule holds.',
     },
     {
       id: 'broken',
       do: ['mutate raftstore/lease-valid on'],
       until: '50ms',
-      hi: ['store:{{$old}}'],
+      highlight: ['store:{{$old}}'],
       say: 'Now we break one rule on every store: a leader no longer checks whether its lease is valid. It answers reads for as long as it thinks it is the leader.',
     },
     {
@@ -35,7 +35,7 @@ export const staleRead = defineScene({
       within: '5s',
       bind: { $new: "leaders('r1').find(l => l != $old)", $next: "region('r1').term" },
       expect: ["peer($old).role == 'leader'"],
-      hi: ['store:{{$old}}', 'store:{{$new}}'],
+      highlight: ['store:{{$old}}', 'store:{{$new}}'],
       say: '{{$old}} and c1 are cut off, and the others elect {{$new}} in term {{$next}}. Two stores think they are the leader. That alone does no harm.',
     },
     {
@@ -44,7 +44,7 @@ export const staleRead = defineScene({
       until: 'op(2).ended',
       within: '5s',
       expect: ['op(2).ok'],
-      hi: ['client:c2', 'store:{{$new}}'],
+      highlight: ['client:c2', 'store:{{$new}}'],
       say: 'c2 writes x = 2 through {{$new}} and gets its confirmation.',
     },
     {
@@ -53,7 +53,7 @@ export const staleRead = defineScene({
       until: 'op(3).ended',
       within: '5s',
       expect: ["op(3).value == '1'"],
-      hi: ['client:c1', 'store:{{$old}}'],
+      highlight: ['client:c1', 'store:{{$old}}'],
       title: 'Without a lease, a leader can return old data.',
       say: 'c1 asks {{$old}} and gets 1. The write of 2 had ended before this read began, so 1 was out of date. The lease prevents exactly that.',
     },

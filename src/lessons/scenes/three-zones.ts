@@ -51,7 +51,7 @@ export const threeZones = defineScene({
         "link('s1', 's3').latency == 20",
         "link('s1', 's5').latency == 80",
       ],
-      hi: ['store:s1', 'store:s2', 'store:s3'],
+      highlight: ['store:s1', 'store:s2', 'store:s3'],
       say: 'Five stores in three places. S1 and S2 are side by side, S3 and S4 are 20 ms away, S5 is 80 ms from all others. Two of three replicas share one place.',
     },
     {
@@ -70,7 +70,7 @@ export const threeZones = defineScene({
         $to: "'s' + last('pd/operator-created').operator.reason.to",
       },
       expect: ["operators().every(o => o.desc == 'move-to-better-location')", "$to == 's5'"],
-      hi: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
+      highlight: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
       say: 'PD did not know that. Labels now tell it which store is in which zone, and PD orders a move at once: from {{$from}} to {{$to}}, whose zone has no replica.',
     },
     {
@@ -82,7 +82,7 @@ export const threeZones = defineScene({
         "leader('r1') == 's1'",
         "region('r1').stores.every(s => ['s1', 's3', 's5'].includes(s))",
       ],
-      hi: ['store:s1', 'store:s3', 'store:s5'],
+      highlight: ['store:s1', 'store:s3', 'store:s5'],
       say: 'Each zone now has one replica: on S1, S3 and S5. No zone holds a majority, so the Region survives the loss of any one zone.',
     },
     {
@@ -106,7 +106,7 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $near: COMMITTED_AFTER },
       expect: ['op(2).ok', '$near >= 40 && $near < 80'],
-      hi: ['link:s1-s3', 'store:s1'],
+      highlight: ['link:s1-s3', 'store:s1'],
       title: 'About {{$near}} ms.',
       say: 'A write is committed {{$near}} ms after S1 took it: 20 ms to zone z2, a disk write, 20 ms back. S1 and S3 are a majority, so S1 does not wait for S5.',
     },
@@ -117,7 +117,7 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $far: COMMITTED_AFTER },
       expect: ['op(3).ok', "leader('r1') == 's1'", '$far >= 160'],
-      hi: ['link:s1-s5', 'store:s3', 'store:s4'],
+      highlight: ['link:s1-s5', 'store:s3', 'store:s4'],
       say: 'Zone z2 loses power. S1 stays the leader, but writes are slower: the nearest other replica is now 80 ms away, and a write takes {{$far}} ms.',
     },
     {
@@ -125,7 +125,7 @@ export const threeZones = defineScene({
       do: ['restart s3', 'restart s4'],
       until: "store('s3').up && peer('s3').persisted == region('r1').lastIndex",
       within: '20s',
-      hi: ['store:s3', 'log:s3'],
+      highlight: ['store:s3', 'log:s3'],
       say: 'Zone z2 has power again, and S3 gets the entries that it missed.',
     },
     {
@@ -135,7 +135,7 @@ export const threeZones = defineScene({
       within: '10s',
       bind: { $again: COMMITTED_AFTER },
       expect: ['op(4).ok', '$again >= 40 && $again < 80'],
-      hi: ['link:s1-s3', 'store:s1'],
+      highlight: ['link:s1-s3', 'store:s1'],
       say: 'A write takes {{$again}} ms. Replication costs a round trip to the nearest other zone, not to the farthest.',
     },
   ],

@@ -18,7 +18,7 @@ export const twoOfThreeLost = defineScene({
       within: '10s',
       bind: { $entry: "region('r1').commit", $term: "region('r1').term" },
       expect: ['op(1).ok', "leader('r1') == 's1'"],
-      hi: ['store:s1', 'entry:{{$entry}}'],
+      highlight: ['store:s1', 'entry:{{$entry}}'],
       say: 'Three stores, three replicas. S1 is the leader in term {{$term}}, and ann is on all three disks.',
     },
     {
@@ -28,7 +28,7 @@ export const twoOfThreeLost = defineScene({
       within: '2s',
       bind: { $new: "peer('s1').persisted" },
       expect: ["peer('s1').commit == $entry", '!op(2).ended', "leader('r1') == 's1'"],
-      hi: ['store:s2', 'store:s3', 'entry:{{$new}}'],
+      highlight: ['store:s2', 'store:s3', 'entry:{{$new}}'],
       say: 'S2 and S3 lose power. S1 still accepts a write, but entry {{$new}} is on only one disk of three, so S1 cannot commit it.',
     },
     {
@@ -50,7 +50,7 @@ export const twoOfThreeLost = defineScene({
       until: "leader('r1') == null",
       within: '5s',
       expect: ["store('s1').up", "key('ann').value == '1'", '!op(2).ok'],
-      hi: ['store:s1', 'region:r1'],
+      highlight: ['store:s1', 'region:r1'],
       title: 'No.',
       say: 'No majority answers, so S1 steps down. The Region is unavailable: all its data is still there, but no store may serve it.',
     },
@@ -65,7 +65,7 @@ export const twoOfThreeLost = defineScene({
         "peer('s1').term == $term",
         "count('raft/became-pre-candidate', e => e.node == 's1') > 1",
       ],
-      hi: ['store:s1', 'client:c1'],
+      highlight: ['store:s1', 'client:c1'],
       say: 'S1 keeps asking whether it could win, and its term stays {{$term}}. c1 gets no answer, because no answer is better than an old value.',
     },
     {
@@ -75,7 +75,7 @@ export const twoOfThreeLost = defineScene({
       within: '20s',
       bind: { $next: "region('r1').term" },
       expect: ["leader('r1') == 's1'", "peer('s2').lastIndex < $new", "!store('s3').up"],
-      hi: ['store:s1', 'store:s2'],
+      highlight: ['store:s1', 'store:s2'],
       say: 'S2 is back, and two of three are a majority. Only S1 can win term {{$next}}: its log is longer, so S1 would never vote for S2.',
     },
     {
@@ -84,7 +84,7 @@ export const twoOfThreeLost = defineScene({
       within: '20s',
       bind: { $value: 'op(3).value' },
       expect: ["$value == '2'", "op(2).status == 'undetermined'", 'peer("s1").commit >= $new'],
-      hi: ['entry:{{$new}}', 'client:c1'],
+      highlight: ['entry:{{$new}}', 'client:c1'],
       say: 'Entry {{$new}} is committed after all; c1 had only heard “outcome unknown”. Now c1 reads {{$value}}. Nothing was lost, although S3 is still down.',
     },
   ],

@@ -19,7 +19,7 @@ export const txnAsync = defineScene({
       until: 'op(5).ended',
       within: '10s',
       expect: ['op(5).ok', "txn('A').path == 'async'"],
-      hi: ['client:c1', 'lock:ann', 'lock:bob'],
+      highlight: ['client:c1', 'lock:ann', 'lock:bob'],
       say: 'This transfer uses async commit. c1 gets its answer one round trip earlier: as soon as both accounts are locked.',
     },
     {
@@ -28,7 +28,7 @@ export const txnAsync = defineScene({
       until: "!client('c1').up",
       within: '10s',
       expect: ["lock('ann') != null && lock('bob') != null"],
-      hi: ['lock:ann', 'lock:bob'],
+      highlight: ['lock:ann', 'lock:bob'],
       say: 'c1 starts another one. Both accounts are locked, and c1 dies before it hears of it.',
     },
     {
@@ -51,7 +51,7 @@ export const txnAsync = defineScene({
       do: ['c2: begin as C', 'c2: get ann', 'c2: get bob'],
       until: "lock('ann') == null && lock('bob') == null",
       within: '15s',
-      hi: ['client:c2', 'txn:B'],
+      highlight: ['client:c2', 'txn:B'],
       title: 'It is finished.',
       say: 'c2 waited until ann’s lock had expired. That lock lists all other keys. c2 asked them, found every lock in place, and committed for c1.',
     },

@@ -19,7 +19,7 @@ export const txnClientDies = defineScene({
       until:
         "!client('c1').up && lock('ann') != null && lock('ann').expired && lock('bob').expired",
       within: '10s',
-      hi: ['client:c1', 'lock:ann', 'lock:bob'],
+      highlight: ['client:c1', 'lock:ann', 'lock:bob'],
       say: 'c1 has locked both accounts. Then it dies, and its locks stay behind. Nobody renews them, so after three seconds they have expired.',
     },
     {
@@ -48,7 +48,7 @@ export const txnClientDies = defineScene({
       until: "lock('ann') == null && lock('bob') == null",
       within: '10s',
       expect: ["['ann', 'bob'].every(k => versions(k).at(0).value == '100')"],
-      hi: ['client:c2', 'key:ann'],
+      highlight: ['client:c2', 'key:ann'],
       title: 'It is undone.',
       say: 'c2 asked ann: not committed, and the lock has expired. So c2 removed both locks, and all 200 are still there.',
     },
@@ -58,7 +58,7 @@ export const txnClientDies = defineScene({
       until: "!client('c1').up",
       within: '10s',
       expect: ["versions('ann').at(0).value == '70'", "lock('bob') != null"],
-      hi: ['key:ann', 'lock:bob'],
+      highlight: ['key:ann', 'lock:bob'],
       say: 'c1 is back and tries again. This time it dies a moment later: ann is committed, and bob is still locked.',
     },
     {
@@ -81,7 +81,7 @@ export const txnClientDies = defineScene({
       until: "lock('bob') == null",
       within: '10s',
       expect: ["versions('bob').at(0).value == '130'"],
-      hi: ['client:c2', 'key:bob'],
+      highlight: ['client:c2', 'key:bob'],
       title: 'c2 finishes it.',
       say: 'The lock on bob says “ask ann”, and ann is committed. So c2 commits bob, for a client that will never come back.',
     },

@@ -18,7 +18,7 @@ export const txnSplit = defineScene({
       do: ['hold kv-commit from c1', 'c1: move 30 ann bob'],
       until: "txn('A').phase == 'committing'",
       within: '10s',
-      hi: ['lock:ann', 'txn:A'],
+      highlight: ['lock:ann', 'txn:A'],
       say: 'Both accounts are locked, and the commit of ann is on its way. We hold it on the wire.',
     },
     {
@@ -28,7 +28,7 @@ export const txnSplit = defineScene({
       within: '5s',
       bind: { $now: "lock('ann').region" },
       expect: ['$now != null && $now != $left'],
-      hi: ['key:ann'],
+      highlight: ['key:ann'],
       say: 'Meanwhile ann’s Region splits. Her account, with its lock, belongs to Region {{$now}} now. Nothing was copied.',
     },
     {
@@ -50,7 +50,7 @@ export const txnSplit = defineScene({
       until: 'op(5).ended',
       within: '10s',
       expect: ["seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')"],
-      hi: ['client:c1', 'key:ann'],
+      highlight: ['client:c1', 'key:ann'],
       title: 'c1 asks again.',
       say: 'The store refuses the old address and sends the new Regions along. c1 sends the commit there, and the transfer is done.',
     },

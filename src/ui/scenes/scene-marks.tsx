@@ -72,8 +72,10 @@ export function ruleOf(ref: string): string {
 }
 
 export function SceneMarks() {
-  const hi = useScene((state) =>
-    state.phase === 'standing' ? (state.steps.at(-1)?.hi ?? null) : null,
+  const highlight = useScene((state) =>
+    state.phase === 'standing' ? (state.steps.at(-1)?.highlight ?? null) : null,
   );
-  return hi === null ? null : <style>{`@layer fits { ${hi.map(ruleOf).join(' ')} }`}</style>;
+  return highlight === null ? null : (
+    <style>{`@layer fits { ${highlight.map(ruleOf).join(' ')} }`}</style>
+  );
 }
