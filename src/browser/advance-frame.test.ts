@@ -78,7 +78,8 @@ test('what time is moved towards stops it directly after the input that meets it
     if (typeof goal === 'string') throw new Error(goal);
     const pumped = { conductor, playback: null, underWay, judging: new Judging(), goal };
     while (!(await pump(pumped)));
-    return [goal.outcome.why, conductor.now, conductor.hash()];
+    const answer = goal.answer(0);
+    return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
   };
   let wall = 0;
   const atOnce = new Lab({ loom: 'test', build: '' });

@@ -24,11 +24,7 @@ export class WatchedCondition {
   settle(): boolean {
     const at = this.#lab.now();
     if (!this.goal.lookAt(this.#lab.conductor.now)) return false;
-    const { why } = this.goal.outcome;
-    must(
-      this.#resolve,
-      'a waiting caller',
-    )(why === null ? { met: true, at } : { met: false, at, why });
+    must(this.#resolve, 'a waiting caller')(this.goal.answer(at));
     return true;
   }
 

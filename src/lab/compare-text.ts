@@ -9,6 +9,7 @@ export const WAYS: Readonly<Record<CommitPath, string>> = {
   async: 'Async commit',
   '1pc': 'One-phase commit',
 };
+export const SHORT_WAYS: typeof WAYS = { '2pc': 'Two-phase', async: 'Async', '1pc': 'One-phase' };
 
 /** Requests that are sent at the same moment, in the order of these moments. */
 export function tripsOf({ calls }: ComparedWay): Call[][] {

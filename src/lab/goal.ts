@@ -7,11 +7,10 @@ import type { Expression, Vocabulary } from '../base/expression.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { duration } from '../projections/words/format.ts';
 import { durationOf } from './line-args.ts';
+import type { UntilAnswer } from './page-api.ts';
 
 /** How long a condition may wait where nothing is said. */
 export const WITHIN: Micros = 30_000_000;
-/** How an answer begins when the time was over. */
-export const LATE = 'This did not happen within';
 /** So much time may pass at a time: a day. */
 export const WITHIN_MAX: Micros = 86_400_000_000;
 
@@ -42,6 +41,7 @@ export class Goal {
   /** Null: it holds. */
   #why: string | null = null;
   #settled = false;
+  #timedOut = false;
 
   constructor(
     expression: Expression,
@@ -65,7 +65,10 @@ export class Goal {
 
   /** After a stretch of time that ended at `now`: the same, and it is given up where its time is over. */
   lookAt(now: Micros): boolean {
-    if (!this.look() && now >= this.limit) this.end(`${LATE} ${duration(this.#within)}.`);
+    if (!this.look() && now >= this.limit) {
+      this.#timedOut = true;
+      this.end(`This did not happen within ${duration(this.#within)}.`);
+    }
     return this.#settled;
   }
 
@@ -76,9 +79,15 @@ export class Goal {
     this.#why = why;
   }
 
-  /** `why` is null where it holds. */
-  get outcome(): { readonly settled: boolean; readonly why: string | null } {
-    return { settled: this.#settled, why: this.#why };
+  /** What the caller gets once it is settled. `at` is in milliseconds. */
+  answer(at: number): UntilAnswer {
+    if (this.#why === null) return { met: true, at };
+    return {
+      met: false,
+      at,
+      why: this.#why,
+      ...(this.#timedOut && { timedOutAfter: this.#within / 1000 }),
+    };
   }
 }
 

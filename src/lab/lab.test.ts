@@ -182,6 +182,7 @@ describe('answers', () => {
     expect(await lab.until("store('s1').status == 'down'", { within: 1500 })).toEqual({
       met: false,
       at: 1500,
+      timedOutAfter: 1500,
       why: expect.stringMatching(/within 1\.5\ss/) as string,
     });
     expect(lab.now()).toBe(1500);

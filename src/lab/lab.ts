@@ -343,8 +343,7 @@ export class Lab {
       if (this.#cancelled === cancelled) await this.serve(() => this.#slice(goal));
       else goal.end('You stopped waiting.');
     }
-    const { why } = goal.outcome;
-    return why === null ? { met: true, at: this.now() } : { met: false, at: this.now(), why };
+    return goal.answer(this.now());
   }
 
   /** Some inputs, one at a time. */

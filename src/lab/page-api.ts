@@ -103,7 +103,13 @@ export type RunAnswer =
 
 export type UntilAnswer =
   | { readonly met: true; readonly at: number }
-  | { readonly met: false; readonly at: number; readonly why: string };
+  | {
+      readonly met: false;
+      readonly at: number;
+      readonly why: string;
+      /** Milliseconds; only if its time ran out. */
+      readonly timedOutAfter?: number;
+    };
 
 export interface EventsAnswer {
   readonly first: number;

@@ -58,9 +58,9 @@ const SAME: Readonly<Record<string, string>> = {
 
 /** The first word of its line: `put`, `kill`. */
 function verbWord(command: Command): string {
-  const [word = ''] = printCommand(command)
-    .replace(/^c\d+: /, '')
-    .split(' ');
+  // Only the first client's lines start with their verb.
+  const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
+  const [word = ''] = line.split(' ');
   return SAME[word] ?? word;
 }
 

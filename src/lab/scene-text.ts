@@ -8,7 +8,10 @@ import { problemWords, readScene } from './scene-reader.ts';
 /** Ten times our longest scene. Some texts keep the parser busy for long, and the page waits for it. */
 const LONGEST = 60_000;
 
-type SceneTextRead = Read<{ readonly scene: Scene }>;
+type SceneTextRead = Read<{ readonly scene: Scene }> & {
+  /** Of a refusal that has a place: its line, and the reason without the place. */
+  readonly mistake?: { readonly line: number; readonly message: string };
+};
 
 /** Reads a scene's text. Never throws for what is in it. */
 export function readSceneText(text: string): SceneTextRead {
@@ -61,19 +64,22 @@ function readDocument(text: string): SceneTextRead {
     const parsers = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
     const known = MISTAKES.find(([code, says]) => code === error.code && says.test(first));
     const what = known?.[2] ?? `${parsers}. A scene must be valid YAML or JSON.`;
-    return refuse(`${placeWords(lines, error.pos[0])}: ${what}`);
+    return refuseAt(lines.linePos(error.pos[0]), what);
   }
   const alias = aliasIn(document);
   if (alias !== null)
-    return refuse(
-      `${placeWords(lines, alias)}: A scene cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.`,
+    return refuseAt(
+      lines.linePos(alias),
+      'A scene cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.',
     );
   const data: unknown = document.toJS();
   const read = readScene(data);
   if (read.ok) return read;
   const place = offsetOf(document, read.problem.path);
   const words = problemWords(read.problem, data);
-  return refuse(place === null ? words : `${placeWords(lines, place)}: ${words}`);
+  return place === null
+    ? refuse(words)
+    : refuseAt(lines.linePos(place), read.problem.message, words);
 }
 
 /** The scene as its author would write it: without what may be left out. */
@@ -116,7 +122,10 @@ function offsetOf(document: Document.Parsed, path: ScenePath): number | null {
   return null;
 }
 
-function placeWords(lines: LineCounter, offset: number): string {
-  const { line, col } = lines.linePos(offset);
-  return `Line ${line}, column ${col}`;
+function refuseAt(
+  { line, col }: { line: number; col: number },
+  message: string,
+  withPath = message,
+): SceneTextRead {
+  return { ...refuse(`Line ${line}, column ${col}: ${withPath}`), mistake: { line, message } };
 }

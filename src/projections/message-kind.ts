@@ -199,7 +199,7 @@ function callLabel(request: RawRequest): string {
 }
 
 /** TiKV's name of what stands against the request; null where it was carried out. */
-function refusalOf({ result }: KvResponse | TxnKvResponse): string | null {
+export function refusalOf({ result }: KvResponse | TxnKvResponse): string | null {
   if (!result.ok) return result.error.type;
   const { response } = result;
   return response.type === 'refused' ? (response.errors[0]?.kind ?? 'refused') : null;

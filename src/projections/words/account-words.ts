@@ -189,19 +189,24 @@ export type Tone = 'quiet' | 'plain' | 'lock' | 'wait' | 'commit' | 'fault';
 export function tellerWords(
   bank: Bank,
   teller: Teller,
-): { readonly words: string; readonly tone: Tone } {
+): {
+  readonly words: string;
+  readonly tone: Tone;
+  /** The words are about a read, not about a transaction. */
+  readonly isRead?: true;
+} {
   const { deadSince, txn, op } = teller;
   if (deadSince !== null) return { words: `since ${clock(deadSince)}`, tone: 'fault' };
   const name = txn === null ? '' : letterOf(txn);
   if (op !== null && (op.request.type === 'read' || op.request.type === 'txn-get')) {
     const keys = op.request.type === 'read' ? op.request.keys : [op.request.key];
-    return { words: `reads ${keysWord(keys)}`, tone: 'plain' };
+    return { words: `reads ${keysWord(keys)}`, tone: 'plain', isRead: true };
   }
   if (op === null && teller.got.length > 0 && (txn === null || lockedKeys(txn).length === 0)) {
     const values = teller.got.map(([key, value], _, all) =>
       all.length === 1 ? `${shown(key)} = ${shown(value)}` : shown(value),
     );
-    return { words: `read ${listed(values)}`, tone: 'plain' };
+    return { words: `read ${listed(values)}`, tone: 'plain', isRead: true };
   }
   if (txn === null) return { words: 'ready', tone: 'quiet' };
   if (txn.phase === 'undetermined') return { words: `${name}: outcome unknown`, tone: 'plain' };

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { flightsOf } from '../../projections/flights.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
+import { refusalOf } from '../../projections/message-kind.ts';
 import type { Flight } from '../../projections/messages.ts';
 import { letterOf } from '../../projections/words/account-words.ts';
 import { shown } from '../../projections/words/format.ts';
@@ -103,8 +104,9 @@ function requestTraits(world: World, request: TxnRequest, keys: readonly Bytes[]
   return { letter, word: `${does} ${name}`.trim(), tone };
 }
 
-function answerTraits({ sign, label }: Flight) {
+function answerTraits({ sign, message }: Flight) {
+  const locked = message.type === 'txn-response' && refusalOf(message) === 'KeyIsLocked';
   const refused = sign === '−';
-  const word = label.includes('KeyIsLocked') ? 'it is locked' : refused ? 'refused' : 'answer';
+  const word = locked ? 'it is locked' : refused ? 'refused' : 'answer';
   return { letter: '', word, tone: refused ? ('fa' as const) : ('muted' as const) };
 }

@@ -1,7 +1,7 @@
 // One transfer, committed in three ways, over the stage: fewer round trips, and more to look at when the client dies.
 
 import { useRef, useState } from 'react';
-import { roundTrips, WAYS } from '../../lab/compare-text.ts';
+import { roundTrips, WAYS, SHORT_WAYS } from '../../lab/compare-text.ts';
 import type { ComparedWay, Comparison } from '../../lab/compare.ts';
 import { duration, plural } from '../../projections/words/format.ts';
 import { Button } from '../chart/button.tsx';
@@ -94,7 +94,7 @@ function Counts({ way, latency }: { way: ComparedWay; latency: number }) {
       <p className="compare-trips">
         <strong>{trips}</strong>
         <span>
-          <b>{plural(trips, 'round trip').replace(/^\d+ /, '')}</b>
+          <b>{trips === 1 ? 'round trip' : 'round trips'}</b>
           until c1 {answeredAt === null ? 'would hear' : 'hears'} yes
         </span>
       </p>
@@ -160,7 +160,7 @@ function PhoneView({ comparison, width }: { comparison: Comparison; width: numbe
         {ways.map((way, i) => (
           <button key={way.path} type="button" aria-pressed={i === place} onClick={() => show(i)}>
             <strong>{roundTrips(way)}</strong>
-            {WAYS[way.path].replace(' commit', '')}
+            {SHORT_WAYS[way.path]}
           </button>
         ))}
         <Button look="bare" icon="close" aria-label="Close" onClick={closeComparison} />

@@ -84,7 +84,6 @@ const LETTER = 7.8;
 
 /** Names may reach a little out of the picture, where nothing else is. */
 function fitting(name: string, room: number): string {
-  if (room < 60 && name.includes(', ')) return 'both';
   return clipped(name, Math.floor((room + 20) / LETTER));
 }
 

@@ -76,6 +76,7 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
     store: replica.store,
     name: nodeName(replica.store),
     word: alive ? wordOf(world, replica) : 'down',
+    shortWord: alive ? wordOf(world, replica, true) : 'down',
     under: alive ? `commit ${commas(replica.commit)}` : 'disk only',
     leads: leads?.store === replica.store,
     down: !alive,
@@ -92,8 +93,9 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
   };
 }
 
-function wordOf(world: World, replica: Replica): string {
+function wordOf(world: World, replica: Replica, short = false): string {
   if (world.nodes[replica.store]?.status === 'paused') return 'paused';
+  if (short && replica.role === 'pre-candidate') return 'pre-cand.';
   return replica.role === 'follower' ? memberWord(replica) : replica.role;
 }
 

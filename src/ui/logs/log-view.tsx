@@ -149,7 +149,7 @@ const Row = memo(function Row({
         x={layout.nameX + 29}
         y={top + 14}
       >
-        {wide ? row.word : row.word.replace('pre-candidate', 'pre-cand.')}
+        {wide ? row.word : row.shortWord}
       </text>
       <text className="log-word" x={layout.nameX} y={top + 30}>
         {row.under}

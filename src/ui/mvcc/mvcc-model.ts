@@ -5,12 +5,12 @@ import { textOf, type Bytes } from '../../base/bytes.ts';
 import {
   isBare,
   newestValue,
-  ordinalOf,
   valueOf,
   versionsOn,
   type KeyVersions,
   type LockRow,
   type WriteRow,
+  placeOf,
 } from '../../projections/mvcc.ts';
 import { leaderOfKey, storeOfKey, versionsNow } from '../../projections/key-home.ts';
 import { lifeLeft, noVersionsWords, readWords } from '../../projections/words/versions-text.ts';
@@ -185,9 +185,8 @@ function marksOf(world: World, { lock, writes }: KeyVersions): MarkModel[] {
 
 /** A timestamp's position among those that PD has issued, or a half for one in between. */
 function numberOf(world: World, ts: PlainTs): number | null {
-  const word = ordinalOf(world.transactions, ts);
-  if (word === null || ts === 'max') return null;
-  return word.endsWith('+') ? Number(word.slice(0, -1)) + 0.5 : Number(word);
+  const place = placeOf(world.transactions, ts);
+  return place === null || Number.isInteger(place) ? place : Math.floor(place) + 0.5;
 }
 
 /** A little before the first mark, a little after the last. */

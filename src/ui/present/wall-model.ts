@@ -125,8 +125,8 @@ export function footOf(world: World, { cards }: CardsModel) {
 }
 
 /** What follows a client's name in one line. Nobody is invited to act: a wall and paper have no buttons. */
-export function afterName({ dead, tone, words }: TellerModel): string {
+export function afterName({ dead, tone, words, isRead }: TellerModel): string {
   if (dead) return ' is dead';
   if (tone === 'quiet') return ' is ready';
-  return /^reads? /.test(words) ? ` ${words}` : `: transaction ${words}`;
+  return isRead ? ` ${words}` : `: transaction ${words}`;
 }

@@ -124,7 +124,9 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
     /** The oldest synced write under way. */
     writing: write && alive ? { from: write.startedAt, to: write.durableAt } : null,
     /** Of a store that is down: what its disk holds. */
-    diskLines: alive ? [] : diskLines(node, replica),
+    diskLines: alive ? [] : diskLines(node, replica, false),
+    shortDiskLines: alive ? [] : diskLines(node, replica, true),
+    regionExists: world.regions[region] !== undefined,
   };
 }
 
@@ -179,14 +181,12 @@ function noteOf(replica: Replica | null): string | null {
   return `voted for ${nodeName(replica.votedFor)}`;
 }
 
-function diskLines(node: NodeState, replica: Replica | null): string[] {
-  if (node.status === 'destroyed') return ['its disk is gone'];
+function diskLines(node: NodeState, replica: Replica | null, short: boolean): string[] {
+  if (node.status === 'destroyed') return [short ? 'disk gone' : 'its disk is gone'];
   if (node.panic !== null) return ['stopped by a bug in Loom', 'its disk is intact'];
   if (replica === null) return ['no replica here', 'memory is gone'];
-  return [
-    `disk: term ${commas(replica.disk.term)}, log to ${commas(replica.disk.lastIndex)}`,
-    'memory is gone',
-  ];
+  const what = short ? '' : `term ${commas(replica.disk.term)}, log `;
+  return [`disk: ${what}to ${commas(replica.disk.lastIndex)}`, 'memory is gone'];
 }
 
 function cardSays(card: ReturnType<typeof cardOf>, replica: Replica | null): string {

@@ -137,7 +137,7 @@ function LastLine({ card, ...props }: LineProps & { card: StoreCardModel }) {
   const { at, width } = props;
   if (card.votes !== null) return <Votes votes={card.votes} {...props} />;
   if (card.look === 'starting') {
-    const text = card.word.startsWith('starting') ? 'no Region yet' : 'has no Region';
+    const text = card.regionExists ? 'has no Region' : 'no Region yet';
     return <Small x={at.pad} y={at.lastY} text={text} />;
   }
   if (card.installing !== null && width >= 180)
@@ -240,7 +240,7 @@ function DownFace({ card, box, size }: FaceProps) {
       <Small
         x={x}
         y={size === 'large' ? 59 : at.termY}
-        text={tight || size === 'middle' ? shortDisk(first) : (first ?? '')}
+        text={(tight || size === 'middle' ? card.shortDiskLines[0] : first) ?? ''}
       />
       {size !== 'tiny' && second !== undefined && !tight && (
         <Small x={x} y={size === 'large' ? 75 : at.lastY} text={second} />
@@ -248,10 +248,6 @@ function DownFace({ card, box, size }: FaceProps) {
     </>
   );
 }
-
-/** `disk: term 6, log to 11` → `disk: to 11` */
-const shortDisk = (line: string | undefined): string =>
-  (line ?? '').replace(/term [\d,]+, log /, '').replace('its disk is gone', 'disk gone');
 
 function Bars({ box, size }: { box: Box; size: CardSize }) {
   const height = size === 'large' ? 20 : 14;

@@ -1,9 +1,9 @@
 // Running on to something, and looking back for it: what the viewer looks for, and whether time is on its way there.
 
 import { create } from 'zustand';
+import type { UntilAnswer } from '../../lab/page-api.ts';
 import { expressionFor, interestOf, INTERESTS, type Interest } from '../../projections/interest.ts';
-import { LATE } from '../../lab/goal.ts';
-import { listed } from '../../projections/words/format.ts';
+import { listed, duration } from '../../projections/words/format.ts';
 import type { Live } from '../session/live.ts';
 import { tell } from '../session/viewer-store.ts';
 
@@ -81,14 +81,14 @@ export async function runUntil(
     const answer = await session.until(expression);
     const line = kind === null ? `wait until {${expression}}` : '';
     if (answer.met) return tell(line, kind === null ? 'This is true now, so time is stopped.' : '');
-    return tell(line, kind === null ? answer.why : noneCame(kind, answer.why), true);
+    return tell(line, kind === null ? answer.why : noneCame(kind, answer), true);
   } finally {
     useRunOn.setState({ running: null });
   }
 }
 
-function noneCame(kind: string, why: string): string {
-  if (!why.startsWith(LATE)) return why;
+function noneCame(kind: string, { why, timedOutAfter }: UntilAnswer & { met: false }): string {
+  if (timedOutAfter === undefined) return why;
   const what = kind === 'event' ? 'Nothing notable' : `No ${kind}`;
-  return `${what} happened in the next${why.slice(LATE.length)}`;
+  return `${what} happened in the next ${duration(timedOutAfter * 1000)}.`;
 }

@@ -103,10 +103,7 @@ export function LessonEditor() {
 function wrongIn(text: string): Wrong | null {
   const read = readSceneText(text);
   if (read.ok) return null;
-  const [, line, message] = /^Line (\d+), column \d+: (.*)$/s.exec(read.reason) ?? [];
-  // The line says where it is.
-  const said = (message ?? read.reason).replace(/^[a-z]+(?:\.\w+|\[\d+\](?: \([^)]*\))?)*: /i, '');
-  return { line: Number(line ?? 1), message: said };
+  return read.mistake ?? { line: 1, message: read.reason };
 }
 
 /** How many steps begin before the cursor; at least one. */

@@ -113,7 +113,7 @@ function noteOf(world: World, replica: Replica): string {
   if (!replica.initialized) return 'no data yet';
   if (replica.arriving !== null || replica.installing !== null) return 'snapshot';
   const last = entryAt(replica.log, replica.log.lastIndex);
-  const splits = last?.content.type === 'admin' && last.content.command.includes('plit');
+  const splits = last?.content.type === 'admin' && last.content.command === 'batch-split';
   const log = `log ${commas(replica.log.lastIndex)}${splits ? ', split' : ''}`;
   if (replica.role === 'leader')
     return reachesMajority(world, replica.region, replica.store) ? log : 'no quorum';

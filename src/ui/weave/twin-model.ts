@@ -1,6 +1,7 @@
 // The cells of the Weave as a grid for keyboard and screen reader: which are there, what each says, where the arrows
 // lead. Of very many columns only those around the one in focus are there, and each says its number. Pure.
 
+import { isAlive } from '../../projections/questions.ts';
 import { mapped } from '../../projections/region-map.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
@@ -14,6 +15,7 @@ export interface Place {
 
 export interface TwinCell extends Place {
   readonly says: string;
+  readonly leads: boolean;
   /** From 1, in the order of the keyspace. */
   readonly column: number;
 }
@@ -43,8 +45,9 @@ export function twinModel(
       store,
       cells: sights.flatMap((sight, i) => {
         const says = cellSays(world, sight, store);
+        const leads = isAlive(world, store) && sight.replicas.get(store)?.role === 'leader';
         const column = from + i + 1;
-        return says === null ? [] : [{ store, region: sight.mapped.id, says, column }];
+        return says === null ? [] : [{ store, region: sight.mapped.id, says, leads, column }];
       }),
     })),
   };

@@ -38,7 +38,7 @@ function placesIn(root: Element, region: number): Places {
   }
   for (const cell of root.querySelectorAll<HTMLElement>('.weave-cell')) {
     const [store = '', of] = (cell.dataset['cell'] ?? '').split(' ');
-    const leads = cell.ariaLabel?.includes('leader') ?? false;
+    const leads = cell.dataset['leads'] === 'true';
     if (Number(of) === region) places.set(store, { box: cell.getBoundingClientRect(), leads });
   }
   return places;

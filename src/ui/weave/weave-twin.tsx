@@ -195,6 +195,7 @@ const Cell = memo(function Cell({ cell, style, stop, onFocus }: CellProps) {
       role="gridcell"
       className="weave-cell"
       data-cell={`${store} ${region}`}
+      data-leads={cell.leads}
       data-chosen={chosen}
       aria-selected={chosen}
       aria-colindex={column + 1}
