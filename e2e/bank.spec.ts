@@ -28,7 +28,7 @@ const move = (page: Page) =>
 
 test('one click moves money between two Regions', async ({ page }) => {
   await openBank(page);
-  await expect(headline(page)).toHaveText('Two accounts, 200 in all. Move some of it.');
+  await expect(headline(page)).toHaveText('Two accounts, 200 in all. Move some money.');
   const leaders = await page.evaluate(async () => {
     const { replicas } = await window.lab.state();
     const all = Object.values(replicas).flatMap((own) => Object.values(own));

@@ -1,4 +1,4 @@
-// The voice of what people read on the screen: no sentence may go back to the phrases that we replaced.
+// The voice of what people read, on the screen and in documents: no sentence may go back to the phrases that we replaced.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -18,7 +18,11 @@ const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
   [/\bsomebody\b/i, 'name who it is'],
   [/\b(is|are|was|were) told (that|so)\b/i, 'gets, hears'],
   [/(?<!^|\bthere )\b(is|are|was|were) no (?!(longer|more)\b)/i, 'is not a'],
-  [/\bstands? (still|in|on|there|over|where|alone)\b/i, 'is, is stopped'],
+  [/(?<!-)\bstands?\b/i, 'is, is stopped'],
+  [/\bof it\b/i, 'its, or name the thing'],
+  [/\bstarts the wait\b/i, 'resets the election timer'],
+  [/\btakes no proposal\b/i, 'rejected the proposal'],
+  [/\btouch a store\b/i, 'click a store'],
   [/\btells? the others so\b/i, 'heartbeats keep the others from starting an election'],
   [/\breads? that\b.*\bdoes not exist\b/i, 'c1 read a: not found'],
   [/\bPD wants\b/i, 'PD will'],
@@ -65,5 +69,23 @@ test('no sentence on the screen uses a phrase that we replaced', () => {
       ),
     );
   });
+  expect(found).toEqual([]);
+});
+
+test('no README, guide or help page uses one', () => {
+  const documents = readdirSync(src, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.md'),
+  );
+  const found = [...documents, '../README.md', '../e2e/README.md', '../.ci/README.md'].flatMap(
+    (path) => {
+      const paragraphs = readFileSync(join(src, path), 'utf8').split(/\n[\n|]/);
+      return paragraphs.flatMap((text) =>
+        AVOID.flatMap(([phrase, instead]) => {
+          const used = phrase.exec(text.replace(/\s+/g, ' '));
+          return used === null ? [] : [`${path}: "${used[0]}" (write: ${instead})`];
+        }),
+      );
+    },
+  );
   expect(found).toEqual([]);
 });

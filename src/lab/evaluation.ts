@@ -22,7 +22,7 @@ const PARTS_MAX = 6;
 const LONGEST_VALUE = 80;
 /** Characters and parts of a value. Lists can share their parts: one made in forty steps may be endless when written out. */
 const LARGEST_VALUE = 20_000;
-const TOO_LARGE = `This value has more than ${LARGEST_VALUE} characters. Ask for one part of it, or for its \`length\`.`;
+const TOO_LARGE = `This value has more than ${LARGEST_VALUE} characters. Ask for one of its parts, or for its \`length\`.`;
 
 /** Evaluates a text over a vocabulary. Never throws for bad input. */
 export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {

@@ -51,7 +51,7 @@ const USAGE = `npm run lab -- run FILE|LINK [--expect EXPR] [--break RULE[,RULE]
 npm run lab -- scene NAME|FILE [--json] [--save FILE]
                 plays a scene (a built-in one, or YAML) step by step; --json prints its canonical text instead
 npm run lab -- check NAME|FILE…
-                proves a scene: its steps come about, its questions have answers, its challenge can be solved,
+                proves a scene: its steps succeed, its questions have answers, its challenge can be solved,
                 and neither its wrong ways nor doing nothing solve it
 npm run lab -- grade CHALLENGE FOLDER
                 replays what learners handed in, and writes a table (CSV): who solved it, how, and which runs are equal

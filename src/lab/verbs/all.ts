@@ -53,7 +53,7 @@ const NOT_HERE: ReadonlyMap<string, string> = new Map([
   ['merge-region', NO_MERGE],
   [
     'unsafe',
-    'Loom has no unsafe recovery. TiKV can rebuild a Region from what is left of it (unsafe remove-failed-stores). Here a killed store still has its disk, so start it again: restart s1',
+    'Loom has no unsafe recovery. TiKV can rebuild a Region from its remaining replicas (unsafe remove-failed-stores). Here a killed store still has its disk, so start it again: restart s1',
   ],
 ]);
 

@@ -32,7 +32,7 @@ export const forceSnapshot = defineScene({
     allow: ['kill', 'restart', 'cut', 'put'],
     budget: { actions: 12 },
     hints: [
-      'A snapshot is sent only if no log has the missing entries any more.',
+      'A snapshot is sent only if no log still has the missing entries.',
       'A leader keeps its log for a while for a store that is away. How long?',
     ],
     solution: [

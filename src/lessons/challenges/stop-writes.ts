@@ -24,7 +24,7 @@ export const stopWrites = defineScene({
   ],
   challenge: {
     task: 'Stop all writes, with as few actions as you can.',
-    solved: 'Nobody can write any more.',
+    solved: 'Nobody can write anymore.',
     goals: [
       {
         text: 'A client waits for 5 seconds, and its write is still not done',

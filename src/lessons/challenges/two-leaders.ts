@@ -29,7 +29,7 @@ export const twoLeaders = defineScene({
     allow: ['kill', 'restart', 'pause', 'cut', 'put', 'campaign'],
     budget: { actions: 4 },
     hints: [
-      'A leader steps down when it hears of another one. So it must not hear of it.',
+      'A leader steps down when it hears about a newer one. So keep that news from reaching it.',
       'Two stores can elect a leader without the third.',
     ],
     solution: [

@@ -60,7 +60,7 @@ export const firstSplit = defineScene({
           { id: 'none', text: 'None' },
           {
             id: 'half',
-            text: 'Half of it',
+            text: 'Half the data',
             note: 'The new Region needs its keys',
             why: 'Each store already has all these keys. It only draws a border between them.',
           },

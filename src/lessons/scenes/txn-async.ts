@@ -29,7 +29,7 @@ export const txnAsync = defineScene({
       within: '10s',
       expect: ["lock('ann') != null && lock('bob') != null"],
       highlight: ['lock:ann', 'lock:bob'],
-      say: 'c1 starts another one. Both accounts are locked, and c1 dies before it hears of it.',
+      say: 'c1 starts another one. Both accounts are locked, and c1 dies before it gets the answer.',
     },
     {
       id: 'counts',

@@ -42,7 +42,7 @@ export const txnDeadlock = defineScene({
           {
             id: 'both-wait',
             text: 'Both wait forever',
-            why: 'They would. But one store is told who waits for whom, and it sees the circle at once.',
+            why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once.',
           },
           { id: 'b-fails', text: 'B is refused', note: 'It closed the circle' },
           {

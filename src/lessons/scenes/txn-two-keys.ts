@@ -65,7 +65,7 @@ export const txnTwoKeys = defineScene({
       within: '5s',
       expect: ['op(5).ok', "lock('bob') != null"],
       highlight: ['client:c1', 'lock:bob'],
-      say: 'c1 gets its answer, “committed”, although bob is still locked. It does not have to wait, because nothing can go wrong any more.',
+      say: 'c1 gets its answer, “committed”, although bob is still locked. It does not have to wait, because nothing can go wrong anymore.',
     },
     {
       id: 'total',

@@ -33,7 +33,7 @@ async function bank(apart: boolean) {
 
 test('a transfer over two Regions: for a while less is stored than a read returns', async () => {
   const { lab, now, watch, headline } = await bank(true);
-  expect(headline()).toBe('Two accounts, 200 in all. Move some of it.');
+  expect(headline()).toBe('Two accounts, 200 in all. Move some money.');
   await runAll(lab, ['move 30 ann bob']);
   const sums = new Set<string>();
   const reasons = new Set<string | null>();
@@ -44,7 +44,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
     return headline();
   });
   expect(said).toEqual([
-    'Two accounts, 200 in all. Move some of it.',
+    'Two accounts, 200 in all. Move some money.',
     'c1 reads both accounts.',
     'A locks ann and bob.',
     'Both accounts are locked. Nothing has moved yet.',

@@ -44,7 +44,7 @@ export function bankHeadline(world: World, bank: Bank): string {
 
 function restingWords({ accounts, stored }: Bank): string {
   const all = stored === null ? '' : `, ${stored} in all`;
-  return `${capital(counted(accounts.length))} ${accounts.length === 1 ? 'account' : 'accounts'}${all}. Move some of it.`;
+  return `${capital(counted(accounts.length))} ${accounts.length === 1 ? 'account' : 'accounts'}${all}. Move some money.`;
 }
 
 /** A transfer that has ended without a transaction to show for it: there was not enough money. */

@@ -19,7 +19,7 @@ export const COMMIT_STEP_WORDS: Readonly<
     then: 'the locks expire, and the next client that meets one undoes the transaction',
   },
   'before-answer': {
-    when: 'with its transaction committed, before hearing of it',
+    when: 'with its transaction committed, before it gets the answer',
     then: 'the next client that meets a lock finishes the transaction',
   },
   'before-secondary-commit': {

@@ -123,7 +123,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'To say “failed” would be a guess. The write may still be carried out.',
   ),
   gc: term(
-    'Garbage collection: what nobody needs any more is deleted.',
+    'Garbage collection: deleting what is no longer needed.',
     'Logs and old versions would otherwise fill the disks.',
   ),
   epoch: term(

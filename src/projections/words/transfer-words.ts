@@ -69,7 +69,7 @@ export function stepUnder(
         ? ` · as of timestamp ${tsWord(world, txn.startTs)}`
         : entry === null
           ? kind === 'meet'
-            ? ' · nothing of it is stored yet'
+            ? ' · nothing is stored yet'
             : ''
           : ` · entry ${entry.index} of R${entry.region}`;
     return `${clock(at)}${by}`;
@@ -86,7 +86,7 @@ export function stepUnder(
       return 'with a second timestamp: later reads see it';
     case 'answer':
       return keys.length === 0
-        ? 'one log entry committed all of it'
+        ? 'one log entry committed everything'
         : `${keysWord(keys)} may still be locked`;
     case 'follow':
       return 'in the background, nobody waits for it';

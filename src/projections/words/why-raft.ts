@@ -254,7 +254,7 @@ function isCommitted(asked: Asked, region: RegionId, index: number): Reason {
     .toReversed()
     .find(({ event }) => event.by === 'quorum' && event.index >= index);
   if (moved === undefined)
-    return plainly(`Entry ${index} is committed. The records of it are too old to be kept.`);
+    return plainly(`Entry ${index} is committed. Its records are too old to be kept.`);
   const { event, id } = moved;
   const along = event.index === index ? '' : `, along with everything up to entry ${event.index}`;
   return reason(

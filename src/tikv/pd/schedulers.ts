@@ -81,7 +81,7 @@ export class Schedulers {
   change(command: SchedulerCommand, now: Micros): string | null {
     const name = schedulerNamed(command.name);
     if (name === null)
-      return `There is no scheduler ${command.name}. There are ${SCHEDULER_NAMES.join(', ')}.`;
+      return `There is no scheduler ${command.name}. Use one of: ${SCHEDULER_NAMES.join(', ')}.`;
     const running = this.#find(name);
     if (command.type !== 'add-scheduler' && running === undefined)
       return `${name} is not running. Start it with: scheduler add ${name}`;

@@ -43,7 +43,7 @@ export const PLACES: readonly DyingPlace[] = [
   },
   {
     place: 'before-answer',
-    words: ({ client }) => `before ${client} hears of it`,
+    words: ({ client }) => `before ${client} finds out`,
     ends: 'finished',
     follows: (_, step) => step === -1,
   },

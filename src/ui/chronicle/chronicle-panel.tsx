@@ -29,7 +29,7 @@ function totalWords(world: World, { accounts, sum, same }: Total): { sum: string
     sum: `The ${counted(accounts)} accounts add up to ${sum}.`,
     why:
       same === null
-        ? 'A transfer commits both of its keys at one timestamp, so no read sees only half of it.'
+        ? 'A transfer commits both of its keys at one timestamp, so no read sees only half a transfer.'
         : `They do at every timestamp from ${tsWord(world, same)} on, because a transfer commits both of its keys at once.`,
   };
 }
