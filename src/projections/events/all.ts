@@ -1,6 +1,6 @@
 // All events: the families joined.
 
-import type { JournalRecord } from '../../sim/record.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { commandWords } from '../commands/all.ts';
 import type { EventLine } from '../words/event-line.ts';
 import type { World } from '../world.ts';
@@ -10,6 +10,7 @@ import { nodes } from './nodes.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { raftstore } from './raftstore.ts';
+import type { SilentEvent } from './silent.ts';
 import { snapshots } from './snapshots.ts';
 import type { Scene } from './table.ts';
 import { transactions } from './transactions.ts';
@@ -23,7 +24,7 @@ const EVENTS: Readonly<Record<string, unknown>> = {
   ...pd,
   ...clients,
   ...transactions,
-};
+} satisfies Record<Exclude<LoomEvent['type'], SilentEvent | 'command/given'>, unknown>;
 
 /** The line of a record; null where it has none. `world` is as it was before the record was folded. */
 export function explain(world: World, { event, id, at }: JournalRecord): EventLine | null {

@@ -19,7 +19,7 @@ const line = (
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
-export const clients: LinesTable<'client'> = {
+export const clients = {
   'client/op-started': ({ op, request }, { node }) =>
     // A write that is buffered ends at once, and says so.
     request.type === 'txn-put' || request.type === 'txn-delete'
@@ -55,4 +55,4 @@ export const clients: LinesTable<'client'> = {
   }),
   'client/load-ended': ({ operations }, scene) =>
     serves(scene, 'client', `ended its load after ${plural(operations, 'operation')}`),
-};
+} satisfies LinesTable<'client'>;

@@ -11,7 +11,7 @@ import { lossWords } from '../words/loss-words.ts';
 import type { World } from '../world.ts';
 import type { LinesTable } from './table.ts';
 
-export const network: LinesTable<'network'> = {
+export const network = {
   'network/sent': ({ from, to, message }, { world }) =>
     message.type === 'raft' ? sentLine(world, { from, to, message }) : null,
   'network/lost': ({ sent, reason }, { world }) => {
@@ -27,7 +27,7 @@ export const network: LinesTable<'network'> = {
       pieces: [`${whose} was lost: ${lossWords(flight, reason)} (${label})`],
     };
   },
-};
+} satisfies LinesTable<'network'>;
 
 interface Sent {
   readonly from: NodeId;

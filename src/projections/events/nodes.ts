@@ -5,7 +5,7 @@ import { nodeName } from '../words/format.ts';
 import { strong } from '../words/line.ts';
 import type { LinesTable } from './table.ts';
 
-export const nodes: LinesTable<'node'> = {
+export const nodes = {
   'node/panicked': ({ node, message }) => ({
     glyph: 'bug',
     family: 'faults',
@@ -17,4 +17,4 @@ export const nodes: LinesTable<'node'> = {
     incarnation === 1 || world.nodes[node]?.kind === 'store'
       ? null
       : mending('start', [node], `${nodeName(node)} restarted`),
-};
+} satisfies LinesTable<'node'>;

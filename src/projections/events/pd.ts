@@ -19,7 +19,7 @@ import { verdictWords } from '../words/rule-words.ts';
 import type { World } from '../world.ts';
 import type { LinesTable } from './table.ts';
 
-export const pd: LinesTable<'pd'> = {
+export const pd = {
   'pd/bootstrapped': ({ region, by }) => {
     const node = storeNode(by);
     return line([node], `${nodeName(node)} bootstrapped the cluster with Region ${region.id}`);
@@ -62,7 +62,7 @@ export const pd: LinesTable<'pd'> = {
     const words = `PD ${ENDS[status]} its operator on Region ${region}`;
     return { ...line([], `${words}${why === null ? '' : `: ${why}`}`), region };
   },
-};
+} satisfies LinesTable<'pd'>;
 
 const line = (nodes: readonly NodeId[], ...pieces: (string | Part)[]): EventLine => ({
   glyph: 'pd',

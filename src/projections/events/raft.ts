@@ -8,7 +8,7 @@ import { muted, strong, type Part } from '../words/line.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { elects, replicates, serves, type LinesTable, type Scene } from './table.ts';
 
-export const raft: LinesTable<'raft'> = {
+export const raft = {
   'raft/became-pre-candidate': (_, scene) =>
     elects(scene, 'timer', `${silence(scene)}started a pre-vote`),
   'raft/became-candidate': ({ term }, scene) =>
@@ -81,7 +81,7 @@ export const raft: LinesTable<'raft'> = {
     serves(scene, 'refused', `rejected the proposal: ${PROPOSAL_DROPPED[reason]}`),
   'raft/read-index-dropped': ({ reason }, scene) =>
     serves(scene, 'refused', `rejected the read: ${READ_DROPPED[reason]}`),
-};
+} satisfies LinesTable<'raft'>;
 
 const PROPOSAL_DROPPED = {
   'no-leader': 'it knows no leader',

@@ -6,7 +6,7 @@ import { strong } from '../words/line.ts';
 import { regionErrorWords } from '../words/region-error-words.ts';
 import { elects, lineOf, replicates, serves, type LinesTable } from './table.ts';
 
-export const raftstore: LinesTable<'raftstore'> = {
+export const raftstore = {
   'raftstore/peer-started': ({ term, lastIndex }, scene) => {
     if ((scene.world.nodes[scene.node]?.incarnation ?? 1) < 2) return null;
     const what = `restarted from its disk: term ${term}, log up to entry ${lastIndex}`;
@@ -63,7 +63,7 @@ export const raftstore: LinesTable<'raftstore'> = {
     const parts = listed(regions.map(({ id }) => String(id)));
     return replicates(scene, 'commit', `split Region ${region} into Regions ${parts}`);
   },
-};
+} satisfies LinesTable<'raftstore'>;
 
 const PROPOSED: Readonly<Record<string, (detail: string) => string>> = {
   'change-peer': (detail) => `the membership change ${detail}`,

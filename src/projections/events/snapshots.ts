@@ -4,7 +4,7 @@ import { plural } from '../words/format.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { replicates, type LinesTable } from './table.ts';
 
-export const snapshots: LinesTable<'raftstore'> = {
+export const snapshots = {
   'raftstore/snapshot-generated': ({ index }, scene) =>
     replicates(scene, 'append', `generated a snapshot up to entry ${index}`),
   'raftstore/snapshot-sending': ({ chunks }, scene) =>
@@ -32,7 +32,7 @@ export const snapshots: LinesTable<'raftstore'> = {
   'raftstore/snapshot-installing': ({ stage }, scene) => replicates(scene, 'append', STAGES[stage]),
   'raftstore/snapshot-installed': ({ index }, scene) =>
     replicates(scene, 'commit', `installed the snapshot up to entry ${index}`),
-};
+} satisfies LinesTable<'raftstore'>;
 
 const STAGES = {
   kv: 'marked its replica as installing a snapshot',

@@ -1,4 +1,4 @@
-// What people read of each event, a table per family. An event without an entry has no line: most only move the picture.
+// What people read of each event, a table per family. An event needs an entry, or a place in silent.ts, to compile.
 
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

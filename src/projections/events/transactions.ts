@@ -19,7 +19,7 @@ const asked = (
 const answered = (scene: Scene, glyph: Glyph, words: string): EventLine =>
   serves(scene, glyph, words);
 
-export const transactions: LinesTable<'client' | 'txn' | 'mvcc'> = {
+export const transactions = {
   'client/txn-begun': ({ op, name, startTs }, { world, node }) =>
     asked(
       node,
@@ -131,7 +131,7 @@ export const transactions: LinesTable<'client' | 'txn' | 'mvcc'> = {
       `blocked a read at timestamp ${tsWord(world, readTs)}: ${why}`,
     );
   },
-};
+} satisfies LinesTable<'client' | 'txn' | 'mvcc'>;
 
 type Rejected = Extract<
   LoomEvent,

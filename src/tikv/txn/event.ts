@@ -6,7 +6,7 @@ import type { Verdict } from '../mvcc/rules.ts';
 import type { PlainTs } from '../mvcc/timestamp.ts';
 import type { PlainTxnError, WaitForEntry } from './error.ts';
 
-interface Decided {
+export interface Decided {
   readonly startTs: PlainTs;
   readonly verdicts: readonly Verdict[];
 }
