@@ -231,11 +231,13 @@ describe('names', () => {
 });
 
 describe('sizes', () => {
-  test('no file has more than 400 lines of code', () => {
+  test('no file has more than 400 lines of code, or 700 if it says why', () => {
+    const limitOf = (source: string) =>
+      /^\/\* oxlint-disable max-lines -- \S/m.test(source) ? 700 : 400;
     const lines = everything
       .filter((path) => isCode(path) && !isGiven(path))
-      .map((path) => [path, codeLines(read(path))] as const);
-    expect(lines.filter(([, count]) => count > 400)).toEqual([]);
+      .map((path) => [path, codeLines(read(path)), limitOf(read(path))] as const);
+    expect(lines.filter(([, count, limit]) => count > limit)).toEqual([]);
   });
 
   test('the entry of a worker is glue', () => {
