@@ -20,7 +20,7 @@ import { SceneMarks } from '../scenes/scene-marks.tsx';
 import { useModel } from '../session/live.ts';
 import { useRegionShown, useManyRegions, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { Unroll } from '../weave/unroll.tsx';
+import { Unroll } from '../weave/region-transition.tsx';
 import { WeavePhone } from '../weave/weave-phone.tsx';
 import { WeaveView } from '../weave/weave-view.tsx';
 import { arrangeStage } from './stage-layout.ts';

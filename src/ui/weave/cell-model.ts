@@ -9,7 +9,7 @@ import { reaches, reachesMajority, type MappedRegion } from '../../projections/r
 import { commas, nodeName } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Level } from './levels.ts';
+import type { Level } from './detail-levels.ts';
 
 export type CellLook =
   | 'lead'

@@ -9,7 +9,7 @@ import { partitionStory, weaveStory } from '../../testing/weave-stories.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { cellModel, sightOf, type CellLook } from './cell-model.ts';
 import { signColumn, storeSight } from './cell-sign.ts';
-import { LAG_THAT_EMPTIES } from './levels.ts';
+import { LAG_THAT_EMPTIES } from './detail-levels.ts';
 
 /** Tones do not tell these apart. */
 const SAME: Partial<Record<CellLook, CellLook>> = {

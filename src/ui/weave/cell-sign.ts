@@ -5,7 +5,7 @@ import { isAlive } from '../../projections/questions.ts';
 import type { Replica } from '../../projections/raft.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { LAG_THAT_EMPTIES } from './levels.ts';
+import { LAG_THAT_EMPTIES } from './detail-levels.ts';
 
 /** Once a frame for a store. */
 export interface StoreSight {

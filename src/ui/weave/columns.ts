@@ -1,7 +1,7 @@
 // Where the columns stand: Regions in the order of their keys, of one width where there is room, with a fisheye over the
 // ones that ask for attention. Where even stripes find no room, quiet neighbours share one. Pure: numbers in, numbers out.
 
-import { cellWidth, levelAt, LEVELS, type Level } from './levels.ts';
+import { cellWidth, levelAt, LEVELS, type Level } from './detail-levels.ts';
 
 export interface ColumnWish<Id> {
   readonly id: Id;

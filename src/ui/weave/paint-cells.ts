@@ -5,7 +5,7 @@ import { textWidth } from '../chart/text-width.ts';
 import type { EntryState } from '../../projections/facts/entry.ts';
 import type { Vote } from '../../projections/facts/vote.ts';
 import { ROLE_WORDS, type CellModel } from './cell-model.ts';
-import { LAG_THAT_EMPTIES, type Level } from './levels.ts';
+import { LAG_THAT_EMPTIES, type Level } from './detail-levels.ts';
 import { roundedBox, write, type Pen } from './pen.ts';
 
 export function paintCell(pen: Pen, whole: Box, cell: CellModel, level: Level): void {

@@ -9,9 +9,9 @@ import { useLive, useModel, type Live } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { columnAt } from './columns.ts';
-import type { Place } from './twin-model.ts';
+import type { Place } from './accessible-grid-model.ts';
 import { cellBox, rowAt, type WeaveLayout } from './weave-layout.ts';
-import { dragWords, wishOfDrag } from './wishes.ts';
+import { dragWords, wishOfDrag } from './drag-to-pd.ts';
 
 /** So far a press has to travel before it is a drag. */
 const DRAG_FROM = 8;

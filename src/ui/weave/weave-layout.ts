@@ -3,7 +3,7 @@
 
 import type { Box, Point } from '../chart/geometry.ts';
 import { layoutColumns, type Column, type ColumnWish } from './columns.ts';
-import { levelAt, type Level } from './levels.ts';
+import { levelAt, type Level } from './detail-levels.ts';
 
 export interface WeaveInput<Id> {
   readonly width: number;

@@ -5,7 +5,7 @@ import { clipped } from '../chart/words.ts';
 import type { AlarmKind } from '../../projections/alarms.ts';
 import type { WordedAlarm } from '../../projections/words/alarm-words.ts';
 import { layoutFlags, type FlagPlace } from './flag-layout.ts';
-import { MOST_FLAGS } from './levels.ts';
+import { MOST_FLAGS } from './detail-levels.ts';
 import { placeTicks } from './ruler.ts';
 import { keyPlaces } from './key-places.ts';
 import { Cuts, Label, TearWords, type MarksProps } from './weave-breaks.tsx';

@@ -5,7 +5,7 @@ import { useRef, useState, type PointerEvent } from 'react';
 import { bytesOf } from '../../base/bytes.ts';
 import { useLive } from '../session/live.ts';
 import { act } from '../session/tools.ts';
-import { cutAt, type CutAt } from './wishes.ts';
+import { cutAt, type CutAt } from './drag-to-pd.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';
 import type { RegionId } from '../../tikv/ids.ts';

@@ -8,9 +8,9 @@ import { typeScale, useReducedMotion } from '../chart/use-size.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { TxnTimes } from '../mvcc/txn-times.tsx';
 import { useTempo } from '../ring/tempo.ts';
-import { Cloth } from './cloth.ts';
+import { Cloth } from './cell-canvas.ts';
 import type { ColumnWish } from './columns.ts';
-import { MOST_FLAGS } from './levels.ts';
+import { MOST_FLAGS } from './detail-levels.ts';
 import { paintMoves } from './moves.ts';
 import { penFor, useInk, type Ink } from './pen.ts';
 import { useGlide } from './use-glide.ts';
@@ -23,7 +23,7 @@ import { threadCount, weaveShape, type WeaveShape } from './weave-shape.ts';
 import { WeaveScissors } from './weave-scissors.tsx';
 import { WeaveSwitch } from './weave-switch.tsx';
 import { WeaveThreads } from './weave-threads.tsx';
-import { WeaveTwin } from './weave-twin.tsx';
+import { WeaveTwin } from './accessible-grid.tsx';
 import './weave.css';
 
 export interface WeaveViewProps {

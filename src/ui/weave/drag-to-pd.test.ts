@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { foldRecord } from '../../projections/fold.ts';
 import { newWorld } from '../../projections/world.ts';
 import { weaveStory } from '../../testing/weave-stories.ts';
-import { cutAt, dragWords, wishOfDrag } from './wishes.ts';
+import { cutAt, dragWords, wishOfDrag } from './drag-to-pd.ts';
 import { layoutWeave } from './weave-layout.ts';
 
 const world = newWorld();

@@ -10,7 +10,13 @@ import { useTouch } from '../faults/use-touch.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import type { Column } from './columns.ts';
 import { lookAtRegion } from './weave-panel.tsx';
-import { isArrow, stepFrom, twinModel, type Place, type TwinCell } from './twin-model.ts';
+import {
+  isArrow,
+  stepFrom,
+  twinModel,
+  type Place,
+  type TwinCell,
+} from './accessible-grid-model.ts';
 import { DropPlace, useDrag } from './weave-drag.tsx';
 import { cellBox, type Row, type WeaveLayout } from './weave-layout.ts';
 import type { WeaveShape } from './weave-shape.ts';

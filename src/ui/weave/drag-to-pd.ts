@@ -7,7 +7,7 @@ import { parseNodeId, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { columnAt } from './columns.ts';
 import { keyPlaces } from './key-places.ts';
-import type { Place } from './twin-model.ts';
+import type { Place } from './accessible-grid-model.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 import type { LockMark } from './weave-shape.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { stepFrom, type Place } from './twin-model.ts';
+import { stepFrom, type Place } from './accessible-grid-model.ts';
 
 const HELD = new Set(['s1 8', 's2 8', 's2 3', 's3 3', 's1 5']);
 const holds = ({ store, region }: Place) => HELD.has(`${store} ${region}`);
