@@ -2,6 +2,8 @@
 // Canonical means: keys in code-unit order, integers and strings tagged and length-prefixed, `undefined`, fractions
 // and anything that is not plain data refused. Not cryptographic; it tells two journals apart, not two enemies.
 
+const { imul } = Math;
+
 /** The running state: plain data, so that a conductor can be saved. */
 export interface Hash {
   a: number;
@@ -14,12 +16,12 @@ export function newHash(): Hash {
 
 /** Feeds one 32-bit word to both lanes. */
 export function hashWord(hash: Hash, value: number): void {
-  let a = Math.imul(hash.a ^ value, 0x85ebca6b);
-  a = Math.imul((a << 13) | (a >>> 19), 5) + 0x52dce729;
+  let a = imul(hash.a ^ value, 0x85ebca6b);
+  a = imul((a << 13) | (a >>> 19), 5) + 0x52dce729;
   hash.a = a | 0;
-  let b = Math.imul(hash.b + value, 0xc2b2ae35);
+  let b = imul(hash.b + value, 0xc2b2ae35);
   b ^= b >>> 15;
-  hash.b = (Math.imul(b, 0x27d4eb2f) + 0x165667b1) | 0;
+  hash.b = (imul(b, 0x27d4eb2f) + 0x165667b1) | 0;
 }
 
 function text(hash: Hash, value: string): void {

@@ -3,6 +3,8 @@
 
 export type Summary = number;
 
+const { imul } = Math;
+
 const INTEGER = 4;
 const TEXT = 5;
 const LIST = 6;
@@ -11,8 +13,8 @@ export const OF_NULL: Summary = 1;
 
 /** A name and its value, or a list so far and its next item. 31 bits, so that no engine allocates a number for it. */
 export const mix = (a: Summary, b: Summary): Summary => {
-  const x = Math.imul(Math.imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
-  return Math.imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
+  const x = imul(imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
+  return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
 };
 
 export const ofBoolean = (value: boolean): Summary => (value ? 3 : 2);
@@ -31,7 +33,7 @@ function ofLarge(value: number, place: string): Summary {
 export const ofText = (value: string): Summary => {
   const { length } = value;
   let sum = 0x811c9dc5 ^ length;
-  for (let i = 0; i < length; i++) sum = Math.imul(sum ^ value.charCodeAt(i), 0x01000193);
+  for (let i = 0; i < length; i++) sum = imul(sum ^ value.charCodeAt(i), 0x01000193);
   return mix(TEXT, sum);
 };
 

@@ -13,40 +13,30 @@ export class Journal<C> {
   #hash: Hash = newHash();
   #count = 0;
   #batch: RecordOf<C>[] = [];
-  /** So many records of the batch are in the hash. */
-  #hashed = 0;
+  /** The last record's cause, and its summary: all records of a step have the same one. */
+  #cause: RecordId | null = null;
+  #ofCause = OF_NULL;
 
   get count(): number {
     return this.#count;
   }
 
   append(at: Micros, id: RecordId, cause: RecordId | null, event: EventOf<C>): void {
-    this.#batch[this.#batch.length] = { n: this.#count++, at, id, cause, event };
-  }
-
-  /** The hash of everything so far. Many records in a row are hashed faster than each as it comes. */
-  #caughtUp(): Hash {
-    const hash = this.#hash;
-    // All records of a step have the same cause.
-    let lastCause: RecordId | null = null;
-    let ofCause = OF_NULL;
-    while (this.#hashed < this.#batch.length) {
-      const { at, id, cause, event } = this.#batch[this.#hashed++] as RecordOf<C>;
-      if (cause !== lastCause) ofCause = cause === null ? OF_NULL : ofId(cause);
-      lastCause = cause;
-      hashWord(hash, ofInteger(at, 'at'));
-      hashWord(hash, ofText(id.node));
-      hashWord(hash, ofInteger(id.n, 'n'));
-      hashWord(hash, ofCause);
-      hashWord(hash, ofEvent(event));
+    if (cause !== this.#cause) {
+      this.#cause = cause;
+      this.#ofCause = cause === null ? OF_NULL : ofId(cause);
     }
-    return hash;
+    const hash = this.#hash;
+    hashWord(hash, ofInteger(at, 'at'));
+    hashWord(hash, ofText(id.node));
+    hashWord(hash, ofInteger(id.n, 'n'));
+    hashWord(hash, this.#ofCause);
+    hashWord(hash, ofEvent(event));
+    this.#batch[this.#batch.length] = { n: this.#count++, at, id, cause, event };
   }
 
   /** The records since the last call. */
   take(): RecordOf<C>[] {
-    this.#caughtUp();
-    this.#hashed = 0;
     const batch = this.#batch;
     this.#batch = [];
     return batch;
@@ -54,11 +44,11 @@ export class Journal<C> {
 
   /** Sixteen digits: the fingerprint of everything so far. */
   digits(): string {
-    return hashDigits(this.#caughtUp());
+    return hashDigits(this.#hash);
   }
 
   save(): Plain {
-    return { hash: { ...this.#caughtUp() }, count: this.#count };
+    return { hash: { ...this.#hash }, count: this.#count };
   }
 
   static load<C>(saved: Plain): Journal<C> {

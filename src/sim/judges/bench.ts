@@ -1,6 +1,7 @@
 // All judges, over one journal. Each looks only at the events that it names; a judge that has found something rests:
 // what follows a broken promise proves nothing.
 
+import { isReplication } from '../../tikv/raft/message.ts';
 import type { JournalRecord } from '../record.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 import { sameTotal } from './bank.ts';
@@ -110,6 +111,7 @@ export class Bench {
   readonly #past = new Chronicle();
   /** Who is still listening, by the type of event. */
   readonly #listening = new Map<EventType, Judge[]>();
+  readonly #ofReplication: readonly Judge[];
   readonly #violations = new Map<Judge, Violation>();
 
   constructor(judges: readonly Judge[] = allJudges()) {
@@ -121,13 +123,27 @@ export class Bench {
         else others.push(judge);
       }
     }
+    this.#ofReplication = judges.filter(
+      ({ reads, skipsReplication }) => reads.includes('network/sent') && !skipsReplication,
+    );
+  }
+
+  #judgesOf(event: JournalRecord['event']): readonly Judge[] | undefined {
+    const { type } = event;
+    if (
+      type === 'network/sent' &&
+      event.message.type === 'raft' &&
+      isReplication(event.message.message.msgType)
+    )
+      return this.#ofReplication;
+    return this.#listening.get(type);
   }
 
   /** Takes the next records of the journal, in order and without a gap; returns what was found in them. */
   observe(records: readonly JournalRecord[]): Violation[] {
     const found: Violation[] = [];
     for (const record of records) {
-      const judges = this.#listening.get(record.event.type);
+      const judges = this.#judgesOf(record.event);
       if (judges !== undefined) {
         for (const judge of judges) {
           if (this.#violations.size > 0 && this.#violations.has(judge)) continue;

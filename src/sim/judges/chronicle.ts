@@ -125,6 +125,8 @@ export class Chronicle {
   txns: TxnsPast = newTxnsPast();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
+  /** The last one that was asked for: several judges ask for the same at each record. */
+  #lastRegion: RegionPast | undefined;
 
   save(): SavedChronicle {
     return { regions: this.#regions, onNode: this.#onNode, txns: this.txns };
@@ -133,6 +135,7 @@ export class Chronicle {
   /** Takes over what `save` gave, after a structured clone: every object gets its class back. */
   load({ regions, onNode, txns }: SavedChronicle): void {
     this.txns = txns;
+    this.#lastRegion = undefined;
     for (const [id, region] of regions) {
       Object.setPrototypeOf(region, RegionPast.prototype);
       for (const list of [region.committed, region.applied])
@@ -147,11 +150,12 @@ export class Chronicle {
   }
 
   region(id: RegionId): RegionPast | undefined {
-    return this.#regions.get(id);
+    if (this.#lastRegion?.id !== id) this.#lastRegion = this.#regions.get(id);
+    return this.#lastRegion;
   }
 
   peer(region: RegionId, node: NodeId): PeerPast | undefined {
-    return this.#regions.get(region)?.peers.get(node);
+    return this.region(region)?.peers.get(node);
   }
 
   /** The peers that live on a node. */
@@ -210,7 +214,7 @@ export class Chronicle {
       case 'raftstore/applied':
       case 'raftstore/log-compacted':
       case 'raftstore/snapshot-installed': {
-        const region = this.#regions.get(event.region);
+        const region = this.region(event.region);
         const peer = region?.peers.get(id.node);
         if (region !== undefined && peer !== undefined)
           takeRaft(record as RaftRecord, region, peer);
@@ -363,15 +367,14 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
 
 /** The term that a message claims for its sender. A pre-vote speaks of a term that nobody has entered. */
 export function toldTerm({ message }: RaftMessage): number | null {
-  const { msgType, term, reject } = message;
+  const { msgType, term } = message;
   if (term === 0 || msgType === 'MsgRequestPreVote') return null;
-  return msgType === 'MsgRequestPreVoteResponse' && reject !== true ? null : term;
+  return msgType === 'MsgRequestPreVoteResponse' && message.reject !== true ? null : term;
 }
 
 /** For whom a message says that its sender has voted. */
 export function toldVote(message: RaftMessage['message']): PeerId | null {
-  if (message.msgType === 'MsgRequestVote') return message.from;
-  return message.msgType === 'MsgRequestVoteResponse' && message.reject !== true
-    ? message.to
-    : null;
+  const { msgType } = message;
+  if (msgType === 'MsgRequestVote') return message.from;
+  return msgType === 'MsgRequestVoteResponse' && message.reject !== true ? message.to : null;
 }

@@ -52,6 +52,7 @@ export const termMonotonic = (): Judge =>
       'raftstore/peer-started',
       'network/sent',
     ],
+    skipsReplication: true,
     find: (record, past) => {
       const peer = peerOf(record, past);
       return peer === undefined ? null : termFinding(record, peer);

@@ -49,6 +49,7 @@ export function onlyGarbage(): Judge {
       'pd/safe-point-moved',
       'mvcc/write-removed',
     ],
+    skipsReplication: true,
     memory,
     find(record, past) {
       const { event } = record;

@@ -107,6 +107,7 @@ export function noZombie(): Judge {
     ],
     memory,
     find({ event, id }, past) {
+      if (memory.going.length === 0 && 'queue' in event) return null;
       const mine = memory.going.filter(({ node }) => node === id.node);
       switch (event.type) {
         case 'node/destroyed':

@@ -16,6 +16,8 @@ export interface Judge {
   readonly says: string;
   /** The only events that it looks at. */
   readonly reads: readonly EventType[];
+  /** Of the messages that are sent, it has no use for appends, heartbeats and their answers: nine in ten. */
+  readonly skipsReplication?: true;
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;
   /**
@@ -80,10 +82,12 @@ export function judgeOf<T extends EventType>(parts: {
   readonly name: string;
   readonly says: string;
   readonly reads: readonly T[];
+  readonly skipsReplication?: true;
   readonly memory?: Memory;
   readonly find: (record: RecordOf<T>, past: Chronicle) => Finding | null;
 }): Judge {
-  return parts as unknown as Judge;
+  const { id, name, says, reads, skipsReplication, memory, find } = parts;
+  return { id, name, says, reads, skipsReplication, memory, find } as unknown as Judge;
 }
 
 /** A node as people read it: S2. */

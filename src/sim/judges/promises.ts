@@ -32,6 +32,8 @@ export const persistBeforeReply = (): Judge =>
 function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Finding | null {
   const { message } = envelope;
   const term = toldTerm(envelope);
+  const vote = toldVote(message);
+  if (vote === null && term === kept.term) return null;
   const facts = { node, region, message: message.msgType, onDisk: kept.term };
   if (term !== null && term > kept.term)
     return {
@@ -39,7 +41,6 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
       facts: { ...facts, term },
       witnesses: [],
     };
-  const vote = toldVote(message);
   if (vote === null || message.term !== kept.term || vote === kept.vote) return null;
   const holds = kept.vote === 0 ? 'no vote' : `a vote for peer ${kept.vote}`;
   return {
@@ -52,8 +53,9 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
 /** The entry up to which the message acknowledges the log, where the disk has none or another one. */
 function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): Finding | null {
   const { message } = envelope;
-  const { msgType, index, term, reject, to } = message;
-  if (msgType !== 'MsgAppendResponse' || reject === true || index <= peer.disk.base) return null;
+  if (message.msgType !== 'MsgAppendResponse') return null;
+  const { index, term, reject, to } = message;
+  if (reject === true || index <= peer.disk.base) return null;
   const held = peer.disk.at(index);
   const facts = { node: peer.node, region: region.id, index, term, onDisk: peer.disk.last };
   if (held === undefined)
@@ -114,6 +116,7 @@ export function durableAck(): Judge {
     name: 'durable-ack',
     says: 'A client hears that its write is done only when the write is committed and on the disks of a majority.',
     reads: ['raftstore/proposed', 'network/sent'],
+    skipsReplication: true,
     memory: { owed },
     find({ event, id }, past) {
       if (event.type === 'raftstore/proposed') {

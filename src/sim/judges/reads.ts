@@ -36,6 +36,7 @@ export function readIndex(): Judge {
       'network/sent',
       'raftstore/read-served',
     ],
+    skipsReplication: true,
     memory: { rounds, calls },
     find(record, past) {
       const { event } = record;

@@ -160,6 +160,7 @@ export class Applier {
       if (isSlow(result.exec)) break;
     }
     const write = this.#engines.writeKv({ applyState: [this.#regionId, this.#state] }, false);
+    if (results.every((result) => result === DONE)) return results;
     return results.map((result) =>
       result.exec?.type === 'log-compacted'
         ? { ...result, exec: { ...result.exec, write } }
