@@ -52,6 +52,7 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   const locks = oldLocks(world, now);
   const found: Alarm[] = [];
   for (const region of mapRegions(world)) {
+    if (!locks.has(region.id) && isHealthy(world, region)) continue;
     const replicas = replicasAt(world, region);
     const alarm =
       alarmOf(world, region, replicas) ?? locks.get(region.id) ?? lagging(world, region, replicas);
@@ -59,6 +60,21 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   }
   const rank = (alarm: Alarm) => ALARM_KINDS.indexOf(alarm.kind);
   return found.toSorted((a, b) => rank(a) - rank(b) || b.count - a.count);
+}
+
+/** All its stores run, one leads, none campaigns or lags. True of nearly every Region, so this check builds no lists. */
+function isHealthy(world: World, { id, stores }: MappedRegion): boolean {
+  let leaders = 0;
+  let shortest = Infinity;
+  let longest = 0;
+  for (const store of stores) {
+    const replica = world.replicas[store]?.[id];
+    if (replica === undefined || replica.campaign !== null || !isAlive(world, store)) return false;
+    if (replica.role === 'leader') leaders += 1;
+    shortest = Math.min(shortest, replica.log.lastIndex);
+    longest = Math.max(longest, replica.log.lastIndex);
+  }
+  return leaders === 1 && longest - shortest < LAG_THAT_ALARMS;
 }
 
 const NONE = { store: null, other: null, count: 0, key: null } as const;
