@@ -48,14 +48,23 @@ export function keyText(bound: Bytes): string {
   return textOf(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
 }
 
+/** The newest answer and its input. A description is replaced, never mutated, so equal references mean the same map. */
+let newest: { described: readonly Region[]; map: readonly MappedRegion[] } = {
+  described: [],
+  map: [],
+};
+
 /** In the order of their first keys. */
-export function mapRegions(world: World): MappedRegion[] {
-  return Object.values(world.regions)
-    .map(({ region }) => mapped(region))
-    .toSorted((a, b) =>
-      a.region.startKey < b.region.startKey ? -1 : a.region.startKey > b.region.startKey ? 1 : 0,
-    );
+export function mapRegions(world: World): readonly MappedRegion[] {
+  const described = Object.values(world.regions).map(({ region }) => region);
+  const before = newest.described;
+  if (described.length !== before.length || described.some((region, i) => region !== before[i]))
+    newest = { described, map: described.toSorted(byStartKey).map(mapped) };
+  return newest.map;
 }
+
+const byStartKey = (a: Region, b: Region): number =>
+  a.startKey < b.startKey ? -1 : a.startKey > b.startKey ? 1 : 0;
 
 /** Of Regions in the order of their keys, the one that holds this encoded key; null: none does. */
 export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId | null {

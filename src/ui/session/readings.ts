@@ -14,8 +14,8 @@ export const nodesOf = (world: World, kind: NodeState['kind']): NodeState[] =>
 /** The Region that all views look at: the chosen one, else the one with the lowest number; 1 before there is one. */
 export function regionShown(world: World, chosen: RegionId | null): RegionId {
   if (chosen !== null && world.regions[chosen] !== undefined) return chosen;
-  const ids = Object.keys(world.regions).map(Number);
-  return ids.length === 0 ? 1 : Math.min(...ids);
+  // Every model asks this, so avoid listing hundreds of Regions. Integer keys come in ascending order.
+  return 1 in world.regions ? 1 : Number(Object.keys(world.regions)[0] ?? 1);
 }
 
 export const statusOf = (world: World, node: NodeId): NodeState['status'] =>

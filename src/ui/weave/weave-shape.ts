@@ -79,9 +79,7 @@ export function weaveShape(world: World, now: Micros) {
   const order = groups.flat();
   return {
     groups,
-    regions: regions.map((region) =>
-      headOf(world, region, { groups, splits, count: regions.length }),
-    ),
+    regions: headsOf(world, regions, { groups, splits, count: regions.length }),
     stores: order.map((store) => storeHead(world, store)),
     links: linkSquares(world, order, now),
     flags: alarms.map((alarm) => wordedAlarm(world, alarm)),
@@ -189,6 +187,21 @@ interface HeadInput {
   readonly groups: readonly (readonly NodeId[])[];
   readonly splits: readonly SplitUnderWay[];
   readonly count: number;
+}
+
+const plainHeads = new WeakMap<readonly MappedRegion[], readonly RegionHead[]>();
+
+/** Without a partition or a split, the heads follow from the map alone. The same list needs no comparing. */
+function headsOf(
+  world: World,
+  regions: readonly MappedRegion[],
+  input: HeadInput,
+): readonly RegionHead[] {
+  const make = () => regions.map((region) => headOf(world, region, input));
+  if (input.groups.length > 1 || input.splits.length > 0) return make();
+  const heads = plainHeads.get(regions) ?? make();
+  plainHeads.set(regions, heads);
+  return heads;
 }
 
 function headOf(world: World, region: MappedRegion, input: HeadInput): RegionHead {
