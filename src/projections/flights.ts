@@ -58,6 +58,13 @@ export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[]
   ...(registerOf(world).byRegion.get(region)?.values() ?? []),
 ];
 
+/** How many Raft messages are under way, in all Regions. */
+export function raftFlightCount(world: World): number {
+  let count = 0;
+  for (const flights of registerOf(world).byRegion.values()) count += flights.size;
+  return count;
+}
+
 function registerOf({ flights }: World): Register {
   const known = registers.get(flights);
   if (known !== undefined) return known;

@@ -1,5 +1,8 @@
 // Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
 
+import { flightsOf, raftFlightCount } from '../../projections/flights.ts';
+import { isHeartbeat } from '../../projections/message-kind.ts';
+import type { World } from '../../projections/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
 import { useTouch } from '../faults/use-touch.ts';
@@ -7,19 +10,17 @@ import { useModel } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
 import { sidesOf } from './sides.ts';
 import type { WeaveLayout } from './weave-layout.ts';
-import type { WeaveShape } from './weave-shape.ts';
 import './weave-foot.css';
 
 interface FootProps {
   readonly layout: WeaveLayout<RegionId>;
-  readonly shape: WeaveShape;
 }
 
-export function WeaveFoot({ layout, shape }: FootProps) {
+export function WeaveFoot({ layout }: FootProps) {
   return (
     <div className="weave-foot">
       <Sides />
-      <Caption layout={layout} shape={shape} />
+      <Caption layout={layout} />
     </div>
   );
 }
@@ -58,21 +59,25 @@ function Sides() {
   );
 }
 
+const hasHeartbeats = (world: World): boolean =>
+  flightsOf(world).some(({ kind }) => isHeartbeat(kind));
+
 /** What the picture leaves out, said. */
-function Caption({ layout, shape }: FootProps) {
+function Caption({ layout }: FootProps) {
   const tempo = useTempo();
+  const narrow = layout.level >= 2;
+  const all = useModel((world) => (narrow ? raftFlightCount(world) : 0), [narrow]);
+  const beating = useModel((world) => !narrow && hasHeartbeats(world), [narrow]);
   const parts: string[] = [];
   const shared = layout.columns.reduce((most, { ids }) => Math.max(most, ids.length), 1);
   if (shared > 1) parts.push(`Up to ${shared} quiet Regions share a stripe.`);
-  const { all, heartbeats } = shape.messages;
   if (!tempo.messages) parts.push(NO_MESSAGES);
-  else if (layout.level >= 2) {
+  else if (narrow) {
     const drawn = layout.columns.filter(({ look }) => look === 'chosen').length;
     parts.push(
       `${all} messages in flight, ${drawn === 0 ? 'none' : 'those of the chosen Region'} drawn one by one: the links show how many.`,
     );
-  } else if (!tempo.heartbeats && heartbeats > 0)
-    parts.push('Heartbeats are hidden at this speed.');
+  } else if (!tempo.heartbeats && beating) parts.push('Heartbeats are hidden at this speed.');
   return (
     <p className="weave-caption" title={parts.join(' ')}>
       {parts.join(' ')}

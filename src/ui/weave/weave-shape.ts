@@ -2,11 +2,9 @@
 // heads, flags and links. Plain data, made from a world.
 
 import { alarmsOf } from '../../projections/alarms.ts';
-import { flightsOf } from '../../projections/flights.ts';
 import { transactionsInSight } from '../../projections/facts/transaction.ts';
 import { linkSquares } from '../../projections/facts/link.ts';
 import { heldKeys } from '../../projections/key-home.ts';
-import { isHeartbeat } from '../../projections/message-kind.ts';
 import {
   countsOf,
   groupsOf,
@@ -84,8 +82,6 @@ export function weaveShape(world: World, now: Micros) {
     links: linkSquares(world, order, now),
     flags: alarms.map((alarm) => wordedAlarm(world, alarm)),
     sentence: weaveSentence(world, alarms),
-    /** Raft messages under way: how many, and how many of them are heartbeats. */
-    messages: countMessages(world),
     /** Since when the network is torn, and how many links are cut; null where it is whole. */
     torn: tornOf(world, groups),
     /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
@@ -114,17 +110,6 @@ export function lockShape(world: World, now: Micros) {
 /** How many of them ask for a row. */
 export const threadCount = (world: World, now: Micros): number =>
   Math.min(MOST_THREADS, transactionsInSight(world, now).length);
-
-function countMessages(world: World) {
-  let all = 0;
-  let heartbeats = 0;
-  for (const flight of flightsOf(world)) {
-    if (flight.region === null || flight.message.type !== 'raft') continue;
-    all += 1;
-    if (isHeartbeat(flight.kind)) heartbeats += 1;
-  }
-  return { all, heartbeats };
-}
 
 function homesOf(
   regions: readonly MappedRegion[],

@@ -69,7 +69,7 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
         pointed={pointed}
         onPoint={setPointed}
       />
-      {layout.foot > 0 && <WeaveFoot layout={layout} shape={shape} />}
+      {layout.foot > 0 && <WeaveFoot layout={layout} />}
     </div>
   );
 });
