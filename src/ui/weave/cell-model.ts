@@ -39,8 +39,8 @@ export function sightOf(world: World, mapped: MappedRegion): RegionSight {
   const replicas = new Map<NodeId, Replica>();
   let leader: Replica | null = null;
   let last = 0;
-  for (const [store, held] of Object.entries(world.replicas)) {
-    const replica = held[mapped.id];
+  for (const store in world.replicas) {
+    const replica = world.replicas[store]?.[mapped.id];
     if (replica === undefined) continue;
     replicas.set(store, replica);
     last = Math.max(last, lastIndexOf(world, replica));
@@ -65,11 +65,6 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
   const alive = isAlive(world, store);
   const look = lookOf(sight.mapped, replica, alive);
   const log = lastIndexOf(world, replica);
-  const leader = sight.leader;
-  const lag =
-    alive && leader !== null && leader !== replica && replica.initialized
-      ? Math.max(0, leader.log.lastIndex - replica.log.lastIndex)
-      : 0;
   // A tone or a stripe has no room for more.
   const words = level <= 1;
   return {
@@ -79,7 +74,7 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
     term: alive ? replica.term : replica.disk.term,
     log,
     /** Entries behind the leader. */
-    lag,
+    lag: alive ? lagOf(sight, replica) : 0,
     /** The last entries of the Region, oldest first. */
     strip: words ? stripOf(world, replica, sight.last) : [],
     votes: alive && words ? votesOf(world, replica) : null,
@@ -90,12 +85,8 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
   };
 }
 
-/** The cell in words; null where the store has nothing of the Region. */
-export function cellSays(world: World, sight: RegionSight, store: NodeId): string | null {
-  const cell = cellModel(world, sight, store, 0);
-  const replica = sight.replicas.get(store);
-  return cell === null || replica === undefined ? null : saysOf(sight.mapped, cell, replica);
-}
+const lagOf = ({ leader }: RegionSight, { initialized, log }: Replica): number =>
+  leader !== null && initialized ? Math.max(0, leader.log.lastIndex - log.lastIndex) : 0;
 
 function lookOf(mapped: MappedRegion, replica: Replica, alive: boolean): CellLook {
   if (!alive) return 'down';
@@ -134,18 +125,22 @@ const FULL_WORDS: Readonly<Record<CellLook, string>> = {
   empty: 'empty replica',
 };
 
-function saysOf(mapped: MappedRegion, cell: CellModel, replica: Replica): string {
-  const parts = [
-    `Store ${cell.store.slice(1)}`,
-    `${FULL_WORDS[cell.look]} of Region ${mapped.id}${cell.paused ? ', paused' : ''}`,
-    `term ${commas(cell.term)}`,
-    `log to ${commas(cell.log)}`,
-  ];
-  if (cell.look !== 'down') parts.push(`commit ${commas(replica.commit)}`);
-  if (cell.lag > 0) parts.push(`${commas(cell.lag)} behind`);
-  if (cell.votes !== null)
-    parts.push(`${votersWho(cell.votes, 'has').length} of ${cell.votes.length} votes`);
-  return parts.join(', ');
+/** The cell in words; null where the store has nothing of the Region. */
+export function cellSays(world: World, sight: RegionSight, store: NodeId): string | null {
+  const replica = sight.replicas.get(store);
+  // A narrow cell has no strip and no note. They cost the most, and the words need neither.
+  const cell = cellModel(world, sight, store, 2);
+  if (replica === undefined || cell === null) return null;
+  let says = `Store ${store.slice(1)}, ${FULL_WORDS[cell.look]} of Region ${sight.mapped.id}`;
+  if (cell.paused) says += ', paused';
+  says += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
+  if (cell.look === 'down') return says;
+  says += `, commit ${commas(replica.commit)}`;
+  if (cell.lag > 0) says += `, ${commas(cell.lag)} behind`;
+  const votes = votesOf(world, replica);
+  return votes === null
+    ? says
+    : `${says}, ${votersWho(votes, 'has').length} of ${votes.length} votes`;
 }
 
 /** The word in the first line of a cell. */
