@@ -1,7 +1,7 @@
 // Threads and messages on the canvas. A thread is a hairline that takes the colour of what travels on it; a message is
 // the same mark as in the ring, smaller.
 
-import { markParts } from '../ring/mark-shapes.ts';
+import { markParts, type MarkPart } from '../ring/mark-shapes.ts';
 import type { MessageLook, Tone } from '../ring/message-look.ts';
 import { cross, type Pen, type Token } from './pen.ts';
 import { spotOn, type Spot } from '../ring/message-path.ts';
@@ -68,40 +68,48 @@ export interface FlyingModel {
   readonly radius: number;
 }
 
-/** The same shapes again and again. */
-const paths = new Map<string, Path2D>();
+type Mark = readonly { readonly shape: MarkPart; readonly path: Path2D }[];
 
-function pathOf(d: string): Path2D {
-  const known = paths.get(d);
+/** There are few different marks, and every frame draws them again. */
+const marks = new Map<string, Mark>();
+
+function markOf(look: MessageLook, radius: number): Mark {
+  const key = `${look.body} ${look.filled} ${look.sign} ${look.beads} ${look.doomed} ${radius}`;
+  const known = marks.get(key);
   if (known !== undefined) return known;
-  const path = new Path2D(d);
-  paths.set(d, path);
-  return path;
+  const mark = markParts(look, radius).map((shape) => ({ shape, path: new Path2D(shape.d) }));
+  marks.set(key, mark);
+  return mark;
 }
 
 export function paintMessage({ ctx, ink }: Pen, { way, part, look, radius }: FlyingModel): Spot {
   const spot = spotOn(way, part);
   const isAnswer = look.filled && look.beads === 0 && look.tone === 're';
   const colours = { tone: ink[look.doomed ? 'fa' : look.tone], paper: ink.paper };
-  for (const mark of markParts(look, isAnswer ? radius * 0.8 : radius)) {
-    ctx.save();
-    ctx.translate(spot.x, spot.y);
-    ctx.lineCap = mark.dashes === undefined ? 'round' : 'butt';
-    ctx.lineJoin = 'round';
-    if (mark.turns) ctx.rotate((spot.heading * Math.PI) / 180);
-    if (mark.faint) ctx.globalAlpha = 0.5;
-    if (mark.fill !== null) {
-      ctx.fillStyle = colours[mark.fill];
-      ctx.fill(pathOf(mark.d));
+  const heading = (spot.heading * Math.PI) / 180;
+  let turned = 0;
+  // Saving the canvas state costs more than drawing a part, so all parts share one.
+  ctx.save();
+  ctx.translate(spot.x, spot.y);
+  ctx.lineJoin = 'round';
+  for (const { shape, path } of markOf(look, isAnswer ? radius * 0.8 : radius)) {
+    const angle = shape.turns ? heading : 0;
+    if (angle !== turned) ctx.rotate(angle - turned);
+    turned = angle;
+    ctx.globalAlpha = shape.faint ? 0.5 : 1;
+    if (shape.fill !== null) {
+      ctx.fillStyle = colours[shape.fill];
+      ctx.fill(path);
     }
-    if (mark.line !== undefined) {
-      ctx.strokeStyle = colours[mark.line];
-      ctx.lineWidth = mark.width ?? 1;
-      ctx.setLineDash([...(mark.dashes ?? [])]);
-      ctx.stroke(pathOf(mark.d));
-    }
-    ctx.restore();
+    if (shape.line === undefined) continue;
+    ctx.strokeStyle = colours[shape.line];
+    ctx.lineWidth = shape.width ?? 1;
+    ctx.lineCap = shape.dashes === undefined ? 'round' : 'butt';
+    if (shape.dashes !== undefined) ctx.setLineDash([...shape.dashes]);
+    ctx.stroke(path);
+    if (shape.dashes !== undefined) ctx.setLineDash([]);
   }
+  ctx.restore();
   return spot;
 }
 
