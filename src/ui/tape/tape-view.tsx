@@ -170,6 +170,11 @@ function Bands({ model, layout, rows }: PartProps) {
   ));
 }
 
+/** Setting an SVG attribute invalidates the layout, even if the value is the same. */
+function setChanged(element: Element | null, name: string, value: string): void {
+  if (element?.getAttribute(name) !== value) element?.setAttribute(name, value);
+}
+
 /** A band that is still going on ends at the playhead: its width is set once a frame. */
 function BandBox({ band, layout, rows }: Omit<PartProps, 'model'> & { band: Band }) {
   const box = useRef<SVGRectElement>(null);
@@ -178,8 +183,8 @@ function BandBox({ band, layout, rows }: Omit<PartProps, 'model'> & { band: Band
   const textSize = textWidth(band.text, 12) + 20;
   const grow = (now: Micros) => {
     const width = Math.max(0, layout.x(band.to ?? now) - from);
-    box.current?.setAttribute('width', width.toFixed(1));
-    words.current?.setAttribute('visibility', width > textSize ? 'visible' : 'hidden');
+    setChanged(box.current, 'width', width.toFixed(1));
+    setChanged(words.current, 'visibility', width > textSize ? 'visible' : 'hidden');
   };
   const { source } = useLive();
   useFrameAndLayout(() => {
@@ -281,9 +286,9 @@ function Edges({ layout, rows, kept, window }: EdgesProps) {
   const { source } = useLive();
   useFrameAndLayout((now) => {
     const x = layout.x(now);
-    later.current?.setAttribute('x', x.toFixed(1));
+    setChanged(later.current, 'x', x.toFixed(1));
     const width = source.looking === null ? 0 : layout.right - x;
-    later.current?.setAttribute('width', width.toFixed(1));
+    setChanged(later.current, 'width', width.toFixed(1));
   });
   const end = layout.x(kept);
   const bottom = rows.writes + 9;
@@ -309,7 +314,7 @@ function Edges({ layout, rows, kept, window }: EdgesProps) {
 function Playhead({ layout, bottom }: { layout: TapeLayout; bottom: number }) {
   const ref = useRef<SVGGElement>(null);
   useFrameAndLayout((now) => {
-    ref.current?.setAttribute('transform', `translate(${layout.x(now).toFixed(1)} 0)`);
+    setChanged(ref.current, 'transform', `translate(${layout.x(now).toFixed(1)} 0)`);
   });
   return (
     <g ref={ref} className="playhead" aria-hidden="true">

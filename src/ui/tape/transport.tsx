@@ -107,9 +107,14 @@ const ZOOMS = [
 
 const recordsOf = (world: World) => world.records;
 
+/** Changes all the time, so it renders apart from the zoom buttons. */
+function EventCount() {
+  const records = useModel(recordsOf);
+  return <span className="clock-event">event {commas(records)}</span>;
+}
+
 /** The right half: the moment shown, and how many events led to it. */
 export function Clock({ short }: { short: boolean }) {
-  const records = useModel(recordsOf);
   const text = useRef<HTMLSpanElement>(null);
   useFrame((now) => {
     const words = `${clock(now)}\u00a0s`;
@@ -135,7 +140,7 @@ export function Clock({ short }: { short: boolean }) {
         </span>
       )}
       <span ref={text} className="clock-time" data-testid="clock" />
-      {!short && <span className="clock-event">event {commas(records)}</span>}
+      {!short && <EventCount />}
     </div>
   );
 }
