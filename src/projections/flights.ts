@@ -14,12 +14,21 @@ interface Register {
   list: readonly Flight[] | null;
 }
 
-const registers = new WeakMap<World['flights'], Register>();
+const registers = new WeakMap<object, Register>();
+
+/** With thousands under way, copying from the register is five times as fast as a spread. */
+function copyFlights(flights: object): World['flights'] {
+  const register = registers.get(flights);
+  if (register === undefined) return { ...flights };
+  const copy: Own<World['flights']> = {};
+  for (const flight of register.all.values()) copy[flight.id] = flight;
+  return copy;
+}
 
 /** A world's flights, to be changed; their register goes with them. */
 function ownFlights(world: World): Own<World['flights']> {
   const before = world.flights;
-  const flights = own(world, world, 'flights');
+  const flights = own(world, world, 'flights', copyFlights);
   const register = registers.get(before);
   if (flights !== before && register !== undefined) {
     registers.delete(before);

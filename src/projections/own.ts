@@ -22,10 +22,13 @@ export function keepWorld(world: World): World {
   return kept;
 }
 
-function ownPart(world: World, part: object): object {
+const shallowCopy = (part: object): object =>
+  Array.isArray(part) ? [...(part as unknown[])] : { ...part };
+
+function ownPart(world: World, part: object, copyOf = shallowCopy): object {
   const copied = copies.get(world);
   if (copied === undefined || copied.has(part)) return part;
-  const copy: object = Array.isArray(part) ? [...(part as unknown[])] : { ...part };
+  const copy = copyOf(part);
   copied.add(copy);
   return copy;
 }
@@ -35,8 +38,9 @@ export function own<Parent extends object, Name extends keyof Parent>(
   world: World,
   parent: Parent,
   name: Name,
+  copyOf = shallowCopy,
 ): Own<Parent[Name]> {
-  const part = ownPart(world, parent[name] as object) as Parent[Name];
+  const part = ownPart(world, parent[name] as object, copyOf) as Parent[Name];
   parent[name] = part;
   return part as Own<Parent[Name]>;
 }
