@@ -1,4 +1,4 @@
-// What moves over the grid, drawn in every frame: threads, messages and their labels, and the load of Regions.
+// What moves over the grid, drawn in every frame: threads, messages and their labels.
 
 import { mapped } from '../../projections/region-map.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
@@ -10,7 +10,7 @@ import { endOf } from '../ring/message-path.ts';
 import { shortLabel } from '../ring/message-words.ts';
 import { doomWords } from '../../projections/words/loss-words.ts';
 import { sightOf } from './cell-model.ts';
-import { paintHeat } from './paint-heat.ts';
+import { heatBottom } from './paint-heat.ts';
 import { paintEnd, paintFray, paintMessage, paintRing, paintThread } from './paint-messages.ts';
 import { write, type Pen, type Token } from './pen.ts';
 import { cellsOf, laneModel, trafficOf, waysBeside, type LaneMessage } from './traffic.ts';
@@ -40,8 +40,8 @@ interface Label {
 export function paintMoves(pen: Pen, input: MovesInput): void {
   const { ctx } = pen;
   const { world, layout, now } = input;
-  ctx.clearRect(0, 0, layout.links.x + 400, layout.cloth.y + layout.cloth.height + 40);
-  paintHeat(pen, layout, world);
+  const top = heatBottom(layout);
+  ctx.clearRect(0, top, layout.links.x + 400, layout.cloth.y + layout.cloth.height + 40 - top);
   const rows = new Map(layout.rows.map((row) => [row.name, row]));
   const labels: Label[] = [];
   const blocks: Box[] = [];

@@ -16,20 +16,52 @@ const heatOf = (world: World, region: RegionId): number => {
   return flow === undefined ? 0 : flow.writtenBytesRate + flow.readBytesRate;
 };
 
-export function paintHeat({ ctx, ink }: Pen, layout: WeaveLayout<RegionId>, world: World): void {
+/** The heat has the canvas above this line to itself. Messages move below it. */
+export const heatBottom = ({ heatY, rulerY }: WeaveLayout<RegionId>): number =>
+  (heatY ?? rulerY) + 8;
+
+/** Paints again only when a column's heat has changed. */
+export class Heat {
+  #heats: readonly number[] = [];
+  #layout: WeaveLayout<RegionId> | null = null;
+  /** Another ink or pixel density comes with another pen. */
+  #pen: Pen | null = null;
+
+  /** Forgets what is painted. */
+  clear(): void {
+    this.#layout = null;
+  }
+
+  paint(pen: Pen, world: World, layout: WeaveLayout<RegionId>): void {
+    const heats = layout.columns.map(({ ids }) =>
+      ids.reduce((most, id) => Math.max(most, heatOf(world, id)), 0),
+    );
+    const kept = this.#layout === layout && this.#pen === pen;
+    if (kept && heats.every((heat, i) => heat === this.#heats[i])) return;
+    this.#heats = heats;
+    this.#layout = layout;
+    this.#pen = pen;
+    paintHeat(pen, layout, heats);
+  }
+}
+
+function paintHeat(
+  { ctx, ink }: Pen,
+  layout: WeaveLayout<RegionId>,
+  heats: readonly number[],
+): void {
   const { heatY, rulerY, cloth, columns } = layout;
   const [y, height] = heatY === null ? [rulerY + 1, LINE] : [heatY - 6, 12];
+  ctx.clearRect(0, 0, layout.links.x + 400, heatBottom(layout) + 1);
   if (heatY !== null) {
     ctx.fillStyle = ink.cloth;
     ctx.globalAlpha = 0.5;
     ctx.fillRect(cloth.x, y, cloth.width, height);
   }
-  let most = FULL;
-  for (const { ids } of columns) for (const id of ids) most = Math.max(most, heatOf(world, id));
+  const most = Math.max(FULL, ...heats);
   ctx.fillStyle = ink.re;
-  for (const column of columns) {
-    let heat = 0;
-    for (const id of column.ids) heat = Math.max(heat, heatOf(world, id));
+  for (const [i, column] of columns.entries()) {
+    const heat = heats[i] ?? 0;
     if (heat === 0) continue;
     ctx.globalAlpha = 0.12 + (0.83 * heat) / most;
     ctx.fillRect(column.x, y, column.width, height);

@@ -12,6 +12,7 @@ import { Cloth } from './cell-canvas.ts';
 import type { ColumnWish } from './columns.ts';
 import { MOST_FLAGS } from './detail-levels.ts';
 import { paintMoves } from './moves.ts';
+import { Heat } from './paint-heat.ts';
 import { penFor, useInk, type Ink } from './pen.ts';
 import { useGlide } from './use-glide.ts';
 import { layoutWeave, type WeaveLayout } from './weave-layout.ts';
@@ -138,6 +139,7 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
   const clothCanvas = useRef<HTMLCanvasElement>(null);
   const movesCanvas = useRef<HTMLCanvasElement>(null);
   const [cloth] = useState(() => new Cloth());
+  const [heat] = useState(() => new Heat());
   const painted = useRef<Painted>({ version: -1, layout: null, ink: null, wall: 0 });
   const size = { width, height, scale: typeScale() };
 
@@ -151,8 +153,9 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
       painted.current = { ...last, version: source.version, layout, ink };
     }
     const pen = penFor(above, size, ink);
-    if (pen !== null)
-      paintMoves(pen, { world: source.world, now, layout, focus, heartbeats, hidden: !messages });
+    if (pen === null) return;
+    heat.paint(pen, source.world, layout);
+    paintMoves(pen, { world: source.world, now, layout, focus, heartbeats, hidden: !messages });
   };
   useFrame((now, wallMs) => {
     if (calm && wallMs - painted.current.wall < CALM_MS) return;
@@ -162,6 +165,7 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
   useLayoutEffect(() => {
     // A canvas of another size is empty.
     cloth.clear();
+    heat.clear();
     draw(source.shownAt());
   });
   return (
