@@ -214,15 +214,20 @@ function frameFigures(trace: Buffer, name: string): Figure[] {
     .toSorted((a, b) => a.ts - b.ts);
   // The first fifth warms up.
   const frames = all.slice(Math.floor(all.length / 5));
-  const p95 = (of: 'dur' | 'tdur') =>
+  const ms = (of: 'dur' | 'tdur', rank: number) =>
     percentile(
       frames.map((frame) => (frame[of] ?? 0) / 1000),
-      95,
+      rank,
     );
   const late = frames.filter(({ ts }, i) => ts - (frames[i - 1]?.ts ?? ts) > 34_000).length;
   return [
-    { name: `${name}: script of a frame, p95 of ${frames.length}`, value: p95('dur'), unit: 'ms' },
-    { name: `${name}: of it on the processor, p95`, value: p95('tdur'), unit: 'ms' },
+    { name: `${name}: script of a frame, median`, value: ms('dur', 50), unit: 'ms' },
+    {
+      name: `${name}: script of a frame, p95 of ${frames.length}`,
+      value: ms('dur', 95),
+      unit: 'ms',
+    },
+    { name: `${name}: of it on the processor, p95`, value: ms('tdur', 95), unit: 'ms' },
     { name: `${name}: frames over 34 ms`, value: (100 * late) / frames.length, unit: '%' },
   ];
 }
