@@ -33,30 +33,18 @@ export function EventsList({ title, first = null }: EventsListProps) {
     () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
     [violations],
   );
-  const { phone } = useScreenKind();
   const [room, setRoom] = useState(AT_FIRST);
   const shown = (families === null ? lines : lines.filter((line) => families.includes(line.family)))
     .slice(-room)
     .toReversed();
   const [slots] = useState(() => new Slots());
-  const rows = slots.of(shown.map(lineKey));
+  const keys = shown.map(lineKey);
+  const rows = slots.of(keys);
+  const chosen = useViewer(({ selection }) => (selection?.type === 'event' ? selection.key : null));
   const many = useManyRegions();
   return (
     <section className="events" aria-label="Events">
-      <header className="panel-head">
-        <h2 className="panel-heading">{title}</h2>
-        <Button
-          look="text"
-          className="log-open"
-          icon="list"
-          hint="One column per node, with causes and effects"
-          shortcut="L"
-          onClick={() => setViewer({ logOpen: !useViewer.getState().logOpen })}
-        >
-          {phone ? 'Event log' : 'Columns'}
-        </Button>
-        <Kinds families={families} onChoose={setFamilies} align="end" />
-      </header>
+      <Head title={title} families={families} onChoose={setFamilies} />
       {shown.length === 0 ? (
         <p className="panel-empty">
           {families === null ? 'Nothing has happened yet.' : 'No such event yet. '}
@@ -83,6 +71,7 @@ export function EventsList({ title, first = null }: EventsListProps) {
               key={rows[i]}
               line={line}
               many={many}
+              chosen={keys[i] === chosen}
               witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
             />
           ))}
@@ -92,18 +81,42 @@ export function EventsList({ title, first = null }: EventsListProps) {
   );
 }
 
+interface HeadProps {
+  readonly title: string;
+  readonly families: readonly Family[] | null;
+  readonly onChoose: (families: readonly Family[] | null) => void;
+}
+
+/** Its menu and tooltip are dozens of components, so it must not follow the lines. */
+const Head = memo(function Head({ title, families, onChoose }: HeadProps) {
+  const { phone } = useScreenKind();
+  return (
+    <header className="panel-head">
+      <h2 className="panel-heading">{title}</h2>
+      <Button
+        look="text"
+        className="log-open"
+        icon="list"
+        hint="One column per node, with causes and effects"
+        shortcut="L"
+        onClick={() => setViewer({ logOpen: !useViewer.getState().logOpen })}
+      >
+        {phone ? 'Event log' : 'Columns'}
+      </Button>
+      <Kinds families={families} onChoose={onChoose} align="end" />
+    </header>
+  );
+});
+
 interface EventRowProps {
   readonly line: Line;
   /** There are several Regions: each line says which. */
   readonly many: boolean;
   readonly witness: boolean;
+  readonly chosen: boolean;
 }
 
-const EventRow = memo(function EventRow({ line, many, witness }: EventRowProps) {
-  const key = lineKey(line);
-  const chosen = useViewer(
-    (viewer) => viewer.selection?.type === 'event' && viewer.selection.key === key,
-  );
+const EventRow = memo(function EventRow({ line, many, witness, chosen }: EventRowProps) {
   const strong = line.parts.some((part) => part.tone === 'strong');
   const region = many ? regionBefore(line) : null;
   return (

@@ -1,5 +1,6 @@
 // The small marks before the lines of the event list: the same shapes and colours as on the picture.
 
+import { memo } from 'react';
 import type { Glyph } from '../../projections/words/line.ts';
 
 const EL = 'var(--el)';
@@ -64,19 +65,21 @@ const SHAPES: Readonly<Record<Glyph, readonly Shape[]>> = {
   pd: [[box(4.2, 4.2), MUTED, 1.6]],
 };
 
-export const GlyphMark = ({ glyph }: { glyph: Glyph }) => (
-  <svg className="glyph" viewBox="0 0 16 16" aria-hidden="true">
-    {SHAPES[glyph].map(([d, colour, width, dashes]) => (
-      <path
-        key={d}
-        d={d}
-        fill={width === undefined ? colour : 'none'}
-        stroke={width === undefined ? undefined : colour}
-        strokeWidth={width}
-        strokeDasharray={dashes}
-        strokeLinecap={dashes === undefined ? 'round' : undefined}
-        strokeLinejoin="round"
-      />
-    ))}
-  </svg>
-);
+export const GlyphMark = memo(function GlyphMark({ glyph }: { glyph: Glyph }) {
+  return (
+    <svg className="glyph" viewBox="0 0 16 16" aria-hidden="true">
+      {SHAPES[glyph].map(([d, colour, width, dashes], i) => (
+        <path
+          key={i}
+          d={d}
+          fill={width === undefined ? colour : 'none'}
+          stroke={width === undefined ? undefined : colour}
+          strokeWidth={width}
+          strokeDasharray={dashes}
+          strokeLinecap={dashes === undefined ? 'round' : undefined}
+          strokeLinejoin="round"
+        />
+      ))}
+    </svg>
+  );
+});
