@@ -1,6 +1,9 @@
 // Lists that are nearly always empty or hold one item. An array's first `push` makes room for seventeen.
 
-/** The empty list, shared. Not frozen: engines take a slower path wherever a frozen array has passed. */
+/**
+ * The empty list, shared. Engines take a slower path wherever a frozen array has passed, and treat `[]` as a list of numbers:
+ * this one is neither.
+ */
 export const NONE: readonly never[] = [null].slice(1) as never[];
 
 /** The list with one more item: the same list, unless it was empty. Only for the list's owner. */
@@ -13,7 +16,7 @@ export const pushed = <T>(list: readonly T[], item: T): T[] => {
 /** Takes all items out. */
 export const drain = <T>(list: T[]): readonly T[] => (list.length === 0 ? NONE : list.splice(0));
 
-/** A new list with the items of both. For a few items, `concat` and spreading take several times as long. */
+/** A new list with the items of both, and no spare room. */
 export const joined = <A, B>(first: readonly A[], second: readonly B[]): readonly (A | B)[] => {
   // oxlint-disable-next-line no-new-array
   const all = new Array<A | B>(first.length + second.length);

@@ -1,5 +1,5 @@
-// Records on their way between two threads, as one text. A structured clone of so many small objects takes more than twice
-// as long, and what it builds is larger and slower to read.
+// Records on their way between two threads, as one text. A structured clone of so many small objects takes almost twice
+// as long.
 
 import { remembering } from '../base/remember.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../sim/record.ts';

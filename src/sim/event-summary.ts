@@ -1,5 +1,5 @@
 // An event's summary, for the journal's fingerprint. Nine records in ten are the traffic of Raft, so their fields are added up by
-// name here, several times as fast as `ofPlain` finds them. The result is the same: the test beside this file compares the two.
+// name here, about twice as fast as `ofPlain` finds them. The result is the same: the test beside this file compares the two.
 
 import {
   mix,

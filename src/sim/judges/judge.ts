@@ -16,7 +16,7 @@ export interface Judge {
   readonly says: string;
   /** The only events that it looks at. */
   readonly reads: readonly EventType[];
-  /** Of the messages that are sent, it has no use for appends, heartbeats and their answers: nine in ten. */
+  /** It ignores appends, heartbeats and their answers, which are nine in ten messages. */
   readonly skipsReplication?: true;
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;

@@ -224,7 +224,7 @@ export class PeerFsm extends PeerState {
 
   /** Does all that Raft has ready, until it has no more. While a snapshot is being installed, Raft waits. */
   handleReady(): void {
-    // Of a follower that stays one, the store has nothing to tell PD or the transaction layer.
+    // PD and the transaction layer care only about leaders, and about changes of role.
     if (this.isLeader) this.touch();
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {

@@ -267,6 +267,7 @@ export class Store {
     else this.#takeChecked(peer, envelope);
   }
 
+  /** Votes and snapshots have to pass the store's own rules first. */
   #takeChecked(peer: PeerFsm, envelope: RaftMessage): void {
     const { settings, sink, broken } = this.#options;
     const { message } = envelope;
