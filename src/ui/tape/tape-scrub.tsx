@@ -28,6 +28,12 @@ const SECOND: Micros = 1_000_000;
 const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
 const liveTenths = (_: World, now: Micros): number => tenths(now);
 
+/** After a quick swipe Chromium starts a fling, even where nothing scrolls, and the next tap only stops it. */
+function preventFlings(tape: HTMLElement | null): void {
+  // React's own touch listeners are passive.
+  tape?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
+}
+
 export function TapeScrub({ model, layout, window }: TapeScrubProps) {
   const { source } = useLive();
   const { lookBack } = source;
@@ -84,6 +90,7 @@ export function TapeScrub({ model, layout, window }: TapeScrubProps) {
   });
   return (
     <div
+      ref={preventFlings}
       className="tape-scrub"
       data-testid="tape"
       onPointerDown={press}
