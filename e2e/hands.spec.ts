@@ -215,6 +215,7 @@ const LINKS: readonly Deed[] = [
   {
     name: 'everything about a link',
     button: async (page) => {
+      await square(page, 's1>s2').focus();
       await page.getByRole('button', { name: 'Set S1 to S2' }).click();
       await setLink(page);
     },
@@ -234,6 +235,7 @@ const LINKS: readonly Deed[] = [
       'link s2 s1 40ms jitter 10ms loss 5% duplicate 1% reorder 2%',
     ],
     button: async (page) => {
+      await square(page, 's1>s2').focus();
       await page.getByRole('button', { name: 'Set S1 to S2' }).click();
       await page.getByRole('button', { name: /^Lossy Wi-Fi/ }).click();
       await page.getByRole('spinbutton', { name: 'Latency, ms' }).fill('40');
