@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { ringStory } from '../src/testing/ring-story.ts';
-import { axeFindings, showStill, smallTexts } from './screen-page.ts';
+import { axeFindings, showStill, smallTexts, sendStill } from './screen-page.ts';
 import { shootThemes } from './shots.ts';
 
 const { records } = ringStory();
@@ -10,12 +10,7 @@ const at = 13_705_000;
 
 /** Opens a still in another state of the session. */
 async function open(page: Page, state: Record<string, unknown>): Promise<void> {
-  await page.goto('/?still');
-  await page.waitForFunction(() => 'loomStill' in window);
-  await page.evaluate(
-    (still) => (window as unknown as { loomStill: (s: unknown) => void }).loomStill(still),
-    { records, at, state } as unknown,
-  );
+  await sendStill(page, { records, at, state });
 }
 
 const PHASES = [
@@ -77,12 +72,7 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
 });
 
 test('records that cannot be folded end in a page that says so', async ({ page }) => {
-  await page.goto('/?still');
-  await page.waitForFunction(() => 'loomStill' in window);
-  await page.evaluate(
-    (still) => (window as unknown as { loomStill: (s: unknown) => void }).loomStill(still),
-    { records: records.slice(3), at } as unknown,
-  );
+  await sendStill(page, { records: records.slice(3), at });
   await expect(page.getByRole('heading', { name: 'Loom stopped because of a bug' })).toBeVisible();
   await page.getByText('Details for a bug report').click();
   await expect(page.getByText(/record \d+ is folded where/)).toBeVisible();
