@@ -15,12 +15,3 @@ export const pushed = <T>(list: readonly T[], item: T): T[] => {
 
 /** Takes all items out. */
 export const drain = <T>(list: T[]): readonly T[] => (list.length === 0 ? NONE : list.splice(0));
-
-/** A new list with the items of both, and no spare room. */
-export const joined = <A, B>(first: readonly A[], second: readonly B[]): readonly (A | B)[] => {
-  // oxlint-disable-next-line no-new-array
-  const all = new Array<A | B>(first.length + second.length);
-  for (let i = 0; i < first.length; i++) all[i] = first[i] as A;
-  for (let i = 0; i < second.length; i++) all[first.length + i] = second[i] as B;
-  return all;
-};

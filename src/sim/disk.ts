@@ -79,9 +79,8 @@ export function submit(
   const slower = disk.fault.type === 'slow' ? disk.fault.by : 0;
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
   if (write.sync) {
-    let synced = queue.length - 1;
-    while (synced >= 0 && queue[synced]?.write.sync === false) synced--;
-    if (synced >= 0) dueAt = Math.max(dueAt, (queue[synced] as PendingWrite).dueAt);
+    const busyUntil = queue.findLast((pending) => pending.write.sync)?.dueAt ?? 0;
+    dueAt = Math.max(dueAt, busyUntil);
     for (const pending of queue) if (pending.dueAt > dueAt) pending.dueAt = dueAt;
   } else if (previous !== undefined) {
     dueAt = Math.max(dueAt, previous.dueAt);

@@ -1,7 +1,6 @@
 // One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
-import { joined } from '../base/lists.ts';
 import { assert, must } from '../base/assert.ts';
 import { newChance } from '../base/chance.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
@@ -174,37 +173,24 @@ export class NodeLoop {
 
   #runWindow(until: InputKey, arrivals: readonly Arrival[]): void {
     for (let next = 0; this.#end === null;) {
-      const { disk, timers, paused } = this.#state;
-      const pending = nextCompletion(disk);
-      const timer = paused ? undefined : timers.at(-1);
-      if (next < arrivals.length) {
-        // Within an instant, disks and timers come before messages.
-        const arrival = arrivals[next] as Arrival;
-        const at = arrival.key[0];
-        if (
-          (pending === undefined || at < pending.dueAt) &&
-          (timer === undefined || at < timer.due)
-        ) {
-          if (compareKeys(arrival.key, until) >= 0) return;
-          next += 1;
-          this.#arrive(arrival.key, arrival);
-          continue;
-        }
-      }
-      const key = this.#firstOf(pending, timer);
+      const own = this.#ownKey();
+      const arrival = arrivals[next];
+      const arrives = arrival !== undefined && (own === null || compareKeys(arrival.key, own) <= 0);
+      const key = arrives ? arrival.key : own;
       if (key === null || compareKeys(key, until) >= 0) return;
-      if (key[1] === KIND.timer) this.#fire(key, must(timers.pop(), 'a timer'));
-      else this.#complete(key, must(pending, 'a write'));
+      if (arrives) {
+        next += 1;
+        this.#arrive(key, arrival);
+      } else if (key[1] === KIND.timer) this.#fire(key, must(this.#state.timers.pop(), 'a timer'));
+      else this.#complete(key, must(nextCompletion(this.#state.disk), 'a write'));
     }
   }
 
   /** The first disk completion or the first timer, whichever comes first. A paused node's timers wait. */
   #ownKey(): InputKey | null {
     const { disk, timers, paused } = this.#state;
-    return this.#firstOf(nextCompletion(disk), paused ? undefined : timers.at(-1));
-  }
-
-  #firstOf(pending: PendingWrite | undefined, timer: Timer | undefined): InputKey | null {
+    const pending = nextCompletion(disk);
+    const timer = paused ? undefined : timers.at(-1);
     if (pending !== undefined && (timer === undefined || pending.dueAt <= timer.due))
       return [pending.dueAt, KIND.disk, this.#rank, pending.write.n];
     return timer === undefined ? null : [timer.due, KIND.timer, this.#rank, timer.n];
@@ -275,23 +261,26 @@ export class NodeLoop {
       return;
     }
     const firstRecord = this.#state.nextRecord;
-    let events: StepResult['events'] =
-      before === null ? output.events : joined([before], output.events);
+    const events: StepResult['events'][number][] = before === null ? [] : [before];
+    for (const event of output.events) events.push(event);
     const lastEvent = firstRecord + events.length - 1;
     // What this input's timers and writes lead to is caused by its first record; without one, by its own cause.
     const silent =
       events.length + output.messages.length === 0 && !output.writes.some((write) => write.sync);
-    const leadsOn = output.writes.length + output.timers.length > 0;
-    const told = silent || !leadsOn ? cause : { node: this.#boot.node, n: firstRecord };
+    const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
     for (const write of output.writes) {
       const pending = submit(this.#state.disk, write, key[0], told);
       if (!write.sync) continue;
       const { queue, n, ops } = write;
-      events = joined(events, [
-        { type: 'disk/write-started', queue, write: n, ops: ops.length, durableAt: pending.dueAt },
-      ]);
+      events.push({
+        type: 'disk/write-started',
+        queue,
+        write: n,
+        ops: ops.length,
+        durableAt: pending.dueAt,
+      });
     }
-    if (output.timers.length > 0) this.#setTimers(key[0], output, told);
+    this.#setTimers(key[0], output, told);
     if (events.length + output.messages.length === 0) return;
     this.#state.nextRecord += events.length + output.messages.length;
     this.#steps.push({ key, cause, firstRecord, events, messages: output.messages });
