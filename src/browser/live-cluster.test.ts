@@ -138,7 +138,10 @@ function randomCommand(chance: Chance): Command {
 /** Uses the cluster for a while; a tab that dies meanwhile leaves this hanging, as it would be. */
 async function use(live: LiveCluster, chance: Chance): Promise<void> {
   const { conductor } = live;
+  // A dead tab takes no further step: a store that has just joined could still write, through a new connection.
+  const life = onWrite;
   for (let i = 0; i < 12; i++) {
+    if (onWrite !== life) return;
     if (below(chance, 3) === 0) await conductor.step();
     else await conductor.advance(conductor.now + between(chance, 1, 120_000));
     if (below(chance, 2) === 0) await conductor.give(randomCommand(chance));
