@@ -106,11 +106,12 @@ test.each(DIGESTS)('%o refuses what is not plain data, with its place', (digestO
 test('a heap gives its items in order, whatever came first', () => {
   fc.assert(
     fc.property(fc.uniqueArray(fc.integer()), (numbers) => {
-      const heap = new Heap((a: number, b: number) => a - b, numbers);
-      const odd = heap.remove((n) => n % 2 !== 0);
-      expect(odd.every((n) => n % 2 !== 0)).toBe(true);
+      const items = numbers.map((n) => ({ at: Math.floor(n / 4), n }));
+      const heap = new Heap((a, b) => a.n - b.n, items);
+      const odd = heap.remove(({ n }) => n % 2 !== 0);
+      expect(odd.every(({ n }) => n % 2 !== 0)).toBe(true);
       const out: number[] = [];
-      for (let next = heap.pop(); next !== undefined; next = heap.pop()) out.push(next);
+      for (let next = heap.pop(); next !== undefined; next = heap.pop()) out.push(next.n);
       expect(out).toEqual(numbers.filter((n) => n % 2 === 0).toSorted((a, b) => a - b));
     }),
   );

@@ -26,15 +26,12 @@ export function hashWord(hash: Hash, value: number): void {
 
 function text(hash: Hash, value: string): void {
   hashWord(hash, value.length);
-  let packed = 0;
-  for (let i = 0; i < value.length; i++) {
-    packed = (packed << 16) | value.charCodeAt(i);
-    if (i % 2 === 1) {
-      hashWord(hash, packed);
-      packed = 0;
-    }
-  }
-  if (value.length % 2 === 1) hashWord(hash, packed);
+  const last = value.length - 1;
+  for (let i = 0; i <= last; i += 2)
+    hashWord(
+      hash,
+      i === last ? value.charCodeAt(i) : (value.charCodeAt(i) << 16) | value.charCodeAt(i + 1),
+    );
 }
 
 const TAG = { null: 1, false: 2, true: 3, integer: 4, text: 5, list: 6, record: 7 } as const;
@@ -72,6 +69,15 @@ export function hashPlain(hash: Hash, value: unknown, place = 'value'): void {
     text(hash, key);
     hashPlain(hash, fields[key], key);
   }
+}
+
+/** The hash of a list of so many items, up to the end of the first ones. `hashPlain` adds the others. */
+export function hashOfHead(length: number, head: readonly unknown[]): Readonly<Hash> {
+  const hash = newHash();
+  hashWord(hash, TAG.list);
+  hashWord(hash, length);
+  for (const item of head) hashPlain(hash, item);
+  return hash;
 }
 
 /** Keys in code-unit order. Records are small, so insertion beats a general sort. */

@@ -1,12 +1,14 @@
-// A priority queue with a total order: the caller's comparison never calls two items equal, so the order in which
-// they were pushed cannot matter.
+// A queue of what is due, earliest first. The caller's comparison orders items of one instant and never calls two equal, so the
+// order in which they were pushed cannot matter.
 
-export class Heap<T> {
-  readonly #items: T[] = [];
-  readonly #compare: (a: T, b: T) => number;
+import { newList } from './lists.ts';
 
-  constructor(compare: (a: T, b: T) => number, items: readonly T[] = []) {
-    this.#compare = compare;
+export class Heap<T extends { readonly at: number }> {
+  readonly #items = newList<T>();
+  readonly #breakTie: (a: T, b: T) => number;
+
+  constructor(breakTie: (a: T, b: T) => number, items: readonly T[] = []) {
+    this.#breakTie = breakTie;
     for (const item of items) this.push(item);
   }
 
@@ -16,7 +18,7 @@ export class Heap<T> {
 
   /** The least item, left where it is. */
   peek(): T | undefined {
-    return this.#items[0];
+    return this.#items.length === 0 ? undefined : this.#items[0];
   }
 
   push(item: T): void {
@@ -54,7 +56,11 @@ export class Heap<T> {
 
   /** All items in order; the heap keeps them. */
   sorted(): T[] {
-    return this.#items.toSorted(this.#compare);
+    return this.#items.toSorted((a, b) => this.#compare(a, b));
+  }
+
+  #compare(a: T, b: T): number {
+    return a.at - b.at || this.#breakTie(a, b);
   }
 
   #sink(item: T): void {

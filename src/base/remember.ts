@@ -12,3 +12,6 @@ export function remembering<T>(work: (text: string) => T): (text: string) => T {
     return answer;
   };
 }
+
+/** A text that has been a key is the very one in the source code, so comparing the two reads no letters. */
+export const interned = remembering((text) => Object.keys({ [text]: 0 })[0] ?? text);

@@ -1,7 +1,7 @@
 // Records on their way between two threads, as one text. A structured clone of so many small objects takes almost twice
 // as long.
 
-import { remembering } from '../base/remember.ts';
+import { interned } from '../base/remember.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../sim/record.ts';
 
 /** The cause of a record that has the same one as the record before it. */
@@ -17,9 +17,6 @@ export function packRecords(records: readonly JournalRecord[]): string {
   }
   return JSON.stringify(flat);
 }
-
-/** A text that has been a key is the very one in the source code, so comparing the two reads no letters. */
-const interned = remembering((text) => Object.keys({ [text]: 0 })[0] ?? text);
 
 export function unpackRecords(text: string): JournalRecord[] {
   const flat = JSON.parse(text) as unknown[];

@@ -1,9 +1,10 @@
 // What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
 
+import type { RaftEvent } from '../tikv/raft/event.ts';
 import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
 import { RAFT_INIT_LOG_INDEX } from '../tikv/raftstore/bootstrap.ts';
-import type { RaftstoreEvent, RegionRaftEvent } from '../tikv/raftstore/event.ts';
+import type { RaftstoreEvent } from '../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../tikv/raftstore/region.ts';
 import { storeOfPeer } from './facts/region.ts';
 import { foldRegionData } from './fold-data.ts';
@@ -111,7 +112,7 @@ function rememberRegion(world: World, region: Region, applied: number): void {
   }
 }
 
-export function foldRaft(world: World, at: Micros, store: NodeId, event: RegionRaftEvent): void {
+export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEvent): void {
   const replica = ownReplica(world, store, event.region);
   if (replica === undefined) return;
   const region = world.regions[event.region]?.region;
@@ -148,7 +149,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RegionR
   }
 }
 
-function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RegionRaftEvent): void {
+function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEvent): void {
   switch (event.type) {
     case 'raft/appended':
       return takeEntries(
@@ -202,7 +203,7 @@ function campaign(
   world: World,
   at: Micros,
   replica: Own<Replica>,
-  event: Extract<RegionRaftEvent, { type: 'raft/became-pre-candidate' | 'raft/became-candidate' }>,
+  event: Extract<RaftEvent, { type: 'raft/became-pre-candidate' | 'raft/became-candidate' }>,
 ): void {
   const pre = event.type === 'raft/became-pre-candidate';
   if (!pre) changeTerm(world, replica, event.term, at);
@@ -235,7 +236,7 @@ function votersOf(world: World, replica: Replica): Peer[] {
 
 function countVote(
   replica: Own<Replica>,
-  { from, granted }: Extract<RegionRaftEvent, { type: 'raft/vote-received' }>,
+  { from, granted }: Extract<RaftEvent, { type: 'raft/vote-received' }>,
 ): void {
   if (replica.campaign === null) return;
   const answer: VoteAnswer = granted ? 'granted' : 'refused';
@@ -249,7 +250,7 @@ function setTimer(
   world: World,
   at: Micros,
   replica: Own<Replica>,
-  event: Extract<RegionRaftEvent, { type: 'raft/timeout-set' }>,
+  event: Extract<RaftEvent, { type: 'raft/timeout-set' }>,
 ): void {
   const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
   const tickMicros = microsOf(world.settings['raftstore.raft-base-tick-interval']);
@@ -290,7 +291,7 @@ function goOnWithTimer(world: World, at: Micros, replica: Own<Replica>): void {
 function changeProgress(
   world: World,
   replica: Own<Replica>,
-  event: Extract<RegionRaftEvent, { type: 'raft/progress-changed' }>,
+  event: Extract<RaftEvent, { type: 'raft/progress-changed' }>,
 ): void {
   const store = storeOfPeer(world.regions[replica.region]?.region, event.peer);
   if (store === null || event.peer === replica.peer) return;

@@ -35,6 +35,7 @@ export function readClock(clock: Clock, at: Micros): Micros {
 /** The first virtual instant at which the clock shows `time` or more, not before `earliest`. */
 export function instantOf(clock: Clock, time: Micros, earliest: Micros): Micros {
   const wanted = time - clock.base;
+  if (clock.ppm === 0) return Math.max(earliest, clock.since + wanted);
   let passed = Math.ceil((wanted * 1_000_000) / (1_000_000 + clock.ppm));
   // Rounding down inside may ask for one microsecond more.
   while (passed + Math.floor((passed * clock.ppm) / 1_000_000) < wanted) passed += 1;

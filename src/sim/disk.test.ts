@@ -19,6 +19,7 @@ const write = (n: number, queue: DiskQueue, sync: boolean): DiskWrite => ({
   n,
   queue,
   sync,
+  awaited: true,
   ops: [],
 });
 

@@ -3,6 +3,7 @@
 // A node has two write queues, raft and kv. A synced write is durable after an fsync, together with everything queued
 // before it in its queue; an unsynced one with the next synced one, or after half a second. (rule 8)
 
+import { newList, NONE } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
 import { between, type Chance } from '../base/chance.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -59,7 +60,14 @@ export function newDisk(
   { fsync, jitter, chance }: { fsync: Micros; jitter: Micros; chance: Chance },
   fault: DiskFault,
 ): DiskState {
-  return { fsync, jitter, chance, fault, pending: { raft: [], kv: [] }, unflushed: [] };
+  return {
+    fsync,
+    jitter,
+    chance,
+    fault,
+    pending: { raft: newList(), kv: newList() },
+    unflushed: newList(),
+  };
 }
 
 const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): PendingWrite[] =>
@@ -93,23 +101,15 @@ export function submit(
 
 /** What completes next: by instant, then by the number of the write. */
 export function nextCompletion(disk: DiskState): PendingWrite | undefined {
-  const {
-    pending: { raft, kv },
-    unflushed,
-  } = disk;
-  return sooner(sooner(sooner(undefined, raft), kv), unflushed);
+  const { raft, kv } = disk.pending;
+  let first = raft.length === 0 ? undefined : raft[0];
+  if (kv.length > 0) first = sooner(first, kv[0] as PendingWrite);
+  if (disk.unflushed.length > 0) first = sooner(first, disk.unflushed[0] as PendingWrite);
+  return first?.dueAt === NEVER ? undefined : first;
 }
 
-function sooner(
-  first: PendingWrite | undefined,
-  queue: readonly PendingWrite[],
-): PendingWrite | undefined {
-  if (queue.length === 0) return first;
-  const other = queue[0] as PendingWrite;
-  if (other.dueAt === NEVER) return first;
-  if (first === undefined) return other;
-  return (other.dueAt - first.dueAt || other.write.n - first.write.n) < 0 ? other : first;
-}
+const sooner = (a: PendingWrite | undefined, b: PendingWrite): PendingWrite =>
+  a === undefined || (b.dueAt - a.dueAt || b.write.n - a.write.n) < 0 ? b : a;
 
 /** Takes the next completion out, and gives what is durable from now on. */
 export function complete(disk: DiskState, pending: PendingWrite): readonly DiskOp[] {
@@ -122,7 +122,7 @@ export function complete(disk: DiskState, pending: PendingWrite): readonly DiskO
   if (!lies) return pending.write.ops;
   const dueAt = Math.max(pending.dueAt + UNSYNCED_AFTER, disk.unflushed.at(-1)?.dueAt ?? 0);
   disk.unflushed.push({ ...pending, dueAt, flushed: true });
-  return [];
+  return NONE;
 }
 
 /** From `at` on the disk has this fault. Writes that stood still go on, each after an fsync. */

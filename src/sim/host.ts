@@ -36,11 +36,11 @@ export interface Boot {
   readonly nextRecord: number;
 }
 
-/** What the network brings a node at `key`: a message from `peer`, or word that one to `peer` could not be delivered. */
+/** What the network brings a node at `key`: a message, or `word` that its own message to `from` could not be delivered. */
 export interface Arrival {
-  readonly type: 'message' | 'send-failed';
+  readonly word: boolean;
   readonly key: InputKey;
-  readonly peer: NodeId;
+  readonly from: NodeId;
   readonly message: Message;
   /** The `network/sent` record of the message. */
   readonly sent: RecordId;
@@ -76,9 +76,13 @@ export type RunRequest =
 export interface StepResult {
   readonly key: InputKey;
   readonly cause: RecordId | null;
-  /** The node's record numbers: events first, then messages, counted on from here. */
+  /** The node's record numbers: for `durable`, `events`, `started` and `messages` in this order, counted on from here. */
   readonly firstRecord: number;
-  readonly events: readonly (TikvEvent | SimEvent)[];
+  /** The input was the end of this synced write. */
+  readonly durable: SimEvent | null;
+  readonly events: readonly TikvEvent[];
+  /** The synced writes that it began. */
+  readonly started: readonly SimEvent[];
   readonly messages: readonly { readonly to: NodeId; readonly message: Message }[];
 }
 

@@ -14,6 +14,10 @@ export function compareKeys(a: InputKey, b: InputKey): number {
   return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
 }
 
+/** The instants nearly always decide. */
+export const isBefore = (a: InputKey, b: InputKey): boolean =>
+  a[0] === b[0] ? compareKeys(a, b) < 0 : a[0] < b[0];
+
 export const keyOf = (at: Micros, kind: KindRank, node: NodeId, n: number): InputKey => [
   at,
   kind,

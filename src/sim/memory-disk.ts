@@ -1,6 +1,7 @@
 // A disk in memory: the durable image, apart from the node's memory. Node and fast forward use it in place of
 // IndexedDB; `node/booted` carries the digest of the image that was read, so the hosts test proves that they agree.
 
+import { newList } from '../base/lists.ts';
 import { u64Bytes } from '../base/bytes.ts';
 import { digestOf } from '../base/hash.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
@@ -21,31 +22,58 @@ export function orderOf(key: DiskKey): string {
   return typeof key === 'number' ? u64Bytes(key) : u64Bytes(key[0]) + u64Bytes(key[1]);
 }
 
+/** A Region's log, by index. It grows at its end and is cut at either. */
+class Log {
+  #first = 0;
+  #values = newList<Plain | undefined>();
+  /** Rows that do not continue the others. Only a damaged disk keeps any. */
+  readonly #strays = new Map<number, Plain>();
+
+  put(index: number, value: Plain): void {
+    if (this.#values.length === 0) this.#first = index;
+    const place = index - this.#first;
+    if (place < 0 || place > this.#values.length) return void this.#strays.set(index, value);
+    if (this.#strays.size > 0) this.#strays.delete(index);
+    this.#values[place] = value;
+  }
+
+  deleteRange(from: number, to: number): void {
+    for (const index of this.#strays.keys())
+      if (index >= from && index < to) this.#strays.delete(index);
+    const end = Math.max(0, to - this.#first);
+    if (from > this.#first) return void this.#values.fill(undefined, from - this.#first, end);
+    this.#values = this.#values.slice(end);
+    this.#first += end;
+  }
+
+  *rows(): Generator<readonly [number, Plain]> {
+    yield* this.#strays;
+    for (const [place, value] of this.#values.entries())
+      if (value !== undefined) yield [this.#first + place, value];
+  }
+}
+
 /** One object store. It is written all the time and read at a boot, so it is sorted only then. */
 class Table {
   readonly #rows = new Map<string | number, Plain>();
   /** Rows whose key is a pair, by its first half: a Region's log. */
-  readonly #groups = new Map<number, Map<number, Plain>>();
+  readonly #groups = new Map<number, Log>();
 
   put(key: DiskKey, value: Plain): void {
     if (typeof key !== 'object') return void this.#rows.set(key, value);
-    const group = this.#groups.get(key[0]);
-    if (group === undefined) this.#groups.set(key[0], new Map([[key[1], value]]));
-    else group.set(key[1], value);
+    let group = this.#groups.get(key[0]);
+    if (group === undefined) this.#groups.set(key[0], (group = new Log()));
+    group.put(key[1], value);
   }
 
   delete(key: DiskKey): void {
-    if (typeof key === 'object') this.#groups.get(key[0])?.delete(key[1]);
+    if (typeof key === 'object') this.#groups.get(key[0])?.deleteRange(key[1], key[1] + 1);
     else this.#rows.delete(key);
   }
 
   deleteRange(from: DiskKey, to: DiskKey | null): void {
-    if (typeof from === 'object' && typeof to === 'object' && from[0] === to?.[0]) {
-      const group = this.#groups.get(from[0]);
-      if (group === undefined) return;
-      for (const n of group.keys()) if (n >= from[1] && n < to[1]) group.delete(n);
-      return;
-    }
+    if (typeof from === 'object' && typeof to === 'object' && from[0] === to?.[0])
+      return this.#groups.get(from[0])?.deleteRange(from[1], to[1]);
     const [low, high] = [orderOf(from), to === null ? null : orderOf(to)];
     for (const { order, row } of this.#unsorted())
       if (order >= low && (high === null || order < high)) this.delete(row[0]);
@@ -54,7 +82,7 @@ class Table {
   #unsorted(): { readonly order: string; readonly row: Row }[] {
     const rows: Row[] = [...this.#rows];
     for (const [first, group] of this.#groups)
-      for (const [second, value] of group) rows.push([[first, second], value]);
+      for (const [second, value] of group.rows()) rows.push([[first, second], value]);
     return rows.map((row) => ({ order: orderOf(row[0]), row }));
   }
 

@@ -24,15 +24,18 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   const at = step.key[0];
   const from = node.id;
   let n = step.firstRecord;
-  for (const event of step.events)
-    sim.journal.append(at, { node: from, n: n++ }, step.cause, event);
+  const { journal } = sim;
+  const { cause, durable } = step;
+  if (durable !== null) journal.append(at, { node: from, n: n++ }, cause, durable);
+  for (const event of step.events) journal.append(at, { node: from, n: n++ }, cause, event);
+  for (const event of step.started) journal.append(at, { node: from, n: n++ }, cause, event);
   for (const { to, message } of step.messages) {
     const sent: RecordId = { node: from, n: n++ };
     const { incarnation } = node;
     const fate = sim.network.send({ from, to, at, message, sent, incarnation });
     const { arrivesAt, lostAt, twinArrivesAt, held } = fate;
     const told = { type: 'network/sent', from, to, message, arrivesAt, lostAt } as const;
-    sim.journal.append(at, sent, step.cause, told);
+    journal.append(at, sent, cause, told);
     if (held) sim.tell({ type: 'network/held', sent, to }, sent, at);
     if (twinArrivesAt === null) continue;
     sim.tell({ type: 'network/duplicated', sent, to, arrivesAt: twinArrivesAt }, sent, at);

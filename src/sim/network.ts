@@ -1,6 +1,7 @@
 // The wires. A link is directed and has its own stream of chance; each message draws the same count from it, whatever
 // is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
 
+import { NONE, pushed } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
 import { between, luck, newChance, type Chance } from '../base/chance.ts';
 import { Heap } from '../base/heap.ts';
@@ -27,14 +28,11 @@ export interface Link extends LinkProperties {
 }
 
 /** On its way to `to`; dies on the way where `reason` is set. `word` tells a sender of a failure, and is no record. */
-export interface Flight {
-  readonly key: InputKey;
-  readonly from: NodeId;
+export interface Flight extends Arrival {
+  /** The instant of its key. */
+  readonly at: Micros;
   readonly to: NodeId;
-  readonly sent: RecordId;
-  readonly message: Message;
   readonly reason: LossReason | null;
-  readonly word: boolean;
   /** The sender's life: word of a failure reaches no later one. */
   readonly incarnation: number;
 }
@@ -89,7 +87,7 @@ const nextKeyOf = (receiver: Receiver, at: Micros): InputKey => [
 
 function flightOf(sending: Sending, key: InputKey, reason: LossReason | null): Flight {
   const { from, to, sent, message, incarnation } = sending;
-  return { key, from, to, sent, message, reason, word: false, incarnation };
+  return { at: key[0], key, from, to, sent, message, reason, word: false, incarnation };
 }
 
 export class Network {
@@ -187,7 +185,7 @@ export class Network {
 
   /** The message gets another moment of arrival. */
   arriveAt(flight: Flight, at: Micros): void {
-    this.#add({ ...flight, key: nextKeyOf(this.#receiver(flight.to), at) });
+    this.#add({ ...flight, at, key: nextKeyOf(this.#receiver(flight.to), at) });
   }
 
   /** The message is the very next input: nothing that has run at this instant stands behind it. */
@@ -195,7 +193,7 @@ export class Network {
     const kind =
       last !== null && last[0] === now ? Math.max(last[1], KIND.message) + 1 : KIND.message + 1;
     const [, , rank, n] = nextKeyOf(this.#receiver(flight.to), now);
-    this.#add({ ...flight, key: [now, kind, rank, n] });
+    this.#add({ ...flight, at: now, key: [now, kind, rank, n] });
   }
 
   #add(flight: Flight): void {
@@ -218,6 +216,7 @@ export class Network {
     const key = nextKeyOf(this.#receiver(flight.from), at + back.latency);
     this.#flights.push({
       ...flight,
+      at: key[0],
       key,
       from: flight.to,
       to: flight.from,
@@ -230,15 +229,16 @@ export class Network {
     return this.#flights.peek()?.key ?? null;
   }
 
+  hasDue(until: InputKey): boolean {
+    const first = this.#flights.peek();
+    return first !== undefined && first.at <= until[0] && compareKeys(first.key, until) < 0;
+  }
+
   /** Takes out what is due before `until`, in order. */
-  due(until: InputKey): Flight[] {
-    const flights: Flight[] = [];
-    for (;;) {
-      const first = this.#flights.peek();
-      if (first === undefined || compareKeys(first.key, until) >= 0) return flights;
-      this.#flights.pop();
-      flights.push(first);
-    }
+  due(until: InputKey): readonly Flight[] {
+    let flights: readonly Flight[] = NONE;
+    while (this.hasDue(until)) flights = pushed(flights, this.#flights.pop() as Flight);
+    return flights;
   }
 
   /** Takes out the messages that `matches`, in key order: they die now. */
@@ -299,9 +299,3 @@ export function kindOf(message: Message): string {
 
 /** Part of an ordered stream, whose sender notices every loss: none is doubled or overtaken by chance. */
 export const isStreamed = (message: Message): boolean => message.type === 'snapshot-chunk';
-
-/** As the node's loop takes it in. */
-export function arrivalOf(flight: Flight): Arrival {
-  const { key, from: peer, message, sent, word } = flight;
-  return { type: word ? 'send-failed' : 'message', key, peer, message, sent };
-}

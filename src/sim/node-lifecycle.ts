@@ -7,7 +7,6 @@ import type { SimEvent } from './event.ts';
 import { HostDied, type Hosts } from './host.ts';
 import { compareKeys, type InputKey } from './key.ts';
 import { isFor, mergeResult, takeDown } from './merge.ts';
-import { arrivalOf } from './network.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
 
@@ -149,8 +148,7 @@ export async function runKept(sim: Simulation, node: WorldNode, until: InputKey)
     .filter(
       (flight) =>
         flight.reason === null && isFor(node, flight) && compareKeys(flight.key, until) < 0,
-    )
-    .map(arrivalOf);
+    );
   const from = sim.nextKey() ?? until;
   const taken = node.status === 'up' ? arrivals : [];
   await node.host.run({ type: 'window', from, until, arrivals: taken });

@@ -1,13 +1,22 @@
 // One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
-import { assert, must } from '../base/assert.ts';
+import { newList, NONE, pushed } from '../base/lists.ts';
+import { assert } from '../base/assert.ts';
 import { newChance } from '../base/chance.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
 import { nodeRank, type Micros } from '../tikv/ids.ts';
 import { createNode } from '../tikv/node/create-node.ts';
-import type { DiskImage, DiskOp, Node, NodeInput, NodeOutput } from '../tikv/node/node.ts';
+import type {
+  DiskImage,
+  DiskOp,
+  DiskWrite,
+  Node,
+  NodeInput,
+  NodeOutput,
+  TimerRequest,
+} from '../tikv/node/node.ts';
 import { copyClock, instantOf, readClock, setClock, type Clock } from './clock.ts';
 import {
   complete,
@@ -20,10 +29,12 @@ import {
   type PendingWrite,
 } from './disk.ts';
 import type { SimEvent } from './event.ts';
-import { compareKeys, KIND, keyOf, type InputKey } from './key.ts';
+import { isBefore, KIND, keyOf, type InputKey } from './key.ts';
 import { imageDigest } from './memory-disk.ts';
 import type { Arrival, Boot, DiskBackend, RunRequest, RunResult, StepResult } from './host.ts';
 import type { RecordId } from './record-id.ts';
+
+type WindowRequest = Extract<RunRequest, { readonly type: 'window' }>;
 
 interface Timer {
   readonly name: string;
@@ -61,8 +72,8 @@ export class NodeLoop {
   #node: Node | null = null;
   #state: LoopState;
   /** Due inside the running window: durable once the window is committed. */
-  #ops: DiskOp[] = [];
-  #steps: StepResult[] = [];
+  #ops: readonly DiskOp[] = NONE;
+  #steps: readonly StepResult[] = NONE;
   #last: InputKey | null = null;
   #end: RunResult['end'] = null;
 
@@ -73,7 +84,7 @@ export class NodeLoop {
     this.#options = options;
     this.#state = {
       clock: copyClock(boot.clock),
-      timers: [],
+      timers: newList(),
       timersSet: 0,
       disk: newDisk(
         {
@@ -122,14 +133,15 @@ export class NodeLoop {
 
   /** Answers at once over a disk that answers at once. */
   run(request: RunRequest): RunResult | Promise<RunResult> {
-    this.#steps = [];
+    this.#steps = NONE;
     this.#last = null;
+    return request.type === 'window' ? this.#runWindow(request) : this.#runBetweenWindows(request);
+  }
+
+  #runBetweenWindows(request: Exclude<RunRequest, WindowRequest>): RunResult | Promise<RunResult> {
     switch (request.type) {
       case 'boot':
         return this.#runBoot(request.cause);
-      case 'window':
-        this.#runWindow(request.until, request.arrivals);
-        return this.#committed({ from: request.from, to: request.until });
       case 'command': {
         const now = this.#read(request.key);
         this.#step(request.key, request.cause, { type: 'command', now, command: request.command });
@@ -171,19 +183,25 @@ export class NodeLoop {
     return { digest, ...this.#result() };
   }
 
-  #runWindow(until: InputKey, arrivals: readonly Arrival[]): void {
-    for (let next = 0; this.#end === null;) {
-      const own = this.#ownKey();
-      const arrival = arrivals[next];
-      const arrives = arrival !== undefined && (own === null || compareKeys(arrival.key, own) <= 0);
+  #runWindow({ from, until, arrivals }: WindowRequest): RunResult | Promise<RunResult> {
+    let own = this.#ownKey();
+    for (let next = 0; this.#end === null; own = this.#ownKey()) {
+      const arrival = next < arrivals.length ? arrivals[next] : undefined;
+      const arrives = arrival !== undefined && (own === null || !isBefore(own, arrival.key));
       const key = arrives ? arrival.key : own;
-      if (key === null || compareKeys(key, until) >= 0) return;
+      if (key === null || !isBefore(key, until)) break;
       if (arrives) {
         next += 1;
         this.#arrive(key, arrival);
-      } else if (key[1] === KIND.timer) this.#fire(key, must(this.#state.timers.pop(), 'a timer'));
-      else this.#complete(key, must(nextCompletion(this.#state.disk), 'a write'));
+      } else if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.pop() as Timer);
+      else this.#complete(key, nextCompletion(this.#state.disk) as PendingWrite);
     }
+    const result = this.#result(own);
+    const ops = this.#ops;
+    if (ops.length === 0) return result;
+    this.#ops = NONE;
+    const committed = this.#backend.commit(ops, { from, to: until });
+    return committed === undefined ? result : after(committed, result);
   }
 
   /** The first disk completion or the first timer, whichever comes first. A paused node's timers wait. */
@@ -197,19 +215,18 @@ export class NodeLoop {
   }
 
   #complete(key: InputKey, pending: PendingWrite): void {
-    for (const op of complete(this.#state.disk, pending)) this.#ops.push(op);
+    for (const op of complete(this.#state.disk, pending)) this.#ops = pushed(this.#ops, op);
     this.#last = key;
-    if (pending.flushed) return;
+    if (pending.flushed || !pending.write.awaited) return;
     if (this.#state.paused) this.#state.finished.push(pending);
     else this.#persisted(key, pending);
   }
 
   #arrive(key: InputKey, arrival: Arrival): void {
     const now = this.#read(key);
-    const { message, peer } = arrival;
-    if (arrival.type === 'message')
-      this.#step(key, arrival.sent, { type: 'message', now, from: peer, message });
-    else this.#step(key, arrival.sent, { type: 'send-failed', now, to: peer, message });
+    const { message, from, sent } = arrival;
+    if (arrival.word) this.#step(key, sent, { type: 'send-failed', now, to: from, message });
+    else this.#step(key, sent, { type: 'message', now, from, message });
   }
 
   #fire(key: InputKey, timer: Timer): void {
@@ -245,7 +262,7 @@ export class NodeLoop {
     key: InputKey,
     cause: RecordId | null,
     input: NodeInput,
-    before: SimEvent | null = null,
+    durable: SimEvent | null = null,
   ): void {
     this.#last = key;
     if (this.#end !== null) return;
@@ -253,53 +270,60 @@ export class NodeLoop {
     let output: NodeOutput;
     try {
       output = this.#node.step(input);
-      for (const { name, at } of output.timers)
-        if (at !== null && at <= input.now)
-          throw new Error(`timer ${name} is set to a moment that has passed`);
+      if (output.timers.length > 0) checkTimers(output, this.#state.clock.shown);
     } catch (error) {
       this.#end = { key, cause, bug: error instanceof Error ? error.message : String(error) };
       return;
     }
+    const { events, messages, writes, timers } = output;
     const firstRecord = this.#state.nextRecord;
-    const events: StepResult['events'][number][] = before === null ? [] : [before];
-    for (const event of output.events) events.push(event);
-    const lastEvent = firstRecord + events.length - 1;
-    // What this input's timers and writes lead to is caused by its first record; without one, by its own cause.
-    const silent =
-      events.length + output.messages.length === 0 && !output.writes.some((write) => write.sync);
-    const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
-    for (const write of output.writes) {
-      const pending = submit(this.#state.disk, write, key[0], told);
-      if (!write.sync) continue;
-      const { queue, n, ops } = write;
-      events.push({
-        type: 'disk/write-started',
-        queue,
-        write: n,
-        ops: ops.length,
-        durableAt: pending.dueAt,
-      });
+    const records = (durable === null ? 0 : 1) + events.length + messages.length;
+    let started: readonly SimEvent[] = NONE;
+    if (writes.length + timers.length > 0) {
+      // What this input's timers and writes lead to is caused by its first record; without one, by its own cause.
+      const silent = records === 0 && !writes.some(isSynced);
+      const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
+      for (let i = 0; i < writes.length; i++) {
+        const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], told);
+        if (pending.write.sync) started = pushed(started, startOf(pending));
+      }
+      for (let i = 0; i < timers.length; i++)
+        this.#setTimer(key[0], timers[i] as TimerRequest, told);
     }
-    this.#setTimers(key[0], output, told);
-    if (events.length + output.messages.length === 0) return;
-    this.#state.nextRecord += events.length + output.messages.length;
-    this.#steps.push({ key, cause, firstRecord, events, messages: output.messages });
+    if (records + started.length === 0) return;
+    this.#state.nextRecord += records + started.length;
+    this.#steps = pushed(this.#steps, {
+      key,
+      cause,
+      firstRecord,
+      durable,
+      events,
+      started,
+      messages,
+    });
     if (output.isLast !== true) return;
+    const lastEvent = firstRecord + records - messages.length - 1;
     this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug: null };
   }
 
-  #setTimers(now: Micros, output: NodeOutput, cause: RecordId | null): void {
+  #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null): void {
     const { timers, clock } = this.#state;
-    for (const { name, at } of output.timers) {
-      const old = timers.findIndex((timer) => timer.name === name);
-      if (old >= 0) timers.splice(old, 1);
-      if (at === null) continue;
-      const due = instantOf(clock, at, now + 1);
-      let place = timers.length;
-      for (; place > 0 && (timers[place - 1] as Timer).due <= due; place--)
-        timers[place] = timers[place - 1] as Timer;
-      timers[place] = { name, at, due, n: this.#state.timersSet++, cause };
-    }
+    let old = timers.length - 1;
+    while (old >= 0 && (timers[old] as Timer).name !== name) old--;
+    if (old === timers.length - 1) timers.pop();
+    else if (old >= 0) timers.splice(old, 1);
+    if (at === null) return;
+    const timer = {
+      name,
+      at,
+      due: instantOf(clock, at, now + 1),
+      n: this.#state.timersSet++,
+      cause,
+    };
+    let place = timers.push(timer) - 1;
+    for (; place > 0 && (timers[place - 1] as Timer).due <= timer.due; place--)
+      timers[place] = timers[place - 1] as Timer;
+    timers[place] = timer;
   }
 
   /** The node's own time at an input. */
@@ -319,22 +343,31 @@ export class NodeLoop {
       .toSorted((a, b) => b.due - a.due || b.n - a.n);
   }
 
-  #committed(window: { from: InputKey; to: InputKey }): RunResult | Promise<RunResult> {
-    if (this.#ops.length === 0) return this.#result();
-    const ops = this.#ops;
-    this.#ops = [];
-    const committed = this.#backend.commit(ops, window);
-    const result = this.#result();
-    return committed instanceof Promise ? committed.then(() => result) : result;
-  }
-
-  #result(): RunResult {
+  #result(next = this.#ownKey()): RunResult {
     return {
       steps: this.#steps,
-      next: this.#end === null ? this.#ownKey() : null,
+      next: this.#end === null ? next : null,
       last: this.#last,
       end: this.#end,
       nextRecord: this.#state.nextRecord,
     };
   }
 }
+
+const isSynced = ({ sync }: DiskWrite): boolean => sync;
+
+const after = <T>(done: Promise<void>, value: T): Promise<T> => done.then(() => value);
+
+function checkTimers({ timers }: NodeOutput, now: Micros): void {
+  for (const { name, at } of timers)
+    if (at !== null && at <= now)
+      throw new Error(`timer ${name} is set to a moment that has passed`);
+}
+
+const startOf = ({ write: { queue, n, ops }, dueAt }: PendingWrite): SimEvent => ({
+  type: 'disk/write-started',
+  queue,
+  write: n,
+  ops: ops.length,
+  durableAt: dueAt,
+});

@@ -1,7 +1,9 @@
 // The state of a simulation: nodes, network, journal, recording and the clock. Who changes it: window.ts (time),
 // node-lifecycle.ts (nodes come and go), commands/ (what people ask for). The conductor is the door to all of them.
 
-import { assert } from '../base/assert.ts';
+import { newList } from '../base/lists.ts';
+import { interned } from '../base/remember.ts';
+import { assert, AssertionFailed } from '../base/assert.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';
@@ -9,7 +11,7 @@ import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
 import type { EventOf } from './event.ts';
 import { Journal } from './journal.ts';
-import { compareKeys, type InputKey } from './key.ts';
+import { isBefore, type InputKey } from './key.ts';
 import type { Boot, Hosts, NodeHost } from './host.ts';
 import { Network, type Flight } from './network.ts';
 import { sameId, WORLD, type RecordId } from './record-id.ts';
@@ -62,7 +64,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   readonly network: Network;
   readonly nodes = new Map<NodeId, WorldNode>();
   hosts: Hosts;
-  commands: Timed<C>[] = [];
+  commands = newList<Timed<C>>();
   /** As commands have left them. */
   settings: Settings;
   broken: readonly string[];
@@ -73,6 +75,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** Operations of clients so far. */
   ops = 0;
   worldRecords = 0;
+  /** Made again when one has changed. */
+  #statuses: NodeStatuses = new Map();
 
   constructor(options: SimulationOptions<C>) {
     this.options = options;
@@ -107,19 +111,18 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   nextKey(): InputKey | null {
     let next = this.network.nextKey();
     for (const node of this.nodes.values()) {
-      if (node.next !== null && (next === null || compareKeys(node.next, next) < 0))
-        next = node.next;
+      if (node.next !== null && (next === null || isBefore(node.next, next))) next = node.next;
     }
     return next;
   }
 
   ranTo(key: InputKey): void {
-    if (this.lastKey === null || compareKeys(this.lastKey, key) < 0) this.lastKey = key;
+    if (this.lastKey === null || isBefore(this.lastKey, key)) this.lastKey = key;
   }
 
   node(id: NodeId): WorldNode {
     const node = this.nodes.get(id);
-    assert(node !== undefined, `there is no node ${id}`);
+    if (node === undefined) throw new AssertionFailed(`there is no node ${id}`);
     return node;
   }
 
@@ -132,9 +135,10 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 
   statuses(): NodeStatuses {
-    const statuses = new Map<NodeId, NodeStatus>();
-    for (const { id, status } of this.nodes.values()) statuses.set(id, status);
-    return statuses;
+    for (const { id, status } of this.nodes.values())
+      if (this.#statuses.get(id) !== status)
+        this.#statuses = new Map([...this.nodes].map(([each, node]) => [each, node.status]));
+    return this.#statuses;
   }
 
   /** What a check of a command may look at. */
@@ -202,7 +206,7 @@ export function nodesOfCluster(
     `a cluster begins with 1 to ${STORES_AT_START} stores`,
   );
   const stores = Array.from({ length: cluster.stores }, (_, i) => storeNode(i + 1));
-  const clients = Array.from({ length: cluster.clients }, (_, i) => `c${i + 1}`);
+  const clients = Array.from({ length: cluster.clients }, (_, i) => interned(`c${i + 1}`));
   const joined = (cluster.joined ?? []).map(([id]) => id);
   return [...stores, ...joined, PD_NODE, ...clients];
 }

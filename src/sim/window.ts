@@ -1,12 +1,14 @@
 // One window of virtual time: every node runs its inputs in [from, until), side by side where hosts are threads, and
 // everything of the window — arrivals, steps, losses — is merged in key order.
 
+import { NONE, pushed } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
-import { HostDied, type Arrival, type RunResult } from './host.ts';
-import { compareKeys, type InputKey } from './key.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { HostDied, type Arrival, type RunResult, type StepResult } from './host.ts';
+import { isBefore, type InputKey } from './key.ts';
 import { crash } from './node-lifecycle.ts';
 import { isFor, mergeFlight, mergeEnd, mergeStep } from './merge.ts';
-import { arrivalOf, type Flight } from './network.ts';
+import type { Flight } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
 /** What a node answered, and how many of its steps are merged. Its end, if it has one, comes after the last step. */
@@ -14,16 +16,17 @@ interface Answer {
   readonly node: WorldNode;
   readonly result: RunResult;
   merged: number;
-  /** The key of what is merged next; undefined: all is merged. */
-  next: InputKey | undefined;
+  /** The key of what is merged next, and its instant; the window's end once all is merged. */
+  next: InputKey;
+  at: Micros;
 }
 
 interface Window {
   readonly from: InputKey;
   readonly until: InputKey;
   readonly flights: readonly Flight[];
-  readonly answers: Answer[];
-  readonly died: HostDied[];
+  answers: readonly Answer[];
+  died: readonly HostDied[];
 }
 
 /**
@@ -31,11 +34,14 @@ interface Window {
  * answered at once, and it is done.
  */
 export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> | null {
-  const window: Window = { from, until, flights: sim.network.due(until), answers: [], died: [] };
-  const running: Promise<void>[] = [];
+  const flights = sim.network.due(until);
+  const window: Window = { from, until, flights, answers: NONE, died: NONE };
+  let running: readonly Promise<void>[] = NONE;
   for (const node of sim.nodes.values()) {
-    const asked = ask(node, window);
-    if (asked !== null) running.push(asked);
+    const arrivals = arrivalsOf(node, flights);
+    if (arrivals.length === 0 && (node.next === null || !isBefore(node.next, until))) continue;
+    const asked = ask(node, window, arrivals);
+    if (asked !== null) running = pushed(running, asked);
   }
   if (running.length + window.died.length > 0) return mergeLater(sim, window, running);
   merge(sim, window);
@@ -52,33 +58,44 @@ async function mergeLater(
   merge(sim, window);
 }
 
-/** Asks one node for its part of the window; null where it has none or has answered already. */
-function ask(node: WorldNode, window: Window): Promise<void> | null {
-  const { from, until, flights, answers } = window;
+function arrivalsOf(node: WorldNode, flights: readonly Flight[]): readonly Arrival[] {
+  let arrivals: readonly Arrival[] = NONE;
+  if (node.status !== 'up') return arrivals;
+  for (let i = 0; i < flights.length; i++) {
+    const flight = flights[i] as Flight;
+    if (isFor(node, flight) && flight.reason === null) arrivals = pushed(arrivals, flight);
+  }
+  return arrivals;
+}
+
+/** Asks one node for its part of the window; null where it has answered already. */
+function ask(node: WorldNode, window: Window, arrivals: readonly Arrival[]): Promise<void> | null {
   if (node.host === null) return null;
-  const arrivals: Arrival[] = [];
-  if (node.status === 'up')
-    for (const flight of flights)
-      if (flight.reason === null && isFor(node, flight)) arrivals.push(arrivalOf(flight));
-  const own = node.next !== null && compareKeys(node.next, until) < 0;
-  if (arrivals.length === 0 && !own) return null;
+  const { from, until } = window;
   try {
     const result = node.host.run({ type: 'window', from, until, arrivals });
-    if (result instanceof Promise)
-      return result.then(
-        (late) => void answers.push(answerOf(node, late)),
-        (error: unknown) => noteDeath(window, error),
-      );
-    answers.push(answerOf(node, result));
+    if (!('steps' in result)) return noteLater(window, node, result);
+    note(window, node, result);
   } catch (error) {
     noteDeath(window, error);
   }
   return null;
 }
 
+function note(window: Window, node: WorldNode, result: RunResult): void {
+  const next = keyAt(result, 0, window.until);
+  window.answers = pushed(window.answers, { node, result, merged: 0, next, at: next[0] });
+}
+
+const noteLater = (window: Window, node: WorldNode, result: Promise<RunResult>): Promise<void> =>
+  result.then(
+    (late) => note(window, node, late),
+    (error: unknown) => noteDeath(window, error),
+  );
+
 function noteDeath(window: Window, error: unknown): void {
   if (!(error instanceof HostDied)) throw error;
-  window.died.push(error);
+  window.died = pushed(window.died, error);
 }
 
 /** Flights and each node's steps are in key order already. A flight comes before the step that takes it in. */
@@ -88,46 +105,49 @@ function merge(sim: Simulation, { flights, until, answers }: Window): void {
     node.nextRecord = result.nextRecord;
     if (result.last !== null) sim.ranTo(result.last);
   }
+  const { network } = sim;
   for (let landed = 0; ;) {
-    let key = flights[landed]?.key;
-    let first: Answer | null = null;
-    for (const answer of answers) {
-      const { next } = answer;
-      if (next === undefined || (key !== undefined && compareKeys(next, key) >= 0)) continue;
-      key = next;
-      first = answer;
+    const first = earliest(answers);
+    const key = first?.next ?? until;
+    for (; landed < flights.length; landed++) {
+      const flight = flights[landed] as Flight;
+      if (flight.key !== key && isBefore(key, flight.key)) break;
+      if (network.hasDue(flight.key)) loseBefore(sim, flight.key);
+      mergeFlight(sim, flight);
     }
-    loseBefore(sim, key ?? until);
-    if (key === undefined) return;
-    if (first === null) mergeFlight(sim, flights[landed++] as Flight);
-    else mergeNext(sim, first);
+    if (network.hasDue(key)) loseBefore(sim, key);
+    if (first === null || key === until) return;
+    mergeNext(sim, first, until);
   }
 }
 
-const answerOf = (node: WorldNode, result: RunResult): Answer => ({
-  node,
-  result,
-  merged: 0,
-  next: keyAt(result, 0),
-});
-
-function keyAt({ steps, end }: RunResult, merged: number): InputKey | undefined {
-  if (merged < steps.length) return steps[merged]?.key;
-  return merged === steps.length ? end?.key : undefined;
+function earliest(answers: readonly Answer[]): Answer | null {
+  if (answers.length === 0) return null;
+  let first = answers[0] as Answer;
+  for (let i = 1; i < answers.length; i++) {
+    const other = answers[i] as Answer;
+    if (other.at > first.at || other.next === first.next) continue;
+    if (other.at < first.at || isBefore(other.next, first.next)) first = other;
+  }
+  return first;
 }
 
-function mergeNext(sim: Simulation, answer: Answer): void {
+function keyAt({ steps, end }: RunResult, merged: number, until: InputKey): InputKey {
+  if (merged < steps.length) return (steps[merged] as StepResult).key;
+  return merged === steps.length && end !== null ? end.key : until;
+}
+
+function mergeNext(sim: Simulation, answer: Answer, until: InputKey): void {
   const { node, result } = answer;
   const step = result.steps[answer.merged++];
-  answer.next = keyAt(result, answer.merged);
+  answer.next = keyAt(result, answer.merged, until);
+  answer.at = answer.next[0];
   if (step !== undefined) mergeStep(sim, node, step);
   else if (result.end !== null) mergeEnd(sim, node, result.end);
 }
 
 /** Losses that were decided inside the window take their place in it. */
 function loseBefore(sim: Simulation, until: InputKey): void {
-  const next = sim.network.nextKey();
-  if (next === null || compareKeys(next, until) >= 0) return;
   for (const flight of sim.network.due(until)) {
     assert(flight.reason !== null, 'a message arrives at the earliest one window later');
     mergeFlight(sim, flight);

@@ -57,7 +57,13 @@ export const createToyNode: typeof createNode = ({ id, seed, incarnation, saved 
           key: `k${state.count % 7}`,
           value: state.digest,
         } as const;
-        writes.push({ n: state.writes, queue: sync ? 'raft' : 'kv', sync, ops: [op] });
+        writes.push({
+          awaited: true,
+          n: state.writes,
+          queue: sync ? 'raft' : 'kv',
+          sync,
+          ops: [op],
+        });
         const content = { type: 'store-heartbeat', digest: state.digest };
         events.push({ type: 'pd/tso-bound-saved', boundMs: content.digest.length + state.count });
       }

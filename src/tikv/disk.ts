@@ -40,12 +40,17 @@ export type DiskOp =
       readonly to: DiskKey | null;
     };
 
+/** True: synced. False: not synced, and nobody waits for it. `later`: not synced, but the node wants to hear when it is durable. */
+export type Sync = boolean | 'later';
+
 /** A write that takes effect as a whole. `n` counts the node's writes since boot; `persisted` names it. */
 export interface DiskWrite {
   readonly n: number;
   readonly queue: DiskQueue;
   /** Not synced: durable with the next synced write of its queue, or half a second later. */
   readonly sync: boolean;
+  /** The node gets `persisted` for it. */
+  readonly awaited: boolean;
   readonly ops: readonly DiskOp[];
 }
 

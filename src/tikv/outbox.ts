@@ -2,16 +2,17 @@
 
 import { NONE, pushed } from '../base/lists.ts';
 import type { Micros, NodeId } from './ids.ts';
-import type { DiskOp, DiskQueue, DiskWrite } from './disk.ts';
+import type { DiskOp, DiskQueue, DiskWrite, Sync } from './disk.ts';
 
 /** What a part of a node may do to the world. `M` and `E` are the messages and events that it knows. */
 export interface Sink<M, E> {
   /** The node's own clock in this step. */
   readonly now: Micros;
   emit(event: E): void;
+
   send(to: NodeId, message: M): void;
   /** Returns the write's number, which `persisted` will name. */
-  write(queue: DiskQueue, sync: boolean, ops: readonly DiskOp[]): number;
+  write(queue: DiskQueue, sync: Sync, ops: readonly DiskOp[]): number;
   /** Replaces the timer of that name; null takes it away. */
   timer(name: string, at: Micros | null): void;
 }
@@ -24,61 +25,58 @@ export interface StepOutput<M, E> {
   readonly isLast?: true;
 }
 
+const nothing = <M, E>(): {
+  -readonly [Part in keyof StepOutput<M, E>]: StepOutput<M, E>[Part];
+} => ({ events: NONE, messages: NONE, writes: NONE, timers: NONE });
+
 export class Outbox<M, E> implements Sink<M, E> {
   now: Micros = 0;
   /** Writes so far: saved with the node. */
   written = 0;
-  #events: StepOutput<M, E>['events'] = NONE;
-  #messages: StepOutput<M, E>['messages'] = NONE;
-  #writes: StepOutput<M, E>['writes'] = NONE;
-  #timers: StepOutput<M, E>['timers'] = NONE;
+  #output = nothing<M, E>();
   /** What there was when the node lost its power. */
   #last: StepOutput<M, E> | null = null;
 
   emit(event: E): void {
-    this.#events = pushed(this.#events, event);
+    this.#output.events = pushed(this.#output.events, event);
+  }
+
+  /** The list belongs to the outbox from then on. */
+  emitAll(events: readonly E[]): void {
+    if (this.#output.events.length === 0) this.#output.events = events;
+    else for (const event of events) this.emit(event);
   }
 
   send(to: NodeId, message: M): void {
-    this.#messages = pushed(this.#messages, { to, message });
+    this.#output.messages = pushed(this.#output.messages, { to, message });
   }
 
-  write(queue: DiskQueue, sync: boolean, ops: readonly DiskOp[]): number {
+  write(queue: DiskQueue, sync: Sync, ops: readonly DiskOp[]): number {
     this.written += 1;
-    this.#writes = pushed(this.#writes, { n: this.written, queue, sync, ops });
+    this.#output.writes = pushed(this.#output.writes, {
+      n: this.written,
+      queue,
+      sync: sync === true,
+      awaited: sync !== false,
+      ops,
+    });
     return this.written;
   }
 
   timer(name: string, at: Micros | null): void {
-    this.#timers = pushed(this.#timers, { name, at });
+    this.#output.timers = pushed(this.#output.timers, { name, at });
   }
 
   /** The node loses its power here. What it still does in this step is lost. */
   cutPower(): void {
-    this.#last ??= { ...this.#output(), isLast: true };
-    this.#clear();
+    this.#last ??= { ...this.#output, isLast: true };
+    this.#output = nothing();
   }
 
   /** All of this step; the next one starts empty. */
   take(): StepOutput<M, E> {
-    const output = this.#last ?? this.#output();
-    this.#clear();
+    const output = this.#last ?? this.#output;
+    this.#output = nothing();
     return output;
-  }
-
-  #output(): StepOutput<M, E> {
-    return {
-      events: this.#events,
-      messages: this.#messages,
-      writes: this.#writes,
-      timers: this.#timers,
-    };
-  }
-
-  #clear(): void {
-    this.#events = NONE;
-    this.#messages = NONE;
-    this.#writes = NONE;
-    this.#timers = NONE;
   }
 }

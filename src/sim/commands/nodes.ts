@@ -12,7 +12,6 @@ import { usageOn, type DiskFault } from '../disk.ts';
 import type { RunRequest, RunResult } from '../host.ts';
 import type { InputKey } from '../key.ts';
 import { mergeResult } from '../merge.ts';
-import { arrivalOf } from '../network.ts';
 import {
   cutPower,
   destroyNode,
@@ -237,7 +236,7 @@ function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): string |
 
 async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise<null> {
   const node = sim.node(command.node);
-  const arrivals = node.waiting.map(arrivalOf);
+  const arrivals = node.waiting;
   const pauses = command.type === 'pause';
   const request: RunRequest = pauses
     ? { type: 'pause' }

@@ -10,6 +10,7 @@ import { commitStable, currentTermCommit, quorumDurability } from './commits.ts'
 import { electionSafety, termMonotonic } from './elections.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
 import {
+  isUnjudged,
   restoreMemory,
   violation as violationOf,
   type Judge,
@@ -30,7 +31,7 @@ import {
 } from './ranges.ts';
 import { readIndex } from './reads.ts';
 import { noLostLock, noOrphanLock, oneLock, pessimisticLock } from './locks.ts';
-import type { EventType } from './record-of.ts';
+import type { EventType, RecordOf } from './record-of.ts';
 import { routeMonotonic } from './routes.ts';
 import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
 import {
@@ -128,14 +129,14 @@ export class Bench {
     );
   }
 
-  #judgesOf(event: JournalRecord['event']): readonly Judge[] | undefined {
-    const { type } = event;
-    if (
-      type === 'network/sent' &&
-      event.message.type === 'raft' &&
-      isReplication(event.message.message.msgType)
-    )
-      return this.#ofReplication;
+  #judgesOf(type: EventType, record: JournalRecord): readonly Judge[] | undefined {
+    if (type === 'network/sent') {
+      const { message } = (record as RecordOf<typeof type>).event;
+      if (message.type === 'raft' && isReplication(message.message.msgType))
+        return this.#ofReplication;
+    } else if (type === 'disk/write-started' || type === 'disk/durable') {
+      if ((record as RecordOf<typeof type>).event.queue === 'raft') return undefined;
+    }
     return this.#listening.get(type);
   }
 
@@ -143,7 +144,9 @@ export class Bench {
   observe(records: readonly JournalRecord[]): Violation[] {
     const found: Violation[] = [];
     for (const record of records) {
-      const judges = this.#judgesOf(record.event);
+      const { type } = record.event;
+      if (isUnjudged(type)) continue;
+      const judges = this.#judgesOf(type, record);
       if (judges !== undefined) {
         for (const judge of judges) {
           if (this.#violations.size > 0 && this.#violations.has(judge)) continue;

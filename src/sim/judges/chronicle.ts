@@ -1,8 +1,9 @@
 // What has been, as far as the journal tells it: the one memory that all judges share. It believes what it reads and
 // judges nothing. Bounded: what every peer has had on disk and applied for long is given up.
 
+import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
-import type { StateRole } from '../../tikv/raft/message.ts';
+import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
@@ -46,7 +47,8 @@ const PRUNED_EVERY = 1024;
 
 export class RegionPast {
   readonly id: RegionId;
-  readonly peers = new Map<NodeId, PeerPast>();
+  /** One for each store. They are few: looking at each beats hashing. */
+  peers: readonly PeerPast[] = NONE;
   readonly byId = new Map<PeerId, PeerPast>();
   /** By term. */
   readonly leaders = new Map<number, Leadership>();
@@ -62,6 +64,13 @@ export class RegionPast {
     this.id = id;
     this.committed = new Indexed(base);
     this.applied = new Indexed(base);
+  }
+
+  peerOn(node: NodeId): PeerPast | undefined {
+    const { peers } = this;
+    for (let i = 0; i < peers.length; i++)
+      if ((peers[i] as PeerPast).node === node) return peers[i];
+    return undefined;
   }
 
   elect(leadership: Leadership): void {
@@ -95,12 +104,12 @@ export class RegionPast {
    */
   prune(): void {
     let floor = Infinity;
-    for (const peer of this.peers.values()) {
+    for (const peer of this.peers) {
       if (peer.gone) continue;
       floor = Math.min(floor, Math.max(peer.log.base, peer.settled - KEPT));
     }
     if (floor === Infinity) return;
-    for (const peer of this.peers.values()) peer.forget(floor);
+    for (const peer of this.peers) peer.forget(floor);
     this.committed.dropTo(floor);
     this.applied.dropTo(floor);
     this.prunedAt = this.committed.last;
@@ -155,18 +164,18 @@ export class Chronicle {
   }
 
   peer(region: RegionId, node: NodeId): PeerPast | undefined {
-    return this.region(region)?.peers.get(node);
+    return this.region(region)?.peerOn(node);
   }
 
   /** The peers that live on a node. */
   peersOn(node: NodeId): readonly PeerPast[] {
-    return this.#onNode.get(node) ?? [];
+    return this.#onNode.get(node) ?? NONE;
   }
 
   /** Nobody has applied before what this store applies to the Region now: later replicas only repeat it. */
   isFirst(region: RegionId, node: NodeId): boolean {
     const known = this.#regions.get(region);
-    const peer = known?.peers.get(node);
+    const peer = known?.peerOn(node);
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
   }
 
@@ -174,14 +183,18 @@ export class Chronicle {
   take(record: JournalRecord): void {
     const { event, id } = record;
     switch (event.type) {
-      // Cases are tried in order, and these are half of the journal.
-      case 'network/delivered':
-      case 'raft/timeout-set':
-      case 'raft/progress-changed':
+      // Cases are tried in order, so the frequent ones come first.
+      case 'disk/write-started':
         return;
       case 'network/sent':
         if (event.message.type === 'raft') this.#sent(event.message, id);
         return;
+      case 'raft/appended':
+        return this.peer(event.region, id.node)?.append(event.entries, id);
+      case 'raftstore/entries-taken':
+        return this.peer(event.region, id.node)?.write(event.entries, id);
+      case 'raftstore/persisted':
+        return this.peer(event.region, id.node)?.persisted(event.index, event.term);
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);
       case 'node/killed':
@@ -203,19 +216,16 @@ export class Chronicle {
       case 'raft/became-candidate':
       case 'raft/became-leader':
       case 'raft/voted':
-      case 'raft/appended':
       case 'raft/truncated':
       case 'raft/committed':
       case 'raft/snapshot-restored':
       case 'raft/conf-changed':
-      case 'raftstore/entries-taken':
       case 'raftstore/hard-state-written':
-      case 'raftstore/persisted':
       case 'raftstore/applied':
       case 'raftstore/log-compacted':
       case 'raftstore/snapshot-installed': {
         const region = this.region(event.region);
-        const peer = region?.peers.get(id.node);
+        const peer = region?.peerOn(id.node);
         if (region !== undefined && peer !== undefined)
           takeRaft(record as RaftRecord, region, peer);
         return;
@@ -248,7 +258,8 @@ export class Chronicle {
     const peer = this.peer(region, node);
     if (peer === undefined) return;
     peer.destroy();
-    this.#regions.get(region)?.peers.delete(node);
+    const known = this.region(region) as RegionPast;
+    known.peers = newList(known.peers.filter((other) => other !== peer));
     const others = this.peersOn(node).filter((other) => other !== peer);
     this.#onNode.set(node, others);
   }
@@ -261,7 +272,7 @@ export class Chronicle {
       region = new RegionPast(told.id, firstIndex - 1);
       this.#regions.set(told.id, region);
     }
-    const known = region.peers.get(node);
+    const known = region.peerOn(node);
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
@@ -273,12 +284,14 @@ export class Chronicle {
   /** A new peer takes the place of any other on that store. */
   #join(region: RegionPast, of: { readonly peer: PeerId; readonly by: RecordId }): PeerPast {
     const { node } = of.by;
-    const before = region.peers.get(node);
+    const before = region.peerOn(node);
     const peer = new PeerPast({ region: region.id, ...of });
     peer.appliedFirst = region.byId.get(peer.id)?.appliedFirst ?? 0;
     const others = this.peersOn(node).filter((other) => other !== before);
     this.#onNode.set(node, [...others, peer]);
-    region.peers.set(node, peer);
+    const { peers } = region;
+    region.peers =
+      before === undefined ? pushed(peers, peer) : peers.with(peers.indexOf(before), peer);
     region.byId.set(peer.id, peer);
     return peer;
   }
@@ -288,6 +301,7 @@ export class Chronicle {
     const peer = this.peer(envelope.regionId, by.node);
     if (peer?.initialized !== true) return;
     const { message } = envelope;
+    if (message.term === peer.toldTerm?.term && isReplication(message.msgType)) return;
     const term = toldTerm(envelope);
     if (term !== null && term >= (peer.toldTerm?.term ?? 0)) peer.toldTerm = { term, by };
     const vote = toldVote(message);
@@ -299,14 +313,11 @@ export class Chronicle {
 type RaftRecord = RecordOf<
   | keyof typeof ROLES
   | 'raft/voted'
-  | 'raft/appended'
   | 'raft/truncated'
   | 'raft/committed'
   | 'raft/snapshot-restored'
   | 'raft/conf-changed'
-  | 'raftstore/entries-taken'
   | 'raftstore/hard-state-written'
-  | 'raftstore/persisted'
   | 'raftstore/applied'
   | 'raftstore/log-compacted'
   | 'raftstore/snapshot-installed'
@@ -328,8 +339,6 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
       if (event.term > peer.term) peer.enter('Follower', event.term);
       peer.vote = event.candidate;
       return;
-    case 'raft/appended':
-      return peer.append(event.entries, id);
     case 'raft/truncated':
       return peer.log.cut(event.from);
     case 'raft/committed':
@@ -340,12 +349,8 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
     case 'raft/conf-changed':
       peer.conf = event.confState;
       return;
-    case 'raftstore/entries-taken':
-      return peer.write(event.entries, id);
     case 'raftstore/hard-state-written':
       return peer.promise(event.write, event.term, event.vote);
-    case 'raftstore/persisted':
-      return peer.persisted(event.index, event.term);
     case 'raftstore/applied': {
       const { index, term, digest, state } = event;
       peer.applied = index;

@@ -1,5 +1,7 @@
 // R6, R7, R8: when an entry counts as committed.
 
+import { NONE, pushed } from '../../base/lists.ts';
+import { Indexed } from './indexed.ts';
 import type { Chronicle, RegionPast } from './chronicle.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast, type Voters } from './peer-past.ts';
@@ -16,7 +18,7 @@ export const commitStable = (): Judge =>
     name: 'commit-stable',
     says: 'A running peer’s commit index only grows, and the entries below it never change.',
     reads: ['raft/committed', 'raft/appended', 'raft/truncated', 'raftstore/peer-started'],
-    find: (record, past) => commitFinding(record, past),
+    find: commitFinding,
   });
 
 function commitFinding(record: CommitRecord, past: Chronicle): Finding | null {
@@ -25,17 +27,20 @@ function commitFinding(record: CommitRecord, past: Chronicle): Finding | null {
     const region = past.region(event.region.id);
     if (region === undefined) return null;
     const { firstIndex, commit, log } = event;
-    const at = (index: number) => log[index - firstIndex];
-    return differs(region, { node: id.node, from: firstIndex, to: commit, at });
+    return differs(region, {
+      node: id.node,
+      from: firstIndex,
+      to: commit,
+      log: new Indexed(firstIndex - 1, log),
+    });
   }
   const region = past.region(event.region);
-  const peer = region?.peers.get(id.node);
+  const peer = region?.peerOn(id.node);
   if (region === undefined || peer === undefined) return null;
   if (event.type !== 'raft/committed') return changesCommitted(event, peer);
   if (event.index < peer.committed) return fellBack(peer, event.index);
   const from = Math.max(peer.committed, peer.log.base) + 1;
-  const at = (index: number) => peer.log.at(index);
-  return differs(region, { node: id.node, from, to: event.index, at });
+  return differs(region, { node: id.node, from, to: event.index, log: peer.log });
 }
 
 function fellBack({ node, region, committed }: PeerPast, index: number): Finding {
@@ -67,13 +72,13 @@ function differs(
     node: string;
     from: number;
     to: number;
-    at: (index: number) => Omit<Entry, 'by'> | undefined;
+    log: Indexed<Omit<Entry, 'by'>>;
   },
 ): Finding | null {
-  const { node, from, to, at } = of;
+  const { node, from, to, log } = of;
   for (let i = from; i <= to; i++) {
     const known = committed.at(i);
-    const mine = at(i);
+    const mine = log.at(i);
     if (mine === undefined)
       return {
         text: `${called(node)} has a commit index of ${to}, but no entry ${i}.`,
@@ -122,7 +127,7 @@ export const quorumDurability = (): Judge =>
     find({ event, id }, past) {
       if (event.by !== 'quorum') return null;
       const region = past.region(event.region);
-      const peer = region?.peers.get(id.node);
+      const peer = region?.peerOn(id.node);
       const entry = peer?.log.at(event.index);
       if (region === undefined || peer === undefined || entry === undefined) return null;
       const short = notOnDisks(region, peer.conf, entry);
@@ -148,17 +153,20 @@ export function notOnDisks(
   conf: Voters,
   entry: Entry,
 ): { readonly holders: readonly string[]; readonly voters: readonly number[] } | null {
-  for (const voters of [conf.voters, conf.votersOutgoing]) {
-    if (voters.length === 0) continue;
-    const holders: string[] = [];
-    for (const id of voters) {
-      const peer = region.byId.get(id);
-      if (peer !== undefined && onDisk(peer, entry)) holders.push(peer.node);
-    }
-    const majority = Math.floor(voters.length / 2) + 1;
-    if (holders.length <= voters.length - majority) return { holders, voters };
+  return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
+}
+
+function tooFew({ byId }: RegionPast, voters: readonly number[], entry: Entry) {
+  if (voters.length === 0) return null;
+  const minority = voters.length - (Math.floor(voters.length / 2) + 1);
+  let holders: readonly string[] = NONE;
+  for (const id of voters) {
+    const peer = byId.get(id);
+    if (peer === undefined || !onDisk(peer, entry)) continue;
+    if (holders.length === minority) return null;
+    holders = pushed(holders, peer.node);
   }
-  return null;
+  return { holders, voters };
 }
 
 export function onDisk({ disk }: PeerPast, entry: Entry): boolean {

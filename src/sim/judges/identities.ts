@@ -105,9 +105,9 @@ export function noZombie(): Judge {
       'raftstore/peer-created',
       'raftstore/peer-started',
     ],
+    skipsReplication: true,
     memory,
     find({ event, id }, past) {
-      if (memory.going.length === 0 && 'queue' in event) return null;
       const mine = memory.going.filter(({ node }) => node === id.node);
       switch (event.type) {
         case 'node/destroyed':

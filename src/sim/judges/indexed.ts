@@ -1,5 +1,7 @@
 // A stretch of something that is numbered like a log: everything above `base`, without holes.
 
+import { newList } from '../../base/lists.ts';
+
 /** Its fields are no #private ones: a structured clone would leave those out (Chronicle.load). */
 export class Indexed<T> {
   private floor: number;
@@ -7,7 +9,7 @@ export class Indexed<T> {
 
   constructor(base: number, items: readonly T[] = []) {
     this.floor = base;
-    this.items = [...items];
+    this.items = newList(items);
   }
 
   /** Nothing at or below it is known. */
@@ -41,7 +43,7 @@ export class Indexed<T> {
   /** Forgets everything: what follows `base` comes next. */
   reset(base: number): void {
     this.floor = base;
-    this.items = [];
+    this.items = newList();
   }
 
   /** Forgets what stands at or below `index`. */

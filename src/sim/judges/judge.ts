@@ -16,7 +16,7 @@ export interface Judge {
   readonly says: string;
   /** The only events that it looks at. */
   readonly reads: readonly EventType[];
-  /** It ignores appends, heartbeats and their answers, which are nine in ten messages. */
+  /** It ignores appends, heartbeats and their answers, which are nine in ten messages, and the raft engine's writes. */
   readonly skipsReplication?: true;
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;
@@ -96,3 +96,10 @@ export const called = (node: string): string => node.toUpperCase();
 /** A Region on a store, as a key. A number is found much faster than a text that is put together each time. */
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
+
+/** Four records in ten. No judge may ask for them, and the chronicle does not get them. */
+export const isUnjudged = (type: EventType) =>
+  type === 'network/delivered' ||
+  type === 'raft/timeout-set' ||
+  type === 'raft/progress-changed' ||
+  type === 'raft/persisted';

@@ -78,7 +78,7 @@ export function leaseExclusivity(): Judge {
         }
         case 'raft/became-leader': {
           const { region, term } = event;
-          for (const peer of past.region(region)?.peers.values() ?? []) {
+          for (const peer of past.region(region)?.peers ?? []) {
             if (peer.node === node || peer.term >= term) continue;
             const lease = held(peer, at);
             if (lease !== null) return beside(peer, { node, term, by: lease.by });
@@ -106,7 +106,7 @@ function servedAlone(region: RegionId, node: NodeId, past: Chronicle): Finding |
 /** There is a leader in a later term than the lease holder's. */
 function overtaken(holder: PeerPast, past: Chronicle): Finding | null {
   const region = past.region(holder.region);
-  for (const other of region?.peers.values() ?? []) {
+  for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;
     return beside(holder, {
       node: other.node,

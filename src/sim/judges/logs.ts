@@ -49,7 +49,7 @@ export const logMatching = (): Judge =>
       const region = past.region(started ? event.region.id : event.region);
       if (region === undefined) return null;
       const entries = started ? event.log : event.entries;
-      let previous = started ? undefined : region.peers.get(id.node)?.log.at(event.from - 1)?.term;
+      let previous = started ? undefined : region.peerOn(id.node)?.log.at(event.from - 1)?.term;
       for (const { index, term, digest } of entries) {
         const found = mismatch(region, id.node, { index, term, digest, previous });
         if (found !== null) return found;
@@ -61,19 +61,20 @@ export const logMatching = (): Judge =>
 
 function mismatch(region: RegionPast, node: string, mine: Link): Finding | null {
   const { index, term, previous } = mine;
-  for (const other of region.peers.values()) {
+  for (const other of region.peers) {
     if (other.node === node) continue;
     const theirs = other.log.at(index);
     if (theirs?.term !== term) continue;
     const before = other.log.at(index - 1);
+    const isLinked = previous === undefined || before === undefined || before.term === previous;
+    if (isLinked && theirs.digest === mine.digest) continue;
     const facts = { region: region.id, index, term, nodes: [node, other.node] };
-    if (theirs.digest !== mine.digest)
+    if (isLinked || theirs.digest !== mine.digest)
       return {
         text: `${called(node)} and ${called(other.node)} have different entries ${index} of term ${term}.`,
         facts,
         witnesses: [theirs.by],
       };
-    if (previous === undefined || before === undefined || before.term === previous) continue;
     return {
       text: `Entry ${index} of term ${term} follows an entry of term ${previous} on ${called(node)} and one of term ${before.term} on ${called(other.node)}.`,
       facts: { ...facts, previous: [previous, before.term] },
@@ -101,7 +102,7 @@ function electedWithout(
   past: Chronicle,
 ): Finding | null {
   const region = past.region(event.region);
-  const peer = region?.peers.get(id.node);
+  const peer = region?.peerOn(id.node);
   if (region === undefined || peer === undefined) return null;
   const { committed } = region;
   let last = committed.last;
@@ -148,7 +149,7 @@ function committedBehind(
   past: Chronicle,
 ): Finding | null {
   const region = past.region(event.region);
-  const peer = region?.peers.get(id.node);
+  const peer = region?.peerOn(id.node);
   if (region === undefined || peer === undefined) return null;
   const { index } = event;
   if (region.lastLed <= peer.term || index <= region.committed.last) return null;
@@ -157,7 +158,7 @@ function committedBehind(
   for (const leader of region.leaders.values()) {
     if (leader.term <= peer.term || lacks(region, leader, entry) === null) continue;
     const known = { entry, term: peer.term, by: leader.by };
-    const mine = region.peers.get(leader.node)?.log.at(index);
+    const mine = region.peerOn(leader.node)?.log.at(index);
     return incomplete(region.id, leader, { index, known, mine });
   }
   return null;
@@ -166,7 +167,7 @@ function committedBehind(
 /** Did this leader's log lack the entry? Null where it had it, or where nobody can say any more. */
 function lacks(region: RegionPast, leader: Leadership, entry: Entry): true | null {
   if (leader.lastIndex < entry.index) return true;
-  const peer = region.peers.get(leader.node);
+  const peer = region.peerOn(leader.node);
   if (!leadsStill(peer, leader.term)) return null;
   const theirs = peer?.log.at(entry.index);
   return theirs !== undefined && !sameEntry(theirs, entry) ? true : null;

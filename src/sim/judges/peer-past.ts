@@ -1,5 +1,6 @@
 // What one peer has been told to have: its term and vote, its log in memory and on its disk, and what it has promised.
 
+import { mapped, newList } from '../../base/lists.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import type { ConfState, StateRole } from '../../tikv/raft/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
@@ -53,9 +54,10 @@ export class PeerPast {
   /** The record with which this life began. */
   startedBy: RecordId;
   /** Entries that were handed to the disk, oldest first. */
-  private underWay: (readonly Entry[])[] = [];
+  private underWay: (readonly Entry[])[] = newList();
   /** Terms and votes on their way to the disk, by the number of their write. */
-  private promises: { readonly write: number; readonly term: number; readonly vote: number }[] = [];
+  private promises: { readonly write: number; readonly term: number; readonly vote: number }[] =
+    newList();
 
   /** A message has made it; it knows nothing until a snapshot comes, and its disk keeps nothing before. */
   constructor(of: { readonly region: RegionId; readonly peer: PeerId; readonly by: RecordId }) {
@@ -95,8 +97,8 @@ export class PeerPast {
     this.appliedTerm = 0;
     this.conf = votersOf(region);
     this.startedBy = record.id;
-    this.underWay = [];
-    this.promises = [];
+    this.underWay = newList();
+    this.promises = newList();
     this.readInto(this.log, record.event, record.id);
     this.readInto(this.disk, record.event, record.id);
   }
@@ -148,7 +150,7 @@ export class PeerPast {
   /** A Ready hands entries to the disk. */
   write(entries: Entries, by: RecordId): void {
     this.underWay.push(
-      entries.map((entry) => {
+      mapped(entries, (entry) => {
         const held = this.log.at(entry.index);
         if (held !== undefined && sameEntry(held, entry)) return held;
         return { index: entry.index, term: entry.term, digest: entry.digest, by };
@@ -178,7 +180,7 @@ export class PeerPast {
     if (this.disk.base < index) this.disk.reset(index);
     for (const entries of this.underWay)
       for (const entry of entries) this.disk.put(entry.index, entry);
-    this.underWay = [];
+    this.underWay = newList();
     this.committed = Math.max(this.committed, index);
     this.applied = Math.max(this.applied, index);
     this.conf = votersOf(region);

@@ -1,5 +1,7 @@
 // R11 and the acknowledged write: what is said to others is on disks before it is said.
 
+import { isReplication } from '../../tikv/raft/message.ts';
+import { NONE, pushed } from '../../base/lists.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
@@ -21,10 +23,15 @@ export const persistBeforeReply = (): Judge =>
       if (event.type === 'raftstore/peer-started') return lost(event, id, past);
       if (event.message.type !== 'raft') return null;
       const region = past.region(event.message.regionId);
-      const peer = region?.peers.get(id.node);
+      const peer = region?.peerOn(id.node);
       // A peer that a message has made keeps nothing before it has had a snapshot.
       if (region === undefined || peer?.initialized !== true) return null;
-      return unkept(peer, event.message) ?? unwritten(region, peer, event.message);
+      const { msgType, term } = event.message.message;
+      const found =
+        isReplication(msgType) && term === peer.kept.term ? null : unkept(peer, event.message);
+      return (
+        found ?? (msgType === 'MsgAppendResponse' ? unwritten(region, peer, event.message) : null)
+      );
     },
   });
 
@@ -33,7 +40,6 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
   const { message } = envelope;
   const term = toldTerm(envelope);
   const vote = toldVote(message);
-  if (vote === null && term === kept.term) return null;
   const facts = { node, region, message: message.msgType, onDisk: kept.term };
   if (term !== null && term > kept.term)
     return {
@@ -53,7 +59,6 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
 /** The entry up to which the message acknowledges the log, where the disk has none or another one. */
 function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): Finding | null {
   const { message } = envelope;
-  if (message.msgType !== 'MsgAppendResponse') return null;
   const { index, term, reject, to } = message;
   if (reject === true || index <= peer.disk.base) return null;
   const held = peer.disk.at(index);
@@ -83,7 +88,7 @@ function lost(
   past: Chronicle,
 ): Finding | null {
   const region = past.region(told.id);
-  const peer = region?.peers.get(node);
+  const peer = region?.peerOn(node);
   if (region === undefined || peer?.id !== id) return null;
   const index = Math.min(peer.disk.last, region.committed.last);
   const known = region.committed.at(index);
@@ -99,6 +104,7 @@ function lost(
 }
 
 interface Proposal {
+  readonly client: string;
   readonly region: RegionId;
   readonly index: number;
   readonly term: number;
@@ -110,7 +116,8 @@ const OWED_MAX = 10_000;
 
 /** A write that was reported as done survives everything that a minority of stores can suffer. */
 export function durableAck(): Judge {
-  const owed = new Map<string, Proposal>();
+  /** By the number of the call, which several clients may use. */
+  const owed = new Map<number, readonly Proposal[]>();
   return judgeOf({
     id: 'inv:durable-ack',
     name: 'durable-ack',
@@ -121,18 +128,23 @@ export function durableAck(): Judge {
     find({ event, id }, past) {
       if (event.type === 'raftstore/proposed') {
         const { region, index, term, client, request } = event;
-        owed.set(`${id.node} ${client} ${request}`, { region, index, term, by: id });
-        for (const oldest of owed.size > OWED_MAX ? owed.keys() : []) {
-          owed.delete(oldest);
-          break;
-        }
+        owed.set(
+          request,
+          pushed(owed.get(request) ?? NONE, { client, region, index, term, by: id }),
+        );
+        if (owed.size > OWED_MAX) owed.delete(owed.keys().next().value as number);
         return null;
       }
       const { message, to } = event;
       if (message.type !== 'kv-response' && message.type !== 'txn-response') return null;
-      const key = `${id.node} ${to} ${message.id}`;
-      const proposal = owed.get(key);
-      owed.delete(key);
+      const all = owed.get(message.id) ?? NONE;
+      const proposal = all.findLast(({ client, by }) => client === to && by.node === id.node);
+      if (all.length > 1)
+        owed.set(
+          message.id,
+          all.filter((other) => other !== proposal),
+        );
+      else if (proposal !== undefined) owed.delete(message.id);
       if (!message.result.ok) return null;
       if (proposal !== undefined) return ackedEarly(proposal, { node: id.node, client: to }, past);
       // Transactions may find that there is nothing to write.
@@ -159,7 +171,7 @@ function ackedEarly(
   past: Chronicle,
 ): Finding | null {
   const region = past.region(id);
-  const peer = region?.peers.get(node);
+  const peer = region?.peerOn(node);
   if (region === undefined || peer === undefined || index <= region.committed.base) return null;
   const facts = { node, client, region: id, index, term };
   const committed = region.committed.at(index);

@@ -1,5 +1,6 @@
 // S1, S2, S3, S5, and the keys that a Region takes: the Regions are a map of the key space.
 
+import { newList } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
@@ -192,7 +193,7 @@ export function keyInRegion(): Judge {
       if (event.type === 'raftstore/entries-taken') {
         const replica = replicaKey(event.region, id.node);
         let writes = open.get(replica);
-        if (writes === undefined) open.set(replica, (writes = []));
+        if (writes === undefined) open.set(replica, (writes = newList()));
         for (const { index, content } of event.entries) {
           while ((writes.at(-1)?.index ?? 0) >= index) writes.pop();
           const key = keyOf(content);

@@ -56,7 +56,8 @@ export function readIndex(): Judge {
               record,
               past.region(event.message.context.regionId),
             );
-          else if (isAnswer(event.message)) calls.delete(`${event.to} ${event.message.id}`);
+          else if (calls.size > 0 && isAnswer(event.message))
+            calls.delete(`${event.to} ${event.message.id}`);
           return null;
         case 'raft/read-index-dropped':
           rounds.delete(`${node} ${event.from} ${event.ctx}`);
@@ -86,8 +87,12 @@ export function readIndex(): Judge {
 type Call = Extract<Message, { type: 'kv-request' | 'txn-request' }>;
 type Answer = Extract<Message, { type: 'kv-response' | 'txn-response' }>;
 
+/** It writes without reading. */
+const isBlind = (type: string): boolean => type === 'raw-put' || type === 'raw-delete';
+
 const isCall = (message: Message): message is Call =>
-  message.type === 'kv-request' || message.type === 'txn-request';
+  message.type === 'txn-request' ||
+  (message.type === 'kv-request' && !isBlind(message.request.type));
 
 const isAnswer = (message: Message): message is Answer =>
   message.type === 'kv-response' || message.type === 'txn-response';

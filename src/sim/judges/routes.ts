@@ -46,6 +46,7 @@ export function routeMonotonic(): Judge {
       'node/panicked',
       'node/destroyed',
     ],
+    skipsReplication: true,
     memory,
     find({ event, id }) {
       switch (event.type) {

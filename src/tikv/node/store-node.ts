@@ -165,8 +165,7 @@ export class StoreNode implements Node {
   step(input: NodeInput): NodeOutput {
     this.#out.now = input.now;
     this.#take(input);
-    this.#drain();
-    this.#follow();
+    if (this.#store.hasNews) this.#follow();
     const output = this.#out.take();
     this.#watch.onOutput(output, this.#store);
     return output;
@@ -180,6 +179,7 @@ export class StoreNode implements Node {
 
   /** What has changed in the Regions of this store, for the layers above and for PD. */
   #follow(): void {
+    this.#drain();
     for (const { parent, regions, leads } of this.#store.takeSplits()) {
       if (!leads) continue;
       this.#txn.onSplit(parent, regions);

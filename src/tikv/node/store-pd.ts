@@ -185,6 +185,7 @@ export class StorePd {
   #heartbeat(peer: PeerFsm): void {
     const counted = this.#options.watch.take(peer.regionId);
     this.#reported.set(peer.regionId, reportOf(peer));
+    peer.known = null;
     this.#ask({ type: 'region-heartbeat', ...beatOf(peer, counted) });
   }
 
@@ -199,7 +200,10 @@ export class StorePd {
         this.#reported.delete(regionId);
         continue;
       }
-      if (peer.settled && isNews(this.#reported.get(regionId), peer)) this.#heartbeat(peer);
+      if (!peer.settled) continue;
+      const report = this.#reported.get(regionId);
+      if (isNews(report, peer)) this.#heartbeat(peer);
+      else if (report?.pending.length === 0) peer.known = { term: peer.term, region: peer.region };
     }
   }
 

@@ -12,8 +12,14 @@ const HOT_BYTES_MIN = { written: 48, read: 128 };
 /** A hot Region takes this many times what Regions take on average. */
 const HOT_TIMES_AVERAGE = 2;
 
-const COUNTS = ['writtenBytes', 'writtenKeys', 'readBytes', 'readKeys'] as const;
-type Counts = Readonly<Record<(typeof COUNTS)[number], number>>;
+type Counts = Pick<RegionHeartbeat, 'writtenBytes' | 'writtenKeys' | 'readBytes' | 'readKeys'>;
+
+const countsOf = (a: Counts, b: Counts, join: (a: number, b: number) => number): Counts => ({
+  writtenBytes: join(a.writtenBytes, b.writtenBytes),
+  writtenKeys: join(a.writtenKeys, b.writtenKeys),
+  readBytes: join(a.readBytes, b.readBytes),
+  readKeys: join(a.readKeys, b.readKeys),
+});
 
 export interface Flow {
   readonly size: number;
@@ -68,16 +74,15 @@ export function nextFlow(
   at: { readonly now: Micros; readonly average: Average; readonly regions: number },
 ): Flow {
   const { size, keys } = measured(flow, beat);
-  if (flow.since === 0) return { ...flow, size, keys, since: at.now };
-  const counted = { ...flow.counted };
-  for (const count of COUNTS) counted[count] += beat[count];
   const elapsed = at.now - flow.since;
-  if (elapsed < SECOND) return { ...flow, size, keys, counted };
-  const rates = { ...flow.rates };
-  for (const count of COUNTS) {
-    const rate = Math.floor((counted[count] * SECOND) / elapsed);
-    rates[count] = Math.floor((flow.rates[count] + rate) / 2);
+  const counted = flow.since === 0 ? flow.counted : countsOf(flow.counted, beat, (a, b) => a + b);
+  if (flow.since === 0 || elapsed < SECOND) {
+    const { rates, hotWrites, hotReads } = flow;
+    return { size, keys, counted, since: flow.since || at.now, rates, hotWrites, hotReads };
   }
+  const rates = countsOf(flow.rates, counted, (before, count) =>
+    Math.floor((before + Math.floor((count * SECOND) / elapsed)) / 2),
+  );
   const hot = (rate: number, least: number, average: number) =>
     rate >= least && (at.regions === 1 || rate >= HOT_TIMES_AVERAGE * average);
   const { written, read } = at.average;

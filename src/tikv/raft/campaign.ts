@@ -32,7 +32,8 @@ export function hup(raft: Raft, transfer: boolean): void {
 }
 
 function refuse(raft: Raft, verdict: Verdict): void {
-  if (raft.trace) raft.events.push({ type: 'raft/campaign-refused', term: raft.term, verdict });
+  if (raft.trace)
+    raft.tell({ type: 'raft/campaign-refused', region: raft.region, term: raft.term, verdict });
 }
 
 /** 0 where there is none. A snapshot that no store has yet is nothing to lead with either. */
@@ -80,7 +81,15 @@ export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost'
   if (raft.trace) {
     const { term } = raft;
     const pre = raft.role === 'PreCandidate';
-    raft.events.push({ type: 'raft/vote-received', from, term, pre, granted, verdict });
+    raft.tell({
+      type: 'raft/vote-received',
+      region: raft.region,
+      from,
+      term,
+      pre,
+      granted,
+      verdict,
+    });
   }
   const result = tracker.tally();
   if (result === 'Lost') becomeFollower(raft, raft.term, 0);

@@ -1,12 +1,13 @@
 // The commit rule: an entry is committed when a quorum has it AND it is of the leader's own term. Entries of earlier
 // terms are committed by the ones that follow them.                     (Raft paper, figure 8; TiKV: raft-rs raft_log.rs)
 
+import { NONE } from '../../base/lists.ts';
 import type { CommitBasis } from './event.ts';
 import type { Raft } from './raft.ts';
 import { holdersOf } from './quorum.ts';
 import type { Verdict } from './rules.ts';
 
-const NO_VERDICTS: readonly Verdict[] = [];
+const NO_VERDICTS: readonly Verdict[] = NONE;
 
 /** True where the commit index moved. */
 export function maybeCommit(raft: Raft): boolean {
@@ -15,7 +16,8 @@ export function maybeCommit(raft: Raft): boolean {
   if (index <= log.committed || index > log.lastIndex()) return false;
   const own = rules.commitCurrentTerm({ index, entryTerm: log.term(index), term: raft.term });
   if (!own.holds) {
-    if (raft.trace) raft.events.push({ type: 'raft/commit-held', index, verdict: own });
+    if (raft.trace)
+      raft.tell({ type: 'raft/commit-held', region: raft.region, index, verdict: own });
     return false;
   }
   const verdicts = raft.trace ? [quorumVerdict(raft, index), own] : NO_VERDICTS;
@@ -60,7 +62,14 @@ export function commitTo(
   if (index <= log.committed) return;
   log.commitTo(index);
   if (raft.trace)
-    raft.events.push({ type: 'raft/committed', index, term: log.term(index), by, verdicts });
+    raft.tell({
+      type: 'raft/committed',
+      region: raft.region,
+      index,
+      term: log.term(index),
+      by,
+      verdicts,
+    });
 }
 
 /** Another peer says that (index, term) is committed: true where the log has it and did not know. */

@@ -11,7 +11,7 @@ export const shouldBcastCommit = (raft: Raft): boolean =>
 /** The disk holds the entries up to here. Only now does a leader count itself. */
 export function onPersistEntries(raft: Raft, index: number, term: number): void {
   if (!raft.log.persistedTo(index, term)) return;
-  if (raft.trace) raft.events.push({ type: 'raft/persisted', index, term });
+  if (raft.trace) raft.tell({ type: 'raft/persisted', region: raft.region, index, term });
   if (raft.role !== 'Leader') return;
   const self = raft.tracker.get(raft.id);
   if (self === undefined) return;
@@ -20,7 +20,7 @@ export function onPersistEntries(raft: Raft, index: number, term: number): void 
 
 export function onPersistSnapshot(raft: Raft, index: number): void {
   if (!raft.log.persistedSnapshot(index) || !raft.trace) return;
-  raft.events.push({ type: 'raft/persisted', index, term: raft.log.term(index) });
+  raft.tell({ type: 'raft/persisted', region: raft.region, index, term: raft.log.term(index) });
 }
 
 /** The host has applied everything up to here. A joint configuration that leaves by itself does so now. */

@@ -33,6 +33,8 @@ export interface Config {
   readonly random: (n: number) => number;
   /** Rules to break, by rule (`raft/vote-log`) or by mutation (`mut:M01`). */
   readonly broken?: readonly string[];
+  /** Its events carry this number. */
+  readonly region?: number;
   /** False: no events are collected. */
   readonly trace?: boolean;
 }
@@ -56,6 +58,7 @@ export function settingsOf(config: Config): Settings {
     disableProposalForwarding: false,
     maxApplyUnpersistedLogLimit: 0,
     broken: [],
+    region: 0,
     trace: true,
     ...config,
     minElectionTick: config.minElectionTick || config.electionTick,

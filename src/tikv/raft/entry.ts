@@ -1,6 +1,7 @@
 // An entry of the log, and what it weighs.                                      (TiKV: eraftpb.proto, raft-rs util.rs)
 // Entries are never changed once made: every array may share them.
 
+import { remembering } from '../../base/remember.ts';
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
@@ -74,9 +75,14 @@ export function payloadSize(entries: readonly Entry[]): number {
 }
 
 /** 32 bits that tell two contents apart; judges compare them in place of the data. */
-export function entryDigest(entry: Entry): number {
-  let hash = entry.entryType === 'EntryNormal' ? 0x811c9dc5 : 0x050c5d1f;
-  const { data } = entry;
+export const entryDigest = ({ entryType, data }: Entry): number =>
+  entryType === 'EntryNormal' ? normalDigest(data) : digestFrom(0x050c5d1f, data);
+
+/** Every replica asks three times for each entry. */
+const normalDigest = remembering((data) => digestFrom(0x811c9dc5, data));
+
+function digestFrom(start: number, data: Bytes): number {
+  let hash = start;
   for (let i = 0; i < data.length; i++) hash = Math.imul(hash ^ data.charCodeAt(i), 0x01000193);
   hash ^= hash >>> 15;
   return Math.imul(hash, 0x2c1b3c6d) >>> 0;

@@ -1,4 +1,4 @@
-// What has happened inside one peer, as plain data. The host adds whose Region and store it was.
+// What has happened inside one peer, as plain data.
 // Events change nothing: a peer that collects none behaves the same.
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -18,7 +18,9 @@ export interface LoggedEntry {
 /** By what a commit index moved. */
 export type CommitBasis = 'quorum' | 'leader' | 'vote' | 'snapshot' | 'read-index';
 
-export type RaftEvent =
+export type RaftEvent = Happening & { readonly region: number };
+
+type Happening =
   // Elections
   | { readonly type: 'raft/became-follower'; readonly term: number; readonly leader: number }
   | { readonly type: 'raft/became-pre-candidate'; readonly term: number }

@@ -34,8 +34,9 @@ function tryAppend(raft: Raft, message: Message, answer: Draft<Message>): boolea
     answer.rejectHint = hint.index;
     answer.logTerm = hint.term;
     if (raft.trace) {
-      raft.events.push({
+      raft.tell({
         type: 'raft/append-rejected',
+        region: raft.region,
         leader: message.from,
         index,
         hint: hint.index,
@@ -90,7 +91,8 @@ export function handleSnapshot(raft: Raft, message: Message): void {
     answer.index = raft.log.lastIndex();
   } else {
     answer.index = raft.log.committed;
-    if (raft.trace) raft.events.push({ type: 'raft/snapshot-ignored', index, term, reason });
+    if (raft.trace)
+      raft.tell({ type: 'raft/snapshot-ignored', region: raft.region, index, term, reason });
   }
   answer.commit = raft.log.committed;
   send(raft, answer);
@@ -119,7 +121,7 @@ function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
   log.restore(snapshot);
   raft.tracker.restore(membershipOf(confState), log.lastIndex() + 1);
   raft.pendingRequestSnapshot = 0;
-  if (raft.trace) raft.events.push({ type: 'raft/snapshot-restored', index, term });
+  if (raft.trace) raft.tell({ type: 'raft/snapshot-restored', region: raft.region, index, term });
   postConfChange(raft);
   raft.tracker.get(raft.id)?.accept(index);
   return null;

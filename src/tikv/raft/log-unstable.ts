@@ -1,14 +1,14 @@
 // The tail of the log that has not been handed to the store, and a snapshot that waits for it. (raft-rs log_unstable.rs)
 // Entry i of `entries` has index `offset + i`. Where there is a snapshot, it ends just before `offset`.
 
-import { pushed } from '../../base/lists.ts';
+import { NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Entry } from './entry.ts';
 import type { Snapshot } from './message.ts';
 
 export class Unstable {
   offset: number;
-  entries: Entry[] = [];
+  entries: readonly Entry[] = NONE;
   snapshot: Snapshot | null = null;
 
   constructor(offset: number) {
@@ -42,7 +42,7 @@ export class Unstable {
       'the unstable entries changed while the host stored them',
     );
     this.offset = index + 1;
-    this.entries = [];
+    this.entries = NONE;
   }
 
   stableSnapshot(index: number): void {
@@ -54,7 +54,7 @@ export class Unstable {
   }
 
   restore(snapshot: Snapshot): void {
-    this.entries = [];
+    this.entries = NONE;
     this.offset = snapshot.metadata.index + 1;
     this.snapshot = snapshot;
   }

@@ -31,7 +31,7 @@ export function postConfChange(raft: Raft): ConfState {
   const { tracker } = raft;
   const confState = tracker.confState();
   raft.promotable = tracker.isVoter(raft.id);
-  if (raft.trace) raft.events.push({ type: 'raft/conf-changed', confState });
+  if (raft.trace) raft.tell({ type: 'raft/conf-changed', region: raft.region, confState });
   if (raft.role !== 'Leader' || confState.voters.length === 0) return confState;
   // A leader that has removed itself leads on until another takes over.
   if (!raft.promotable) return confState;

@@ -148,3 +148,7 @@ export const NO_HARD_STATE: HardState = { term: 0, vote: 0, commit: 0 };
 export function equalHardState(a: HardState, b: HardState): boolean {
   return a.term === b.term && a.vote === b.vote && a.commit === b.commit;
 }
+
+/** Only a leader sends these. */
+export const isOfALeader = (type: MessageType): boolean =>
+  type === 'MsgAppend' || type === 'MsgHeartbeat' || type === 'MsgSnapshot';

@@ -13,7 +13,7 @@ import { writeEntries } from './write-log.ts';
 
 /** Throws ProposalDropped. */
 export function dropProposal(raft: Raft, reason: ProposalDropReason): never {
-  if (raft.trace) raft.events.push({ type: 'raft/proposal-dropped', reason });
+  if (raft.trace) raft.tell({ type: 'raft/proposal-dropped', region: raft.region, reason });
   throw new RaftError('ProposalDropped', reason);
 }
 
@@ -57,7 +57,8 @@ function readConfChange(raft: Raft, entry: Entry) {
 }
 
 function refuseConfChange(raft: Raft, index: number, verdict: Verdict): Entry {
-  if (raft.trace) raft.events.push({ type: 'raft/conf-change-refused', index, verdict });
+  if (raft.trace)
+    raft.tell({ type: 'raft/conf-change-refused', region: raft.region, index, verdict });
   return EMPTY;
 }
 

@@ -147,13 +147,14 @@ export class RaftLog {
 
   /** Committed entries after `since` that may be applied, as far as `maxSize` reaches. */
   nextEntries(since: number, maxSize: number): readonly Entry[] {
+    if (this.committed <= since) return NO_ENTRIES;
     const low = Math.max(since + 1, this.firstIndex());
     const high = this.applicable() + 1;
     return high > low ? (this.slice(low, high, maxSize) ?? NO_ENTRIES) : NO_ENTRIES;
   }
 
   hasNextEntries(since: number): boolean {
-    return this.applicable() + 1 > Math.max(since + 1, this.firstIndex());
+    return this.committed > since && this.applicable() + 1 > Math.max(since + 1, this.firstIndex());
   }
 
   /** From `low` to the end, as far as `maxSize` reaches; null where they are compacted. */

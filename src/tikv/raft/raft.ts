@@ -2,6 +2,7 @@
 // The role is data; the step files switch on it. Nothing here waits, sends, stores or knows a clock: ticks, messages
 // and answers of the disk come in, and what is to be done goes out through a Ready.
 
+import { newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { RaftEvent } from './event.ts';
 import type { Config, ReadOnlyOption, Settings } from './config.ts';
@@ -19,6 +20,7 @@ export class Raft {
   readonly id: number;
   readonly settings: Settings;
   rules: Rules;
+  readonly region: number;
   readonly trace: boolean;
   readonly log: RaftLog;
   readonly tracker: Tracker;
@@ -45,9 +47,9 @@ export class Raft {
   /** Entries up to here were in the log when this peer became leader; they do not count above. */
   inheritedIndex = 0;
 
-  msgs: Message[] = [];
-  readStates: ReadState[] = [];
-  events: RaftEvent[] = [];
+  msgs: readonly Message[] = NONE;
+  readStates = newList<ReadState>();
+  events: readonly RaftEvent[] = NONE;
   /** An answer held back; only where heartbeats are answered one late. */
   heldAnswer: Message | null = null;
 
@@ -65,6 +67,7 @@ export class Raft {
     this.id = settings.id;
     this.settings = settings;
     this.rules = rulesWith(settings.broken);
+    this.region = settings.region;
     this.trace = settings.trace;
     this.checkQuorum = settings.checkQuorum;
     this.preVote = settings.preVote && this.rules.ways.preVote === 'as-configured';
@@ -75,6 +78,10 @@ export class Raft {
     this.maxCommittedSizePerReady = settings.maxCommittedSizePerReady;
     this.log = new RaftLog(store, settings.maxApplyUnpersistedLogLimit);
     this.tracker = new Tracker(settings.maxInflightMsgs);
+  }
+
+  tell(event: RaftEvent): void {
+    this.events = pushed(this.events, event);
   }
 }
 
@@ -131,8 +138,9 @@ function rollElectionTimeout(raft: Raft): void {
 
 function tellTimeout(raft: Raft): void {
   if (!raft.trace) return;
-  raft.events.push({
+  raft.tell({
     type: 'raft/timeout-set',
+    region: raft.region,
     randomizedElectionTimeout: raft.randomizedElectionTimeout,
     electionElapsed: raft.electionElapsed,
   });
@@ -172,8 +180,9 @@ function dropPendingReads(raft: Raft): void {
   if (raft.readOnly.size === 0) return;
   for (const { request, ctx } of raft.readOnly.clear()) {
     if (!raft.trace) continue;
-    raft.events.push({
+    raft.tell({
       type: 'raft/read-index-dropped',
+      region: raft.region,
       from: request.from || raft.id,
       ctx,
       reason: 'role-changed',
@@ -189,7 +198,7 @@ export function becomeFollower(raft: Raft, term: number, leader: number): void {
   // A snapshot once asked for is requested again from every new leader.
   raft.pendingRequestSnapshot = pendingRequestSnapshot;
   raft.log.maxApplyUnpersisted = 0;
-  if (raft.trace) raft.events.push({ type: 'raft/became-follower', term, leader });
+  if (raft.trace) raft.tell({ type: 'raft/became-follower', region: raft.region, term, leader });
 }
 
 /** Asks whether an election could be won; term and vote stay as they are. */
@@ -198,7 +207,8 @@ export function becomePreCandidate(raft: Raft): void {
   raft.role = 'PreCandidate';
   raft.tracker.resetVotes();
   raft.leaderId = 0;
-  if (raft.trace) raft.events.push({ type: 'raft/became-pre-candidate', term: raft.term });
+  if (raft.trace)
+    raft.tell({ type: 'raft/became-pre-candidate', region: raft.region, term: raft.term });
 }
 
 export function becomeCandidate(raft: Raft): void {
@@ -206,7 +216,8 @@ export function becomeCandidate(raft: Raft): void {
   reset(raft, raft.term + 1);
   raft.vote = raft.id;
   raft.role = 'Candidate';
-  if (raft.trace) raft.events.push({ type: 'raft/became-candidate', term: raft.term });
+  if (raft.trace)
+    raft.tell({ type: 'raft/became-candidate', region: raft.region, term: raft.term });
 }
 
 /** The caller appends the empty entry of the new term. */
@@ -224,7 +235,8 @@ export function becomeLeader(raft: Raft): void {
     for (const peer of raft.tracker.peers)
       if (peer.id !== raft.id) peer.nextIdx = 1 + raft.settings.random(lastIndex + 1);
   }
-  if (raft.trace) raft.events.push({ type: 'raft/became-leader', term: raft.term, lastIndex });
+  if (raft.trace)
+    raft.tell({ type: 'raft/became-leader', region: raft.region, term: raft.term, lastIndex });
 }
 
 export function abortTransfer(
@@ -234,5 +246,5 @@ export function abortTransfer(
   const to = raft.leadTransferee;
   if (to === 0) return;
   raft.leadTransferee = 0;
-  if (raft.trace) raft.events.push({ type: 'raft/transfer-aborted', to, reason });
+  if (raft.trace) raft.tell({ type: 'raft/transfer-aborted', region: raft.region, to, reason });
 }

@@ -1,7 +1,7 @@
 // A peer as its host holds it: messages, ticks and proposals in, Readys out.             (TiKV: raft-rs raw_node.rs)
 // Between ready() and advance…() the host writes and sends; nothing that changes the log may be called meanwhile.
 
-import { NONE } from '../../base/lists.ts';
+import { newList, NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { commitApply, onPersistEntries, onPersistSnapshot } from './commit.ts';
@@ -18,7 +18,6 @@ import {
   isResponse,
   newMessage,
   type ConfState,
-  type Draft,
   type Message,
   type MessageType,
 } from './message.ts';
@@ -48,7 +47,7 @@ export class RawNode {
   #told: Told;
   #number = 0;
   /** Readys that the disk does not hold yet, oldest first. */
-  #records: ReadyRecord[] = [];
+  #records = newList<ReadyRecord>();
   /** A Ready is out and not given back. */
   #open = false;
 
@@ -87,9 +86,10 @@ export class RawNode {
 
   /** Throws RaftError where the message is refused or its proposal dropped. */
   step(message: Message): void {
-    if (isLocalMessage(message.msgType)) throw new RaftError('StepLocalMsg', message.msgType);
-    if (isResponse(message.msgType) && this.raft.tracker.get(message.from) === undefined)
-      throw new RaftError('StepPeerNotFound', `${message.msgType} of ${message.from}`);
+    const { msgType } = message;
+    if (isLocalMessage(msgType)) throw new RaftError('StepLocalMsg', msgType);
+    if (isResponse(msgType) && this.raft.tracker.get(message.from) === undefined)
+      throw new RaftError('StepPeerNotFound', `${msgType} of ${message.from}`);
     this.#mustBeClosed();
     step(this.raft, message);
   }
@@ -151,7 +151,7 @@ export class RawNode {
                 : null;
     if (refusal !== null) throw new RaftError('RequestSnapshotDropped', refusal);
     raft.pendingRequestSnapshot = index;
-    if (raft.trace) raft.events.push({ type: 'raft/snapshot-requested', index });
+    if (raft.trace) raft.tell({ type: 'raft/snapshot-requested', region: raft.region, index });
     sendRequestSnapshot(raft);
   }
 
@@ -195,9 +195,13 @@ export class RawNode {
     const record = this.#record();
     const messages = takeMessages(raft, this.#promises());
     const { readStates } = raft;
-    if (readStates.length > 0) raft.readStates = [];
-    const ready: Draft<Ready> = {
+    if (readStates.length > 0) raft.readStates = newList();
+    const isSame = raft.role === told.ss.raftState && raft.leaderId === told.ss.leaderId;
+    return {
       number: record.number,
+      ss: isSame ? undefined : softState(raft),
+      hs: hs === told.hs ? undefined : hs,
+      snapshot: snapshot ?? undefined,
       readStates: readStates.length > 0 ? readStates : NONE,
       entries: entries.length > 0 ? entries : NONE,
       committedEntries: takeCommitted(raft, told),
@@ -209,11 +213,6 @@ export class RawNode {
       messages: messages.atOnce,
       persistedMessages: messages.persisted,
     };
-    if (hs !== told.hs) ready.hs = hs;
-    if (raft.role !== told.ss.raftState || raft.leaderId !== told.ss.leaderId)
-      ready.ss = softState(raft);
-    if (snapshot !== null) ready.snapshot = snapshot;
-    return ready;
   }
 
   /** Notes what the disk will hold once this Ready is persisted. */
@@ -365,15 +364,12 @@ export class RawNode {
   }
 
   /** What has happened since this was last called. */
-  takeEvents(): RaftEvent[] {
-    return this.pendingEvents().splice(0);
-  }
-
-  /** The same without a copy: the caller takes the events out of this list. */
-  pendingEvents(): RaftEvent[] {
+  takeEvents(): readonly RaftEvent[] {
     const { raft } = this;
     if (raft.trace && raft.role === 'Leader') tellProgress(raft);
-    return raft.events;
+    const { events } = raft;
+    raft.events = NONE;
+    return events;
   }
 
   /** Plain data; load gives a node that behaves the same from here on. */

@@ -19,12 +19,24 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
     const own = rules.readIndexOwnTerm({ term, committed, committedTerm });
     if (!own.holds) {
       if (raft.trace)
-        raft.events.push({ type: 'raft/read-index-dropped', from, ctx, reason: 'own-term' });
+        raft.tell({
+          type: 'raft/read-index-dropped',
+          region: raft.region,
+          from,
+          ctx,
+          reason: 'own-term',
+        });
       return;
     }
   }
   if (raft.trace)
-    raft.events.push({ type: 'raft/read-index-requested', from, ctx, index: committed });
+    raft.tell({
+      type: 'raft/read-index-requested',
+      region: raft.region,
+      from,
+      ctx,
+      index: committed,
+    });
   const alone = raft.tracker.isAlone(raft.id);
   // A lease is only worth something while a quorum check ends it in time.
   const byLease = raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum;
@@ -57,7 +69,14 @@ function answer(
   const ctx = readContext(request);
   const from = request.from || raft.id;
   if (raft.trace)
-    raft.events.push({ type: 'raft/read-index-confirmed', from, ctx, index, verdict });
+    raft.tell({
+      type: 'raft/read-index-confirmed',
+      region: raft.region,
+      from,
+      ctx,
+      index,
+      verdict,
+    });
   if (from === raft.id) {
     raft.readStates.push({ index, requestCtx: ctx });
     return;

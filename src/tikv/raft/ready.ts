@@ -6,7 +6,7 @@
 //   4 apply `committedEntries`         in order, once
 //   5 advance                          and handle the LightReady in the same way
 
-import { NONE } from '../../base/lists.ts';
+import { NONE, pushed } from '../../base/lists.ts';
 import type { Entry } from './entry.ts';
 import {
   equalHardState,
@@ -21,11 +21,11 @@ import type { Raft } from './raft.ts';
 
 export interface Ready {
   readonly number: number;
-  readonly ss?: SoftState;
-  readonly hs?: HardState;
+  readonly ss: SoftState | undefined;
+  readonly hs: HardState | undefined;
   readonly readStates: readonly ReadState[];
   readonly entries: readonly Entry[];
-  readonly snapshot?: Snapshot;
+  readonly snapshot: Snapshot | undefined;
   readonly committedEntries: readonly Entry[];
   readonly mustSync: boolean;
   /** May be sent before this Ready is persisted: a leader's. */
@@ -86,32 +86,31 @@ export function hasWork(raft: Raft, told: Told): boolean {
   return raft.log.hasNextEntries(told.commitSince);
 }
 
+const NO_MESSAGES = { atOnce: NONE, persisted: NONE };
+
 /** The outbox, divided by what may leave at once. */
 export function takeMessages(
   raft: Raft,
   hardStateChanged: boolean,
 ): { atOnce: readonly Message[]; persisted: readonly Message[] } {
   const { msgs, rules } = raft;
-  if (msgs.length === 0) return { atOnce: NONE, persisted: NONE };
-  raft.msgs = [];
+  if (msgs.length === 0) return NO_MESSAGES;
+  raft.msgs = NONE;
   const leader = raft.role === 'Leader';
-  const mayLeave = ({ msgType }: Message) =>
-    rules.persistBeforeSend({ message: msgType, leader, hardStateChanged }).holds;
-  let leaving = 0;
-  for (const message of msgs) if (mayLeave(message)) leaving++;
-  if (leaving === msgs.length) return { atOnce: msgs, persisted: NONE };
-  if (leaving === 0) return { atOnce: NONE, persisted: msgs };
-  return {
-    atOnce: msgs.filter(mayLeave),
-    persisted: msgs.filter((message) => !mayLeave(message)),
-  };
+  let atOnce: readonly Message[] = NONE;
+  let persisted: readonly Message[] = NONE;
+  for (const each of msgs)
+    if (rules.persistBeforeSend({ message: each.msgType, leader, hardStateChanged }).holds)
+      atOnce = pushed(atOnce, each);
+    else persisted = pushed(persisted, each);
+  return { atOnce, persisted };
 }
 
 /** The next committed entries; they are not handed out again. */
 export function takeCommitted(raft: Raft, told: Told): readonly Entry[] {
   const entries = raft.log.nextEntries(told.commitSince, raft.maxCommittedSizePerReady);
+  if (entries.length === 0) return entries;
   release(raft, entries);
-  const last = entries.at(-1);
-  if (last !== undefined) told.commitSince = last.index;
+  told.commitSince = (entries.at(-1) as Entry).index;
   return entries;
 }

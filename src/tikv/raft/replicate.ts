@@ -61,7 +61,7 @@ function joinWaitingAppend(raft: Raft, peer: Progress, entries: readonly Entry[]
     entries: head === undefined ? waiting.entries : waiting.entries.concat(entries),
     commit: raft.log.committed,
   };
-  msgs[at] = joined;
+  raft.msgs = msgs.with(at, joined);
   return true;
 }
 
@@ -74,13 +74,15 @@ function sendSnapshot(raft: Raft, peer: Progress): boolean {
   const message = newMessage('MsgSnapshot', peer.id);
   message.snapshot = snapshot;
   peer.becomeSnapshot(index);
-  if (raft.trace) raft.events.push({ type: 'raft/snapshot-sent', to: peer.id, index, term });
+  if (raft.trace)
+    raft.tell({ type: 'raft/snapshot-sent', region: raft.region, to: peer.id, index, term });
   send(raft, message);
   return true;
 }
 
 function postpone(raft: Raft, peer: Progress, reason: 'peer-not-active' | 'not-ready'): false {
-  if (raft.trace) raft.events.push({ type: 'raft/snapshot-postponed', to: peer.id, reason });
+  if (raft.trace)
+    raft.tell({ type: 'raft/snapshot-postponed', region: raft.region, to: peer.id, reason });
   return false;
 }
 

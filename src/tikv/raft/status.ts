@@ -99,8 +99,9 @@ export function tellProgress(raft: Raft): void {
     shown.inflight = inflight;
     shown.pendingSnapshot = pendingSnapshot;
     shown.recentActive = recentActive;
-    raft.events.push({
+    raft.tell({
       type: 'raft/progress-changed',
+      region: raft.region,
       peer: peer.id,
       matched,
       nextIdx,

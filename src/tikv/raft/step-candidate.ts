@@ -28,8 +28,9 @@ export function stepCandidate(raft: Raft, message: Message): void {
       return raft.role === 'Candidate' ? takeVote(raft, message) : undefined;
     case 'MsgReadIndex':
       if (raft.trace) {
-        raft.events.push({
+        raft.tell({
           type: 'raft/read-index-dropped',
+          region: raft.region,
           from: message.from || raft.id,
           ctx: readContext(message),
           reason: 'not-leader',

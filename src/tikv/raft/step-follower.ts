@@ -27,8 +27,9 @@ export function stepFollower(raft: Raft, message: Message): void {
     case 'MsgTransferLeader':
       if (raft.leaderId !== 0) return forward(raft, message);
       if (raft.trace)
-        raft.events.push({
+        raft.tell({
           type: 'raft/transfer-ignored',
+          region: raft.region,
           to: message.from,
           reason: 'no-leader',
         });
@@ -39,8 +40,9 @@ export function stepFollower(raft: Raft, message: Message): void {
     case 'MsgReadIndex':
       if (raft.leaderId !== 0) return forward(raft, message);
       if (raft.trace) {
-        raft.events.push({
+        raft.tell({
           type: 'raft/read-index-dropped',
+          region: raft.region,
           from: message.from || raft.id,
           ctx: readContext(message),
           reason: 'no-leader',

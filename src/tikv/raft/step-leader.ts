@@ -100,8 +100,9 @@ function handleSnapStatus(raft: Raft, message: Message, peer: Progress): void {
   peer.pause();
   peer.pendingRequestSnapshot = 0;
   if (raft.trace)
-    raft.events.push({
+    raft.tell({
       type: 'raft/snapshot-reported',
+      region: raft.region,
       peer: peer.id,
       status: failed ? 'Failure' : 'Finish',
     });
@@ -121,7 +122,7 @@ function transferLeader(raft: Raft, to: number): void {
     matched: peer.matched,
     lastIndex: raft.log.lastIndex(),
   });
-  if (raft.trace) raft.events.push({ type: 'raft/transfer-started', to, verdict });
+  if (raft.trace) raft.tell({ type: 'raft/transfer-started', region: raft.region, to, verdict });
   if (verdict.holds) sendTimeoutNow(raft, to);
   else sendAppend(raft, peer);
 }
@@ -131,7 +132,7 @@ function ignoreTransfer(
   to: number,
   reason: 'unknown' | 'learner' | 'already-leader' | 'already-running',
 ): void {
-  if (raft.trace) raft.events.push({ type: 'raft/transfer-ignored', to, reason });
+  if (raft.trace) raft.tell({ type: 'raft/transfer-ignored', region: raft.region, to, reason });
 }
 
 /** Lets the transferee campaign as soon as it has everything. */
@@ -142,6 +143,6 @@ function handOver(raft: Raft, peer: Progress): void {
 }
 
 function sendTimeoutNow(raft: Raft, to: number): void {
-  if (raft.trace) raft.events.push({ type: 'raft/transfer-timeout-now-sent', to });
+  if (raft.trace) raft.tell({ type: 'raft/transfer-timeout-now-sent', region: raft.region, to });
   send(raft, newMessage('MsgTimeoutNow', to));
 }

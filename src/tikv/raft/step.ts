@@ -73,8 +73,9 @@ function isSticky(raft: Raft, message: Message): boolean {
     transfer: message.context === CAMPAIGN_TRANSFER,
   });
   if (!verdict.holds && raft.trace) {
-    raft.events.push({
+    raft.tell({
       type: 'raft/vote-ignored',
+      region: raft.region,
       candidate: message.from,
       term: message.term,
       pre: message.msgType === 'MsgRequestPreVote',
@@ -103,8 +104,9 @@ function passStale(raft: Raft, message: Message): boolean {
     answered = true;
   }
   if (raft.trace) {
-    raft.events.push({
+    raft.tell({
       type: 'raft/stale-ignored',
+      region: raft.region,
       from: message.from,
       message: msgType,
       messageTerm: message.term,

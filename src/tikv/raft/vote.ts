@@ -13,7 +13,7 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   const granted = verdicts.every(({ holds }) => holds);
   if (raft.trace) {
     const { from: candidate, term } = message;
-    raft.events.push({ type: 'raft/voted', candidate, term, pre, granted, verdicts });
+    raft.tell({ type: 'raft/voted', region: raft.region, candidate, term, pre, granted, verdicts });
   }
   const type = pre ? 'MsgRequestPreVoteResponse' : 'MsgRequestVoteResponse';
   const answer = newMessage(type, message.from);

@@ -1,7 +1,8 @@
 // Every change of the log goes through here, so that the journal hears of it.
 
+import { mapped } from '../../base/lists.ts';
 import { entryDigest, type Entry } from './entry.ts';
-import type { RaftEvent } from './event.ts';
+import type { LoggedEntry } from './event.ts';
 import type { Raft } from './raft.ts';
 
 /** Writes entries at their indexes; what stood there and after is gone. */
@@ -11,8 +12,13 @@ export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   const cuts = head.index <= raft.log.lastIndex();
   raft.log.append(entries);
   if (!raft.trace) return;
-  if (cuts) raft.events.push({ type: 'raft/truncated', from: head.index });
-  raft.events.push(appendedEvent(head.index, entries));
+  if (cuts) raft.tell({ type: 'raft/truncated', region: raft.region, from: head.index });
+  raft.tell({
+    type: 'raft/appended',
+    region: raft.region,
+    from: head.index,
+    entries: mapped(entries, logged),
+  });
 }
 
 /** Gives up everything after `index`; committed entries stay. */
@@ -21,14 +27,11 @@ export function cutAfter(raft: Raft, index: number): void {
   const end = Math.max(index, log.committed);
   if (end >= log.lastIndex()) return;
   log.cutAfter(end);
-  if (raft.trace) raft.events.push({ type: 'raft/truncated', from: end + 1 });
+  if (raft.trace) raft.tell({ type: 'raft/truncated', region: raft.region, from: end + 1 });
 }
 
-function appendedEvent(from: number, entries: readonly Entry[]): RaftEvent {
-  const logged = entries.map((entry) => ({
-    index: entry.index,
-    term: entry.term,
-    digest: entryDigest(entry),
-  }));
-  return { type: 'raft/appended', from, entries: logged };
-}
+const logged = (entry: Entry): LoggedEntry => ({
+  index: entry.index,
+  term: entry.term,
+  digest: entryDigest(entry),
+});

@@ -2,8 +2,10 @@
 // engine in one write without a sync: after a power loss the entries are applied again from the log, and the apply
 // state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
 
+import { remembering } from '../../base/remember.ts';
+import { NONE, pushed } from '../../base/lists.ts';
 import { assert, AssertionFailed, must } from '../../base/assert.ts';
-import { hashPlain, newHash } from '../../base/hash.ts';
+import { hashOfHead, hashPlain } from '../../base/hash.ts';
 import { CFS, type Cf, type KvOp, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -33,7 +35,7 @@ export interface DataStats {
 /** Who is told of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
 export interface ApplyObserver {
   /** Null: a raw command. */
-  contentOf(ops: WriteBatch): EntryContent | null;
+  readonly contentOf: (ops: WriteBatch) => EntryContent | null;
   /** The batch has taken effect on this replica. */
   onApplied(regionId: RegionId, ops: WriteBatch): void;
 }
@@ -86,9 +88,13 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
   return stats;
 }
 
+/** The old and the new value of a key, on every replica, share the beginning of their fingerprint. */
+const HEADS = CFS.map((cf) => remembering((key) => hashOfHead(3, [cf, key])));
+
 function count(stats: DataStats, sign: 1 | -1, pair: readonly [Cf, Bytes, Bytes]): void {
-  const hash = newHash();
-  hashPlain(hash, pair);
+  const { a, b } = HEADS[CFS.indexOf(pair[0])]!(pair[1]);
+  const hash = { a, b };
+  hashPlain(hash, pair[2]);
   stats.keys += sign;
   if (countsAsKey(pair[0], pair[1])) stats.versions += sign;
   stats.bytes += sign * (pair[1].length + pair[2].length);
@@ -143,10 +149,10 @@ export class Applier {
 
   /** Applies a round of committed entries; one result for each. What follows a membership change or a split is left
    * out: that has to be on the disk first. `persisted`: how far the log is durable, which a restart may rely on. */
-  apply(entries: readonly Entry[], persisted: number): ApplyResult[] {
-    if (entries.length === 0) return [];
+  apply(entries: readonly Entry[], persisted: number): readonly ApplyResult[] {
+    if (entries.length === 0) return NONE;
     this.#state = must(this.#engines.applyState(this.#regionId), 'the apply state of the Region');
-    const results: ApplyResult[] = [];
+    let results: readonly ApplyResult[] = NONE;
     for (const entry of entries) {
       const next = this.#state.appliedIndex + 1;
       if (entry.index !== next)
@@ -156,11 +162,16 @@ export class Applier {
       const { truncatedState } = this.#state;
       this.#state = { appliedIndex: index, commitIndex, commitTerm: term, truncatedState };
       const result = this.#applyEntry(entry);
-      results.push(result);
+      results = pushed(results, result);
       if (isSlow(result.exec)) break;
     }
-    const write = this.#engines.writeKv({ applyState: [this.#regionId, this.#state] }, false);
-    if (results.every((result) => result === DONE)) return results;
+    const isPlain = results.every((result) => result === DONE);
+    const write = this.#engines.writeApplied(
+      this.#regionId,
+      this.#state,
+      isPlain ? false : 'later',
+    );
+    if (isPlain) return results;
     return results.map((result) =>
       result.exec?.type === 'log-compacted'
         ? { ...result, exec: { ...result.exec, write } }

@@ -57,7 +57,7 @@ export class DiskUsage {
 
   /** May this leader send entries to the store? */
   takesEntries(store: StoreId, group: Group): boolean {
-    if (!this.#others.has(store)) return true;
+    if (this.#others.size === 0 || !this.#others.has(store)) return true;
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 

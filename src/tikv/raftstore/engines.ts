@@ -3,12 +3,19 @@
 // queues of the node. What a power loss takes is the disk's business; after it, a new `Engines` reads what is left.
 // (TiKV: components/engine_traits/src/engines.rs; the keys: components/keys/src/lib.rs)
 
-import { NONE } from '../../base/lists.ts';
+import { newList, NONE, pushed } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Plain } from '../../base/plain.ts';
 import { SortedMap } from '../../base/sorted-map.ts';
-import { putOp, type DiskImage, type DiskKey, type DiskOp, type DiskStore } from '../disk.ts';
+import {
+  putOp,
+  type DiskImage,
+  type DiskKey,
+  type DiskOp,
+  type DiskStore,
+  type Sync,
+} from '../disk.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import { CFS, KvEngine, type KvOp } from '../kv/engine.ts';
 import type { Sink } from '../outbox.ts';
@@ -95,7 +102,7 @@ export class Engines {
   readonly #kv: KvEngine;
   readonly #meta = new Map<MetaName, Plain>();
   readonly #regions = new Map<RegionId, RegionRows>();
-  #staged: DiskOp[] = [];
+  #staged: readonly DiskOp[] = NONE;
 
   /** Reads a disk, or what `image()` gave. */
   constructor(sink: Sink<never, never>, disk: DiskImage) {
@@ -173,7 +180,7 @@ export class Engines {
   /** Changes data: readable at once, and part of the next write, which has to come in the same step. */
   stage(op: KvOp): void {
     this.#kv.write([op]);
-    this.#staged.push(dataOp(op));
+    this.#staged = pushed(this.#staged, dataOp(op));
   }
 
   /** True between steps: nothing staged waits for its write. */
@@ -181,10 +188,17 @@ export class Engines {
     return this.#staged.length === 0;
   }
 
+  /** What nearly every write of the kv engine is: the staged data, and how far they go. Returns the number of the write. */
+  writeApplied(regionId: RegionId, state: RaftApplyState, sync: Sync): number {
+    const ops = pushed(this.#staged, this.#setApplyState(regionId, state));
+    this.#staged = NONE;
+    return this.#sink.write('kv', sync, ops);
+  }
+
   /** Returns the number of the write. */
   writeKv(write: KvWrite, sync: boolean): number {
-    const ops = this.#staged;
-    this.#staged = [];
+    const ops = this.#staged.slice();
+    this.#staged = NONE;
     if (write.applyState !== undefined)
       ops.push(this.#setApplyState(write.applyState[0], write.applyState[1]));
     if (write.snapRaftState !== undefined) {
@@ -225,37 +239,20 @@ export class Engines {
   /** Returns the number of the write. Readable at once, durable later. */
   writeRaft(write: RaftWrite, sync: boolean): number {
     const { regionId, entries, state } = write;
-    const ops: DiskOp[] = [];
+    let ops: readonly DiskOp[] = NONE;
     const rows = this.#rows(regionId);
     if (write.clear === true) {
-      rows.raft_log = [];
-      ops.push({
+      rows.raft_log = newList();
+      ops = pushed(ops, {
         type: 'delete-range',
         store: 'raft_log',
         from: [regionId, 0],
         to: [regionId + 1, 0],
       });
     }
-    this.#append(regionId, entries, ops);
+    if (entries.length > 0) ops = append(rows.raft_log, write, ops);
     rows.raft_state = state;
-    ops.push(rowOp('raft_state', regionId, state));
-    return this.#sink.write('raft', sync, ops);
-  }
-
-  #append(regionId: RegionId, entries: readonly Entry[], ops: DiskOp[]): void {
-    const first = entries[0];
-    if (first === undefined) return;
-    const log = this.#rows(regionId).raft_log;
-    const last = log.at(-1)?.index ?? first.index - 1;
-    const end = first.index + entries.length;
-    if (last >= end) ops.push(cutOp(regionId, end, last + 1));
-    const kept = log.length - (last + 1 - first.index);
-    assert(kept >= 0, 'an append would overwrite what is no longer in the log');
-    if (kept < log.length) log.length = kept;
-    for (const entry of entries) {
-      log.push(entry);
-      ops.push(putOp('raft_log', [regionId, entry.index], entry));
-    }
+    return this.#sink.write('raft', sync, pushed(ops, rowOp('raft_state', regionId, state)));
   }
 
   /** In memory alone: a snapshot takes the place of the log. What the disk will hold follows with the next write. */
@@ -282,7 +279,7 @@ export class Engines {
         apply_state: null,
         raft_state: null,
         snap_raft_state: null,
-        raft_log: [],
+        raft_log: newList(),
       };
       this.#regions.set(regionId, rows);
     }
@@ -303,6 +300,26 @@ export class Engines {
       ...Object.fromEntries(CFS.map((cf) => [`cf_${cf}`, this.#kv.entries(cf)])),
     };
   }
+}
+
+/** Changes the log in memory, and adds to `before` what the disk has to do. */
+function append(
+  log: Entry[],
+  { regionId, entries }: RaftWrite,
+  before: readonly DiskOp[],
+): readonly DiskOp[] {
+  const first = entries[0] as Entry;
+  const last = log.at(-1)?.index ?? first.index - 1;
+  const end = first.index + entries.length;
+  let ops = last >= end ? pushed(before, cutOp(regionId, end, last + 1)) : before;
+  const kept = log.length - (last + 1 - first.index);
+  assert(kept >= 0, 'an append would overwrite what is no longer in the log');
+  if (kept < log.length) log.length = kept;
+  for (const entry of entries) {
+    log.push(entry);
+    ops = pushed(ops, putOp('raft_log', [regionId, entry.index], entry));
+  }
+  return ops;
 }
 
 const STORE_OF = { default: 'cf_default', lock: 'cf_lock', write: 'cf_write' } as const;

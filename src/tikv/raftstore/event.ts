@@ -2,7 +2,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
-import type { RaftEvent } from '../raft/event.ts';
 import type { RegionError } from './message.ts';
 import type { Region } from './region.ts';
 import type { Verdict } from './rules.ts';
@@ -12,7 +11,6 @@ import type { StaleState } from './stale-state.ts';
  * Every event of the Raft core carries its Region. Whose peer it is says the record's node: a store has one peer of a
  * Region. (`peer` in `raft/progress-changed` is the follower that the leader speaks of.)
  */
-export type RegionRaftEvent = RaftEvent & { readonly region: RegionId };
 
 /** What a committed entry asks the state machine to do; user keys and values, for showing. */
 export type EntryContent =

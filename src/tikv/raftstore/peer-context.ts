@@ -1,5 +1,6 @@
 // What a peer is made with, what it answers, and what waits in it. (TiKV: raftstore/src/store/peer.rs)
 
+import type { RaftEvent } from '../raft/event.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { Settings } from '../config.ts';
@@ -10,7 +11,7 @@ import type { Entry } from '../raft/entry.ts';
 import type { Message } from '../raft/message.ts';
 import type { ApplyObserver, SlowExec } from './apply.ts';
 import type { Engines } from './engines.ts';
-import type { RaftstoreEvent, RegionRaftEvent } from './event.ts';
+import type { RaftstoreEvent } from './event.ts';
 import type { RaftMessage, RegionError, SnapshotMessage } from './message.ts';
 import type { Peer, Region } from './region.ts';
 import type { Verdict } from './rules.ts';
@@ -18,7 +19,9 @@ import type { Verdict } from './rules.ts';
 /** `snapshot/REGION/PEER`: a snapshot for that peer is ready. */
 export const SNAPSHOT_TIMER = 'snapshot/';
 
-export type PeerSink = Sink<RaftMessage | SnapshotMessage, RegionRaftEvent | RaftstoreEvent>;
+export type PeerSink = Sink<RaftMessage | SnapshotMessage, RaftstoreEvent> & {
+  emitAll(events: readonly RaftEvent[]): void;
+};
 
 /** What became of what the layer above asked for; `tag` is its own word for it. */
 export type PeerResult =
@@ -92,11 +95,12 @@ export interface Unpersisted {
   /** Of this Ready, or of a later one that had nothing to write. */
   number: number;
   readonly write: number;
-  readonly last: { readonly index: number; readonly term: number } | null;
+  /** What the journal hears once it is durable; null: it has no entries. */
+  readonly told: RaftstoreEvent | null;
   /** What this Ready says. */
   readonly envelopes: readonly RaftMessage[];
   /** Of later ones that had nothing to write: addressed when they leave, as in TiKV. */
-  readonly messages: Message[];
+  messages: readonly Message[];
 }
 
 /** Entries up to `index` go from the raft engine once the write of the kv engine that says so is durable. */

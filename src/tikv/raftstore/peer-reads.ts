@@ -144,7 +144,15 @@ export class PeerReads {
     const { incarnation, sink } = this.#options;
     this.#rounds += 1;
     const context = u32Bytes(incarnation) + u64Bytes(this.#rounds);
-    this.#queue.push({ context, tag, at: sink.now, path, term: this.#peer.term, version });
+    this.#queue.push({
+      context,
+      tag,
+      at: sink.now,
+      path,
+      term: this.#peer.term,
+      version,
+      readIndex: null,
+    });
     this.#peer.raw.readIndex(context);
   }
 

@@ -1,14 +1,14 @@
 // What one replica is and knows, before it does anything: its storage, its Raft, who waits for it, what it says to others
 // and to the journal. The order of its work is peer.ts. (TiKV: raftstore/src/store/peer.rs)
 
-import { NONE, pushed } from '../../base/lists.ts';
+import { createsPeers } from './route-raft-message.ts';
+import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../ids.ts';
 import { entryDigest, type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
-import type { RaftEvent } from '../raft/event.ts';
 import { newMessage, type Draft, type Message, type SoftState } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode } from '../raft/raw-node.ts';
 import { confChangeOf, type PeerChange } from './admin-command.ts';
@@ -31,7 +31,7 @@ import {
 import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';
-import { peerOn, type Peer, type Region } from './region.ts';
+import { peerById, peerOn, type Peer, type Region } from './region.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 import { type Installing } from './snapshot-install.ts';
 import { StaleCheck } from './stale-state.ts';
@@ -59,7 +59,7 @@ export abstract class PeerState {
   /** It has to go as soon as its disk has what is under way. */
   protected condemned: Doom | null;
   protected soft: SoftState = { leaderId: 0, raftState: 'Follower' };
-  protected unpersisted: Unpersisted[];
+  protected readonly unpersisted = newList<Unpersisted>();
   protected readonly proposals: ProposalQueue;
   readonly reads: PeerReads;
   readonly admin: PeerAdmin;
@@ -70,6 +70,8 @@ export abstract class PeerState {
   readonly heartbeats: PeerHeartbeats;
   /** Until this entry is applied, followers learn of commits at once; then with the next message. Null: none. */
   protected urgentIndex: number | null;
+  /** A leader's store knows this much, and waits for nothing else from it. Null: it looks after every step. Not saved: one more look changes nothing. */
+  known: { readonly term: number; readonly region: Region } | null = null;
 
   constructor(options: PeerOptions, state?: Saved) {
     this.options = options;
@@ -82,7 +84,7 @@ export abstract class PeerState {
     this.applier = new Applier(options);
     const changing = state?.changing ?? null;
     this.changing = changing === null ? null : { ...changing, rest: [...changing.rest] };
-    const config = { ...options.raft, id: me.id, applied: this.applied };
+    const config = { ...options.raft, id: me.id, region: this.regionId, applied: this.applied };
     this.raw =
       state === undefined
         ? newRawNode(config, this.storage)
@@ -92,11 +94,9 @@ export abstract class PeerState {
     const first =
       inherited === undefined
         ? []
-        : [{ number: 0, write: inherited, last: null, envelopes: [], messages: [] }];
-    this.unpersisted = (state?.unpersisted ?? first).map((ready) => ({
-      ...ready,
-      messages: [...ready.messages],
-    }));
+        : [{ number: 0, write: inherited, told: null, envelopes: [], messages: [] }];
+    for (const ready of state?.unpersisted ?? first)
+      this.unpersisted.push({ ...ready, messages: [...ready.messages] });
     this.proposals = new ProposalQueue(state?.proposals);
     this.reads = new PeerReads(this, options, state?.reads);
     this.admin = new PeerAdmin(this, options, state?.admin);
@@ -114,11 +114,9 @@ export abstract class PeerState {
   /** Does all that Raft has ready. */
   abstract handleReady(): void;
 
-  /** Says what happens to its Region here. The event is new, so it gets the name itself: a copy takes ten times as long. */
-  protected tell(event: OfRegion<RaftstoreEvent> | RaftEvent): void {
-    const named = event as typeof event & { region: RegionId };
-    named.region = this.regionId;
-    this.options.sink.emit(named);
+  /** Says what happens to its Region here. The copy is slow, so events that come with every entry go straight to the sink. */
+  protected tell(event: OfRegion<RaftstoreEvent>): void {
+    this.options.sink.emit({ ...event, region: this.regionId });
   }
 
   /** Something may be new here: its store looks. */
@@ -281,7 +279,7 @@ export abstract class PeerState {
   }
 
   protected peer(id: PeerId): Peer | undefined {
-    return this.region.peers.find((peer) => peer.id === id);
+    return peerById(this.region, id);
   }
 
   protected place() {
@@ -409,7 +407,7 @@ export abstract class PeerState {
 
   /** Sends a message of its own among those of Raft: it leaves with the next Ready, after the term that it names. */
   say(message: Message): void {
-    this.raw.raft.msgs.push(message);
+    this.raw.raft.msgs = pushed(this.raw.raft.msgs, message);
     this.handleReady();
   }
 
@@ -421,11 +419,13 @@ export abstract class PeerState {
   /** With the peers and the epoch of now: a message that waits for a write keeps them, or it would bring back a peer that is
    * removed meanwhile. (build_raft_messages) */
   protected address(messages: readonly Message[]): readonly RaftMessage[] {
-    const { region, me } = this;
+    if (messages.length === 0) return NONE;
+    const { region } = this;
+    const me = peerById(region, this.peerId) ?? this.self;
     const { usage } = this.options.disk;
     let envelopes: readonly RaftMessage[] = NONE;
     for (const message of messages) {
-      const toPeer = this.peer(message.to) ?? this.others.get(message.to);
+      const toPeer = peerById(region, message.to) ?? this.others.get(message.to);
       if (toPeer === undefined) continue;
       const envelope: Draft<RaftMessage> = {
         type: 'raft',
@@ -450,30 +450,36 @@ export abstract class PeerState {
     const { disk, snapshots, sink } = this.options;
     for (const envelope of envelopes) {
       const { message, toPeer } = envelope;
-      if (message.msgType === 'MsgTimeoutNow') this.reads.suspectLease();
+      const { msgType } = message;
+      if (msgType === 'MsgTimeoutNow') this.reads.suspectLease();
       // As if it were lost: a heartbeat's answer brings it again.
-      if (message.entries.length > 0 && this.isLeader && !disk.takesEntries(toPeer.storeId, this))
+      if (this.isLeader && !disk.takesEntries(toPeer.storeId, this) && message.entries.length > 0)
         continue;
-      if (message.snapshot !== undefined) snapshots.send(envelope);
+      if (msgType === 'MsgSnapshot') snapshots.send(envelope);
       else sink.send(storeNode(toPeer.storeId), envelope);
     }
   }
 
   protected tellEntries(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    this.tell({ type: 'raftstore/entries-taken', entries: entries.map(this.logged) });
+    const taken = mapped(entries, this.logged);
+    this.options.sink.emit({
+      type: 'raftstore/entries-taken',
+      region: this.regionId,
+      entries: taken,
+    });
   }
 
   protected logged = (entry: Entry) => ({
     index: entry.index,
     term: entry.term,
     digest: entryDigest(entry),
-    content: contentOf(entry, (ops) => this.options.observer.contentOf(ops)),
+    content: contentOf(entry, this.options.observer.contentOf),
   });
 
   protected tellRaftEvents(): void {
-    const events = this.raw.pendingEvents();
-    while (events.length > 0) this.tell(events.shift() as RaftEvent);
+    const events = this.raw.takeEvents();
+    if (events.length > 0) this.options.sink.emitAll(events);
   }
 
   save() {
@@ -498,11 +504,4 @@ export abstract class PeerState {
       raft: this.raw.save(),
     };
   }
-}
-
-/** A store that does not know the Region makes a peer of such a message. (util.rs is_initial_msg) */
-function createsPeers(message: Message): boolean {
-  const { msgType } = message;
-  if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote') return true;
-  return msgType === 'MsgHeartbeat' && message.commit === 0;
 }

@@ -88,6 +88,7 @@ test('an append replaces what follows it, in memory and in the write', () => {
   expect(out.take().writes).toEqual([
     {
       n: 1,
+      awaited: true,
       queue: 'raft',
       sync: true,
       ops: [

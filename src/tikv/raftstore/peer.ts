@@ -2,14 +2,14 @@
 // which their work is done. A leader's messages leave before its disk has the entries, everybody else's after; what is
 // committed is applied once it is durable here. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 
-import { NONE } from '../../base/lists.ts';
+import { NONE, pushed } from '../../base/lists.ts';
 import { microsOf } from '../config.ts';
 import { type PeerId, type StoreId } from '../ids.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
 import { type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
-import type { Message, SoftState } from '../raft/message.ts';
+import { isOfALeader, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
@@ -31,9 +31,6 @@ import { PeerState } from './peer-state.ts';
 
 type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
 
-/** Who sends these leads. */
-const OF_A_LEADER: readonly Message['msgType'][] = ['MsgHeartbeat', 'MsgAppend', 'MsgSnapshot'];
-
 /** A receiver without room is asked again after so many ticks. (TiKV: 1 to 5, by chance) */
 const PRECHECK_TICKS = 3;
 
@@ -45,11 +42,7 @@ export class PeerFsm extends PeerState {
     this.touch();
     if (this.storage.initialized) this.tellStart();
     else if (created !== undefined)
-      this.tell({
-        type: 'raftstore/peer-created',
-        peer: this.peerId,
-        verdict: created.verdict,
-      });
+      this.tell({ type: 'raftstore/peer-created', peer: this.peerId, verdict: created.verdict });
     this.tellRaftEvents();
     if (engines.regionState(this.regionId)?.state === 'Applying') {
       this.installation = resumeInstall(this.place(), recovery);
@@ -117,13 +110,14 @@ export class PeerFsm extends PeerState {
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
     if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
     if (envelope.extra !== undefined) return this.#onBeside(envelope);
-    if (OF_A_LEADER.includes(message.msgType)) this.stale.heard();
-    if (this.hibernation.onMessage(message.msgType, message.context === undefined))
+    const { msgType } = message;
+    if (isOfALeader(msgType)) this.stale.heard();
+    if (this.hibernation.onMessage(msgType, message.context === undefined))
       this.tell({ type: 'raftstore/woken', why: 'message' });
     // Who leads needs room to write. (on_raft_message)
-    if (message.msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
-    if (message.msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
-    const atOnce = message.msgType === 'MsgReadIndex' ? this.reads.answerFromLease(message) : null;
+    if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
+    if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
+    const atOnce = msgType === 'MsgReadIndex' ? this.reads.answerFromLease(message) : null;
     if (atOnce !== null) return this.say(atOnce);
     try {
       this.raw.step(message);
@@ -193,9 +187,7 @@ export class PeerFsm extends PeerState {
       const done = this.unpersisted[0] as Unpersisted;
       if (!persistedBeforeSend(done.write, write).holds) break;
       this.unpersisted.shift();
-      const { last } = done;
-      if (last !== null)
-        this.tell({ type: 'raftstore/persisted', index: last.index, term: last.term });
+      if (done.told !== null) this.options.sink.emit(done.told);
       this.post(done.envelopes);
       this.send(done.messages);
       latest = done.number;
@@ -225,7 +217,8 @@ export class PeerFsm extends PeerState {
   /** Does all that Raft has ready, until it has no more. While a snapshot is being installed, Raft waits. */
   handleReady(): void {
     // PD and the transaction layer care only about leaders, and about changes of role.
-    if (this.isLeader) this.touch();
+    if (this.isLeader && (this.known?.term !== this.term || this.known.region !== this.region))
+      this.touch();
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot is taken up when all writes before it are durable.
@@ -245,7 +238,8 @@ export class PeerFsm extends PeerState {
       this.#apply(ready.committedEntries);
       this.#apply(light);
       this.reads.dropUnlessLeader();
-      this.tellRaftEvents();
+      // Handling a Ready changes nobody's progress without another event.
+      if (this.raw.raft.events.length > 0) this.tellRaftEvents();
     }
     this.#askForRoom();
   }
@@ -369,22 +363,22 @@ export class PeerFsm extends PeerState {
     const writes = entries.length > 0 || hs !== undefined;
     const write = writes ? this.storage.write(entries, hs, mustSync) : 0;
     if (hs !== undefined && (hs.term !== kept.term || hs.vote !== kept.vote))
-      this.tell({
-        type: 'raftstore/hard-state-written',
-        write,
-        term: hs.term,
-        vote: hs.vote,
-      });
+      this.tell({ type: 'raftstore/hard-state-written', write, term: hs.term, vote: hs.vote });
     const before = this.unpersisted.at(-1);
     if (mustSync && write > 0) {
       const end = entries.at(-1);
-      const last = end === undefined ? null : { index: end.index, term: end.term };
+      const { regionId: region } = this;
+      const told =
+        end === undefined
+          ? null
+          : ({ type: 'raftstore/persisted', region, index: end.index, term: end.term } as const);
       const envelopes = this.address(ready.persistedMessages);
-      this.unpersisted.push({ number: ready.number, write, last, envelopes, messages: [] });
+      this.unpersisted.push({ number: ready.number, write, told, envelopes, messages: NONE });
       this.raw.advanceAppendAsync(ready);
     } else if (before !== undefined) {
       before.number = ready.number;
-      before.messages.push(...ready.persistedMessages);
+      for (const message of ready.persistedMessages)
+        before.messages = pushed(before.messages, message);
       this.raw.advanceAppendAsync(ready);
     } else {
       this.send(ready.persistedMessages);
@@ -397,12 +391,17 @@ export class PeerFsm extends PeerState {
 
   /** What follows a change of the Region is applied when that is on the disk; meanwhile Raft goes on. */
   #apply(entries: readonly Entry[]): void {
+    if (entries.length === 0) this.reads.serve();
+    else this.#applySome(entries);
+  }
+
+  #applySome(entries: readonly Entry[]): void {
     if (this.urgentIndex !== null && (entries.at(-1)?.index ?? 0) >= this.urgentIndex) {
       this.urgentIndex = null;
       this.raw.setSkipBcastCommit(true);
     }
     if (this.changing !== null) this.changing.rest.push(...entries);
-    if (this.changing !== null || entries.length === 0) return this.reads.serve();
+    if (this.changing !== null) return this.reads.serve();
     const { results } = this.options;
     const before = this.region;
     const outcomes = this.applier.apply(entries, this.raw.raft.log.persisted);

@@ -2,6 +2,7 @@
 // *and* term agree; what a newer entry has passed over was overwritten, and is refused. A leader that steps down keeps
 // its proposals: only the log decides. (TiKV: raftstore/src/store/peer.rs ProposalQueue, fsm/apply.rs find_pending)
 
+import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';
 import { proposalAlive } from './rules.ts';
 
@@ -18,7 +19,7 @@ export class ProposalQueue {
   #proposals: Proposal[];
 
   constructor(proposals: readonly Proposal[] = []) {
-    this.#proposals = [...proposals];
+    this.#proposals = newList(proposals);
   }
 
   get size(): number {
@@ -53,7 +54,7 @@ export class ProposalQueue {
     readonly own: Proposal | null;
     readonly stale: readonly Proposal[];
   } {
-    const stale: Proposal[] = [];
+    let stale: readonly Proposal[] = NONE;
     for (let first = this.#proposals[0]; first !== undefined; first = this.#proposals[0]) {
       if (first.index === entry.index && first.term === entry.term) {
         this.#proposals.shift();
@@ -61,7 +62,7 @@ export class ProposalQueue {
       }
       if (proposalAlive(first, entry).holds) break;
       this.#proposals.shift();
-      stale.push(first);
+      stale = pushed(stale, first);
     }
     return { own: null, stale };
   }

@@ -2,6 +2,7 @@
 // A leader's heartbeats carry the context of the latest read until a quorum has answered, so a lost round is asked
 // again by the next heartbeat. (TiKV: raftstore/src/store/read_queue.rs)
 
+import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { ReadState } from '../raft/message.ts';
 import type { Micros } from '../ids.ts';
@@ -26,18 +27,18 @@ export interface PendingRead {
 export type ConfirmedRead = PendingRead & { readonly readIndex: number };
 
 export class ReadIndexQueue {
-  #reads: PendingRead[];
+  #reads: readonly PendingRead[];
 
   constructor(reads: readonly PendingRead[] = []) {
-    this.#reads = [...reads];
+    this.#reads = newList(reads);
   }
 
   get size(): number {
     return this.#reads.length;
   }
 
-  push(read: Omit<PendingRead, 'readIndex'>): void {
-    this.#reads.push({ readIndex: null, ...read });
+  push(read: PendingRead): void {
+    this.#reads = pushed(this.#reads, read);
   }
 
   /** When the newest was asked; null: none waits. */
@@ -49,15 +50,13 @@ export class ReadIndexQueue {
    * confirmed ones was asked; null: none was. */
   confirm(states: readonly ReadState[]): Micros | null {
     let latest: Micros | null = null;
-    for (const { requestCtx } of states)
-      for (const { context, readIndex, at } of this.#reads)
-        if (context === requestCtx && readIndex === null) latest = Math.max(latest ?? 0, at);
     for (const { index, requestCtx } of states)
-      this.#reads = this.#reads.map((read) =>
-        read.context === requestCtx && read.readIndex === null
-          ? { ...read, readIndex: index }
-          : read,
-      );
+      this.#reads = mapped(this.#reads, (read) => {
+        if (read.context !== requestCtx || read.readIndex !== null) return read;
+        const { context, tag, at, path, term, version } = read;
+        latest = Math.max(latest ?? 0, at);
+        return { context, tag, at, path, term, version, readIndex: index };
+      });
     return latest;
   }
 
@@ -69,39 +68,39 @@ export class ReadIndexQueue {
   }
 
   /** Takes all out: the peer goes. */
-  clear(): PendingRead[] {
+  clear(): readonly PendingRead[] {
     const all = this.#reads;
-    this.#reads = [];
+    this.#reads = NONE;
     return all;
   }
 
   /** Takes out the reads that may be answered now. */
-  takeServable(applied: number): ConfirmedRead[] {
+  takeServable(applied: number): readonly ConfirmedRead[] {
     return this.#takeConfirmed((readIndex) => readApplied(applied, readIndex).holds);
   }
 
   /** Takes out the reads whose index is this one, or beyond it. */
-  takeFrom(index: number): ConfirmedRead[] {
+  takeFrom(index: number): readonly ConfirmedRead[] {
     return this.#takeConfirmed((readIndex) => readIndex >= index);
   }
 
-  #takeConfirmed(isDue: (readIndex: number) => boolean): ConfirmedRead[] {
-    const taken: ConfirmedRead[] = [];
-    this.#reads = this.#reads.filter((read) => {
-      const { readIndex } = read;
-      if (readIndex === null || !isDue(readIndex)) return true;
-      taken.push({ ...read, readIndex });
-      return false;
-    });
+  #takeConfirmed(isDue: (readIndex: number) => boolean): readonly ConfirmedRead[] {
+    return this.#take(
+      ({ readIndex }) => readIndex !== null && isDue(readIndex),
+    ) as readonly ConfirmedRead[];
+  }
+
+  #take(matches: (read: PendingRead) => boolean): readonly PendingRead[] {
+    let taken: readonly PendingRead[] = NONE;
+    for (const read of this.clear())
+      if (matches(read)) taken = pushed(taken, read);
+      else this.push(read);
     return taken;
   }
 
   /** Takes out a leader's reads without a confirmed index: it has lost its leadership, and nobody will confirm them. */
-  takeUnconfirmed(): PendingRead[] {
-    const isLost = (read: PendingRead) => read.readIndex === null && read.path !== 'replica';
-    const lost = this.#reads.filter(isLost);
-    this.#reads = this.#reads.filter((read) => !isLost(read));
-    return lost;
+  takeUnconfirmed(): readonly PendingRead[] {
+    return this.#take(({ readIndex, path }) => readIndex === null && path !== 'replica');
   }
 
   save(): PendingRead[] {

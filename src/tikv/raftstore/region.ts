@@ -41,3 +41,8 @@ export function regionsOverlap(a: Region, b: Region): boolean {
 export function peerOn(region: Region, storeId: StoreId): Peer | undefined {
   return region.peers.find((peer) => peer.storeId === storeId);
 }
+
+export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
+  for (const peer of peers) if (peer.id === id) return peer;
+  return undefined;
+}

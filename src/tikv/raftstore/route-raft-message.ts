@@ -122,3 +122,10 @@ export function snapshotVerdict(
     overlaps: others.filter((other) => regionsOverlap(other, region)).length,
   });
 }
+
+/** A store that does not know the Region makes a peer of such a message. (util.rs is_initial_msg) */
+export function createsPeers(message: RaftMessage['message']): boolean {
+  const { msgType } = message;
+  if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote') return true;
+  return msgType === 'MsgHeartbeat' && message.commit === 0;
+}

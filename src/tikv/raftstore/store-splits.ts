@@ -37,7 +37,7 @@ export class StoreSplits {
     this.#store = store;
     this.#parked = saved?.parked ?? [];
     this.#uncampaigned = new Map(saved?.uncampaigned);
-    this.#done = saved?.done ?? [];
+    this.#done = saved?.done ?? NONE;
   }
 
   park(message: RaftMessage): void {

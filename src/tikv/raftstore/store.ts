@@ -2,7 +2,7 @@
 // messages. Above it are the commands (raw.ts); below it one Raft group per Region.
 // (TiKV: raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
 
-import { drain, NONE } from '../../base/lists.ts';
+import { drain, newList, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import { between, type Chance } from '../../base/chance.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -47,6 +47,7 @@ import {
   snapshotVerdict,
   wayToNobody,
   wayToPeer,
+  type WayIn,
 } from './route-raft-message.ts';
 
 const TICK_TIMER = 'raft-tick';
@@ -83,12 +84,12 @@ export class Store {
   readonly #tick: Micros;
   readonly #peers = new Map<RegionId, PeerFsm>();
   /** Results that nobody has taken yet. */
-  readonly #results: PeerResult[] = [];
+  readonly #results = newList<PeerResult>();
   readonly #burials: Burials;
   /** Regions in whose peer something may be new. */
   readonly #touched: RegionId[] = [];
-  readonly #splitAsks: SplitAsk[] = [];
-  readonly #splits: RegionSplit[] = [];
+  readonly #splitAsks = newList<SplitAsk>();
+  readonly #splits = newList<RegionSplit>();
   readonly admin: StoreAdmin;
   readonly #after: StoreSplits;
   readonly #snapshots: SnapshotStreams;
@@ -220,12 +221,21 @@ export class Store {
     const { regionId, toPeer } = envelope;
     if (toPeer.storeId !== storeId || this.#burials.isUnderWay(regionId)) return;
     const peer = this.#peers.get(regionId);
-    const kept = peer === undefined ? engines.regionState(regionId) : null;
     const way =
       peer === undefined
-        ? wayToNobody(envelope, kept, { storeId, regions: this.#neighbours() })
+        ? wayToNobody(envelope, engines.regionState(regionId), {
+            storeId,
+            regions: this.#neighbours(),
+          })
         : wayToPeer(envelope, peer.region, peer.peerId);
-    const known = peer?.region ?? kept?.region;
+    if (way.type === 'take' && peer !== undefined) this.#take(peer, envelope);
+    else this.#turnAside(envelope, way, peer);
+    this.#sweep();
+  }
+
+  #turnAside(envelope: RaftMessage, way: WayIn, peer: PeerFsm | undefined): void {
+    const { regionId, toPeer } = envelope;
+    const known = this.region(regionId) ?? undefined;
     if (way.type === 'tell-gone') this.#tell(envelope, known && goneMessage(envelope, known));
     else if (way.type === 'tell-members')
       this.#tell(envelope, known && membersMessage(envelope, known));
@@ -240,8 +250,7 @@ export class Store {
       this.#peers.set(regionId, created);
       created.start();
       this.#take(created, envelope);
-    } else if (way.type === 'take' && peer !== undefined) this.#take(peer, envelope);
-    this.#sweep();
+    }
   }
 
   /** A piece of a snapshot, or word of one; `from` null: a piece that did not arrive. */
@@ -314,6 +323,13 @@ export class Store {
     this.#peers.set(regionId, peer);
     peer.start();
     return peer;
+  }
+
+  /** False after most steps: nothing is there to be taken. */
+  get hasNews(): boolean {
+    return (
+      this.#results.length + this.#touched.length + this.#splitAsks.length + this.#doubts.length > 0
+    );
   }
 
   /** Splits for which PD has to be asked. */

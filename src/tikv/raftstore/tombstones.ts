@@ -21,7 +21,7 @@ export class Burials {
 
   /** The tombstone is on its way to the disk. */
   isUnderWay(regionId: RegionId): boolean {
-    return this.#clearing.has(regionId);
+    return this.#clearing.size > 0 && this.#clearing.has(regionId);
   }
 
   /** Leaves a tombstone of this peer and takes its data away. */
