@@ -17,7 +17,8 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await expect(chip).toHaveText(/^\d+ rules watched, all hold$/);
 
   await run(page, 'mutate mut:M10 on');
-  await run(page, 'put a 1');
+  // The next leader commits its first entry alone. A put could break a second rule, depending on when time was stopped.
+  await run(page, 'kill leader');
   const banner = page.locator('[data-mutation="mut:M10"]');
   await expect(banner).toContainText('You broke M10 on every node.');
   await expect(chip).toHaveAttribute('data-broken', '0');
