@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseExpression } from '../base/expression-parser.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
-import type { JournalRecord } from '../sim/record.ts';
+import type { JournalRecord, LoomEvent } from '../sim/record.ts';
 import { newWorld } from '../projections/world.ts';
 import { JournalTail } from './journal-tail.ts';
 import { vocabularyOf } from './vocabulary.ts';
@@ -71,4 +71,19 @@ test('however many records there were before, a condition can be asked for the f
 test('a condition that would look at everything anew each time ends in its budget', () => {
   const ask = asks(tailOf(20_000), "count('disk/durable', e => e.t > now)");
   expect(ask()).toMatchObject({ ok: false });
+});
+
+test('however many types come often, the tail has one bound and keeps the rare records', () => {
+  const tail = new JournalTail();
+  const id = { node: 's1', n: 0 };
+  const take = (type: string) =>
+    tail.take({ n: tail.total, at: 0, id, cause: null, event: { type } as LoomEvent });
+  take('rare');
+  for (let i = 0; i < 400_000; i++) take(`often ${i % 40}`);
+
+  const kept = tail.types().flatMap((type) => tail.ofType(type));
+  expect(kept.length).toBeLessThanOrEqual(150_000);
+  expect(tail.ofType('rare')).toHaveLength(1);
+  expect(tail.ofType('often 0').length).toBeGreaterThan(3000);
+  expect(tail.matches('often 39', null)).toMatchObject({ count: 10_000, last: { n: 400_000 } });
 });

@@ -4,9 +4,10 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import type { Predicate, Value } from '../base/expression.ts';
 import type { JournalRecord } from '../sim/record.ts';
 
-/** Records kept in all, and of one type. Types that come seldom are kept longer than the bulk. */
+/** The newest records, without a gap. */
 const KEPT = 50_000;
-const KEPT_PER_TYPE = 20_000;
+/** In the lists by type, together. The longest list gives way, so types that come seldom are kept longer than the bulk. */
+const KEPT_BY_TYPE = 150_000;
 
 /** A record as conditions see it: the event's own fields, and `n`, `t` (ms), `node`. */
 export type EventView = { readonly [field: string]: Value };
@@ -38,6 +39,7 @@ export class JournalTail {
   /** By the place of the predicate in its expression, then by type. */
   readonly #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
+  #keptByType = 0;
 
   /** How many records there were, in all and of each type. */
   save() {
@@ -61,8 +63,14 @@ export class JournalTail {
     if (ofType === undefined) this.#byType.set(type, (ofType = { total: 0, kept: [] }));
     ofType.total += 1;
     ofType.kept.push(record);
-    if (ofType.kept.length > KEPT_PER_TYPE * 1.25)
-      ofType.kept.splice(0, ofType.kept.length - KEPT_PER_TYPE);
+    if (++this.#keptByType > KEPT_BY_TYPE) this.#shortenLongest();
+  }
+
+  #shortenLongest(): void {
+    const { kept } = [...this.#byType.values()].reduce((a, b) =>
+      b.kept.length > a.kept.length ? b : a,
+    );
+    this.#keptByType -= kept.splice(0, Math.ceil(kept.length / 5)).length;
   }
 
   /** How many records there were in all. */
