@@ -92,20 +92,23 @@ export class Checkpoints {
     );
   }
 
+  async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
+    const { id, generation } = this.#home.entry;
+    await this.#options.fillDisks();
+    const images = conductor.generations().map(async ([node, life]) => {
+      const disk = await IdbDisk.openExisting(diskName(id, generation, node, life));
+      return disk === null ? [] : [[node, await disk.load().finally(() => disk.close())] as const];
+    });
+    return (await Promise.all(images)).flat();
+  }
+
   async #take(conductor: Conductor): Promise<void> {
     const { entry, session } = this.#home;
-    const { id, generation } = entry;
     const { commands, end } = conductor.recording();
-    await this.#options.fillDisks();
-    const disks: [NodeId, DiskImage][] = [];
-    for (const [node, life] of conductor.generations()) {
-      const disk = await IdbDisk.openExisting(diskName(id, generation, node, life));
-      if (disk === null) continue;
-      disks.push([node, await disk.load().finally(() => disk.close())]);
-    }
+    const disks = await this.#images(conductor);
     const saved = await conductor.save();
     // A reload never ends before a checkpoint that it finds.
-    if (end !== null) await session.clock(generation, end);
+    if (end !== null) await session.clock(entry.generation, end);
     const database = await open(entry, true);
     if (database === null) return;
     try {

@@ -118,8 +118,9 @@ export class IdbDisk implements DiskBackend {
     });
     const done = transaction.done;
     try {
-      for (const op of ops) apply(unwrap(transaction.objectStore(op.store)), op);
-      if (window !== null) unwrap(transaction.objectStore(LOOM)).put(window, WINDOW);
+      const raw = unwrap(transaction);
+      for (const op of ops) apply(raw.objectStore(op.store), op);
+      if (window !== null) raw.objectStore(LOOM).put(window, WINDOW);
       transaction.commit();
     } catch (error) {
       done.catch(() => undefined);

@@ -163,7 +163,7 @@ export class NodeLoop {
         assert(this.#node !== null, 'a node is saved after its boot');
         return {
           ...this.#result(),
-          saved: clonePlain({ state: this.#state, node: this.#node.save() }) as unknown as Plain,
+          saved: { state: clonePlain(this.#state), node: this.#node.save() } as unknown as Plain,
         };
     }
   }

@@ -54,6 +54,6 @@ export interface NodeOutput {
 export interface Node {
   readonly id: NodeId;
   step(input: NodeInput): NodeOutput;
-  /** The whole state as plain data; `createNode` with it goes on from here in the same way. */
+  /** A copy of the whole state, as plain data; `createNode` with it goes on from here in the same way. */
   save(): Plain;
 }
