@@ -26,7 +26,7 @@ export function orderOf(key: DiskKey): string {
 class Log {
   #first = 0;
   #values = newList<Plain | undefined>();
-  /** Rows that do not continue the others. Only a damaged disk keeps any. */
+  /** Rows that do not continue the others. */
   readonly #strays = new Map<number, Plain>();
 
   put(index: number, value: Plain): void {

@@ -1,6 +1,7 @@
 // All judges, over one journal. Each looks only at the events that it names; a judge that has found something rests:
 // what follows a broken promise proves nothing.
 
+import { assert } from '../../base/assert.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
 import type { JournalRecord } from '../record.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
@@ -107,23 +108,30 @@ export interface SavedBench {
   readonly violations: readonly Violation[];
 }
 
+const isWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
+
 export class Bench {
   readonly #judges: readonly Judge[];
   readonly #past = new Chronicle();
   /** Who is still listening, by the type of event. */
   readonly #listening = new Map<EventType, Judge[]>();
   readonly #ofReplication: readonly Judge[];
+  readonly #hearsRaftWrites: boolean;
   readonly #violations = new Map<Judge, Violation>();
 
   constructor(judges: readonly Judge[] = allJudges()) {
     this.#judges = judges;
     for (const judge of judges) {
       for (const type of judge.reads) {
+        assert(!isUnjudged(type), `${judge.id} reads ${type}, which is not passed to judges`);
         const others = this.#listening.get(type);
         if (others === undefined) this.#listening.set(type, [judge]);
         else others.push(judge);
       }
     }
+    this.#hearsRaftWrites = judges.some(
+      ({ reads, skipsReplication }) => reads.some(isWrite) && !skipsReplication,
+    );
     this.#ofReplication = judges.filter(
       ({ reads, skipsReplication }) => reads.includes('network/sent') && !skipsReplication,
     );
@@ -134,7 +142,7 @@ export class Bench {
       const { message } = (record as RecordOf<typeof type>).event;
       if (message.type === 'raft' && isReplication(message.message.msgType))
         return this.#ofReplication;
-    } else if (type === 'disk/write-started' || type === 'disk/durable') {
+    } else if (isWrite(type) && !this.#hearsRaftWrites) {
       if ((record as RecordOf<typeof type>).event.queue === 'raft') return undefined;
     }
     return this.#listening.get(type);
