@@ -1,8 +1,8 @@
 // What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
 
-import type { RaftEvent } from '../tikv/raft/event.ts';
 import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
+import type { RaftEvent } from '../tikv/raft/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../tikv/raftstore/bootstrap.ts';
 import type { RaftstoreEvent } from '../tikv/raftstore/event.ts';
 import type { Peer, Region } from '../tikv/raftstore/region.ts';

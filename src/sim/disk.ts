@@ -3,9 +3,9 @@
 // A node has two write queues, raft and kv. A synced write is durable after an fsync, together with everything queued
 // before it in its queue; an unsynced one with the next synced one, or after half a second. (rule 8)
 
-import { newList, NONE } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
 import { between, type Chance } from '../base/chance.ts';
+import { newList, NONE } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite } from '../tikv/node/node.ts';
 import type { Usage } from '../tikv/raftstore/message.ts';

@@ -1,9 +1,9 @@
 // A disk in memory: the durable image, apart from the node's memory. Node and fast forward use it in place of
 // IndexedDB; `node/booted` carries the digest of the image that was read, so the hosts test proves that they agree.
 
-import { newList } from '../base/lists.ts';
 import { u64Bytes } from '../base/bytes.ts';
 import { digestOf } from '../base/hash.ts';
+import { newList } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import {
   DISK_STORES,

@@ -1,10 +1,10 @@
 // The wires. A link is directed and has its own stream of chance; each message draws the same count from it, whatever
 // is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
 
-import { NONE, pushed } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
 import { between, luck, newChance, type Chance } from '../base/chance.ts';
 import { Heap } from '../base/heap.ts';
+import { NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Message } from '../tikv/node/message.ts';

@@ -1,9 +1,9 @@
 // One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
-import { newList, NONE, pushed } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
 import { newChance } from '../base/chance.ts';
+import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
 import { nodeRank, type Micros } from '../tikv/ids.ts';

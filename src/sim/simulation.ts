@@ -1,9 +1,9 @@
 // The state of a simulation: nodes, network, journal, recording and the clock. Who changes it: window.ts (time),
 // node-lifecycle.ts (nodes come and go), commands/ (what people ask for). The conductor is the door to all of them.
 
+import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
 import { interned } from '../base/remember.ts';
-import { assert, AssertionFailed } from '../base/assert.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';

@@ -1,8 +1,8 @@
 // One window of virtual time: every node runs its inputs in [from, until), side by side where hosts are threads, and
 // everything of the window — arrivals, steps, losses — is merged in key order.
 
-import { NONE, pushed } from '../base/lists.ts';
 import { assert } from '../base/assert.ts';
+import { NONE, pushed } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { HostDied, type Arrival, type RunResult, type StepResult } from './host.ts';
 import { isBefore, type InputKey } from './key.ts';

@@ -11,7 +11,7 @@ export interface Sink<M, E> {
   emit(event: E): void;
 
   send(to: NodeId, message: M): void;
-  /** Returns the write's number, which `persisted` will name. */
+  /** Returns the write's number, which `persisted` will name unless `sync` is false. */
   write(queue: DiskQueue, sync: Sync, ops: readonly DiskOp[]): number;
   /** Replaces the timer of that name; null takes it away. */
   timer(name: string, at: Micros | null): void;

@@ -1,8 +1,8 @@
 // R6, R7, R8: when an entry counts as committed.
 
 import { NONE, pushed } from '../../base/lists.ts';
-import { Indexed } from './indexed.ts';
 import type { Chronicle, RegionPast } from './chronicle.ts';
+import { Indexed } from './indexed.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast, type Voters } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';

@@ -1,7 +1,7 @@
 // R11 and the acknowledged write: what is said to others is on disks before it is said.
 
-import { isReplication } from '../../tikv/raft/message.ts';
 import { NONE, pushed } from '../../base/lists.ts';
+import { isReplication } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { KvResponse } from '../../tikv/raftstore/message.ts';

@@ -1,7 +1,7 @@
 // S1, S2, S3, S5, and the keys that a Region takes: the Regions are a map of the key space.
 
-import { newList } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { newList } from '../../base/lists.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';

@@ -1,6 +1,7 @@
 // What a running store and PD say to each other: heartbeats, ids of new peers and Regions, doubts about membership, and
 // PD's orders. (TiKV: components/raftstore/src/store/worker/pd.rs)
 
+import { standingOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, type RegionId, type StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
@@ -185,7 +186,7 @@ export class StorePd {
   #heartbeat(peer: PeerFsm): void {
     const counted = this.#options.watch.take(peer.regionId);
     this.#reported.set(peer.regionId, reportOf(peer));
-    peer.known = null;
+    peer.seenAt = 0;
     this.#ask({ type: 'region-heartbeat', ...beatOf(peer, counted) });
   }
 
@@ -203,7 +204,7 @@ export class StorePd {
       if (!peer.settled) continue;
       const report = this.#reported.get(regionId);
       if (isNews(report, peer)) this.#heartbeat(peer);
-      else if (report?.pending.length === 0) peer.known = { term: peer.term, region: peer.region };
+      else if (report?.pending.length === 0) peer.seenAt = standingOf(peer);
     }
   }
 

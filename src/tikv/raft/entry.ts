@@ -1,9 +1,9 @@
 // An entry of the log, and what it weighs.                                      (TiKV: eraftpb.proto, raft-rs util.rs)
 // Entries are never changed once made: every array may share them.
 
-import { remembering } from '../../base/remember.ts';
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { remembering } from '../../base/remember.ts';
 
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
 

@@ -2,8 +2,8 @@
 // The role is data; the step files switch on it. Nothing here waits, sends, stores or knows a clock: ticks, messages
 // and answers of the disk come in, and what is to be done goes out through a Ready.
 
-import { newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
+import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { RaftEvent } from './event.ts';
 import type { Config, ReadOnlyOption, Settings } from './config.ts';
 import { settingsOf } from './config.ts';

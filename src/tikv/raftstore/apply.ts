@@ -2,10 +2,10 @@
 // engine in one write without a sync: after a power loss the entries are applied again from the log, and the apply
 // state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
 
-import { remembering } from '../../base/remember.ts';
-import { NONE, pushed } from '../../base/lists.ts';
 import { assert, AssertionFailed, must } from '../../base/assert.ts';
 import { hashOfHead, hashPlain } from '../../base/hash.ts';
+import { NONE, pushed } from '../../base/lists.ts';
+import { remembering } from '../../base/remember.ts';
 import { CFS, type Cf, type KvOp, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';

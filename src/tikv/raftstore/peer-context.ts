@@ -1,7 +1,7 @@
 // What a peer is made with, what it answers, and what waits in it. (TiKV: raftstore/src/store/peer.rs)
 
-import type { RaftEvent } from '../raft/event.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import type { RaftEvent } from '../raft/event.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { Settings } from '../config.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';

@@ -1,13 +1,12 @@
 // What one replica is and knows, before it does anything: its storage, its Raft, who waits for it, what it says to others
 // and to the journal. The order of its work is peer.ts. (TiKV: raftstore/src/store/peer.rs)
 
-import { createsPeers } from './route-raft-message.ts';
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../ids.ts';
-import { entryDigest, type Entry } from '../raft/entry.ts';
+import { entryDigest, payloadSize, type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { newMessage, type Draft, type Message, type SoftState } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode } from '../raft/raw-node.ts';
@@ -32,6 +31,7 @@ import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
+import { createsPeers } from './route-raft-message.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 import { type Installing } from './snapshot-install.ts';
 import { StaleCheck } from './stale-state.ts';
@@ -70,8 +70,8 @@ export abstract class PeerState {
   readonly heartbeats: PeerHeartbeats;
   /** Until this entry is applied, followers learn of commits at once; then with the next message. Null: none. */
   protected urgentIndex: number | null;
-  /** A leader's store knows this much, and waits for nothing else from it. Null: it looks after every step. Not saved: one more look changes nothing. */
-  known: { readonly term: number; readonly region: Region } | null = null;
+  /** A leader's `standingOf` when its store last looked and waited for nothing else. 0: it looks after every step. */
+  seenAt: number;
 
   constructor(options: PeerOptions, state?: Saved) {
     this.options = options;
@@ -108,6 +108,7 @@ export abstract class PeerState {
     this.stale = new StaleCheck(state?.stale);
     this.heartbeats = new PeerHeartbeats(state?.heartbeats);
     this.compacted = [...(state?.compacted ?? [])];
+    this.seenAt = state?.seenAt ?? 0;
     this.urgentIndex = state?.urgentIndex ?? null;
   }
 
@@ -211,9 +212,7 @@ export abstract class PeerState {
 
   /** What the entries of its log weigh. */
   get logBytes(): number {
-    let bytes = 0;
-    for (const entry of this.options.engines.log(this.regionId)) bytes += entry.data.length;
-    return bytes;
+    return payloadSize(this.options.engines.log(this.regionId));
   }
 
   get proposedAt(): Micros | null {
@@ -498,6 +497,7 @@ export abstract class PeerState {
       heartbeats: this.heartbeats.save(),
       changing: this.changing === null ? null : { ...this.changing, rest: [...this.changing.rest] },
       compacted: [...this.compacted],
+      seenAt: this.seenAt,
       urgentIndex: this.urgentIndex,
       epochs: this.epochChecker.save(),
       hibernation: this.hibernation.save(),

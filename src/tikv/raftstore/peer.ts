@@ -15,7 +15,7 @@ import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
 import { SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
-import { peerOn } from './region.ts';
+import { peerOn, standingOf } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 import {
@@ -217,8 +217,7 @@ export class PeerFsm extends PeerState {
   /** Does all that Raft has ready, until it has no more. While a snapshot is being installed, Raft waits. */
   handleReady(): void {
     // PD and the transaction layer care only about leaders, and about changes of role.
-    if (this.isLeader && (this.known?.term !== this.term || this.known.region !== this.region))
-      this.touch();
+    if (this.isLeader && this.seenAt !== standingOf(this)) this.touch();
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot is taken up when all writes before it are durable.

@@ -2,8 +2,8 @@
 // A leader's heartbeats carry the context of the latest read until a quorum has answered, so a lost round is asked
 // again by the next heartbeat. (TiKV: raftstore/src/store/read_queue.rs)
 
-import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import type { ReadState } from '../raft/message.ts';
 import type { Micros } from '../ids.ts';
 import { readApplied } from './rules.ts';

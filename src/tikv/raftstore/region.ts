@@ -46,3 +46,7 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
   for (const peer of peers) if (peer.id === id) return peer;
   return undefined;
 }
+
+/** Grows with every change of a peer's term or of its Region. */
+export const standingOf = ({ term, region: { epoch } }: { term: number; region: Region }): number =>
+  term + epoch.confVer + epoch.version;
