@@ -93,3 +93,15 @@ test('a lying disk calls a write durable before it is, and keeps the order of wh
   expect(complete(state, second as NonNullable<typeof second>)).toEqual([]);
   expect(drain(state).map(([n]) => n)).toEqual([1, 2]);
 });
+
+test('on a stuck disk, a synced write does not let the unsynced one before it through', () => {
+  const stuck = newDisk(
+    { fsync: 1000, jitter: 0, chance: newChance(1, 'disk') },
+    { type: 'stuck' },
+  );
+  for (const n of [1, 2])
+    submit(stuck, { n, queue: 'raft', sync: n === 2, awaited: true, ops: [] }, 0, null);
+  expect(nextCompletion(stuck)).toBeUndefined();
+  faultDisk(stuck, 5000, { type: 'none' });
+  expect(nextCompletion(stuck)).toMatchObject({ write: { n: 1 }, dueAt: 6000 });
+});

@@ -86,14 +86,14 @@ export function submit(
   assert(previous === undefined || previous.write.n < write.n, 'writes of a queue are numbered up');
   const slower = disk.fault.type === 'slow' ? disk.fault.by : 0;
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
-  if (write.sync) {
+  if (disk.fault.type === 'stuck') dueAt = NEVER;
+  else if (write.sync) {
     const busyUntil = queue.findLast((pending) => pending.write.sync)?.dueAt ?? 0;
     dueAt = Math.max(dueAt, busyUntil);
     for (const pending of queue) if (pending.dueAt > dueAt) pending.dueAt = dueAt;
   } else if (previous !== undefined) {
     dueAt = Math.max(dueAt, previous.dueAt);
   }
-  if (disk.fault.type === 'stuck') dueAt = NEVER;
   const pending: PendingWrite = { write, dueAt, cause, flushed: false };
   queue.push(pending);
   return pending;
