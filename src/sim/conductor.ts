@@ -12,7 +12,7 @@ import type { Command } from './command.ts';
 import { giveCommand, refusal, type Given } from './carry-out-command.ts';
 import { HostDied } from './host.ts';
 import { Journal } from './journal.ts';
-import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
+import { isBefore, justAfter, startOf, type InputKey } from './key.ts';
 import { bootNode } from './node-lifecycle.ts';
 import type { JournalRecord } from './record.ts';
 import type { NodeStatuses } from './commands/refusing.ts';
@@ -118,9 +118,9 @@ export class Conductor {
     const sim = this.#sim;
     for (;;) {
       const next = sim.nextKey();
-      if (next === null || compareKeys(next, until) >= 0) return;
+      if (next === null || !isBefore(next, until)) return;
       const far = startOf(next[0] + sim.network.lookahead);
-      const running = this.#window(next, compareKeys(far, until) < 0 ? far : until);
+      const running = this.#window(next, isBefore(far, until) ? far : until);
       if (running !== null) await running;
     }
   }

@@ -9,7 +9,7 @@ import { clonePlain, type Plain } from '../base/plain.ts';
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Message } from '../tikv/node/message.ts';
 import type { LossReason, LinkQuality } from './event.ts';
-import { compareKeys, KIND, type InputKey } from './key.ts';
+import { compareKeys, isBefore, KIND, type InputKey } from './key.ts';
 import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
 
@@ -231,7 +231,7 @@ export class Network {
 
   hasDue(until: InputKey): boolean {
     const first = this.#flights.peek();
-    return first !== undefined && first.at <= until[0] && compareKeys(first.key, until) < 0;
+    return first !== undefined && first.at <= until[0] && isBefore(first.key, until);
   }
 
   /** Takes out what is due before `until`, in order. */

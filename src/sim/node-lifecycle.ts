@@ -5,7 +5,7 @@ import { must } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { SimEvent } from './event.ts';
 import { HostDied, type Hosts } from './host.ts';
-import { compareKeys, type InputKey } from './key.ts';
+import { isBefore, type InputKey } from './key.ts';
 import { isFor, mergeResult, takeDown } from './merge.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
@@ -146,8 +146,7 @@ export async function runKept(sim: Simulation, node: WorldNode, until: InputKey)
   const arrivals = sim.network
     .inFlight()
     .filter(
-      (flight) =>
-        flight.reason === null && isFor(node, flight) && compareKeys(flight.key, until) < 0,
+      (flight) => flight.reason === null && isFor(node, flight) && isBefore(flight.key, until),
     );
   const from = sim.nextKey() ?? until;
   const taken = node.status === 'up' ? arrivals : [];

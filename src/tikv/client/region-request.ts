@@ -6,7 +6,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { RegionError } from '../raftstore/message.ts';
-import { peerOn, type Peer, type Region } from '../raftstore/region.ts';
+import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError, Doubt } from './failure.ts';
 import {
@@ -315,7 +315,7 @@ class Replicas {
 
   /** Asks the one that is said to lead; false where it is no replica, or the one that says so. */
   follow(leader: Peer): boolean {
-    const peer = this.#region.peers.find(({ id }) => id === leader.id);
+    const peer = peerById(this.#region, leader.id);
     if (peer === undefined || peer.id === this.last.id) return false;
     if (!this.wasFirst) this.#givenUp.add(this.last.id);
     this.#givenUp.delete(peer.id);

@@ -9,7 +9,7 @@ import { jointCommitted } from '../raft/quorum.ts';
 import type { Tracker } from '../raft/tracker.ts';
 import { confChangeOf, type PeerChange, type WantedChange } from './admin-command.ts';
 import { isJoint } from './peer-storage.ts';
-import { peerOn, type Peer, type PeerRole, type Region } from './region.ts';
+import { peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
 import { changeKeepsLog, changeKeepsQuorum } from './rules.ts';
 
 /** How many ids of new peers these changes need. */
@@ -143,7 +143,7 @@ function silenceProblem(
   const answersNow = 2 * silent.length < voters.length;
   let normal = voters.length - silent.length;
   for (const { type, peer } of changes) {
-    const known = region.peers.find(({ id }) => id === peer.id);
+    const known = peerById(region, peer.id);
     const votes = known !== undefined && isFullVoter(known);
     if (type === 'AddNode' && !votes) {
       if (known !== undefined && isSilent(known)) silent.push(known);

@@ -419,8 +419,7 @@ export abstract class PeerState {
    * removed meanwhile. (build_raft_messages) */
   protected address(messages: readonly Message[]): readonly RaftMessage[] {
     if (messages.length === 0) return NONE;
-    const { region } = this;
-    const me = peerById(region, this.peerId) ?? this.self;
+    const { region, me } = this;
     const { usage } = this.options.disk;
     let envelopes: readonly RaftMessage[] = NONE;
     for (const message of messages) {
