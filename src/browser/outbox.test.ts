@@ -29,14 +29,14 @@ test('records wait for the end of their pump and go as one batch', () => {
   expect(posted).toEqual(['0@0', '3@45']);
 });
 
-test('a long call is not silent: about thirty batches a second', () => {
+test('a long call is not silent: about fifteen batches a second', () => {
   const { outbox, posted, wait } = setUp();
   for (let n = 0; n < 100; n++) {
     wait(10);
     outbox.take([record(n)]);
   }
-  expect(posted.length).toBeGreaterThan(20);
-  expect(posted.length).toBeLessThan(35);
+  expect(posted.length).toBeGreaterThan(10);
+  expect(posted.length).toBeLessThan(20);
 });
 
 test('that nothing happened is told once, for the instant that is reached', () => {
@@ -94,9 +94,12 @@ test('the page hears when a call turns out long, and when it is over', () => {
     (news) => news.news === 'records' && rushes.push(news.rushes),
     () => (wall += 40),
   );
-  for (let n = 1; n <= 4; n++) outbox.take([record(n)]);
+  for (let n = 1; n <= 6; n++) outbox.take([record(n)]);
   // Nothing is new but the end of the call.
-  outbox.flush(40);
-  outbox.take([record(5)]);
-  expect(rushes).toEqual([false, false, true, true, false, false]);
+  outbox.flush(60);
+  // A pause between two calls does not make the next one long.
+  wall += 1000;
+  outbox.take([record(7)]);
+  outbox.flush(70);
+  expect(rushes).toEqual([true, true, false, false]);
 });

@@ -1,4 +1,4 @@
-// Records on their way to the page: in batches, one for each pump, and while a long call runs, about thirty a second. None
+// Records on their way to the page: in batches, one for each pump, and while a long call runs, about fifteen a second. None
 // leaves before it is stored. (determinism: rule 9)
 
 import type { World } from '../projections/world.ts';
@@ -6,22 +6,21 @@ import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { News } from './protocol.ts';
 
-const EVERY_MS = 33;
+const EVERY_MS = 66;
 /** A batch is never longer: one message that takes the page a blink to fold. */
 const LONGEST = 5000;
 /** With more records than this on their way, time waits for the page. They would pile up by the gigabyte. */
 const UNREAD_MAX = 40_000;
-/** A call is long from so many batches on. */
-const LONG_CALL = 3;
 
 export class Outbox {
   readonly #post: (news: News) => void;
   readonly #wallMs: () => number;
   #batch: JournalRecord[] = [];
   #reached: Micros | null = null;
-  #postedMs = 0;
-  /** Batches since the last call ended. */
-  #midway = 0;
+  /** When the batch got its first record. */
+  #begunMs = 0;
+  /** The last batch left in the middle of a call. */
+  #rushes = false;
   /** Resolves once everything up to now is stored; null: it is. */
   settle: () => Promise<void> | null = () => null;
   /** Resolves once the page was told everything that was flushed; null: it was. */
@@ -44,7 +43,7 @@ export class Outbox {
   reset(begin: World | null = null): void {
     this.#batch = [];
     this.#reached = null;
-    this.#midway = 0;
+    this.#rushes = false;
     this.told = null;
     this.#waiting.clear();
     this.#post({ news: 'reset', begin });
@@ -64,28 +63,26 @@ export class Outbox {
   }
 
   take(records: readonly JournalRecord[]): void {
-    this.#batch.push(...records);
-    const late = this.#wallMs() - this.#postedMs >= EVERY_MS;
+    const now = this.#wallMs();
+    if (this.#batch.length === 0) this.#begunMs = now;
+    for (const record of records) this.#batch.push(record);
+    const late = now - this.#begunMs >= EVERY_MS;
     const last = this.#batch.at(-1);
     if (last === undefined || (!late && this.#batch.length < LONGEST)) return;
-    this.#midway += 1;
-    this.#send(last.at);
+    this.#send(last.at, true);
   }
 
   /** Posts what there is, and that the engine stands at `reached`; nothing where that is known. */
   flush(reached: Micros): void {
     const isKnown = this.#batch.length === 0 && this.#reached !== null && reached <= this.#reached;
-    const rushed = this.#midway >= LONG_CALL;
-    this.#midway = 0;
-    if (rushed || !isKnown) this.#send(reached);
+    if (this.#rushes || !isKnown) this.#send(reached, false);
   }
 
-  #send(reached: Micros): void {
+  #send(reached: Micros, rushes: boolean): void {
     const batch = this.#batch;
     this.#reached = Math.max(reached, this.#reached ?? 0);
     this.#batch = [];
-    this.#postedMs = this.#wallMs();
-    const rushes = this.#midway >= LONG_CALL;
+    this.#rushes = rushes;
     const news: News = { news: 'records', batch, reached: this.#reached, rushes };
     const settled = this.settle();
     if (settled === null && this.told === null) return this.#post(news);

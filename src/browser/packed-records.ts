@@ -1,109 +1,242 @@
-// Records on their way between two threads, as one text. A structured clone of so many small objects takes almost twice
-// as long. Messages are half of the text, so what they repeat is written once, and shared on the other side.
+// Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: several times as
+// fast as JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here.
 
 import { interned } from '../base/remember.ts';
-import type { JournalRecord, LoomEvent, RecordId } from '../sim/record.ts';
+import type { RecordId } from '../sim/record-id.ts';
+import type { JournalRecord, LoomEvent } from '../sim/record.ts';
+import type { NodeId } from '../tikv/ids.ts';
+import type { Message } from '../tikv/raft/message.ts';
 import type { RaftMessage } from '../tikv/raftstore/message.ts';
+import { Packer, Unpacker, type Packed } from './packing.ts';
 
-type Sent = Extract<LoomEvent, { readonly type: 'network/sent' }>;
-type PackedSent = readonly [
-  to: string,
-  arrivesAt: Sent['arrivesAt'],
-  lostAt: Sent['lostAt'],
-  regionId: number,
-  fromPeer: number,
-  toPeer: number,
-  regionEpoch: number,
-  message: RaftMessage['message'],
-];
+/** How the events of one type travel. */
+interface Form<Event extends LoomEvent> {
+  /** False: this one has more to say, and travels as JSON. */
+  fits?(event: Event, record: JournalRecord): boolean;
+  pack(out: Packer, event: Event): void;
+  unpack(from: Unpacker, type: Event['type'], node: NodeId, cause: RecordId | null): Event;
+}
 
-/** The cause of a record that has the same one as the record before it. */
-const SAME = 0;
-/** Of a Raft message that has only what all of them have. */
-const USUAL_FIELDS = 6;
+/** How many fields a Raft message and its envelope have without the optional ones. */
+const MESSAGE_FIELDS = 8;
+const ENVELOPE_FIELDS = 6;
+
+const packShared = (out: Packer, item: unknown) => out.shared(item);
+const unpackPart = (from: Unpacker) => from.part();
+
+function packMessage(out: Packer, m: Message): void {
+  if (Object.keys(m).length > MESSAGE_FIELDS) return void out.flag(true).part(m);
+  out.flag(false).shared(m.msgType).int(m.to).int(m.from).int(m.term).int(m.logTerm);
+  out.int(m.index).list(m.entries, packShared).int(m.commit);
+}
+
+function unpackMessage(from: Unpacker): Message {
+  if (from.flag()) return from.part();
+  return {
+    msgType: from.part(),
+    to: from.int(),
+    from: from.int(),
+    term: from.int(),
+    logTerm: from.int(),
+    index: from.int(),
+    entries: from.list(unpackPart),
+    commit: from.int(),
+  };
+}
+
+const PERSISTED = {
+  pack: (out: Packer, e: { region: number; index: number; term: number }) =>
+    out.int(e.region).int(e.index).int(e.term),
+  unpack: <Type>(from: Unpacker, type: Type) => ({
+    type,
+    region: from.int(),
+    index: from.int(),
+    term: from.int(),
+  }),
+};
+
+const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = {
+  'network/sent': {
+    fits: ({ from, message, arrivesAt, lostAt }, { id }) =>
+      from === id.node &&
+      arrivesAt !== null &&
+      lostAt === null &&
+      message.type === 'raft' &&
+      Object.keys(message).length === ENVELOPE_FIELDS,
+    pack(out, e) {
+      const m = e.message as RaftMessage;
+      out.shared(e.to).int(m.regionId).shared(m.fromPeer).shared(m.toPeer).shared(m.regionEpoch);
+      packMessage(out, m.message);
+      out.int(e.arrivesAt as number);
+    },
+    unpack: (from, type, node) => ({
+      type,
+      from: node,
+      to: from.part(),
+      message: {
+        type: 'raft',
+        regionId: from.int(),
+        fromPeer: from.part(),
+        toPeer: from.part(),
+        regionEpoch: from.part(),
+        message: unpackMessage(from),
+      },
+      arrivesAt: from.int(),
+      lostAt: null,
+    }),
+  },
+  'network/delivered': {
+    fits: ({ sent }, { cause }) => sent === cause,
+    pack: (out, e) => out.shared(e.to),
+    unpack: (from, type, _node, cause) => ({ type, sent: cause as RecordId, to: from.part() }),
+  },
+  'disk/write-started': {
+    pack: (out, e) => out.shared(e.queue).int(e.write).int(e.ops).int(e.durableAt),
+    unpack: (from, type) => ({
+      type,
+      queue: from.part(),
+      write: from.int(),
+      ops: from.int(),
+      durableAt: from.int(),
+    }),
+  },
+  'disk/durable': {
+    pack: (out, e) => out.shared(e.queue).int(e.write),
+    unpack: (from, type) => ({ type, queue: from.part(), write: from.int() }),
+  },
+  'raft/timeout-set': {
+    pack: (out, e) => out.int(e.region).int(e.randomizedElectionTimeout).int(e.electionElapsed),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      randomizedElectionTimeout: from.int(),
+      electionElapsed: from.int(),
+    }),
+  },
+  'raft/progress-changed': {
+    pack(out, e) {
+      out.int(e.region).int(e.peer).int(e.matched).int(e.nextIdx).shared(e.state);
+      out.flag(e.paused).int(e.inflight).int(e.pendingSnapshot).flag(e.recentActive);
+    },
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      peer: from.int(),
+      matched: from.int(),
+      nextIdx: from.int(),
+      state: from.part(),
+      paused: from.flag(),
+      inflight: from.int(),
+      pendingSnapshot: from.int(),
+      recentActive: from.flag(),
+    }),
+  },
+  'raft/appended': {
+    pack(out, e) {
+      out.int(e.region).int(e.from);
+      out.list(e.entries, (_, { index, term, digest }) => out.int(index).int(term).int(digest));
+    },
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      from: from.int(),
+      entries: from.list(() => ({ index: from.int(), term: from.int(), digest: from.int() })),
+    }),
+  },
+  'raft/committed': {
+    pack: (out, e) => out.int(e.region).int(e.index).int(e.term).shared(e.by).shared(e.verdicts),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      index: from.int(),
+      term: from.int(),
+      by: from.part(),
+      verdicts: from.part(),
+    }),
+  },
+  'raft/persisted': PERSISTED,
+  'raftstore/persisted': PERSISTED,
+  'raftstore/entries-taken': {
+    pack: (out, e) =>
+      out.int(e.region).list(e.entries, (_, { index, term, digest, content }) => {
+        out.int(index).int(term).int(digest).shared(content);
+      }),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      entries: from.list(() => ({
+        index: from.int(),
+        term: from.int(),
+        digest: from.int(),
+        content: from.part(),
+      })),
+    }),
+  },
+  'raftstore/applied': {
+    fits: ({ refused }) => refused === undefined,
+    pack: (out, e) => out.int(e.region).int(e.index).int(e.term).int(e.digest).int(e.state),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      index: from.int(),
+      term: from.int(),
+      digest: from.int(),
+      state: from.int(),
+    }),
+  },
+};
+
+const NUMBERED = Object.entries(FORMS).map(([type, form], number) => {
+  const { fits, pack, unpack } = form as Form<LoomEvent>;
+  return { type: type as LoomEvent['type'], number, fits, pack, unpack };
+});
+const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
+const AS_JSON = NUMBERED.length;
+
+/** In place of a cause's number: there is no cause, or it is the same as for the record before. */
+const NO_CAUSE = -1;
+const SAME_CAUSE = -2;
+const WORDS_PER_RECORD = 14;
 
 /** The records follow each other in the journal. */
-export function packRecords(records: readonly JournalRecord[]): string {
-  const shared = new Map<object, number>();
-  const flat: unknown[] = [];
+export function packRecords(records: readonly JournalRecord[]): Packed {
+  const out = new Packer(records.length * WORDS_PER_RECORD);
+  out.int(records[0]?.n ?? 0).int(records.length);
   let before: RecordId | null = null;
   for (const record of records) {
-    const { at, id, cause } = record;
-    flat.push(at, id.node, id.n);
-    if (cause === before) flat.push(SAME);
-    else if (cause === null) flat.push(null);
-    else flat.push(cause.node, cause.n);
-    flat.push(packEvent(record, shared));
+    const { at, id, cause, event } = record;
+    out.int(at).shared(id.node).int(id.n);
+    if (cause === before) out.int(SAME_CAUSE);
+    else if (cause === null) out.int(NO_CAUSE);
+    else out.int(cause.n).shared(cause.node);
     before = cause;
+    const form = BY_TYPE.get(event.type);
+    if (form === undefined || form.fits?.(event, record) === false) out.int(AS_JSON).part(event);
+    else form.pack(out.int(form.number), event);
   }
-  return JSON.stringify([records[0]?.n ?? 0, [...shared.keys()], flat]);
+  return out.finish();
 }
 
-/** A delivery is only its receiver. */
-function packEvent(
-  { id, cause, event }: JournalRecord,
-  shared: Map<object, number>,
-): LoomEvent | PackedSent | string {
-  if (event.type === 'network/delivered' && event.sent === cause) return event.to;
-  if (event.type !== 'network/sent' || event.from !== id.node) return event;
-  const { to, arrivesAt, lostAt, message: m } = event;
-  if (m.type !== 'raft' || Object.keys(m).length > USUAL_FIELDS) return event;
-  const place = (part: object): number =>
-    shared.get(part) ?? shared.set(part, shared.size).size - 1;
-  return [
-    to,
-    arrivesAt,
-    lostAt,
-    m.regionId,
-    place(m.fromPeer),
-    place(m.toPeer),
-    place(m.regionEpoch),
-    m.message,
-  ];
-}
-
-export function unpackRecords(text: string): JournalRecord[] {
-  const [first, shared, flat] = JSON.parse(text) as [number, unknown[], unknown[]];
+export function unpackRecords(packed: Packed): JournalRecord[] {
+  const from = new Unpacker(packed);
+  const first = from.int();
+  const end = first + from.int();
   const records: JournalRecord[] = [];
   let cause: RecordId | null = null;
-  for (let i = 0; i < flat.length;) {
-    const at = flat[i++] as number;
-    const id = { node: flat[i++] as string, n: flat[i++] as number };
-    const node = flat[i++] as string | null | typeof SAME;
-    if (node !== SAME) cause = node === null ? null : { node, n: flat[i++] as number };
-    records.push({
-      n: first + records.length,
-      at,
-      id,
-      cause,
-      event: unpackEvent(flat[i++], id, cause, shared),
-    });
+  for (let n = first; n < end; n++) {
+    const at = from.int();
+    const id: RecordId = { node: from.part(), n: from.int() };
+    const causeN = from.int();
+    if (causeN !== SAME_CAUSE)
+      cause = causeN === NO_CAUSE ? null : { node: from.part(), n: causeN };
+    const form = NUMBERED[from.int()];
+    const event = form?.unpack(from, form.type, id.node, cause) ?? fromJson(from.part());
+    records.push({ n, at, id, cause, event });
   }
   return records;
 }
 
-function unpackEvent(
-  packed: unknown,
-  id: RecordId,
-  cause: RecordId | null,
-  shared: readonly unknown[],
-): LoomEvent {
-  if (typeof packed === 'string')
-    return { type: 'network/delivered', sent: cause as RecordId, to: packed };
-  if (!Array.isArray(packed)) {
-    const event = packed as { type: string };
-    event.type = interned(event.type);
-    return event as LoomEvent;
-  }
-  const [to, arrivesAt, lostAt, regionId, sender, receiver, epoch, inner] =
-    packed as unknown as PackedSent;
-  const message = {
-    type: 'raft',
-    regionId,
-    fromPeer: shared[sender],
-    toPeer: shared[receiver],
-    regionEpoch: shared[epoch],
-    message: inner,
-  } as RaftMessage;
-  return { type: 'network/sent', from: id.node, to, message, arrivesAt, lostAt };
+function fromJson(event: { type: string }): LoomEvent {
+  event.type = interned(event.type);
+  return event as LoomEvent;
 }

@@ -4,6 +4,7 @@
 import type { RunAnswer } from '../lab/page-api.ts';
 import { FrameClock } from './frame-clock.ts';
 import { unpackRecords } from './packed-records.ts';
+import type { Packed } from './packing.ts';
 import { PageJournal } from './page-journal.ts';
 import { OPENING_SPEED } from './pace.ts';
 import { STARTING, type ConductorCalls, type News, type OpenRequest } from './protocol.ts';
@@ -46,7 +47,7 @@ export class PageSession implements Session {
 
   /** From now on the news come from here. */
   hear(port: Port): void {
-    port.addEventListener('message', ({ data }: MessageEvent<News | News<string>>) =>
+    port.addEventListener('message', ({ data }: MessageEvent<News | News<Packed>>) =>
       this.#hear(data),
     );
   }
@@ -83,7 +84,7 @@ export class PageSession implements Session {
     this.#failed(error);
   }
 
-  #hear(news: News | News<string>): void {
+  #hear(news: News | News<Packed>): void {
     switch (news.news) {
       case 'state': {
         const known = this.#engine.violations.length;
@@ -98,7 +99,7 @@ export class PageSession implements Session {
         this.#clock.stand();
         return this.#journal.reset(news.begin);
       case 'records': {
-        const batch = typeof news.batch === 'string' ? unpackRecords(news.batch) : news.batch;
+        const batch = 'words' in news.batch ? unpackRecords(news.batch) : news.batch;
         this.#drawn = this.#drawn && batch.length === 0 && !this.#rushes;
         this.#rushes = news.rushes === true;
         this.#report(batch.length);

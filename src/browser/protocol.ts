@@ -120,7 +120,7 @@ export function answersOfEnded(reason: string) {
   } satisfies Answers<ConductorCalls>;
 }
 
-/** Between threads, a batch is a text (packed-records.ts). */
+/** Between threads, a batch is packed (packed-records.ts). */
 export type News<Batch = readonly JournalRecord[]> =
   | { readonly news: 'state'; readonly state: EngineState }
   /** Another history begins: with its first record, or with this world and what came after it. */

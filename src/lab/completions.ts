@@ -264,7 +264,7 @@ function keyOptions(world: World): Completion[] {
 }
 
 function messageOptions(world: World): Completion[] {
-  return Object.values(world.flights)
+  return world.flights
     .filter(({ twinOf }) => twinOf === null)
     .map(({ id, label, from, to }) => ({
       text: id,

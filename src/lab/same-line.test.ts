@@ -19,7 +19,7 @@ async function stand(): Promise<Lab> {
 /** A Raft message that is under way. */
 async function messageOf(lab: Lab): Promise<string> {
   await lab.until("messages().some(m => m.kind == 'heartbeat')");
-  const flight = Object.values(lab.world.flights).find(({ kind }) => kind === 'heartbeat');
+  const flight = lab.world.flights.find(({ kind }) => kind === 'heartbeat');
   return flight?.id ?? '';
 }
 

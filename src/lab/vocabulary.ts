@@ -95,7 +95,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     link: fn('link(from, to)', ([from, to]) =>
       linkView(world, nodeId(world, from, null), nodeId(world, to, null)),
     ),
-    messages: fn('messages()', () => Object.values(world.flights).map(messageView)),
+    messages: fn('messages()', () => world.flights.map(messageView)),
     operators: fn('operators()', () => operatorViews(world)),
     schedulers: fn('schedulers()', () => schedulerViews(world)),
     quiet: fn('quiet()', () => isQuiet(world)),

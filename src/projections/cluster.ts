@@ -27,6 +27,8 @@ export interface NodeState {
   readonly panic: string | null;
   /** Synced writes on their way to the disk, oldest first. */
   readonly writes: readonly DiskWriteState[];
+  /** The newest of these that has a replica's term or vote in it; null: none has. */
+  readonly hardStateWrite: number | null;
   /** A ticking store ticks at this instant and every tick before and after. */
   readonly tickAt: Micros;
   /** How its clock stands to virtual time, and since when it gains or loses; 0 where it does neither. */

@@ -1,96 +1,57 @@
-// The messages under way as lists: all of them, and by Region. Many views ask for them in the same frame; with thousands
-// under way, taking them out of the world's record each time would be most of what a frame costs. So a register stands
-// beside a world's flights: the fold keeps it up from the first question on, and it follows from them at any time.
+// The messages under way: how they come and go, and what views ask about them.
 
+import { NONE, pushed } from '../base/lists.ts';
+import { sameId, type RecordId } from '../sim/record-id.ts';
 import type { RegionId } from '../tikv/ids.ts';
 import type { Flight } from './messages.ts';
-import { own, type Own } from './own.ts';
+import { own } from './own.ts';
 import type { World } from './world.ts';
 
-interface Register {
-  readonly all: Map<string, Flight>;
-  readonly byRegion: Map<RegionId, Map<string, Flight>>;
-  /** The newest answer of `flightsOf`. */
-  list: readonly Flight[] | null;
-}
+/** The Weave asks for each of hundreds of Regions in one frame. An answer holds until the list changes. */
+const byRegion = new WeakMap<World['flights'], Map<RegionId | null, Flight[]>>();
 
-const registers = new WeakMap<object, Register>();
-
-/** With thousands under way, copying from the register is five times as fast as a spread. */
-function copyFlights(flights: object): World['flights'] {
-  const register = registers.get(flights);
-  if (register === undefined) return { ...flights };
-  const copy: Own<World['flights']> = {};
-  for (const flight of register.all.values()) copy[flight.id] = flight;
-  return copy;
-}
-
-/** A world's flights, to be changed; their register goes with them. */
-function ownFlights(world: World): Own<World['flights']> {
-  const before = world.flights;
-  const flights = own(world, world, 'flights', copyFlights);
-  const register = registers.get(before);
-  if (flights !== before && register !== undefined) {
-    registers.delete(before);
-    registers.set(flights, register);
-  }
+function ownFlights(world: World): Flight[] {
+  const flights = own(world, world, 'flights');
+  byRegion.delete(flights);
   return flights;
 }
 
-/** The only place where a message gets under way; where one of this `id` is, it takes its place. */
+export function addFlight(world: World, flight: Flight): void {
+  ownFlights(world).push(flight);
+}
+
+/** It takes the place of the one with this `id`, if there is one. */
 export function putFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
-  flights[flight.id] = flight;
-  const register = registers.get(flights);
-  if (register !== undefined) enter(register, flight);
+  const place = flights.findIndex(({ id }) => id === flight.id);
+  flights[place < 0 ? flights.length : place] = flight;
 }
 
-/** The only place where one ceases to be. */
+/** Messages arrive roughly in the order in which they left, so the search is short. */
 export function endFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
-  delete flights[flight.id];
-  const register = registers.get(flights);
-  if (register === undefined) return;
-  register.all.delete(flight.id);
-  register.list = null;
-  if (isRaft(flight)) register.byRegion.get(flight.region)?.delete(flight.id);
+  flights.splice(flights.indexOf(flight), 1);
 }
 
-/** In the order in which they were sent. */
-export function flightsOf(world: World): readonly Flight[] {
-  const register = registerOf(world);
-  return (register.list ??= [...register.all.values()]);
-}
+export const flightById = (world: World, id: string): Flight | undefined =>
+  world.flights.find((flight) => flight.id === id);
 
-/** Those of them that carry a Raft message about a Region, in the same order. */
-export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[] => [
-  ...(registerOf(world).byRegion.get(region)?.values() ?? []),
-];
+/** The original, not a duplicate. */
+export const flightSentBy = (world: World, record: RecordId): Flight | undefined =>
+  world.flights.find(({ sent, twinOf }) => sameId(sent, record) && twinOf === null);
+
+const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
+
+/** Those that carry a Raft message about a Region, oldest first. */
+export function raftFlightsOf({ flights }: World, region: RegionId): readonly Flight[] {
+  let regions = byRegion.get(flights);
+  if (regions === undefined) {
+    byRegion.set(flights, (regions = new Map()));
+    for (const flight of flights.filter(isRaft))
+      regions.set(flight.region, pushed(regions.get(flight.region) ?? NONE, flight));
+  }
+  return regions.get(region) ?? NONE;
+}
 
 /** How many Raft messages are under way, in all Regions. */
-export function raftFlightCount(world: World): number {
-  let count = 0;
-  for (const flights of registerOf(world).byRegion.values()) count += flights.size;
-  return count;
-}
-
-function registerOf({ flights }: World): Register {
-  const known = registers.get(flights);
-  if (known !== undefined) return known;
-  const register: Register = { all: new Map(), byRegion: new Map(), list: null };
-  for (const flight of Object.values(flights)) enter(register, flight);
-  registers.set(flights, register);
-  return register;
-}
-
-const isRaft = (flight: Flight): flight is Flight & { region: RegionId } =>
-  flight.region !== null && flight.message.type === 'raft';
-
-function enter(register: Register, flight: Flight): void {
-  register.all.set(flight.id, flight);
-  register.list = null;
-  if (!isRaft(flight)) return;
-  const known = register.byRegion.get(flight.region);
-  if (known === undefined) register.byRegion.set(flight.region, new Map([[flight.id, flight]]));
-  else known.set(flight.id, flight);
-}
+export const raftFlightCount = (world: World): number => world.flights.filter(isRaft).length;

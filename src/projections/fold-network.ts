@@ -1,5 +1,6 @@
 // Links and messages: what is under way, what is known of its fate, what was lost.
 
+import { sameId } from '../sim/record-id.ts';
 import type { LossReason, SimEvent } from '../sim/event.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
@@ -7,10 +8,10 @@ import type { Command } from '../sim/command.ts';
 import { sameHold } from '../sim/network.ts';
 import type { RecordId } from '../sim/record.ts';
 import type { LinkState } from './cluster.ts';
-import { endFlight, putFlight } from './flights.ts';
+import { addFlight, endFlight, flightById, flightSentBy, putFlight } from './flights.ts';
 import { isHeartbeat, traitsOf } from './message-kind.ts';
 import { LOSSES_KEPT, type Flight } from './messages.ts';
-import { own, ownEntry, ownReplica, type Own } from './own.ts';
+import { own, ownNode, ownReplica, owns, type Own } from './own.ts';
 import { isAlive } from './questions.ts';
 import { linkKey, type World } from './world.ts';
 
@@ -72,8 +73,10 @@ export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
 }
 
 function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {
-  const links = own(world, world, 'links');
   const key = linkKey(from, to);
+  const known = world.links[key];
+  if (known !== undefined && owns(world, known)) return known;
+  const links = own(world, world, 'links');
   links[key] ??= newLink(world, from, to);
   return own(world, links, key);
 }
@@ -92,7 +95,7 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
   link.sent += 1;
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
-  putFlight(world, {
+  addFlight(world, {
     // Field by field: a spread with so many fields after it would be half of what a fold costs.
     kind: traits.kind,
     label: traits.label,
@@ -124,24 +127,19 @@ function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Fl
 /** More copies of one message are not told apart. */
 const COPIES_MAX = 4;
 
-const copyId = (sent: RecordId, n: number): string =>
-  n === 1 ? flightId(sent) : `${flightId(sent)}/${n}`;
+const copyId = (sent: RecordId, n: number): string => `${flightId(sent)}/${n}`;
 
 /** Every copy of a message that is under way, the original first. */
 function copiesOf(world: World, sent: RecordId): Flight[] {
-  const found: Flight[] = [];
-  for (let n = 1; n <= COPIES_MAX; n++) {
-    const flight = world.flights[copyId(sent, n)];
-    if (flight !== undefined) found.push(flight);
-  }
-  return found;
+  const copies = world.flights.filter((flight) => sameId(flight.sent, sent));
+  return copies.toSorted((a, b) => (a.id < b.id ? -1 : 1));
 }
 
 function duplicate(world: World, at: Micros, event: Doubled): void {
   const [original] = copiesOf(world, event.sent);
   if (original === undefined) return;
   let n = 2;
-  while (n < COPIES_MAX && world.flights[copyId(event.sent, n)] !== undefined) n += 1;
+  while (n < COPIES_MAX && flightById(world, copyId(event.sent, n)) !== undefined) n += 1;
   const id = copyId(event.sent, n);
   const { arrivesAt } = event;
   const leg = { at, done: doneAt(original, at) };
@@ -221,7 +219,7 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
   linkOf(world, flight.from, flight.to).delivered += 1;
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').arrived += 1;
   if (world.nodes[flight.to]?.status !== 'paused') return hear(world, at, flight);
-  const node = ownEntry(world, own(world, world, 'nodes'), flight.to);
+  const node = ownNode(world, flight.to);
   if (node !== undefined) own(world, node, 'waiting').push(flight);
 }
 
@@ -255,7 +253,7 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
 /** Of several copies, the one that is due first. */
 function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
   const sooner = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
-  let first = world.flights[flightId(sent)] ?? null;
+  let first = flightSentBy(world, sent) ?? null;
   // No copy can be due before an original that is due now.
   if (first === null || sooner(first) !== at)
     for (const flight of copiesOf(world, sent))
@@ -266,13 +264,13 @@ function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
 
 /** Messages on their way to a node that has gone down will be lost there, unless it is back in time. */
 export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
-  for (const flight of Object.values(world.flights))
+  for (const flight of world.flights)
     if (flight.to === node && flight.doomed === null)
       putFlight(world, { ...flight, doomed: { reason: 'receiver-down', since: at } });
 }
 
 export function saveFlightsTo(world: World, node: NodeId): void {
-  for (const flight of Object.values(world.flights))
+  for (const flight of world.flights)
     if (flight.to === node && flight.doomed?.reason === 'receiver-down')
       putFlight(world, { ...flight, doomed: null });
 }

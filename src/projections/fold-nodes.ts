@@ -6,7 +6,7 @@ import { microsOf, settingsFrom } from '../tikv/config.ts';
 import type { NodeState, NodeStatus } from './cluster.ts';
 import { doomFlightsTo, hear, newLink, saveFlightsTo } from './fold-network.ts';
 import { endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
-import { own, ownEntry, ownReplica, ownReplicas, type Own } from './own.ts';
+import { own, ownEntry, ownNode, ownReplica, ownReplicas, type Own } from './own.ts';
 import type { Replica } from './raft.ts';
 import { linkKey, type World } from './world.ts';
 
@@ -62,6 +62,7 @@ function newNode(id: NodeId, at: Micros): NodeState {
     bootedAt: at,
     panic: null,
     writes: [],
+    hardStateWrite: null,
     tickAt: at,
     clock: { offset: 0, ppm: 0, since: 0 },
     diskFault: { type: 'none' },
@@ -111,9 +112,6 @@ export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void 
   }
 }
 
-const ownNode = (world: World, id: NodeId): Own<NodeState> | undefined =>
-  ownEntry(world, own(world, world, 'nodes'), id);
-
 function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   node.status = status;
   node.since = at;
@@ -123,6 +121,7 @@ function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): voi
 function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   changeStatus(node, status, at);
   node.writes = [];
+  node.hardStateWrite = null;
   node.waiting = [];
   doomFlightsTo(world, node.id, at);
   for (const replica of ownReplicas(world, node.id)) {
@@ -187,9 +186,10 @@ export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent)
     return;
   }
   node.writes = node.writes.filter((each) => each.queue !== queue || each.write > write);
-  if (queue === 'raft')
-    for (const { region, hardStates } of Object.values(world.replicas[id] ?? {}))
-      if (hardStates.length > 0) settleHardState(ownReplica(world, id, region), write);
+  if (queue !== 'raft' || node.hardStateWrite === null) return;
+  if (node.hardStateWrite <= write) node.hardStateWrite = null;
+  for (const { region, hardStates } of Object.values(world.replicas[id] ?? {}))
+    if (hardStates.length > 0) settleHardState(ownReplica(world, id, region), write);
 }
 
 /** The terms and votes of this write and of those before it are on the disk. */

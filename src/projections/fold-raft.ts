@@ -1,5 +1,6 @@
 // What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
 
+import { mapped } from '../base/lists.ts';
 import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
 import type { RaftEvent } from '../tikv/raft/event.ts';
@@ -26,7 +27,7 @@ import {
   putReplica,
 } from './fold-region.ts';
 import { majoritiesOf, membersFrom, membersOf, votersIn } from './membership.ts';
-import { own, ownEntry, ownReplica, type Own } from './own.ts';
+import { own, ownNode, ownReplica, type Own } from './own.ts';
 import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from './raft.ts';
 import type { World } from './world.ts';
 
@@ -40,7 +41,7 @@ export function foldRaftstore(
 ): void {
   if (event.type === 'raftstore/peer-started') return startPeer(world, at, store, event);
   if (event.type === 'raftstore/store-started') {
-    const node = ownEntry(world, own(world, world, 'nodes'), store);
+    const node = ownNode(world, store);
     if (node !== undefined) node.tickAt = at + event.firstTickIn;
     return forgetReplicas(world, store, event.regions);
   }
@@ -55,6 +56,8 @@ export function foldRaftstore(
     case 'raftstore/hard-state-written': {
       const { write, term, vote } = event;
       own(world, replica, 'hardStates').push({ write, term, vote });
+      const node = ownNode(world, store);
+      if (node !== undefined) node.hardStateWrite = write;
       return;
     }
     case 'raftstore/persisted':
@@ -149,13 +152,21 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
   }
 }
 
+/** What an entry says is told by a later record. */
+const EMPTY = { type: 'empty' } as const;
+
 function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEvent): void {
   switch (event.type) {
     case 'raft/appended':
       return takeEntries(
         world,
         own(world, replica, 'log'),
-        event.entries.map((entry) => ({ ...entry, content: { type: 'empty' } as const })),
+        mapped(event.entries, ({ index, term, digest }) => ({
+          index,
+          term,
+          digest,
+          content: EMPTY,
+        })),
       );
     case 'raft/truncated':
       truncateLog(own(world, replica, 'log'), event.from, at);
@@ -256,8 +267,9 @@ function setTimer(
   const tickMicros = microsOf(world.settings['raftstore.raft-base-tick-interval']);
   const before = replica.timer?.setAt ?? replica.since;
   const ended = replica.timer?.endsAt ?? at;
-  replica.timer = { setAt: at, before, ended, ticks, elapsed, tickMicros, endsAt: at };
-  aimTimer(world, replica);
+  const timer = { setAt: at, before, ended, ticks, elapsed, tickMicros, endsAt: at };
+  timer.endsAt = endOf(world, replica, timer);
+  replica.timer = timer;
 }
 
 /** The last tick of a store at or before an instant. */
@@ -266,15 +278,19 @@ function lastTickAt(world: World, { store }: Replica, at: Micros, tickMicros: Mi
   return phase + Math.floor((at - phase) / tickMicros) * tickMicros;
 }
 
-/** When the timer ends depends on whether the replica leads. */
 function aimTimer(world: World, replica: Own<Replica>): void {
-  const { timer, role } = replica;
-  if (timer === null) return;
+  const { timer } = replica;
+  if (timer !== null) replica.timer = { ...timer, endsAt: endOf(world, replica, timer) };
+}
+
+/** When the timer ends depends on whether the replica leads. */
+function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
+  const { role } = replica;
   const { setAt, tickMicros, elapsed } = timer;
   const ticks =
     role === 'leader' ? world.settings['raftstore.raft-election-timeout-ticks'] : timer.ticks;
   const lastTick = lastTickAt(world, replica, setAt, tickMicros);
-  replica.timer = { ...timer, endsAt: lastTick + Math.max(1, ticks - elapsed) * tickMicros };
+  return lastTick + Math.max(1, ticks - elapsed) * tickMicros;
 }
 
 /** Asleep, no tick counted: the timer goes on from where it stood. */
@@ -298,8 +314,15 @@ function changeProgress(
   const { peer, matched, nextIdx: next, paused, inflight, pendingSnapshot, recentActive } = event;
   const state = PROGRESS_STATES[event.state];
   const progress = {
-    ...{ peer, store, matched, next, state, inflight, paused },
-    ...{ pendingSnapshot, recentActive },
+    peer,
+    store,
+    matched,
+    next,
+    state,
+    inflight,
+    paused,
+    pendingSnapshot,
+    recentActive,
   };
   const all = own(world, replica, 'progress');
   const known = all.findIndex((each) => each.peer === peer);

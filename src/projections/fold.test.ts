@@ -1,3 +1,4 @@
+import { flightById } from './flights.ts';
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { equalPlain } from '../base/plain.ts';
@@ -64,7 +65,7 @@ describe('the picture "ring"', () => {
   });
 
   test('the messages under way: one will be lost, one will arrive', () => {
-    const flights = Object.values(world.flights).filter((flight) => flight.term === 7);
+    const flights = world.flights.filter((flight) => flight.term === 7);
     expect(
       flights.map(({ from, to, label, sign, doomed }) => [from, to, label, sign, doomed?.reason]),
     ).toEqual([
@@ -109,7 +110,7 @@ describe('the picture "ring"', () => {
     story.go(13.7).boot('s1', 2);
     story.start('s1', { term: 6, vote: 101, lastIndex: 11 });
     const after = foldAll(story);
-    expect(Object.values(after.flights).every((flight) => flight.doomed === null)).toBe(true);
+    expect(after.flights.every((flight) => flight.doomed === null)).toBe(true);
     expect(replica(after, 's1')).toMatchObject({
       role: 'follower',
       term: 6,
@@ -175,13 +176,13 @@ describe('messages', () => {
     const story = new HandJournal();
     story.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
     const sent = story.send('s1', 's2', { msgType: 'MsgRequestVote', term: 6 }, null);
-    expect(foldAll(story).flights[`s1#${sent.n}`]?.doomed).toEqual({
+    expect(flightById(foldAll(story), `s1#${sent.n}`)?.doomed).toEqual({
       reason: 'cut',
       since: 1_000_000,
     });
     story.go(1.015).tell('world', { type: 'network/lost', sent, to: 's2', reason: 'cut' }, sent);
     const world = foldAll(story);
-    expect(world.flights).toEqual({});
+    expect(world.flights).toEqual([]);
     expect(world.losses).toMatchObject([
       { at: 1_015_000, reason: 'cut', flight: { label: 'vote request, term 6' } },
     ]);

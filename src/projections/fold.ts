@@ -1,9 +1,10 @@
 // One record more: the world as it is after it. Only records change a world, in journal order, each once.
 
+import { remembering } from '../base/remember.ts';
 import { AssertionFailed } from '../base/assert.ts';
-import { PD_NODE } from '../tikv/ids.ts';
+import { PD_NODE, type Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
-import type { JournalRecord, LoomEvent } from '../sim/record.ts';
+import type { JournalRecord, LoomEvent, RecordId } from '../sim/record.ts';
 import { foldCall, foldClient, foldServed } from './fold-clients.ts';
 import {
   foldDestroyed,
@@ -23,12 +24,10 @@ import type { Own } from './own.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from './world.ts';
 
-type OfChapter<Chapter extends string> = Extract<LoomEvent, { type: `${Chapter}/${string}` }>;
-
-const isOf = <Chapter extends string>(
-  event: LoomEvent,
-  chapter: Chapter,
-): event is OfChapter<Chapter> => event.type.startsWith(chapter);
+type ChapterOf<Type> = Type extends `${infer Chapter}/${string}` ? Chapter : never;
+type Chapter = ChapterOf<LoomEvent['type']>;
+type OfChapter<Name extends Chapter> = Extract<LoomEvent, { type: `${Name}/${string}` }>;
+type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
 
 /** Changes `world` into what is true after `record`. Throws where a record is left out or folded twice. */
 export function foldRecord(world: Own<World>, record: JournalRecord): void {
@@ -37,42 +36,59 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   const { at, id, event } = record;
   world.at = at;
   world.records += 1;
-  if (isOf(event, 'network')) {
+  foldOf(event.type)(world, at, id, event);
+}
+
+/** By the word before the slash. */
+const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
+  network(world, at, id, event) {
     foldNetwork(world, at, id, event);
     if (event.type === 'network/sent') foldCall(world, event);
-  } else if (isOf(event, 'raft/')) foldRaft(world, at, id.node, event);
-  else if (isOf(event, 'raftstore')) {
-    foldRaftstore(world, at, id.node, event);
-    if (event.type === 'raftstore/read-served') foldServed(world, id.node, event);
-    if (event.type === 'raftstore/snapshot-installed') foldInstalled(world, id.node, event.to);
-    if (event.type === 'raftstore/peer-destroyed') foldRemoved(world, id.node, event.region);
-    if (event.type === 'raftstore/region-split') foldSplitVersions(world, id.node, event);
-    if (event.type === 'raftstore/order-received') foldOrder(world, id.node, event);
-  } else if (isOf(event, 'disk')) foldDisk(world, at, id.node, event);
-  else if (isOf(event, 'client')) {
-    foldClient(world, at, id.node, event);
-    foldTransactions(world, at, id.node, event);
-    if (event.type === 'client/trap-met') {
-      foldTrapMet(world, id.node);
-      markFault(world, at, { type: 'kill', node: id.node });
-    }
-  } else if (isOf(event, 'mvcc') || isOf(event, 'txn')) {
-    foldTxnKeys(world, at, event);
-    foldVersions(world, at, id.node, event);
-  } else if (isOf(event, 'node')) {
+  },
+  raft: (world, at, { node }, event) => foldRaft(world, at, node, event),
+  raftstore(world, at, { node }, event) {
+    foldRaftstore(world, at, node, event);
+    const { type } = event;
+    if (type === 'raftstore/read-served') foldServed(world, node, event);
+    if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);
+    if (type === 'raftstore/peer-destroyed') foldRemoved(world, node, event.region);
+    if (type === 'raftstore/region-split') foldSplitVersions(world, node, event);
+    if (type === 'raftstore/order-received') foldOrder(world, node, event);
+  },
+  disk: (world, at, { node }, event) => foldDisk(world, at, node, event),
+  client(world, at, { node }, event) {
+    foldClient(world, at, node, event);
+    foldTransactions(world, at, node, event);
+    if (event.type !== 'client/trap-met') return;
+    foldTrapMet(world, node);
+    markFault(world, at, { type: 'kill', node });
+  },
+  mvcc: foldKeys,
+  txn: foldKeys,
+  node(world, at, _id, event) {
     foldNode(world, at, event);
     if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
     if (LOSSES.includes(event.type)) foldAbandoned(world, at, event.node);
     if (event.node === PD_NODE && event.type === 'node/booted') foldPdDown(world);
-  } else if (isOf(event, 'pd')) {
+  },
+  pd(world, at, _id, event) {
     foldPd(world, at, event);
     foldTimestamps(world, event);
-  } else if (event.type === 'command/given') {
-    foldUndo(world, event.command);
-    markFault(world, at, event.command);
-    foldRules(world, event.command);
-    foldHolds(world, event.command);
-  } else if (event.type === 'world/started') foldStarted(world, at, event);
+  },
+  command(world, at, _id, { command }) {
+    foldUndo(world, command);
+    markFault(world, at, command);
+    foldRules(world, command);
+    foldHolds(world, command);
+  },
+  world: (world, at, _id, event) => foldStarted(world, at, event),
+};
+
+const foldOf = remembering((type) => FOLDS[type.split('/')[0] as Chapter] as Fold<LoomEvent>);
+
+function foldKeys(world: World, at: Micros, id: RecordId, event: OfChapter<'mvcc' | 'txn'>): void {
+  foldTxnKeys(world, at, event);
+  foldVersions(world, at, id.node, event);
 }
 
 /** A node's memory is gone. */

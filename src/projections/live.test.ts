@@ -1,4 +1,5 @@
 // The world against the cluster itself: what it says of timers, disks, messages and data is what then happens.
+import { flightById } from './flights.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { below, newChance, pick } from '../base/chance.ts';
 import { Conductor } from '../sim/conductor.ts';
@@ -85,7 +86,7 @@ describe.each([1, 2, 3, 4])('seed %d', (seed) => {
           );
       }
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;
-      const flight = before.flights[`${event.sent.node}#${event.sent.n}`];
+      const flight = flightById(before, `${event.sent.node}#${event.sent.n}`);
       const arrives = event.type === 'network/delivered';
       fates[arrives ? 'delivered' : 'lost'] += 1;
       if (flight === undefined) fates.wrong.push('unknown');

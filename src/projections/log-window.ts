@@ -26,8 +26,7 @@ export function takeEntries(world: World, log: Own<LogWindow>, entries: readonly
     if (place < 0 || place > kept.length) {
       kept.length = 0;
       log.firstKept = entry.index;
-    }
-    kept.length = Math.min(kept.length, entry.index - log.firstKept);
+    } else if (place < kept.length) kept.length = place;
     kept.push(entry);
   }
   log.lastIndex = entries.at(-1)?.index ?? log.lastIndex;
@@ -42,8 +41,7 @@ export function fillEntries(world: World, log: Own<LogWindow>, entries: readonly
   const kept = own(world, log, 'entries');
   for (const entry of entries) {
     const known = entryAt(log, entry.index);
-    if (known?.term === entry.term)
-      kept[entry.index - log.firstKept] = { ...known, content: entry.content };
+    if (known?.term === entry.term) kept[entry.index - log.firstKept] = entry;
     else takeEntries(world, log, [entry]);
   }
 }

@@ -11,7 +11,7 @@ import type { Flight } from './messages.ts';
 import { newWorld, type World } from './world.ts';
 
 const copies = (world: World, id: string): Flight[] =>
-  Object.values(world.flights).filter((flight) => flight.id === id || flight.twinOf === id);
+  world.flights.filter((flight) => flight.id === id || flight.twinOf === id);
 
 describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
   test('what is dropped, held, delayed, doubled and hurried ends as the world says', async () => {
@@ -44,7 +44,7 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
     await conductor.give({ type: 'loss', a: 's1', b: 's2', perMillion: 200_000 });
     for (let i = 0; i < 200; i++) {
       await conductor.advance(conductor.now + below(chance, 30_000));
-      const flights = Object.values(world.flights);
+      const { flights } = world;
       if (flights.length === 0) continue;
       const { sent: message } = pick(chance, flights);
       const before = new Map(flights.map((each) => [each.id, doneAt(each, conductor.now)]));
@@ -57,7 +57,7 @@ describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
         { type: 'release', message: null },
       ];
       await conductor.give(pick(chance, commands));
-      for (const flight of Object.values(world.flights)) {
+      for (const flight of world.flights) {
         const was = before.get(flight.id);
         const arrived = flight.arrivesAt !== null && flight.arrivesAt <= conductor.now;
         if (was !== undefined && !arrived) expect(doneAt(flight, conductor.now)).toBe(was);

@@ -3,6 +3,7 @@
 // nothing has changed.
 
 import type { NodeId, RegionId } from '../tikv/ids.ts';
+import type { NodeState } from './cluster.ts';
 import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
 
@@ -25,12 +26,13 @@ export function keepWorld(world: World): World {
 const shallowCopy = (part: object): object =>
   Array.isArray(part) ? [...(part as unknown[])] : { ...part };
 
-function ownPart(world: World, part: object, copyOf = shallowCopy): object {
-  const copied = copies.get(world);
-  if (copied === undefined || copied.has(part)) return part;
-  const copy = copyOf(part);
-  copied.add(copy);
-  return copy;
+/** The part may be changed in place, and so may everything that holds it. */
+export const owns = (world: World, part: object): boolean => copies.get(world)?.has(part) ?? true;
+
+function ownCopy<Part extends object>(world: World, part: Part): Part {
+  const copy = shallowCopy(part);
+  copies.get(world)?.add(copy);
+  return copy as Part;
 }
 
 /** The part of `parent` under this name, to be changed. `parent` is the world itself, or a part that is its own. */
@@ -38,10 +40,9 @@ export function own<Parent extends object, Name extends keyof Parent>(
   world: World,
   parent: Parent,
   name: Name,
-  copyOf = shallowCopy,
 ): Own<Parent[Name]> {
-  const part = ownPart(world, parent[name] as object, copyOf) as Parent[Name];
-  parent[name] = part;
+  let part = parent[name] as Parent[Name] & object;
+  if (!owns(world, part)) parent[name] = part = ownCopy(world, part);
   return part as Own<Parent[Name]>;
 }
 
@@ -53,10 +54,14 @@ export function ownEntry<Entry extends object>(
 ): Own<Entry> | undefined {
   const entries = parent as Record<string | number, Entry | undefined>;
   const part = entries[key];
-  if (part === undefined) return undefined;
-  const owned = ownPart(world, part) as Entry;
-  entries[key] = owned;
-  return owned as Own<Entry>;
+  if (part === undefined || owns(world, part)) return part as Own<Entry> | undefined;
+  return (entries[key] = ownCopy(world, part)) as Own<Entry>;
+}
+
+export function ownNode(world: World, id: NodeId): Own<NodeState> | undefined {
+  const known = world.nodes[id];
+  if (known === undefined || owns(world, known)) return known;
+  return ownEntry(world, own(world, world, 'nodes'), id);
 }
 
 /** A replica that is to be changed. */
@@ -65,8 +70,8 @@ export function ownReplica(
   store: NodeId,
   region: RegionId,
 ): Own<Replica> | undefined {
-  // Most records tell of replicas that are there; for others nothing is copied.
-  if (world.replicas[store]?.[region] === undefined) return undefined;
+  const known = world.replicas[store]?.[region];
+  if (known === undefined || owns(world, known)) return known;
   const ofStore = ownEntry(world, own(world, world, 'replicas'), store);
   return ofStore === undefined ? undefined : ownEntry(world, ofStore, region);
 }

@@ -10,7 +10,7 @@ import { keepWorld } from './own.ts';
 import { newWorld, type World } from './world.ts';
 
 /** Records between two keyframes: a few milliseconds of folding. */
-const SPACING = 750;
+const SPACING = 1500;
 
 /** Journal order without a gap: the first may have a number above 0. */
 export type Kept = readonly JournalRecord[];

@@ -7,7 +7,7 @@ import type { Operation } from './clients.ts';
 import { decides, membersOf, noMembers, votersIn, type Membership } from './membership.ts';
 import type { Replica } from './raft.ts';
 import type { TermSpan } from './timeline.ts';
-import type { World } from './world.ts';
+import { linkKey, type World } from './world.ts';
 
 /** The replicas of a Region, in the order of stores. */
 export function replicasOf(world: World, region: RegionId): Replica[] {
@@ -139,7 +139,7 @@ export function heartbeatDue(world: World, replica: Replica): Micros | null {
   if (world.nodes[replica.store]?.status !== 'up') return null;
   const { settings } = world;
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
-  const link = world.links[`${replica.leader}>${replica.store}`];
+  const link = world.links[linkKey(replica.leader, replica.store)];
   const swing = 2 * (link?.jitter ?? 0);
   const leader = world.replicas[replica.leader]?.[replica.region];
   if (replica.sleep.asleep || leader?.sleep.asleep === true) return null;

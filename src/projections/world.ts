@@ -33,8 +33,8 @@ export interface World {
   readonly clients: Readonly<Record<NodeId, ClientState>>;
   /** By `linkKey`; both directions of each pair of nodes. */
   readonly links: Readonly<Record<string, LinkState>>;
-  /** Messages under way, by id, oldest first. */
-  readonly flights: Readonly<Record<string, Flight>>;
+  /** Messages under way, oldest first. */
+  readonly flights: readonly Flight[];
   readonly losses: readonly Loss[];
   /** Messages that are held as soon as they are sent. */
   readonly holds: readonly Hold[];
@@ -66,7 +66,7 @@ export function newWorld(): World {
     pd: newPdState(),
     clients: {},
     links: {},
-    flights: {},
+    flights: [],
     losses: [],
     holds: [],
     transactions: newTransactions(),

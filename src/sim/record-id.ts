@@ -10,4 +10,4 @@ export interface RecordId {
   readonly n: number;
 }
 
-export const sameId = (a: RecordId, b: RecordId): boolean => a.node === b.node && a.n === b.n;
+export const sameId = (a: RecordId, b: RecordId): boolean => a.n === b.n && a.node === b.node;

@@ -276,7 +276,7 @@ function fallBehind({ chance }: Weather, world: World): Command {
 }
 
 function message({ chance }: Weather, world: World): Command {
-  const flights = Object.values(world.flights);
+  const { flights } = world;
   if (flights.length === 0) return { type: 'release', message: null };
   const { sent } = pick(chance, flights);
   switch (below(chance, 8)) {

@@ -94,7 +94,7 @@ export function helpText(word: string | null, world: World | null = null): strin
 /** The example, with a real message and the real leader instead of made-up ones. */
 export function exampleNow({ example }: Verb, world: World | null): string {
   if (world === null) return example;
-  const message = Object.values(world.flights).find(
+  const message = world.flights.find(
     ({ twinOf, message: { type } }) => twinOf === null && type === 'raft',
   );
   const leader = leaderOf(world, 1)?.store;

@@ -15,22 +15,24 @@ import { snapshots } from './snapshots.ts';
 import type { Scene } from './table.ts';
 import { transactions } from './transactions.ts';
 
-const EVENTS: Readonly<Record<string, unknown>> = {
-  ...nodes,
-  ...network,
-  ...raft,
-  ...raftstore,
-  ...snapshots,
-  ...pd,
-  ...clients,
-  ...transactions,
-} satisfies Record<Exclude<LoomEvent['type'], SilentEvent | 'command/given'>, unknown>;
+const EVENTS = new Map<string, unknown>(
+  Object.entries({
+    ...nodes,
+    ...network,
+    ...raft,
+    ...raftstore,
+    ...snapshots,
+    ...pd,
+    ...clients,
+    ...transactions,
+  } satisfies Record<Exclude<LoomEvent['type'], SilentEvent | 'command/given'>, unknown>),
+);
 
 /** The line of a record; null where it has none. `world` is as it was before the record was folded. */
 export function explain(world: World, { event, id, at }: JournalRecord): EventLine | null {
   if (event.type === 'command/given') return commandWords(event.command).line(event.command, world);
   // An entry fits its own event, which the compiler cannot see in a look-up.
-  const line = EVENTS[event.type] as
+  const line = EVENTS.get(event.type) as
     | ((event: JournalRecord['event'], scene: Scene) => EventLine | null)
     | undefined;
   if (line === undefined) return null;

@@ -2,8 +2,7 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import { raftFlightsOf } from '../flights.ts';
-import { flightId } from '../fold-network.ts';
+import { flightSentBy } from '../flights.ts';
 import { isHeartbeat, traitsOf } from '../message-kind.ts';
 import type { EventLine } from '../words/event-line.ts';
 import { entriesWord, nodeName } from '../words/format.ts';
@@ -15,7 +14,7 @@ export const network = {
   'network/sent': ({ from, to, message }, { world }) =>
     message.type === 'raft' ? sentLine(world, { from, to, message }) : null,
   'network/lost': ({ sent, reason }, { world }) => {
-    const flight = world.flights[flightId(sent)];
+    const flight = flightSentBy(world, sent);
     if (flight === undefined || isHeartbeat(flight.kind)) return null;
     const { from, to, label, region } = flight;
     const whose = `${nodeName(from)}'s message to ${nodeName(to)}`;
@@ -67,8 +66,9 @@ function isKnown(world: World, { from, to, message }: Sent): boolean {
   const { regionId: region, message: core } = message;
   const known = world.replicas[to]?.[region]?.progress.find(({ store }) => store === from);
   if ((known?.matched ?? 0) >= core.index) return true;
-  return raftFlightsOf(world, region).some(
+  return world.flights.some(
     (flight) =>
+      flight.region === region &&
       flight.kind === 'append-answer' &&
       flight.from === from &&
       flight.to === to &&

@@ -101,9 +101,7 @@ describe('the picture "ring", in words', () => {
   });
 
   test('the reason of a doom', () => {
-    const doomed = Object.values(world.flights).find(
-      ({ kind, to }) => kind === 'vote' && to === 's1',
-    );
+    const doomed = world.flights.find(({ kind, to }) => kind === 'vote' && to === 's1');
     expect(doomed && doomWords(doomed)).toContain('S1 is down');
   });
 });

@@ -1,7 +1,6 @@
 // Which messages travel between clients and accounts, and what each does there. Pure.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { flightsOf } from '../../projections/flights.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
 import { refusalOf } from '../../projections/message-kind.ts';
 import type { Flight } from '../../projections/messages.ts';
@@ -35,7 +34,7 @@ export function bankMessages(
   clients: readonly NodeId[],
   places: readonly Place[],
 ): BankMessage[] {
-  return flightsOf(world).flatMap((flight) => {
+  return world.flights.flatMap((flight) => {
     const { message, from, to } = flight;
     const isAnswer = message.type === 'txn-response';
     if (message.type !== 'txn-request' && !isAnswer) return [];

@@ -1,6 +1,7 @@
 // What travels between clients and accounts, along their threads: a diamond with the transaction’s letter, what it does, and
 // how long it still takes. Behind a commit the thread is committed already.
 
+import { flightById } from '../../projections/flights.ts';
 import { useMemo, useRef } from 'react';
 import { button } from '../chart/press.ts';
 import { textWidth } from '../chart/text-width.ts';
@@ -70,7 +71,7 @@ function Message({ message, layout, alone }: MessageProps) {
   // Words stay between the cards.
   const least = textWidth(word.length > 11 ? word : '100 ms to go', 12, true) / 2 + 3;
   useFrameAndLayout((now) => {
-    const flight = source.world.flights[id];
+    const flight = flightById(source.world, id);
     const part = flight === undefined ? null : progressOf(flight, now);
     if (mark.current === null) return;
     mark.current.style.display = part === null ? 'none' : '';

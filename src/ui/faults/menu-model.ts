@@ -1,5 +1,6 @@
 // What the menu of a store, a link or a message offers, made from the world: each entry has its commands, or the reason why it cannot be used.
 
+import { flightById } from '../../projections/flights.ts';
 import { keyMenu, tellerEntries } from '../bank/bank-entries.ts';
 import { newLink } from '../../projections/fold-network.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
@@ -222,7 +223,7 @@ function txnMenu(world: World, target: Extract<Target, { type: 'transaction' }>)
 }
 
 function messageMenu(world: World, id: string): MenuModel | null {
-  const flight = world.flights[id];
+  const flight = flightById(world, id);
   if (flight === undefined) return null;
   const { sent: message, from, to } = flight;
   const name = rpcName(flight.message);

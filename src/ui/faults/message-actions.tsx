@@ -1,5 +1,6 @@
 // What can be done with the chosen message: the entries of its menu, as buttons.
 
+import { flightById } from '../../projections/flights.ts';
 import { useState } from 'react';
 import { Button } from '../chart/button.tsx';
 import { duration } from '../../projections/words/format.ts';
@@ -46,7 +47,7 @@ function Delay({ id }: { id: string }) {
         icon="clock"
         disabled={!valid}
         onClick={() => {
-          const flight = live.source.world.flights[id];
+          const flight = flightById(live.source.world, id);
           if (flight !== undefined) give(live, [{ type: 'delay', message: flight.sent, by }]);
         }}
       >

@@ -1,6 +1,7 @@
 // What each tool is, and the commands that it is when it is pointed at something. A second touch takes the fault away
 // again. The same commands stand on the menus of the targets.
 
+import { flightById } from '../../projections/flights.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
 import { newLink } from '../../projections/fold-network.ts';
 import { linkKey, type World } from '../../projections/world.ts';
@@ -141,7 +142,7 @@ export function commandsOf(world: World, tool: Tool, target: Target): readonly C
       return onNode(world, tool, { type: 'node', node: txn.client });
     }
     case 'message': {
-      const flight = world.flights[target.id];
+      const flight = flightById(world, target.id);
       if (tool !== 'drop' || flight === undefined) return null;
       return [{ type: 'drop', message: flight.sent }];
     }

@@ -2,7 +2,6 @@
 
 import { printRequest } from '../../lab/commands/clients.ts';
 import { answerWords, callErrorWords, endedWords } from '../../projections/words/outcome-words.ts';
-import { flightsOf } from '../../projections/flights.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
 import {
   capital,
@@ -313,7 +312,7 @@ const OF_LINK = {
 export function inspectLink(world: World, from: NodeId, to: NodeId): Inspected | null {
   const link = world.links[linkKey(from, to)];
   if (link === undefined) return null;
-  const under = flightsOf(world).filter((each) => each.from === from && each.to === to);
+  const under = world.flights.filter((each) => each.from === from && each.to === to);
   return {
     ...NOTHING,
     title: `Link ${nodeName(from)} to ${nodeName(to)}`,

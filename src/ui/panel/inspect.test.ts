@@ -49,7 +49,7 @@ describe('the inspector', () => {
   });
 
   test('a message that is under way: its type, and when it arrives', () => {
-    const id = Object.values(world.flights).find((flight) => flight.kind === 'vote-answer')?.id;
+    const id = world.flights.find((flight) => flight.kind === 'vote-answer')?.id;
     const found = inspect(world, 1, { type: 'message', id: id ?? '' }, now);
     expect(values(found)).toMatchObject({
       msg_type: 'MsgRequestVoteResponse',

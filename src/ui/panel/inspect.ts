@@ -1,6 +1,7 @@
 // What the inspector shows about the selected thing: a title, fields with TiKV's names, a table, a sentence. Plain data,
 // made from a world; inspector.tsx draws it.
 
+import { flightById } from '../../projections/flights.ts';
 import { assertNever } from '../../base/assert.ts';
 import { contentWords, entryStateWords } from '../../projections/words/entry-words.ts';
 import {
@@ -58,7 +59,7 @@ export function inspect(
     case 'entry':
       return inspectEntry(world, region, selection.index);
     case 'message': {
-      const flight = world.flights[selection.id];
+      const flight = flightById(world, selection.id);
       const loss = world.losses.find((each) => each.flight.id === selection.id);
       if (flight !== undefined) return inspectMessage(world, flight, null, now);
       return loss === undefined ? null : inspectMessage(world, loss.flight, loss.at, now);

@@ -2,7 +2,6 @@
 
 import { Fragment, memo, useEffect, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { commandMark } from '../../projections/commands/all.ts';
-import { flightsOf } from '../../projections/flights.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { lockedKeys, transactionsInSight } from '../../projections/facts/transaction.ts';
 import { membersIn } from '../../projections/questions.ts';
@@ -208,15 +207,15 @@ function seldomThere(world: World, region: RegionId, ofAll: boolean): readonly s
   const there: Readonly<Record<string, boolean>> = {
     learner: learners.length > 0,
     joint: outgoing.length > 0,
-    lost: flightsOf(world).some((flight) => flight.doomed !== null),
-    delayed: flightsOf(world).some(({ moved }) => moved === 'delayed'),
+    lost: world.flights.some((flight) => flight.doomed !== null),
+    delayed: world.flights.some(({ moved }) => moved === 'delayed'),
     heat: Object.values(world.pd.flow).some(
       (flow) => flow.writtenBytesRate + flow.readBytesRate > 0,
     ),
     knot: under.some((txn) => lockedKeys(txn).length > 0),
     settled: under.some(({ committedAt }) => committedAt !== null),
     wait: under.some(({ waits, deadlock }) => waits !== null || deadlock !== null),
-    twin: flightsOf(world).some((flight) => flight.twinOf !== null),
+    twin: world.flights.some((flight) => flight.twinOf !== null),
     campaign: !ofAll && campaigns.some((mark) => mark.kind === 'vote' && mark.won !== true),
     elected: !ofAll && campaigns.some((mark) => mark.kind === 'vote' && mark.won === true),
     'write-ok': !ofAll && writes.some((mark) => mark.outcome === 'ok'),

@@ -3,7 +3,6 @@
 // with a stroke across it that tells how far it is.
 
 import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { flightsOf } from '../../projections/flights.ts';
 import type { Flight, Loss } from '../../projections/messages.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
 import type { World } from '../../projections/world.ts';
@@ -165,7 +164,7 @@ function plainFlight(flight: Flight): Flight {
 /** What is to be seen now; the key changes when a mark comes, goes or is doomed. */
 function visibleNow(world: World, now: Micros, props: MessageLayerProps): Drawn {
   if (props.hidden) return NOTHING;
-  const flights = flightsOf(world)
+  const flights = world.flights
     .map((flight) => (props.words === 'plain' ? plainFlight(flight) : flight))
     .filter(
       (flight) =>

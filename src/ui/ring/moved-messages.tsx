@@ -1,6 +1,7 @@
 // What people did to messages, as it is drawn: a duplicate joined to its original, and the way of the chosen one, which stays
 // after its end.
 
+import { flightById } from '../../projections/flights.ts';
 import { useState } from 'react';
 import type { Flight } from '../../projections/messages.ts';
 import { useLive } from '../session/live.ts';
@@ -54,7 +55,7 @@ export function ChosenWay({ id, lanes }: { id: string | null; lanes: Lanes }) {
   if (id === null) return null;
   const { world } = source;
   const flight =
-    world.flights[id] ?? world.losses.find((loss) => loss.flight.id === id)?.flight ?? null;
+    flightById(world, id) ?? world.losses.find((loss) => loss.flight.id === id)?.flight ?? null;
   const key = flight === null ? null : `${flight.from}>${flight.to}`;
   if (key !== null && (last?.id !== id || last.key !== key)) setLast({ id, key });
   const lane = lanes.get(key ?? (last?.id === id ? last.key : ''));

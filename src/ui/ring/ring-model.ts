@@ -9,7 +9,6 @@ import type { World } from '../../projections/world.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../../projections/facts/region.ts';
 import { votersWho, votesOf } from '../../projections/facts/vote.ts';
-import { flightsOf } from '../../projections/flights.ts';
 import { majoritiesOf, votersIn } from '../../projections/membership.ts';
 import { leaderOf, leaseOf, membersIn, replicasOf } from '../../projections/questions.ts';
 import { backOffShort } from '../../projections/words/outcome-words.ts';
@@ -269,7 +268,7 @@ function pdCard(world: World, node: NodeState): PdCardModel {
 function linksOf(world: World, stores: readonly NodeState[], region: RegionId) {
   const centre = candidateOf(world, region) ?? lastLeaderOf(world, region);
   const talk = (a: NodeId, b: NodeId) =>
-    flightsOf(world).some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+    world.flights.some(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const leaders = new Set([centre?.store, leaderOf(world, region)?.store]);
   return stores.flatMap((a, i) =>
     stores.slice(i + 1).map((b) => ({

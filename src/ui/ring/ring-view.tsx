@@ -2,7 +2,6 @@
 // has its own units, which grow with --type as a whole.
 
 import { memo, useMemo } from 'react';
-import { flightsOf } from '../../projections/flights.ts';
 import { mapped } from '../../projections/region-map.ts';
 import type { World } from '../../projections/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
@@ -167,7 +166,7 @@ function RingScene({
 /** One lane for each pair with a client or PD in it that has something under way. */
 function busySides(world: World, model: RingModel): string[] {
   const sides = new Set([...model.clients.map((card) => card.node), model.pd?.node ?? '']);
-  const pairs = flightsOf(world)
+  const pairs = world.flights
     .filter((flight) => sides.has(flight.from) || sides.has(flight.to))
     .map((flight) => `${flight.from}>${flight.to}`);
   return [...new Set(pairs)].toSorted();

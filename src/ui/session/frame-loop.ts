@@ -13,7 +13,7 @@ const PANELS_EVERY_MS = 80;
 /** Faster than this no message is drawn, and the stage is as calm as the panels. */
 const STAGE_UP_TO: Micros = 2_000_000;
 /** While the engine rushes through a long wait, nobody can follow the picture, and every frame takes time from the engine. */
-const RUSH_EVERY_MS = 250;
+const RUSH_EVERY_MS = 500;
 
 /** Drawing goes on for this long after the last change, so that every glide arrives. */
 const REST_AFTER_MS = 1000;
@@ -37,9 +37,15 @@ function stageKeepsUp(session: Session): boolean {
   return speed !== 'max' && speed <= STAGE_UP_TO;
 }
 
+/** In a rush, pictures are too far apart for one to glide into the next. */
+function finishAnimations(): void {
+  for (const animation of document.getAnimations()) animation.finish();
+}
+
 /** Runs until the answer is called, or until something throws: then the page says what. */
 export function startFrames(session: Session, world: WorldSource): () => void {
   let told = 0;
+  let framedAt = 0;
   let drawn = '';
   let changedAt = 0;
   const frame = (wallMs: number) => {
@@ -48,9 +54,10 @@ export function startFrames(session: Session, world: WorldSource): () => void {
       session.frame(wallMs);
       world.lookBack.frame(wallMs);
       if (session.rushes() && world.looking === null) {
-        if (wallMs - told < RUSH_EVERY_MS) return void requestAnimationFrame(frame);
-        told = wallMs;
+        if (wallMs - framedAt < RUSH_EVERY_MS) return void requestAnimationFrame(frame);
         world.announce();
+        // After React has drawn.
+        queueMicrotask(finishAnimations);
       } else if (!session.state().playing) world.announce();
       else {
         if (wallMs - told >= PANELS_EVERY_MS) {
@@ -60,6 +67,7 @@ export function startFrames(session: Session, world: WorldSource): () => void {
         } else if (world.looking !== null || stageKeepsUp(session)) world.announceStage();
         world.announceSome();
       }
+      framedAt = wallMs;
       const now = world.shownAt();
       const picture = `${world.version} ${world.liveVersion} ${now} ${world.liveAt()}`;
       if (stirred || picture !== drawn) changedAt = wallMs;

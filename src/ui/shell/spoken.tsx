@@ -2,7 +2,6 @@
 
 import { regionNow } from '../session/use-view.ts';
 import { memo, useEffect, useRef, useState } from 'react';
-import { flightsOf } from '../../projections/flights.ts';
 import { transactionsInSight } from '../../projections/facts/transaction.ts';
 import type { World } from '../../projections/world.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
@@ -36,7 +35,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
 }
 
 function inFlight(world: World, now: Micros): string[] {
-  return flightsOf(world)
+  return world.flights
     .filter((flight) => !isHeartbeat(flight.kind) && flight.sentAt <= now)
     .slice(0, 40)
     .map((flight) => {

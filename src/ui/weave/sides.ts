@@ -1,6 +1,5 @@
 // Clients and the placement driver, which have no row in the Weave: what each does, in a few words.
 
-import { flightsOf } from '../../projections/flights.ts';
 import { commas, plural } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -47,7 +46,7 @@ function clientSide(world: World, { node, asks, answer, tone }: ClientCardModel)
 
 function pdDoes(world: World): string {
   const operators = Object.keys(world.pd.operators).length;
-  const calls = flightsOf(world).filter(({ kind }) => kind === 'pd').length;
+  const calls = world.flights.filter(({ kind }) => kind === 'pd').length;
   const given = world.pd.given;
   return [
     operators === 0 ? 'nothing to move' : plural(operators, 'operator'),

@@ -1,6 +1,5 @@
 // What a client sends for its transaction, on the thread: locks, commits, and what undoes them. Pure.
 
-import { flightsOf } from '../../projections/flights.ts';
 import type { Flight } from '../../projections/messages.ts';
 import { shown } from '../../projections/words/format.ts';
 import { keysWord } from '../../projections/words/txn-words.ts';
@@ -34,7 +33,7 @@ export function threadFlights(
   threads: readonly number[],
 ): ThreadFlight[] {
   if (threads.length === 0) return [];
-  return flightsOf(world).flatMap((flight): ThreadFlight[] => {
+  return world.flights.flatMap((flight): ThreadFlight[] => {
     if (flight.message.type !== 'txn-request' || flight.sentAt > now) return [];
     const { request } = flight.message;
     const startTs = 'startTs' in request ? request.startTs : 0;

@@ -4,7 +4,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { RegionId } from '../../tikv/ids.ts';
 import { useReducedMotion } from '../chart/use-size.ts';
-import { useFrame } from '../session/live.ts';
+import { useFrame, useSession } from '../session/live.ts';
 import { between, easing } from './glide.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 
@@ -20,6 +20,7 @@ interface Journey {
 
 export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
   const calm = useReducedMotion();
+  const session = useSession();
   const [shown, setShown] = useState(target);
   const journey = useRef<Journey | null>(null);
   const last = useRef(shown);
@@ -29,7 +30,7 @@ export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
   useEffect(() => {
     const from = last.current;
     if (from === target) return;
-    if (calm || !comparable(from, target)) {
+    if (calm || session.rushes() || !comparable(from, target)) {
       journey.current = null;
       setShown(target);
       return;
@@ -38,7 +39,7 @@ export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
       from.columns.length === target.columns.length && from.rows.length === target.rows.length;
     const lasts = same && from.tears.length === target.tears.length ? WIDTHS_MS : STRUCTURE_MS;
     journey.current = { from, to: target, began: performance.now(), lasts };
-  }, [target, calm]);
+  }, [target, calm, session]);
   useFrame((_, wallMs) => {
     const { current } = journey;
     if (current === null) return;

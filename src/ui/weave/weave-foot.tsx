@@ -1,6 +1,6 @@
 // Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
 
-import { flightsOf, raftFlightCount } from '../../projections/flights.ts';
+import { raftFlightCount } from '../../projections/flights.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
 import type { World } from '../../projections/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
@@ -60,7 +60,7 @@ function Sides() {
 }
 
 const hasHeartbeats = (world: World): boolean =>
-  flightsOf(world).some(({ kind }) => isHeartbeat(kind));
+  world.flights.some(({ kind }) => isHeartbeat(kind));
 
 /** What the picture leaves out, said. */
 function Caption({ layout }: FootProps) {
