@@ -51,6 +51,11 @@ export function luck(chance: Chance, perMillion: number): boolean {
   return below(chance, 1_000_000) < perMillion;
 }
 
+/** Draws so many words, for nothing. */
+export function skip(chance: Chance, words: number): void {
+  for (let i = 0; i < words; i++) nextWord(chance);
+}
+
 /** One of a list that is not empty. */
 export function pick<T>(chance: Chance, list: readonly T[]): T {
   return list[below(chance, list.length)] as T;

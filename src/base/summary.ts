@@ -37,17 +37,21 @@ export const ofText = (value: string): Summary => {
   return mix(TEXT, sum);
 };
 
-/** Beyond so many, a name is read each time. */
-const NAMES_KEPT = 4096;
-const names = new Map<string, Summary>();
+/** Names that were read lately, each in a slot that two of its letters choose. That is faster than a Map. */
+const SLOTS = 2048;
+const names = Array.from({ length: SLOTS }, () => '');
+const sums = new Int32Array(SLOTS).fill(ofText(''));
 
 /** Like `ofText`, for the few texts that come again and again. */
 export const ofName = (name: string): Summary => {
-  const known = names.get(name);
-  if (known !== undefined) return known;
-  const sum = ofText(name);
-  if (names.size < NAMES_KEPT) names.set(name, sum);
-  return sum;
+  const { length } = name;
+  const slot =
+    (length * 613 + name.charCodeAt(length >> 1) * 37 + name.charCodeAt(length - 1)) & (SLOTS - 1);
+  if (names[slot] !== name) {
+    names[slot] = name;
+    sums[slot] = ofText(name);
+  }
+  return sums[slot] as Summary;
 };
 
 export const ofList = <T>(

@@ -1,5 +1,5 @@
-// Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: several times as
-// fast as JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here.
+// Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: much
+// faster than JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here.
 
 import { interned } from '../base/remember.ts';
 import type { RecordId } from '../sim/record-id.ts';
@@ -12,9 +12,14 @@ import { Packer, Unpacker, type Packed } from './packing.ts';
 /** How the events of one type travel. */
 interface Form<Event extends LoomEvent> {
   /** False: this one has more to say, and travels as JSON. */
-  fits?(event: Event, record: JournalRecord): boolean;
-  pack(out: Packer, event: Event): void;
-  unpack(from: Unpacker, type: Event['type'], node: NodeId, cause: RecordId | null): Event;
+  readonly fits?: (event: Event, record: JournalRecord) => boolean;
+  readonly pack: (out: Packer, event: Event) => void;
+  readonly unpack: (
+    from: Unpacker,
+    type: Event['type'],
+    node: NodeId,
+    cause: RecordId | null,
+  ) => Event;
 }
 
 /** How many fields a Raft message and its envelope have without the optional ones. */

@@ -88,9 +88,11 @@ export function submit(
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
   if (disk.fault.type === 'stuck') dueAt = NEVER;
   else if (write.sync) {
-    const busyUntil = queue.findLast((pending) => pending.write.sync)?.dueAt ?? 0;
-    dueAt = Math.max(dueAt, busyUntil);
-    for (const pending of queue) if (pending.dueAt > dueAt) pending.dueAt = dueAt;
+    // It waits for the last synced write, and takes the unsynced ones with it.
+    let last = queue.length - 1;
+    while (last >= 0 && !queue[last]!.write.sync) last--;
+    if (last >= 0) dueAt = Math.max(dueAt, queue[last]!.dueAt);
+    for (let i = 0; i < queue.length; i++) queue[i]!.dueAt = Math.min(queue[i]!.dueAt, dueAt);
   } else if (previous !== undefined) {
     dueAt = Math.max(dueAt, previous.dueAt);
   }

@@ -1,5 +1,6 @@
+import { onceForEntry } from '../tikv/raft/entry.ts';
 import { expect, test } from 'vitest';
-import { ofPlain } from '../base/summary.ts';
+import { ofName, ofPlain, ofText } from '../base/summary.ts';
 import { recorded } from '../testing/lab-of.ts';
 import { ofEvent, ofId } from './event-summary.ts';
 
@@ -33,4 +34,11 @@ test('fields added up by name give what a walk over all fields gives', async () 
     ({ id, event }) => ofEvent(event) !== ofPlain(event, 'event') || ofId(id) !== ofPlain(id, 'id'),
   );
   expect(differs).toBeUndefined();
+});
+
+test('a remembered summary is never that of another name or entry', () => {
+  for (const name of ['term', 'form', '', 'term', 'form']) expect(ofName(name)).toBe(ofText(name));
+  const entry = { entryType: 'EntryNormal', term: 6, index: 9, data: 'a' } as const;
+  const dataOf = onceForEntry(({ data }) => data);
+  expect([entry, { ...entry, data: 'b' }, entry].map(dataOf)).toEqual(['a', 'b', 'a']);
 });

@@ -13,7 +13,7 @@ import {
   ofText,
   type Summary,
 } from '../base/summary.ts';
-import type { Entry } from '../tikv/raft/entry.ts';
+import { onceForEntry } from '../tikv/raft/entry.ts';
 import type { Message } from '../tikv/raft/message.ts';
 import type { EntryContent } from '../tikv/raftstore/event.ts';
 import type { RaftMessage } from '../tikv/raftstore/message.ts';
@@ -53,10 +53,11 @@ const ofPeer = ({ id, storeId, role }: Peer): Summary =>
 
 const place = (index: number, term: number): number => int(N.index, index) + int(N.term, term);
 
-const ofEntry = (e: Entry): Summary =>
+const ofEntry = onceForEntry((e) =>
   e.context === undefined
     ? ofFields(place(e.index, e.term) + word(N.entryType, e.entryType) + text(N.data, e.data))
-    : ofPlain(e, 'entries');
+    : ofPlain(e, 'entries'),
+);
 
 const ofAppended = (e: Of<'raft/appended'>['entries'][number]): Summary =>
   ofFields(place(e.index, e.term) + int(N.digest, e.digest));
@@ -94,64 +95,130 @@ const ofEnvelope = (m: RaftMessage): Summary => {
   );
 };
 
-/** The sum of all fields but `type`. */
-const FIELDS: { readonly [Type in LoomEvent['type']]?: (event: Of<Type>) => number } = {
-  'network/sent': ({ from, to, message: m, arrivesAt, lostAt }) =>
-    text(N.from, from) +
-    text(N.to, to) +
-    mix(N.message, m.type === 'raft' ? ofEnvelope(m) : ofPlain(m, 'message')) +
-    time(N.arrivesAt, arrivesAt) +
-    time(N.lostAt, lostAt),
-  'network/delivered': (e) => mix(N.sent, ofId(e.sent)) + text(N.to, e.to),
-  'disk/write-started': (e) =>
-    text(N.queue, e.queue) +
-    int(N.write, e.write) +
-    int(N.ops, e.ops) +
-    int(N.durableAt, e.durableAt),
-  'disk/durable': (e) => text(N.queue, e.queue) + int(N.write, e.write),
-  'raft/timeout-set': (e) =>
-    int(N.region, e.region) +
-    int(N.randomizedElectionTimeout, e.randomizedElectionTimeout) +
-    int(N.electionElapsed, e.electionElapsed),
-  'raft/progress-changed': (e) =>
-    int(N.region, e.region) +
-    int(N.peer, e.peer) +
-    int(N.matched, e.matched) +
-    int(N.nextIdx, e.nextIdx) +
-    word(N.state, e.state) +
-    mix(N.paused, ofBoolean(e.paused)) +
-    int(N.inflight, e.inflight) +
-    int(N.pendingSnapshot, e.pendingSnapshot) +
-    mix(N.recentActive, ofBoolean(e.recentActive)),
-  'raft/appended': (e) =>
-    int(N.region, e.region) +
-    int(N.from, e.from) +
-    mix(N.entries, ofList(e.entries, ofAppended, 'entries')),
-  'raft/persisted': (e) => int(N.region, e.region) + place(e.index, e.term),
-  'raft/committed': (e) =>
-    int(N.region, e.region) +
-    place(e.index, e.term) +
-    word(N.by, e.by) +
-    mix(N.verdicts, ofPlain(e.verdicts, 'verdicts')),
-  'raftstore/entries-taken': (e) =>
-    int(N.region, e.region) + mix(N.entries, ofList(e.entries, ofTaken, 'entries')),
-  'raftstore/persisted': (e) => int(N.region, e.region) + place(e.index, e.term),
-  'raftstore/applied': (e) =>
-    int(N.region, e.region) +
-    place(e.index, e.term) +
-    int(N.digest, e.digest) +
-    int(N.state, e.state) +
-    (e.refused === undefined ? 0 : mix(N.refused, ofBoolean(e.refused))),
-};
+const SENT = word(N.type, 'network/sent');
+const ofSent = ({ from, to, message: m, arrivesAt, lostAt }: Of<'network/sent'>): Summary =>
+  ofFields(
+    SENT +
+      text(N.from, from) +
+      text(N.to, to) +
+      mix(N.message, m.type === 'raft' ? ofEnvelope(m) : ofPlain(m, 'message')) +
+      time(N.arrivesAt, arrivesAt) +
+      time(N.lostAt, lostAt),
+  );
 
-const FREQUENT = new Map(
-  Object.entries(FIELDS).map(([type, fields]) => [
-    type,
-    { type: word(N.type, type), fields: fields as (event: LoomEvent) => number },
-  ]),
-);
+const DELIVERED = word(N.type, 'network/delivered');
+const ofDelivered = (e: Of<'network/delivered'>): Summary =>
+  ofFields(DELIVERED + mix(N.sent, ofId(e.sent)) + text(N.to, e.to));
+
+const TIMEOUT_SET = word(N.type, 'raft/timeout-set');
+const ofTimeoutSet = (e: Of<'raft/timeout-set'>): Summary =>
+  ofFields(
+    TIMEOUT_SET +
+      int(N.region, e.region) +
+      int(N.randomizedElectionTimeout, e.randomizedElectionTimeout) +
+      int(N.electionElapsed, e.electionElapsed),
+  );
+
+const PROGRESS = word(N.type, 'raft/progress-changed');
+const ofProgress = (e: Of<'raft/progress-changed'>): Summary =>
+  ofFields(
+    PROGRESS +
+      int(N.region, e.region) +
+      int(N.peer, e.peer) +
+      int(N.matched, e.matched) +
+      int(N.nextIdx, e.nextIdx) +
+      word(N.state, e.state) +
+      mix(N.paused, ofBoolean(e.paused)) +
+      int(N.inflight, e.inflight) +
+      int(N.pendingSnapshot, e.pendingSnapshot) +
+      mix(N.recentActive, ofBoolean(e.recentActive)),
+  );
+
+const WRITE_STARTED = word(N.type, 'disk/write-started');
+const ofWriteStarted = (e: Of<'disk/write-started'>): Summary =>
+  ofFields(
+    WRITE_STARTED +
+      text(N.queue, e.queue) +
+      int(N.write, e.write) +
+      int(N.ops, e.ops) +
+      int(N.durableAt, e.durableAt),
+  );
+
+const DURABLE = word(N.type, 'disk/durable');
+const ofDurable = (e: Of<'disk/durable'>): Summary =>
+  ofFields(DURABLE + text(N.queue, e.queue) + int(N.write, e.write));
+
+const APPEND = word(N.type, 'raft/appended');
+const ofAppend = (e: Of<'raft/appended'>): Summary =>
+  ofFields(
+    APPEND +
+      int(N.region, e.region) +
+      int(N.from, e.from) +
+      mix(N.entries, ofList(e.entries, ofAppended, 'entries')),
+  );
+
+const PERSISTED = word(N.type, 'raft/persisted');
+const ofPersisted = (e: Of<'raft/persisted'>): Summary =>
+  ofFields(PERSISTED + int(N.region, e.region) + place(e.index, e.term));
+
+const COMMITTED = word(N.type, 'raft/committed');
+const ofCommitted = (e: Of<'raft/committed'>): Summary =>
+  ofFields(
+    COMMITTED +
+      int(N.region, e.region) +
+      place(e.index, e.term) +
+      word(N.by, e.by) +
+      mix(N.verdicts, ofPlain(e.verdicts, 'verdicts')),
+  );
+
+const ENTRIES_TAKEN = word(N.type, 'raftstore/entries-taken');
+const ofEntriesTaken = (e: Of<'raftstore/entries-taken'>): Summary =>
+  ofFields(
+    ENTRIES_TAKEN + int(N.region, e.region) + mix(N.entries, ofList(e.entries, ofTaken, 'entries')),
+  );
+
+const STORED = word(N.type, 'raftstore/persisted');
+const ofStored = (e: Of<'raftstore/persisted'>): Summary =>
+  ofFields(STORED + int(N.region, e.region) + place(e.index, e.term));
+
+const APPLIED = word(N.type, 'raftstore/applied');
+const ofApplied = (e: Of<'raftstore/applied'>): Summary =>
+  ofFields(
+    APPLIED +
+      int(N.region, e.region) +
+      place(e.index, e.term) +
+      int(N.digest, e.digest) +
+      int(N.state, e.state) +
+      (e.refused === undefined ? 0 : mix(N.refused, ofBoolean(e.refused))),
+  );
 
 export const ofEvent = (event: LoomEvent): Summary => {
-  const known = FREQUENT.get(event.type);
-  return known === undefined ? ofPlain(event, 'event') : ofFields(known.type + known.fields(event));
+  switch (event.type) {
+    case 'network/sent':
+      return ofSent(event);
+    case 'network/delivered':
+      return ofDelivered(event);
+    case 'raft/timeout-set':
+      return ofTimeoutSet(event);
+    case 'raft/progress-changed':
+      return ofProgress(event);
+    case 'disk/write-started':
+      return ofWriteStarted(event);
+    case 'disk/durable':
+      return ofDurable(event);
+    case 'raft/appended':
+      return ofAppend(event);
+    case 'raft/persisted':
+      return ofPersisted(event);
+    case 'raft/committed':
+      return ofCommitted(event);
+    case 'raftstore/entries-taken':
+      return ofEntriesTaken(event);
+    case 'raftstore/persisted':
+      return ofStored(event);
+    case 'raftstore/applied':
+      return ofApplied(event);
+    default:
+      return ofPlain(event, 'event');
+  }
 };

@@ -96,6 +96,11 @@ class Table {
 export class MemoryDisk implements DiskBackend {
   readonly #stores = new Map(DISK_STORES.map((store) => [store, new Table()]));
 
+  /** Every entry is written to these three, so they are kept at hand. */
+  readonly #log = this.#stores.get('raft_log')!;
+  readonly #raftState = this.#stores.get('raft_state')!;
+  readonly #applyState = this.#stores.get('apply_state')!;
+
   constructor(image: DiskImage = {}) {
     for (const [store, table] of this.#stores)
       for (const [key, value] of image[store] ?? []) table.put(key, clonePlain(value));
@@ -110,10 +115,17 @@ export class MemoryDisk implements DiskBackend {
     return image;
   }
 
+  #table(store: DiskStore): Table {
+    if (store === 'raft_state') return this.#raftState;
+    if (store === 'raft_log') return this.#log;
+    return store === 'apply_state' ? this.#applyState : this.#stores.get(store)!;
+  }
+
   /** Values are kept as they are: a node never changes what it has handed out. (rule 18) */
   commit(ops: readonly DiskOp[]): void {
-    for (const op of ops) {
-      const table = this.#stores.get(op.store) as Table;
+    for (let i = 0; i < ops.length; i++) {
+      const op = ops[i]!;
+      const table = this.#table(op.store);
       if (op.type === 'put') table.put(op.key, op.value);
       else if (op.type === 'delete') table.delete(op.key);
       else table.deleteRange(op.from, op.to);

@@ -25,11 +25,14 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   const from = node.id;
   let n = step.firstRecord;
   const { journal } = sim;
-  const { cause, durable } = step;
+  const { cause, durable, events, started, messages } = step;
   if (durable !== null) journal.append(at, { node: from, n: n++ }, cause, durable);
-  for (const event of step.events) journal.append(at, { node: from, n: n++ }, cause, event);
-  for (const event of step.started) journal.append(at, { node: from, n: n++ }, cause, event);
-  for (const { to, message } of step.messages) {
+  for (let i = 0; i < events.length; i++)
+    journal.append(at, { node: from, n: n++ }, cause, events[i]!);
+  for (let i = 0; i < started.length; i++)
+    journal.append(at, { node: from, n: n++ }, cause, started[i]!);
+  for (let i = 0; i < messages.length; i++) {
+    const { to, message } = messages[i]!;
     const sent: RecordId = { node: from, n: n++ };
     const { incarnation } = node;
     const fate = sim.network.send({ from, to, at, message, sent, incarnation });

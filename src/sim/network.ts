@@ -2,7 +2,7 @@
 // is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
 
 import { assert } from '../base/assert.ts';
-import { between, luck, newChance, type Chance } from '../base/chance.ts';
+import { between, luck, newChance, skip, type Chance } from '../base/chance.ts';
 import { Heap } from '../base/heap.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
@@ -153,6 +153,19 @@ export class Network {
     const link = receiver.links.get(from) ?? this.#link(from, to);
     const { chance } = link;
     const latency = between(chance, link.latency - link.jitter, link.latency + link.jitter);
+    const faults = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion;
+    if (link.cut || faults > 0 || this.holds.length > 0)
+      return this.#sendAtRisk(sending, link, latency);
+    skip(chance, 5);
+    const arrivesAt = (link.lastArrival = Math.max(at + latency, link.lastArrival));
+    this.#add(flightOf(sending, nextKeyOf(receiver, arrivesAt), null));
+    return { arrivesAt, lostAt: null, twinArrivesAt: null, held: false };
+  }
+
+  #sendAtRisk(sending: Sending, link: Link, latency: Micros): Fate {
+    const { at } = sending;
+    const { chance } = link;
+    const receiver = this.#receiver(sending.to);
     const unlucky = luck(chance, link.lossPerMillion);
     const share = between(chance, 30, 70);
     const doubled = luck(chance, link.duplicatePerMillion);

@@ -76,6 +76,8 @@ export class NodeLoop {
   #steps: readonly StepResult[] = NONE;
   #last: InputKey | null = null;
   #end: RunResult['end'] = null;
+  /** No timer and no disk completion is due before this instant. */
+  #ownAt: Micros = 0;
 
   constructor(boot: Boot, backend: DiskBackend, options: LoopOptions = {}) {
     this.#boot = boot;
@@ -139,6 +141,7 @@ export class NodeLoop {
   }
 
   #runBetweenWindows(request: Exclude<RunRequest, WindowRequest>): RunResult | Promise<RunResult> {
+    this.#ownAt = 0;
     switch (request.type) {
       case 'boot':
         return this.#runBoot(request.cause);
@@ -184,24 +187,33 @@ export class NodeLoop {
   }
 
   #runWindow({ from, until, arrivals }: WindowRequest): RunResult | Promise<RunResult> {
-    let own = this.#ownKey();
-    for (let next = 0; this.#end === null; own = this.#ownKey()) {
-      const arrival = next < arrivals.length ? arrivals[next] : undefined;
-      const arrives = arrival !== undefined && (own === null || !isBefore(own, arrival.key));
-      const key = arrives ? arrival.key : own;
-      if (key === null || !isBefore(key, until)) break;
-      if (arrives) {
-        next += 1;
-        this.#arrive(key, arrival);
-      } else if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.pop() as Timer);
-      else this.#complete(key, nextCompletion(this.#state.disk) as PendingWrite);
+    for (let i = 0; i < arrivals.length; i++) {
+      const arrival = arrivals[i] as Arrival;
+      const { key } = arrival;
+      if (!isBefore(key, until)) break;
+      if (this.#ownAt <= key[0]) this.#runOwn(key);
+      if (this.#end === null) this.#arrive(key, arrival);
     }
-    const result = this.#result(own);
+    const result = this.#result(this.#runOwn(until));
     const ops = this.#ops;
     if (ops.length === 0) return result;
     this.#ops = NONE;
     const committed = this.#backend.commit(ops, { from, to: until });
     return committed === undefined ? result : after(committed, result);
+  }
+
+  /** Runs the timers and disk completions before `until`, and answers with the key of the next one. */
+  #runOwn(until: InputKey): InputKey | null {
+    while (this.#end === null) {
+      const key = this.#ownKey();
+      if (key === null || !isBefore(key, until)) {
+        this.#ownAt = key?.[0] ?? 0;
+        return key;
+      }
+      if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.pop() as Timer);
+      else this.#complete(key, nextCompletion(this.#state.disk) as PendingWrite);
+    }
+    return null;
   }
 
   /** The first disk completion or the first timer, whichever comes first. A paused node's timers wait. */
@@ -215,7 +227,8 @@ export class NodeLoop {
   }
 
   #complete(key: InputKey, pending: PendingWrite): void {
-    for (const op of complete(this.#state.disk, pending)) this.#ops = pushed(this.#ops, op);
+    const ops = complete(this.#state.disk, pending);
+    for (let i = 0; i < ops.length; i++) this.#ops = pushed(this.#ops, ops[i]!);
     this.#last = key;
     if (pending.flushed || !pending.write.awaited) return;
     if (this.#state.paused) this.#state.finished.push(pending);
@@ -285,10 +298,16 @@ export class NodeLoop {
       const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
       for (let i = 0; i < writes.length; i++) {
         const pending = submit(this.#state.disk, writes[i] as DiskWrite, key[0], told);
+        this.#ownAt = Math.min(this.#ownAt, pending.dueAt);
         if (pending.write.sync) started = pushed(started, startOf(pending));
       }
       for (let i = 0; i < timers.length; i++)
-        this.#setTimer(key[0], timers[i] as TimerRequest, told);
+        this.#setTimer(
+          key[0],
+          timers[i] as TimerRequest,
+          told,
+          i === 0 && input.type === 'timer' ? input.name : '',
+        );
     }
     if (records + started.length === 0) return;
     this.#state.nextRecord += records + started.length;
@@ -306,9 +325,10 @@ export class NodeLoop {
     this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug: null };
   }
 
-  #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null): void {
+  /** `fired`: a timer that is known not to be set. Most timers only set themselves again. */
+  #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null, fired: string): void {
     const { timers, clock } = this.#state;
-    let old = timers.length - 1;
+    let old = name === fired ? -1 : timers.length - 1;
     while (old >= 0 && (timers[old] as Timer).name !== name) old--;
     if (old === timers.length - 1) timers.pop();
     else if (old >= 0) timers.splice(old, 1);
@@ -320,6 +340,7 @@ export class NodeLoop {
       n: this.#state.timersSet++,
       cause,
     };
+    this.#ownAt = Math.min(this.#ownAt, timer.due);
     let place = timers.push(timer) - 1;
     for (; place > 0 && (timers[place - 1] as Timer).due <= timer.due; place--)
       timers[place] = timers[place - 1] as Timer;
@@ -359,9 +380,11 @@ const isSynced = ({ sync }: DiskWrite): boolean => sync;
 const after = <T>(done: Promise<void>, value: T): Promise<T> => done.then(() => value);
 
 function checkTimers({ timers }: NodeOutput, now: Micros): void {
-  for (const { name, at } of timers)
+  for (let i = 0; i < timers.length; i++) {
+    const { name, at } = timers[i]!;
     if (at !== null && at <= now)
       throw new Error(`timer ${name} is set to a moment that has passed`);
+  }
 }
 
 const startOf = ({ write: { queue, n, ops }, dueAt }: PendingWrite): SimEvent => ({

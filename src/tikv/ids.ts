@@ -1,5 +1,7 @@
 // Who is who. Ids are what TiKV's are: numbers given out by PD, unique in the cluster and never used twice.
 
+import { remembering } from '../base/remember.ts';
+
 /** `s1` (a store), `pd1` (the placement driver), `c1` (a client). The address of a node on the network. */
 export type NodeId = string;
 export type NodeKind = 'store' | 'pd' | 'client';
@@ -17,22 +19,28 @@ const PREFIX: readonly [string, NodeKind][] = [
 ];
 
 /** Kind and number of a node; null where the text names none. */
-export function parseNodeId(text: string): { kind: NodeKind; number: number } | null {
-  for (const [prefix, kind] of PREFIX) {
-    if (!text.startsWith(prefix)) continue;
-    const digits = text.slice(prefix.length);
-    if (/^[1-9][0-9]{0,3}$/.test(digits)) return { kind, number: Number(digits) };
-  }
-  return null;
-}
+export const parseNodeId = remembering(
+  (text): { readonly kind: NodeKind; readonly number: number } | null => {
+    for (const [prefix, kind] of PREFIX) {
+      if (!text.startsWith(prefix)) continue;
+      const digits = text.slice(prefix.length);
+      if (/^[1-9][0-9]{0,3}$/.test(digits)) return { kind, number: Number(digits) };
+    }
+    return null;
+  },
+);
 
 const KIND_RANK: Record<NodeKind, number> = { store: 0, pd: 1, client: 2 };
 
 /** Every input asks for a rank. Only names of nodes are kept: 9,999 of each kind at most. */
 const ranks = new Map<NodeId, number>();
 
+const ZERO = '0'.charCodeAt(0);
+
 /** The order of nodes: stores, then PD, then clients, each by number (s2 before s10). */
 export function nodeRank(node: NodeId): number {
+  const digit = node.charCodeAt(1) - ZERO;
+  if (digit >= 1 && digit <= 9 && node === FIRST_STORES[digit]) return digit;
   const known = ranks.get(node);
   if (known !== undefined) return known;
   const parsed = parseNodeId(node);

@@ -44,7 +44,7 @@ export class Outbox<M, E> implements Sink<M, E> {
   /** The list belongs to the outbox from then on. */
   emitAll(events: readonly E[]): void {
     if (this.#output.events.length === 0) this.#output.events = events;
-    else for (const event of events) this.emit(event);
+    else for (let i = 0; i < events.length; i++) this.emit(events[i]!);
   }
 
   send(to: NodeId, message: M): void {

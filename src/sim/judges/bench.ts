@@ -156,7 +156,8 @@ export class Bench {
       if (isUnjudged(type)) continue;
       const judges = this.#judgesOf(type, record);
       if (judges !== undefined) {
-        for (const judge of judges) {
+        for (let i = 0; i < judges.length; i++) {
+          const judge = judges[i]!;
           if (this.#violations.size > 0 && this.#violations.has(judge)) continue;
           const finding = judge.find(record, this.#past);
           if (finding === null) continue;

@@ -59,6 +59,8 @@ export class RegionPast {
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
+  /** The place of the peer that was asked for last. */
+  private asked = 0;
 
   constructor(id: RegionId, base: number) {
     this.id = id;
@@ -67,9 +69,15 @@ export class RegionPast {
   }
 
   peerOn(node: NodeId): PeerPast | undefined {
+    const { peers, asked } = this;
+    if (asked < peers.length && peers[asked]!.node === node) return peers[asked];
+    return this.search(node);
+  }
+
+  private search(node: NodeId): PeerPast | undefined {
     const { peers } = this;
     for (let i = 0; i < peers.length; i++)
-      if ((peers[i] as PeerPast).node === node) return peers[i];
+      if (peers[i]!.node === node) return peers[(this.asked = i)];
     return undefined;
   }
 

@@ -50,7 +50,8 @@ export const logMatching = (): Judge =>
       if (region === undefined) return null;
       const entries = started ? event.log : event.entries;
       let previous = started ? undefined : region.peerOn(id.node)?.log.at(event.from - 1)?.term;
-      for (const { index, term, digest } of entries) {
+      for (let i = 0; i < entries.length; i++) {
+        const { index, term, digest } = entries[i]!;
         const found = mismatch(region, id.node, { index, term, digest, previous });
         if (found !== null) return found;
         previous = term;
@@ -61,7 +62,8 @@ export const logMatching = (): Judge =>
 
 function mismatch(region: RegionPast, node: string, mine: Link): Finding | null {
   const { index, term, previous } = mine;
-  for (const other of region.peers) {
+  for (let i = 0; i < region.peers.length; i++) {
+    const other = region.peers[i]!;
     if (other.node === node) continue;
     const theirs = other.log.at(index);
     if (theirs?.term !== term) continue;

@@ -144,7 +144,10 @@ export class PeerPast {
   }
 
   append(entries: Entries, by: RecordId): void {
-    for (const { index, term, digest } of entries) this.log.put(index, { index, term, digest, by });
+    for (let i = 0; i < entries.length; i++) {
+      const { index, term, digest } = entries[i]!;
+      this.log.put(index, { index, term, digest, by });
+    }
   }
 
   /** A Ready hands entries to the disk. */

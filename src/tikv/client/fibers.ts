@@ -57,7 +57,7 @@ export class Fibers {
 
   feed(id: number, answer: Answer): void {
     const fiber = this.#fibers.get(id);
-    assert(fiber !== undefined, `part ${id} of the operation is at work`);
+    assert(fiber !== undefined, 'the part that gets an answer is at work');
     this.#go(fiber, () => fiber.body.next(answer));
   }
 

@@ -57,12 +57,14 @@ export class KvEngine implements KvSnapshot {
 
   /** All of the batch, in order. */
   write(batch: WriteBatch): void {
-    for (const op of batch) {
-      const map = this.#maps[op.cf];
-      if (op.type === 'put') map.set(op.key, op.value);
-      else if (op.type === 'delete') map.delete(op.key);
-      else map.deleteRange(op.from, op.to);
-    }
+    for (const op of batch) this.change(op);
+  }
+
+  change(op: KvOp): void {
+    const map = this.#maps[op.cf];
+    if (op.type === 'put') map.set(op.key, op.value);
+    else if (op.type === 'delete') map.delete(op.key);
+    else map.deleteRange(op.from, op.to);
   }
 
   /** A view of this moment, in O(1). */

@@ -1,6 +1,7 @@
 // What a write batch means, told as events. The batch has all facts, so every replica can report them.
 // Invariant: one event for each operation on a transactional key, in the batch's order; raw keys are passed over.
 
+import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { bytesOn, type DiskImage } from '../disk.ts';
 import { CFS, type KvOp, type WriteBatch } from '../kv/engine.ts';
@@ -11,14 +12,11 @@ import { decodeLock } from './lock.ts';
 import { plainTs } from './timestamp.ts';
 import { decodeWrite, isProtected } from './write.ts';
 
-export function eventsOfBatch(batch: WriteBatch): MvccEvent[] {
-  const events: MvccEvent[] = [];
-  for (const op of batch) {
-    if (op.type === 'delete-range' || op.key < TXN_RANGE.from || op.key >= TXN_RANGE.to) continue;
-    events.push(eventOf(op));
-  }
-  return events;
-}
+const isOfTxn = (op: KvOp): op is Exclude<KvOp, { type: 'delete-range' }> =>
+  op.type !== 'delete-range' && op.key >= TXN_RANGE.from && op.key < TXN_RANGE.to;
+
+export const eventsOfBatch = (batch: WriteBatch): readonly MvccEvent[] =>
+  batch.some(isOfTxn) ? batch.filter(isOfTxn).map(eventOf) : NONE;
 
 /** What a disk holds, as the events that wrote it; a record that cannot be read is left to its reader. */
 export function eventsOfDisk(disk: DiskImage): MvccEvent[] {

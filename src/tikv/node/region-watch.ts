@@ -52,9 +52,16 @@ export class RegionWatch {
     store: Store,
   ): void {
     if (this.#watched.size === 0) return;
-    for (const { message } of messages) if (message.type !== 'raft') this.#countAnswer(message);
-    for (const { queue, ops } of writes)
-      if (queue === 'kv') for (const op of ops) if (isData(op)) this.#countWrite(op, store);
+    for (let i = 0; i < messages.length; i++) {
+      const { message } = messages[i]!;
+      if (message.type !== 'raft') this.#countAnswer(message);
+    }
+    for (let i = 0; i < writes.length; i++)
+      if (writes[i]!.queue === 'kv') this.#countWrites(writes[i]!.ops, store);
+  }
+
+  #countWrites(ops: readonly DiskOp[], store: Store): void {
+    for (const op of ops) if (isData(op)) this.#countWrite(op, store);
   }
 
   #countWrite(op: DataOp, store: Store): void {

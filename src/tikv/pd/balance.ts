@@ -33,6 +33,9 @@ export function balanceLeader(view: ClusterView): Proposal | null {
 }
 
 function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Proposal | null {
+  // In an even cluster, which is the usual one, nobody has to be looked at more closely.
+  const most = view.leaderScore(from) - LEADER_TOLERANCE;
+  if (known.region.peers.every(({ storeId }) => view.leaderScore(storeId) >= most)) return null;
   const [to] = leaderTargets(view, known, from);
   if (to === undefined) return null;
   const [fromCount, toCount] = [view.leaderScore(from), view.leaderScore(to)];
@@ -130,10 +133,9 @@ export function targetOf(
   source: KnownStore,
   score: (store: StoreId) => number = (store) => view.regionScore(store),
 ): KnownStore | null {
-  const held = new Set(known.region.peers.map(({ storeId }) => storeId));
   const [target] = view.stores
     .all()
-    .filter((store) => !held.has(store.id) && takesPeers(view, store))
+    .filter((store) => peerOn(known.region, store.id) === undefined && takesPeers(view, store))
     .filter((store) => view.mayReplace(known, source.id, store))
     .toSorted((a, b) => score(a.id) - score(b.id) || a.id - b.id);
   return target ?? null;

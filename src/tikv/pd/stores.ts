@@ -1,6 +1,8 @@
 // What PD knows of stores: where they stand, what they say of their load, and whether they are up, disconnected after a
 // while of silence, down after a long one, or on their way out. (PD: pkg/core/store.go)
 
+import { newList } from '../../base/lists.ts';
+import { countWhile } from '../../base/sorted.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
@@ -54,29 +56,32 @@ export function storeFromRow(row: Plain, now: Micros): KnownStore {
 }
 
 export class StoreList {
-  readonly #stores: Map<StoreId, KnownStore>;
+  /** By number. */
+  readonly #stores = newList<KnownStore>();
   readonly #patience: () => Patience;
 
   constructor(patience: () => Patience, stores: readonly KnownStore[]) {
     this.#patience = patience;
-    this.#stores = new Map(stores.map((store) => [store.id, store]));
+    for (const store of stores) this.set(store);
   }
 
   get(id: StoreId): KnownStore | undefined {
-    return this.#stores.get(id);
+    return this.#stores.find((store) => store.id === id);
   }
 
   set(store: KnownStore): void {
-    this.#stores.set(store.id, store);
+    const place = countWhile(this.#stores, ({ id }) => id < store.id);
+    if (this.#stores[place]?.id === store.id) this.#stores[place] = store;
+    else this.#stores.splice(place, 0, store);
   }
 
   /** Notes a store, or that it was heard of; returns it where its state is another one now. */
   heard(id: StoreId, now: Micros, stats: StoreStats | null): KnownStore | null {
-    const known = this.#stores.get(id);
+    const known = this.get(id);
     const state = known === undefined || isMember(known) ? 'Up' : known.state;
     const labels = known?.labels ?? [];
     const store = { id, heardAt: now, state, stats: stats ?? known?.stats ?? null, labels };
-    this.#stores.set(id, store);
+    this.set(store);
     return known?.state === state ? null : store;
   }
 
@@ -84,23 +89,29 @@ export class StoreList {
   judge(now: Micros): KnownStore[] {
     const changed: KnownStore[] = [];
     const { disconnect, down } = this.#patience();
-    for (const store of this.#stores.values()) {
+    for (const store of this.#stores) {
       if (!isMember(store)) continue;
       const silent = now - store.heardAt;
       const state = silent >= down ? 'Down' : silent >= disconnect ? 'Disconnected' : store.state;
       if (state === store.state) continue;
-      const next = { ...store, state };
-      this.#stores.set(store.id, next);
+      const next = {
+        id: store.id,
+        heardAt: store.heardAt,
+        state,
+        stats: store.stats,
+        labels: store.labels,
+      };
+      this.set(next);
       changed.push(next);
     }
-    return changed.length < 2 ? changed : changed.toSorted((a, b) => a.id - b.id);
+    return changed;
   }
 
   /** When the clock has to be looked at next; null: there is nothing to wait for. */
   nextJudgement(now: Micros): Micros | null {
     let next: Micros | null = null;
     const { disconnect, down } = this.#patience();
-    for (const store of this.#stores.values())
+    for (const store of this.#stores)
       for (const patience of isMember(store) ? [disconnect, down] : []) {
         const at = store.heardAt + patience;
         if (at > now && (next === null || at < next)) next = at;
@@ -120,6 +131,6 @@ export class StoreList {
 
   /** By number. */
   all(): KnownStore[] {
-    return [...this.#stores.values()].toSorted((a, b) => a.id - b.id);
+    return this.#stores.slice();
   }
 }

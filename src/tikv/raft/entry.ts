@@ -3,7 +3,6 @@
 
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { remembering } from '../../base/remember.ts';
 
 export type EntryType = 'EntryNormal' | 'EntryConfChange' | 'EntryConfChangeV2';
 
@@ -74,12 +73,25 @@ export function payloadSize(entries: readonly Entry[]): number {
   return size;
 }
 
-/** 32 bits that tell two contents apart; judges compare them in place of the data. */
-export const entryDigest = ({ entryType, data }: Entry): number =>
-  entryType === 'EntryNormal' ? normalDigest(data) : digestFrom(0x050c5d1f, data);
+const SLOTS = 256;
 
-/** Every replica asks three times for each entry. */
-const normalDigest = remembering((data) => digestFrom(0x811c9dc5, data));
+/** Every replica asks several times about each new entry, so the latest answers are kept. Callers share them. */
+export function onceForEntry<T>(work: (entry: Entry) => T): (entry: Entry) => T {
+  const slots = Array.from({ length: SLOTS }, (): { entry: Entry; answer: T } | null => null);
+  return (entry) => {
+    const slot = entry.index % SLOTS;
+    const known = slots[slot];
+    if (known?.entry === entry) return known.answer;
+    const answer = work(entry);
+    slots[slot] = { entry, answer };
+    return answer;
+  };
+}
+
+/** 32 bits that tell two contents apart; judges compare them in place of the data. */
+export const entryDigest = onceForEntry(({ entryType, data }) =>
+  digestFrom(entryType === 'EntryNormal' ? 0x811c9dc5 : 0x050c5d1f, data),
+);
 
 function digestFrom(start: number, data: Bytes): number {
   let hash = start;

@@ -37,8 +37,7 @@ export class Inflights {
     let head = this.#head;
     while (head < ends.length && (ends[head] as number) <= index) head++;
     this.#head = head;
-    if (head === ends.length) this.reset();
-    else if (head > 64 && head * 2 > ends.length) {
+    if (head > 64 && head * 2 > ends.length) {
       this.#ends = ends.slice(head);
       this.#head = 0;
     }

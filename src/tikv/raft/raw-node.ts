@@ -233,8 +233,7 @@ export class RawNode {
 
   /** A term or vote is on its way to the disk: not even a leader's message may overtake it. */
   #promises(): boolean {
-    for (const { promise } of this.#records) if (promise) return true;
-    return false;
+    return this.#records.some(isPromise);
   }
 
   /** = advanceAppend, then everything handed out by ready() is applied. */
@@ -282,10 +281,9 @@ export class RawNode {
     let index = 0;
     let term = 0;
     let snapshot = 0;
-    let done = 0;
-    for (const record of this.#records) {
-      if (record.number > number) break;
-      done++;
+    const records = this.#records;
+    while (records.length > 0 && records[0]!.number <= number) {
+      const record = records.shift()!;
       if (record.snapshot !== 0) {
         snapshot = record.snapshot;
         index = term = 0;
@@ -295,7 +293,6 @@ export class RawNode {
         term = record.lastTerm;
       }
     }
-    for (; done > 0; done--) this.#records.shift();
     if (snapshot !== 0) onPersistSnapshot(this.raft, snapshot);
     if (index !== 0) onPersistEntries(this.raft, index, term);
   }
@@ -385,6 +382,8 @@ export class RawNode {
     };
   }
 }
+
+const isPromise = ({ promise }: ReadyRecord): boolean => promise;
 
 type Saved = ReturnType<RawNode['save']>;
 

@@ -99,10 +99,12 @@ export function takeMessages(
   const leader = raft.role === 'Leader';
   let atOnce: readonly Message[] = NONE;
   let persisted: readonly Message[] = NONE;
-  for (const each of msgs)
+  for (let i = 0; i < msgs.length; i++) {
+    const each = msgs[i]!;
     if (rules.persistBeforeSend({ message: each.msgType, leader, hardStateChanged }).holds)
       atOnce = pushed(atOnce, each);
     else persisted = pushed(persisted, each);
+  }
   return { atOnce, persisted };
 }
 

@@ -77,7 +77,9 @@ function flat(peer: PeerProgress, learner: boolean): Progress {
 
 /** Tells what has changed in the leader's view of its peers since this was last asked. */
 export function tellProgress(raft: Raft): void {
-  for (const peer of raft.tracker.peers) {
+  const { peers } = raft.tracker;
+  for (let i = 0; i < peers.length; i++) {
+    const peer = peers[i]!;
     if (peer.id === raft.id) continue;
     const { shown, matched, nextIdx, state, pendingSnapshot, recentActive } = peer;
     const paused = peer.isPaused();

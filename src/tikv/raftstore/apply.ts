@@ -3,7 +3,7 @@
 // state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
 
 import { assert, AssertionFailed, must } from '../../base/assert.ts';
-import { hashOfHead, hashPlain } from '../../base/hash.ts';
+import { hashOfHead, hashPlain, type Hash } from '../../base/hash.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import { remembering } from '../../base/remember.ts';
 import { CFS, type Cf, type KvOp, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
@@ -84,21 +84,33 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
   const stats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
   for (const cf of CFS)
     for (const [key, value] of kv.range(cf, region.startKey, region.endKey || null))
-      count(stats, 1, [cf, key, value]);
+      count(stats, { cf, key }, undefined, value);
   return stats;
 }
 
 /** The old and the new value of a key, on every replica, share the beginning of their fingerprint. */
 const HEADS = CFS.map((cf) => remembering((key) => hashOfHead(3, [cf, key])));
 
-function count(stats: DataStats, sign: 1 | -1, pair: readonly [Cf, Bytes, Bytes]): void {
-  const { a, b } = HEADS[CFS.indexOf(pair[0])]!(pair[1]);
+function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
+  if (value === undefined) return 0;
   const hash = { a, b };
-  hashPlain(hash, pair[2]);
-  stats.keys += sign;
-  if (countsAsKey(pair[0], pair[1])) stats.versions += sign;
-  stats.bytes += sign * (pair[1].length + pair[2].length);
-  stats.digest = (stats.digest + sign * ((hash.a ^ hash.b) >>> 0)) >>> 0;
+  hashPlain(hash, value);
+  return hash.a ^ hash.b;
+}
+
+/** A key's value changes. Undefined: it has none. */
+function count(
+  stats: DataStats,
+  { cf, key }: { cf: Cf; key: Bytes },
+  old?: Bytes,
+  value?: Bytes,
+): void {
+  const head = HEADS[CFS.indexOf(cf)]!(key);
+  const more = Number(value !== undefined) - Number(old !== undefined);
+  stats.keys += more;
+  if (more !== 0 && countsAsKey(cf, key)) stats.versions += more;
+  stats.bytes += more * key.length + (value?.length ?? 0) - (old?.length ?? 0);
+  stats.digest = (stats.digest + fingerprint(head, value) - fingerprint(head, old)) >>> 0;
 }
 
 export class Applier {
@@ -153,7 +165,8 @@ export class Applier {
     if (entries.length === 0) return NONE;
     this.#state = must(this.#engines.applyState(this.#regionId), 'the apply state of the Region');
     let results: readonly ApplyResult[] = NONE;
-    for (const entry of entries) {
+    for (let i = 0; i < entries.length; i++) {
+      const entry = entries[i]!;
       const next = this.#state.appliedIndex + 1;
       if (entry.index !== next)
         throw new AssertionFailed(`entry ${entry.index} is committed where ${next} is due`);
@@ -208,7 +221,7 @@ export class Applier {
       const key = op.type === 'delete-range' ? op.from : op.key;
       if (!regionHolds(region, key)) return { error: { type: 'KeyNotInRegion', key, region } };
     }
-    for (const op of ops) this.#change(op);
+    for (let i = 0; i < ops.length; i++) this.#change(ops[i]!);
     this.#observer.onApplied(this.#regionId, ops);
     return DONE;
   }
@@ -286,8 +299,7 @@ export class Applier {
   #change(op: KvOp): void {
     assert(op.type !== 'delete-range', 'no command deletes a range on this floor');
     const old = this.#engines.kv.get(op.cf, op.key);
-    if (old !== undefined) count(this.#stats, -1, [op.cf, op.key, old]);
-    if (op.type === 'put') count(this.#stats, 1, [op.cf, op.key, op.value]);
+    count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
     this.#engines.stage(op);
   }
 }

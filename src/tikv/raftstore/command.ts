@@ -1,12 +1,11 @@
 // What a log entry carries: the epoch that the proposer believed in, and the changes to make. Written compactly, so
 // that the sizes of messages and entries are near TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
 
-import { remembering } from '../../base/remember.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
 import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
-import type { Entry } from '../raft/entry.ts';
+import { onceForEntry, type Entry } from '../raft/entry.ts';
 import { adminWords, decodeAdmin, encodeAdmin, type AdminCommand } from './admin-command.ts';
 import { ByteReader, sized, varint } from './byte-codec.ts';
 import type { EntryContent } from './event.ts';
@@ -65,14 +64,12 @@ function decodeOp(reader: ByteReader): KvOp {
   return { type, cf, from, to: reader.byte() === BOUNDED ? reader.sized() : null };
 }
 
-/** Every replica reads each entry twice: for the journal, and to apply it. */
-const decoded = remembering(decodeCommand);
-
 /** The command of an entry; a membership change carries it as its context. */
-export function commandOf(entry: Entry): RaftCommand {
-  if (entry.entryType === 'EntryNormal') return decoded(entry.data);
-  return decodeCommand(decodeConfChange(entry).context ?? '');
-}
+export const commandOf = onceForEntry((entry) =>
+  decodeCommand(
+    entry.entryType === 'EntryNormal' ? entry.data : (decodeConfChange(entry).context ?? ''),
+  ),
+);
 
 /** What an entry asks for, in the user's keys and values. `describe` knows batches that are no raw commands. */
 export function contentOf(
@@ -82,11 +79,11 @@ export function contentOf(
   if (entry.data === '' && entry.entryType === 'EntryNormal') return { type: 'empty' };
   const { ops, admin } = commandOf(entry);
   if (admin !== undefined) return { type: 'admin', command: admin.type, detail: adminWords(admin) };
-  return describe(ops) ?? rawContent(entry.data);
+  return describe(ops) ?? rawContent(entry);
 }
 
-const rawContent = remembering((data): EntryContent => {
-  const { ops } = decoded(data);
+const rawContent = onceForEntry((entry): EntryContent => {
+  const { ops } = commandOf(entry);
   const [op] = ops;
   if (ops.length !== 1 || op?.type !== 'put') return { type: 'admin', command: 'write' };
   const key = decodeRawKey(op.key);

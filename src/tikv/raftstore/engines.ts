@@ -179,7 +179,7 @@ export class Engines {
 
   /** Changes data: readable at once, and part of the next write, which has to come in the same step. */
   stage(op: KvOp): void {
-    this.#kv.write([op]);
+    this.#kv.change(op);
     this.#staged = pushed(this.#staged, dataOp(op));
   }
 
@@ -315,7 +315,8 @@ function append(
   const kept = log.length - (last + 1 - first.index);
   assert(kept >= 0, 'an append would overwrite what is no longer in the log');
   if (kept < log.length) log.length = kept;
-  for (const entry of entries) {
+  for (let i = 0; i < entries.length; i++) {
+    const entry = entries[i]!;
     log.push(entry);
     ops = pushed(ops, putOp('raft_log', [regionId, entry.index], entry));
   }

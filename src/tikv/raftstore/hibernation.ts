@@ -2,6 +2,7 @@
 // the Region wakes its peers; a follower that hears nothing for two looks wakes by itself, for its leader may be gone.
 // (TiKV: hibernate_state.rs; fsm/peer.rs on_raft_base_tick, all_agree_to_hibernate, reset_raft_tick)
 
+import { NONE } from '../../base/lists.ts';
 import type { Settings } from '../config.ts';
 import type { PeerId } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
@@ -53,7 +54,7 @@ export class Hibernation {
   wake(): boolean {
     const slept = this.asleep;
     this.#state = 'Ordered';
-    this.#agreed = [];
+    this.#agreed = NONE;
     this.#asked = false;
     return slept;
   }

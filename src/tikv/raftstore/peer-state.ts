@@ -422,7 +422,8 @@ export abstract class PeerState {
     const { region, me } = this;
     const { usage } = this.options.disk;
     let envelopes: readonly RaftMessage[] = NONE;
-    for (const message of messages) {
+    for (let i = 0; i < messages.length; i++) {
+      const message = messages[i]!;
       const toPeer = peerById(region, message.to) ?? this.others.get(message.to);
       if (toPeer === undefined) continue;
       const envelope: Draft<RaftMessage> = {
@@ -446,7 +447,8 @@ export abstract class PeerState {
   /** (send_raft_messages) */
   protected post(envelopes: readonly RaftMessage[]): void {
     const { disk, snapshots, sink } = this.options;
-    for (const envelope of envelopes) {
+    for (let i = 0; i < envelopes.length; i++) {
+      const envelope = envelopes[i]!;
       const { message, toPeer } = envelope;
       const { msgType } = message;
       if (msgType === 'MsgTimeoutNow') this.reads.suspectLease();
@@ -461,11 +463,8 @@ export abstract class PeerState {
   protected tellEntries(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     const taken = mapped(entries, this.logged);
-    this.options.sink.emit({
-      type: 'raftstore/entries-taken',
-      region: this.regionId,
-      entries: taken,
-    });
+    const { regionId: region } = this;
+    this.options.sink.emit({ type: 'raftstore/entries-taken', region, entries: taken });
   }
 
   protected logged = (entry: Entry) => ({

@@ -43,7 +43,10 @@ export function peerOn(region: Region, storeId: StoreId): Peer | undefined {
 }
 
 export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
-  for (const peer of peers) if (peer.id === id) return peer;
+  for (let i = 0; i < peers.length; i++) {
+    const peer = peers[i]!;
+    if (peer.id === id) return peer;
+  }
   return undefined;
 }
 

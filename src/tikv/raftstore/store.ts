@@ -303,8 +303,12 @@ export class Store {
 
   /** What peers have left for their store to do. */
   #sweep(): void {
-    for (const { regionId, to, ok } of this.#snapshots.takeReports())
-      this.#peers.get(regionId)?.reportSnapshot(to, ok);
+    const reports = this.#snapshots.takeReports();
+    if (reports.length + this.#splits.length + this.#touched.length > 0) this.#followUp(reports);
+  }
+
+  #followUp(reports: ReturnType<SnapshotStreams['takeReports']>): void {
+    for (const { regionId, to, ok } of reports) this.#peers.get(regionId)?.reportSnapshot(to, ok);
     for (let done = this.#splits.shift(); done !== undefined; done = this.#splits.shift())
       this.#after.afterSplit(done);
     for (const regionId of this.#touched) {
