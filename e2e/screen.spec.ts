@@ -77,7 +77,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   const flight = await page.evaluate(async () => {
     for (let i = 0; i < 400; i++) {
       const { flights, at } = await window.lab.state();
-      const found = Object.values(flights).find((each) => each.kind === 'append' && each.beads > 0);
+      const found = flights.find((each) => each.kind === 'append' && each.beads > 0);
       if (found && at > found.sentAt + 3000) return found;
       await window.lab.step();
     }

@@ -39,6 +39,12 @@ test('finding 5: a reload runs only what came after a checkpoint, and everybody 
   ])
     expect(await lab.run(line)).toMatchObject({ ok: true });
   const { at, records } = lab.world;
+  // In the middle of a long wait, checkpoints are rarer.
+  const behind = records - ((await checkpointBefore(entry, at))?.records ?? 0);
+  expect(behind).toBeGreaterThan(EVERY);
+  expect(behind).toBeLessThan(4 * EVERY);
+  await first.afterCall();
+  await lab.run('wait 200ms');
   await first.end();
   const checkpoint = must(await checkpointBefore(entry, at), 'a checkpoint');
   // What is run again is bounded, whatever the history.

@@ -29,11 +29,13 @@ export interface Checkpoint {
   readonly followers: unknown;
 }
 
-/** The most records between two checkpoints. A reload runs them again, with code that is not compiled yet. */
+/** The most records between two checkpoints, except in a long wait. A reload runs them again, with code that is not compiled yet. */
 export const CHECKPOINT_EVERY = 50_000;
 /** Where time passes slowly, checkpoints come up to so many times as often, and still take up only this share of it. */
 const OFTENER = 25;
 const SHARE = 0.03;
+/** In the middle of a long wait they are so many times as far apart. Its end makes up for that. */
+const RARER = 4;
 /** A reload begins so far back, where it costs little: the page then has something to look back at. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
@@ -74,10 +76,10 @@ export class Checkpoints {
   }
 
   /** Between two windows: takes one where it is time to; null where it is not. */
-  note(conductor: Conductor): Promise<void> | null {
+  note(conductor: Conductor, rushes = false): Promise<void> | null {
     const { every, wallMs } = this.#options;
     const since = conductor.records - this.#last;
-    if (since < every / OFTENER) return null;
+    if (since < (rushes ? every * RARER : every / OFTENER)) return null;
     const began = wallMs();
     if (since < every && began < this.#cheapAtMs) return null;
     this.#last = conductor.records;

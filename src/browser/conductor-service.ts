@@ -205,6 +205,7 @@ class ConductorService {
     running.live.moves(true);
     try {
       const answer = await work(running);
+      await this.#cluster.afterCall();
       this.#flush(running);
       return answer;
     } catch (error) {

@@ -37,6 +37,8 @@ export interface Surroundings {
   readonly onRecords: (records: readonly JournalRecord[]) => void;
   /** Resolves once the page can take more records; null: it can. */
   readonly room: () => Promise<void> | null;
+  /** The engine is in the middle of a long call, such as `wait 10m`. */
+  readonly rushes?: () => boolean;
   /** The records that follow are of a history that begins with these disks. */
   readonly onBase: (base: NonNullable<Recording['base']>) => void;
   /** Those who hear of the records, for checkpoints; and the records between two of them. */
@@ -67,6 +69,8 @@ export interface LiveCluster {
   noteClock(now: boolean): void;
   /** Resolves once everything that has happened is stored, so that it may be told; null: it is. */
   settle(): Promise<void> | null;
+  /** Takes a checkpoint if one is due; null: none is. */
+  checkpoint(): Promise<void> | null;
   /** Every node gets a worker of its own, where there can be any. */
   part(): Promise<void>;
   /** Time is moved from now on, or no more: where that is all that is done, nodes run together. */
@@ -129,7 +133,9 @@ function live(
     betweenWindows: (conductor: Conductor) =>
       opening
         ? null
-        : (checkpoints.note(conductor) ?? whereabouts.note(conductor) ?? surroundings.room()),
+        : (checkpoints.note(conductor, surroundings.rushes?.()) ??
+          whereabouts.note(conductor) ??
+          surroundings.room()),
   };
   /** From here on, commands are new; before, they were run again and are stored already. */
   const goOn = (done: readonly TimedCommand[]): void => {
@@ -151,13 +157,14 @@ function live(
       hosts,
       settle,
       noteClock: (now) => ahead.clock(() => conductor.stand, wallMs(), now),
+      checkpoint: () => checkpoints.note(conductor),
       part: () => whereabouts.part(conductor),
       moves: (does) => whereabouts.moves(does),
       leave: () => log.leave(),
       stop,
     };
   };
-  return { hosts, checkpoints, options, goOn, start, stop };
+  return { hosts, options, goOn, start, stop };
 }
 
 /** Runs one way of starting; where it fails, the nodes that it has started already are ended. */
@@ -166,7 +173,7 @@ async function starting(parts: Live, start: () => Promise<Conductor>): Promise<L
     const cluster = parts.start(await start());
     cluster.noteClock(true);
     // What was just run again need not be run by the next reload.
-    await parts.checkpoints.note(cluster.conductor);
+    await cluster.checkpoint();
     return cluster;
   } catch (error) {
     await parts.stop();
@@ -232,6 +239,7 @@ const inMemory = (conductor: Conductor): LiveCluster => ({
   hosts: null,
   noteClock: () => undefined,
   settle: () => null,
+  checkpoint: () => null,
   part: () => Promise.resolve(),
   moves: () => undefined,
   leave: () => undefined,

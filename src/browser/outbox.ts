@@ -39,6 +39,11 @@ export class Outbox {
     this.#wallMs = wallMs;
   }
 
+  /** A long call is under way. */
+  get rushes(): boolean {
+    return this.#rushes;
+  }
+
   /** Another history begins, or goes on from this world; what was not posted yet belongs to the last one. */
   reset(begin: World | null = null): void {
     this.#batch = [];

@@ -138,6 +138,13 @@ export class RunningCluster {
     return settled === null && told === null ? null : Promise.all([settled, told]);
   }
 
+  /** A long call has put checkpoints off. One is taken now, so that the next reload is as quick as ever. */
+  async afterCall(): Promise<void> {
+    const { running } = this;
+    if (running === null || !this.outbox.rushes) return;
+    await running.lab.serve(() => (this.running === running ? running.live.checkpoint() : null));
+  }
+
   dismiss(id: number): void {
     this.set({ notices: this.#state.notices.filter((notice) => notice.id !== id) });
   }
@@ -185,6 +192,7 @@ export class RunningCluster {
         if (judging.take(records, () => lab.journal.since(0))) this.#judged(hearers);
       },
       room: () => this.outbox.room(),
+      rushes: () => this.outbox.rushes,
       onBase: (base) => {
         lab.begin(base);
         this.outbox.reset(lab.world);
