@@ -1,5 +1,6 @@
 // The messages under way: how they come and go, and what views ask about them.
 
+import { must } from '../base/assert.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import { sameId, type RecordId } from '../sim/record-id.ts';
 import type { RegionId } from '../tikv/ids.ts';
@@ -7,51 +8,102 @@ import type { Flight } from './messages.ts';
 import { own } from './own.ts';
 import type { World } from './world.ts';
 
-/** The Weave asks for each of hundreds of Regions in one frame. An answer holds until the list changes. */
-const byRegion = new WeakMap<World['flights'], Map<RegionId | null, Flight[]>>();
+type Groups = Map<number | null, Flight[]>;
 
+/** The same flights, oldest first: by the number of the record that sent them, and by Region. */
+interface Register {
+  readonly byNumber: Groups;
+  readonly byRegion: Groups;
+}
+
+/** So few are searched faster than a register is kept up. */
+const FEW = 128;
+
+/** Made at the first question about a long list. It follows from the list, so it can be dropped at any time. */
+const registers = new WeakMap<World['flights'], Register>();
+
+function join(groups: Groups, key: number | null, flight: Flight): void {
+  groups.set(key, pushed(groups.get(key) ?? NONE, flight));
+}
+
+function leave(groups: Groups, key: number | null, flight: Flight): void {
+  const group = must(groups.get(key), 'a registered message');
+  if (group.length === 1) groups.delete(key);
+  else group.splice(group.indexOf(flight), 1);
+}
+
+function note(register: Register | undefined, change: typeof join, flight: Flight): void {
+  if (register === undefined) return;
+  change(register.byNumber, flight.sent.n, flight);
+  change(register.byRegion, flight.region, flight);
+}
+
+/** A short list that has all flights of this group, and perhaps others. */
+function among({ flights }: World, by: keyof Register, key: number): readonly Flight[] {
+  if (flights.length <= FEW) return flights;
+  let register = registers.get(flights);
+  if (register === undefined) {
+    registers.set(flights, (register = { byNumber: new Map(), byRegion: new Map() }));
+    for (const flight of flights) note(register, join, flight);
+  }
+  return register[by].get(key) ?? NONE;
+}
+
+/** A world's flights, to be changed; their register goes with them. */
 function ownFlights(world: World): Flight[] {
+  const before = world.flights;
   const flights = own(world, world, 'flights');
-  byRegion.delete(flights);
+  const register = flights === before ? undefined : registers.get(before);
+  if (register !== undefined) registers.set(flights, register).delete(before);
   return flights;
 }
 
 export function addFlight(world: World, flight: Flight): void {
-  ownFlights(world).push(flight);
+  const flights = ownFlights(world);
+  flights.push(flight);
+  note(registers.get(flights), join, flight);
 }
 
 /** It takes the place of the one with this `id`, if there is one. */
 export function putFlight(world: World, flight: Flight): void {
+  const old = copiesOf(world, flight.sent).find(({ id }) => id === flight.id);
+  if (old === undefined) return addFlight(world, flight);
   const flights = ownFlights(world);
-  const place = flights.findIndex(({ id }) => id === flight.id);
-  flights[place < 0 ? flights.length : place] = flight;
+  const register = registers.get(flights);
+  for (const list of [
+    flights,
+    register?.byNumber.get(old.sent.n),
+    register?.byRegion.get(old.region),
+  ])
+    if (list !== undefined) list[list.indexOf(old)] = flight;
 }
 
-/** Messages arrive roughly in the order in which they left, so the search is short. */
 export function endFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
   flights.splice(flights.indexOf(flight), 1);
+  note(registers.get(flights), leave, flight);
 }
+
+/** Every copy of a message that is under way, the original first. */
+export const copiesOf = (world: World, record: RecordId): Flight[] =>
+  among(world, 'byNumber', record.n)
+    .filter(({ sent }) => sameId(sent, record))
+    .toSorted((a, b) => (a.id < b.id ? -1 : 1));
 
 export const flightById = (world: World, id: string): Flight | undefined =>
   world.flights.find((flight) => flight.id === id);
 
 /** The original, not a duplicate. */
 export const flightSentBy = (world: World, record: RecordId): Flight | undefined =>
-  world.flights.find(({ sent, twinOf }) => sameId(sent, record) && twinOf === null);
+  among(world, 'byNumber', record.n).find(
+    ({ sent, twinOf }) => sameId(sent, record) && twinOf === null,
+  );
 
 const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
 
 /** Those that carry a Raft message about a Region, oldest first. */
-export function raftFlightsOf({ flights }: World, region: RegionId): readonly Flight[] {
-  let regions = byRegion.get(flights);
-  if (regions === undefined) {
-    byRegion.set(flights, (regions = new Map()));
-    for (const flight of flights.filter(isRaft))
-      regions.set(flight.region, pushed(regions.get(flight.region) ?? NONE, flight));
-  }
-  return regions.get(region) ?? NONE;
-}
+export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[] =>
+  among(world, 'byRegion', region).filter((flight) => flight.region === region && isRaft(flight));
 
 /** How many Raft messages are under way, in all Regions. */
 export const raftFlightCount = (world: World): number => world.flights.filter(isRaft).length;

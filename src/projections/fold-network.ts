@@ -1,6 +1,5 @@
 // Links and messages: what is under way, what is known of its fate, what was lost.
 
-import { sameId } from '../sim/record-id.ts';
 import type { LossReason, SimEvent } from '../sim/event.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
@@ -8,7 +7,7 @@ import type { Command } from '../sim/command.ts';
 import { sameHold } from '../sim/network.ts';
 import type { RecordId } from '../sim/record.ts';
 import type { LinkState } from './cluster.ts';
-import { addFlight, endFlight, flightById, flightSentBy, putFlight } from './flights.ts';
+import { addFlight, copiesOf, endFlight, flightById, flightSentBy, putFlight } from './flights.ts';
 import { isHeartbeat, traitsOf } from './message-kind.ts';
 import { LOSSES_KEPT, type Flight } from './messages.ts';
 import { own, ownNode, ownReplica, owns, type Own } from './own.ts';
@@ -128,12 +127,6 @@ function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Fl
 const COPIES_MAX = 4;
 
 const copyId = (sent: RecordId, n: number): string => `${flightId(sent)}/${n}`;
-
-/** Every copy of a message that is under way, the original first. */
-function copiesOf(world: World, sent: RecordId): Flight[] {
-  const copies = world.flights.filter((flight) => sameId(flight.sent, sent));
-  return copies.toSorted((a, b) => (a.id < b.id ? -1 : 1));
-}
 
 function duplicate(world: World, at: Micros, event: Doubled): void {
   const [original] = copiesOf(world, event.sent);

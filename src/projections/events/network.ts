@@ -2,7 +2,7 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import { flightSentBy } from '../flights.ts';
+import { flightSentBy, raftFlightsOf } from '../flights.ts';
 import { isHeartbeat, traitsOf } from '../message-kind.ts';
 import type { EventLine } from '../words/event-line.ts';
 import { entriesWord, nodeName } from '../words/format.ts';
@@ -66,9 +66,8 @@ function isKnown(world: World, { from, to, message }: Sent): boolean {
   const { regionId: region, message: core } = message;
   const known = world.replicas[to]?.[region]?.progress.find(({ store }) => store === from);
   if ((known?.matched ?? 0) >= core.index) return true;
-  return world.flights.some(
+  return raftFlightsOf(world, region).some(
     (flight) =>
-      flight.region === region &&
       flight.kind === 'append-answer' &&
       flight.from === from &&
       flight.to === to &&
