@@ -1,6 +1,6 @@
 // Links, and messages under way.
 
-import { flightById } from '../flights.ts';
+import { flightSentBy } from '../flights.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
@@ -157,7 +157,7 @@ const ends = (from: NodeId | null, to: NodeId | null): string =>
   `${from === null ? '' : ` from ${nodeName(from)}`}${to === null ? '' : ` to ${nodeName(to)}`}`;
 
 function messageLine(world: World, { node, n }: RecordId, done: string, by = ''): EventLine {
-  const flight = flightById(world, `${node}#${n}`);
+  const flight = flightSentBy(world, { node, n });
   if (flight === undefined)
     return fault([node], strong(`You ${done} a message of ${nodeName(node)}`));
   const { from, to, label } = flight;
