@@ -77,9 +77,10 @@ class ConductorService {
     this.#switcher = new ClusterSwitcher(this.#cluster, locks);
   }
 
-  /** No answer tells of what is not stored. That of a frame tells nothing, so that the next one need not wait. */
+  /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
   async finish(call: string, value: unknown): Promise<unknown> {
-    if (value === GOES_ON || !(call in this.#lab)) return value;
+    const tells = call === 'pump' ? value !== GOES_ON : call in this.#lab;
+    if (!tells) return value;
     try {
       await this.#cluster.told();
       return value;
