@@ -27,12 +27,12 @@ export function newChance(seed: number, owner: string): Chance {
 
 /** The next 32 bits. */
 function nextWord(chance: Chance): number {
-  const sum = (chance.a + chance.b + chance.d) | 0;
-  chance.d = (chance.d + 1) | 0;
-  chance.a = chance.b ^ (chance.b >>> 9);
-  chance.b = (chance.c + (chance.c << 3)) | 0;
-  chance.c = ((chance.c << 21) | (chance.c >>> 11)) + sum;
-  chance.c |= 0;
+  const { a, b, c, d } = chance;
+  const sum = (a + b + d) | 0;
+  chance.a = b ^ (b >>> 9);
+  chance.b = (c + (c << 3)) | 0;
+  chance.c = (((c << 21) | (c >>> 11)) + sum) | 0;
+  chance.d = (d + 1) | 0;
   return sum;
 }
 

@@ -78,7 +78,8 @@ export class MaxTsSync {
       const from = this.#concurrency.maxTs;
       const to = raisedMaxTs(from, timestamp);
       this.#concurrency.maxTs = to;
-      if (to > from) events.push({ type: 'txn/max-ts-raised', region, from, to });
+      // In another order it would share its shape with `raft/appended`, whose `from` V8 would then box like a timestamp.
+      if (to > from) events.push({ type: 'txn/max-ts-raised', from, to, region });
     }
     return events;
   }
