@@ -52,6 +52,20 @@ test('an unsynced write alone is durable after half a second', () => {
   expect(drain(state)).toEqual([[1, 7 + UNSYNCED_AFTER]]);
 });
 
+test('a complete write does not complete again, and is soon forgotten', () => {
+  const state = disk({ type: 'slow', by: 900_000 });
+  submit(state, write(1, 'kv', true), 0, null);
+  const [[, done] = [0, 0]] = drain(state);
+  faultDisk(state, done, { type: 'stuck' });
+  faultDisk(state, done, { type: 'none' });
+  expect(drain(state)).toEqual([]);
+  for (let n = 2; n < 200; n++) {
+    submit(state, write(n, 'kv', false), n * 1_000_000, null);
+    expect(drain(state)).toEqual([[n, n * 1_000_000 + UNSYNCED_AFTER]]);
+  }
+  expect(state.pending.kv.writes.length).toBeLessThan(40);
+});
+
 test('writes of a queue complete in the order in which they were made', () => {
   const state = disk();
   for (let n = 1; n <= 40; n++) submit(state, write(n, 'raft', n % 3 !== 0), n * 900, null);

@@ -42,13 +42,34 @@ export function usageOn({ type }: DiskFault): Usage {
   return type === 'almost-full' ? 'AlmostFull' : 'Normal';
 }
 
+/** Writes in their order, from `first` on. Those before it are complete: `shift` would move half a second of writes each time. */
+interface Queue {
+  writes: PendingWrite[];
+  first: number;
+}
+
+/** Complete writes that a queue keeps before it drops them. */
+const COMPLETE_MAX = 32;
+
+const newQueue = (): Queue => ({ writes: newList(), first: 0 });
+
+const headOf = ({ writes, first }: Queue): PendingWrite | undefined =>
+  first < writes.length ? writes[first] : undefined;
+
+function takeHead(queue: Queue, expected: PendingWrite): void {
+  assert(queue.writes[queue.first++] === expected, 'writes of a queue complete in order');
+  if (queue.first < COMPLETE_MAX) return;
+  queue.writes = queue.writes.slice(queue.first);
+  queue.first = 0;
+}
+
 /** Plain data: saved and loaded with the node's loop. */
 export interface DiskState {
   readonly fsync: Micros;
   readonly jitter: Micros;
   readonly chance: Chance;
   fault: DiskFault;
-  readonly pending: Record<DiskQueue, PendingWrite[]>;
+  readonly pending: Record<DiskQueue, Queue>;
   /** What a lying disk has yet to write, in order. */
   readonly unflushed: PendingWrite[];
 }
@@ -65,12 +86,12 @@ export function newDisk(
     jitter,
     chance,
     fault,
-    pending: { raft: newList(), kv: newList() },
+    pending: { raft: newQueue(), kv: newQueue() },
     unflushed: newList(),
   };
 }
 
-const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): PendingWrite[] =>
+const queueOf = ({ pending }: DiskState, { queue }: DiskWrite): Queue =>
   queue === 'raft' ? pending.raft : pending.kv;
 
 /** Takes a write in at `at`. Every write draws once, so that a change of syncs reshuffles nothing. */
@@ -81,31 +102,32 @@ export function submit(
   cause: RecordId | null,
 ): PendingWrite {
   const fsync = between(disk.chance, disk.fsync - disk.jitter, disk.fsync + disk.jitter);
-  const queue = queueOf(disk, write);
-  const previous = queue.at(-1);
+  const { writes, first } = queueOf(disk, write);
+  const previous = first < writes.length ? writes.at(-1) : undefined;
   assert(previous === undefined || previous.write.n < write.n, 'writes of a queue are numbered up');
   const slower = disk.fault.type === 'slow' ? disk.fault.by : 0;
   let dueAt = at + (write.sync ? fsync + slower : UNSYNCED_AFTER);
   if (disk.fault.type === 'stuck') dueAt = NEVER;
   else if (write.sync) {
     // It waits for the last synced write, and takes the unsynced ones with it.
-    let last = queue.length - 1;
-    while (last >= 0 && !queue[last]!.write.sync) last--;
-    if (last >= 0) dueAt = Math.max(dueAt, queue[last]!.dueAt);
-    for (let i = 0; i < queue.length; i++) queue[i]!.dueAt = Math.min(queue[i]!.dueAt, dueAt);
+    let last = writes.length - 1;
+    while (last >= first && !writes[last]!.write.sync) last--;
+    if (last >= first) dueAt = Math.max(dueAt, writes[last]!.dueAt);
+    for (let i = first; i < writes.length; i++)
+      writes[i]!.dueAt = Math.min(writes[i]!.dueAt, dueAt);
   } else if (previous !== undefined) {
     dueAt = Math.max(dueAt, previous.dueAt);
   }
   const pending: PendingWrite = { write, dueAt, cause, flushed: false };
-  queue.push(pending);
+  writes.push(pending);
   return pending;
 }
 
 /** What completes next: by instant, then by the number of the write. */
 export function nextCompletion(disk: DiskState): PendingWrite | undefined {
-  const { raft, kv } = disk.pending;
-  let first = raft.length === 0 ? undefined : raft[0];
-  if (kv.length > 0) first = sooner(first, kv[0] as PendingWrite);
+  const kv = headOf(disk.pending.kv);
+  let first = headOf(disk.pending.raft);
+  if (kv !== undefined) first = sooner(first, kv);
   if (disk.unflushed.length > 0) first = sooner(first, disk.unflushed[0] as PendingWrite);
   return first?.dueAt === NEVER ? undefined : first;
 }
@@ -119,7 +141,7 @@ export function complete(disk: DiskState, pending: PendingWrite): readonly DiskO
     assert(disk.unflushed.shift() === pending, 'a lying disk writes in order');
     return pending.write.ops;
   }
-  assert(queueOf(disk, pending.write).shift() === pending, 'writes of a queue complete in order');
+  takeHead(queueOf(disk, pending.write), pending);
   const lies = disk.fault.type === 'lying' || disk.unflushed.length > 0;
   if (!lies) return pending.write.ops;
   const dueAt = Math.max(pending.dueAt + UNSYNCED_AFTER, disk.unflushed.at(-1)?.dueAt ?? 0);
@@ -130,7 +152,8 @@ export function complete(disk: DiskState, pending: PendingWrite): readonly DiskO
 /** From `at` on the disk has this fault. Writes that stood still go on, each after an fsync. */
 export function faultDisk(disk: DiskState, at: Micros, fault: DiskFault): void {
   disk.fault = fault;
-  for (const pending of [...disk.pending.raft, ...disk.pending.kv]) {
+  const { raft, kv } = disk.pending;
+  for (const pending of [raft, kv].flatMap(({ writes, first }) => writes.slice(first))) {
     if (fault.type === 'stuck') pending.dueAt = NEVER;
     else if (pending.dueAt === NEVER) pending.dueAt = at + disk.fsync;
   }

@@ -39,11 +39,21 @@ type WindowRequest = Extract<RunRequest, { readonly type: 'window' }>;
 interface Timer {
   readonly name: string;
   /** In the node's own time, and the virtual instant at which its clock will show it. */
-  readonly at: Micros;
-  readonly due: Micros;
-  readonly n: number;
-  readonly cause: RecordId | null;
+  at: Micros;
+  due: Micros;
+  n: number;
+  cause: RecordId | null;
 }
+
+/** What one request has led to so far. Made for each request: writing to a young object is cheaper than to the loop. */
+interface Run {
+  steps: readonly StepResult[];
+  last: InputKey | null;
+  /** Due inside the window: durable once the window is committed. */
+  ops: readonly DiskOp[];
+}
+
+const newRun = (): Run => ({ steps: NONE, last: null, ops: NONE });
 
 /** Everything of a loop but its node and its disk's image: plain data. */
 interface LoopState {
@@ -71,10 +81,7 @@ export class NodeLoop {
   readonly #options: LoopOptions;
   #node: Node | null = null;
   #state: LoopState;
-  /** Due inside the running window: durable once the window is committed. */
-  #ops: readonly DiskOp[] = NONE;
-  #steps: readonly StepResult[] = NONE;
-  #last: InputKey | null = null;
+  #run = newRun();
   #end: RunResult['end'] = null;
   /** No timer and no disk completion is due before this instant. */
   #ownAt: Micros = 0;
@@ -135,8 +142,7 @@ export class NodeLoop {
 
   /** Answers at once over a disk that answers at once. */
   run(request: RunRequest): RunResult | Promise<RunResult> {
-    this.#steps = NONE;
-    this.#last = null;
+    this.#run = newRun();
     return request.type === 'window' ? this.#runWindow(request) : this.#runBetweenWindows(request);
   }
 
@@ -195,9 +201,8 @@ export class NodeLoop {
       if (this.#end === null) this.#arrive(key, arrival);
     }
     const result = this.#result(this.#runOwn(until));
-    const ops = this.#ops;
+    const { ops } = this.#run;
     if (ops.length === 0) return result;
-    this.#ops = NONE;
     const committed = this.#backend.commit(ops, { from, to: until });
     return committed === undefined ? result : after(committed, result);
   }
@@ -210,7 +215,7 @@ export class NodeLoop {
         this.#ownAt = key?.[0] ?? 0;
         return key;
       }
-      if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.pop() as Timer);
+      if (key[1] === KIND.timer) this.#fire(key, this.#state.timers.at(-1) as Timer);
       else this.#complete(key, nextCompletion(this.#state.disk) as PendingWrite);
     }
     return null;
@@ -228,8 +233,9 @@ export class NodeLoop {
 
   #complete(key: InputKey, pending: PendingWrite): void {
     const ops = complete(this.#state.disk, pending);
-    for (let i = 0; i < ops.length; i++) this.#ops = pushed(this.#ops, ops[i]!);
-    this.#last = key;
+    const run = this.#run;
+    for (let i = 0; i < ops.length; i++) run.ops = pushed(run.ops, ops[i]!);
+    run.last = key;
     if (pending.flushed || !pending.write.awaited) return;
     if (this.#state.paused) this.#state.finished.push(pending);
     else this.#persisted(key, pending);
@@ -242,8 +248,12 @@ export class NodeLoop {
     else this.#step(key, sent, { type: 'message', now, from, message });
   }
 
+  /** Most timers only set themselves again, so a timer is taken out only if its step has not. */
   #fire(key: InputKey, timer: Timer): void {
-    this.#step(key, timer.cause, { type: 'timer', now: this.#read(key), name: timer.name });
+    const { name, n, cause } = timer;
+    this.#step(key, cause, { type: 'timer', now: this.#read(key), name });
+    const { timers } = this.#state;
+    if (timers.at(-1)?.n === n) timers.pop();
   }
 
   #persisted(key: InputKey, pending: PendingWrite): void {
@@ -262,10 +272,8 @@ export class NodeLoop {
     for (const pending of finished)
       this.#persisted(keyOf(at, KIND.disk, node, pending.write.n), pending);
     const { timers } = this.#state;
-    for (let timer = timers.at(-1); timer !== undefined && timer.due <= at; timer = timers.at(-1)) {
-      timers.pop();
+    for (let timer = timers.at(-1); timer !== undefined && timer.due <= at; timer = timers.at(-1))
       this.#fire(keyOf(at, KIND.timer, node, timer.n), timer);
-    }
     for (const arrival of arrivals)
       this.#arrive(keyOf(at, KIND.message, node, arrival.key[3]), arrival);
   }
@@ -277,7 +285,7 @@ export class NodeLoop {
     input: NodeInput,
     durable: SimEvent | null = null,
   ): void {
-    this.#last = key;
+    this.#run.last = key;
     if (this.#end !== null) return;
     assert(this.#node !== null, 'a node boots first');
     let output: NodeOutput;
@@ -302,16 +310,11 @@ export class NodeLoop {
         if (pending.write.sync) started = pushed(started, startOf(pending));
       }
       for (let i = 0; i < timers.length; i++)
-        this.#setTimer(
-          key[0],
-          timers[i] as TimerRequest,
-          told,
-          i === 0 && input.type === 'timer' ? input.name : '',
-        );
+        this.#setTimer(key[0], timers[i] as TimerRequest, told);
     }
     if (records + started.length === 0) return;
     this.#state.nextRecord += records + started.length;
-    this.#steps = pushed(this.#steps, {
+    this.#run.steps = pushed(this.#run.steps, {
       key,
       cause,
       firstRecord,
@@ -325,21 +328,19 @@ export class NodeLoop {
     this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug: null };
   }
 
-  /** `fired`: a timer that is known not to be set. Most timers only set themselves again. */
-  #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null, fired: string): void {
+  #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null): void {
     const { timers, clock } = this.#state;
-    let old = name === fired ? -1 : timers.length - 1;
+    let old = timers.length - 1;
     while (old >= 0 && (timers[old] as Timer).name !== name) old--;
+    const known = old < 0 ? undefined : timers[old];
     if (old === timers.length - 1) timers.pop();
     else if (old >= 0) timers.splice(old, 1);
     if (at === null) return;
-    const timer = {
-      name,
-      at,
-      due: instantOf(clock, at, now + 1),
-      n: this.#state.timersSet++,
-      cause,
-    };
+    const timer = known ?? { name, at, due: 0, n: 0, cause };
+    timer.at = at;
+    timer.due = instantOf(clock, at, now + 1);
+    timer.n = this.#state.timersSet++;
+    timer.cause = cause;
     this.#ownAt = Math.min(this.#ownAt, timer.due);
     let place = timers.push(timer) - 1;
     for (; place > 0 && (timers[place - 1] as Timer).due <= timer.due; place--)
@@ -366,9 +367,9 @@ export class NodeLoop {
 
   #result(next = this.#ownKey()): RunResult {
     return {
-      steps: this.#steps,
+      steps: this.#run.steps,
       next: this.#end === null ? next : null,
-      last: this.#last,
+      last: this.#run.last,
       end: this.#end,
       nextRecord: this.#state.nextRecord,
     };
