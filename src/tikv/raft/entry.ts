@@ -76,15 +76,18 @@ export function payloadSize(entries: readonly Entry[]): number {
 const SLOTS = 256;
 
 /** Every replica asks several times about each new entry, so the latest answers are kept. Callers share them. */
-export function onceForEntry<T>(work: (entry: Entry) => T): (entry: Entry) => T {
-  const slots = Array.from({ length: SLOTS }, (): { entry: Entry; answer: T } | null => null);
+export function onceForEntry<T, E extends { readonly index: number } = Entry>(
+  work: (entry: E) => T,
+): (entry: E) => T {
+  const entries = Array.from({ length: SLOTS }, (): E | null => null);
+  const answers = Array.from({ length: SLOTS }, (): T | null => null);
   return (entry) => {
     const slot = entry.index % SLOTS;
-    const known = slots[slot];
-    if (known?.entry === entry) return known.answer;
-    const answer = work(entry);
-    slots[slot] = { entry, answer };
-    return answer;
+    if (entries[slot] !== entry) {
+      answers[slot] = work(entry);
+      entries[slot] = entry;
+    }
+    return answers[slot] as T;
   };
 }
 

@@ -1,7 +1,7 @@
 // Every change of the log goes through here, so that the journal hears of it.
 
 import { mapped } from '../../base/lists.ts';
-import { entryDigest, type Entry } from './entry.ts';
+import { entryDigest, onceForEntry, type Entry } from './entry.ts';
 import type { LoggedEntry } from './event.ts';
 import type { Raft } from './raft.ts';
 
@@ -30,8 +30,8 @@ export function cutAfter(raft: Raft, index: number): void {
   if (raft.trace) raft.tell({ type: 'raft/truncated', region: raft.region, from: end + 1 });
 }
 
-const logged = (entry: Entry): LoggedEntry => ({
+const logged = onceForEntry((entry): LoggedEntry => ({
   index: entry.index,
   term: entry.term,
   digest: entryDigest(entry),
-});
+}));

@@ -16,7 +16,7 @@ import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
 import type { Engines, RaftApplyState } from './engines.ts';
-import type { EntryContent, RaftstoreEvent } from './event.ts';
+import type { DescribedEntry, RaftstoreEvent } from './event.ts';
 import type { RegionError } from './message.ts';
 import { peerOn, regionHolds, type Region, type RegionEpoch } from './region.ts';
 import { confVerCurrent, epochCurrent, unlessBroken } from './rules.ts';
@@ -34,8 +34,8 @@ export interface DataStats {
 
 /** Who is told of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
 export interface ApplyObserver {
-  /** Null: a raw command. */
-  readonly contentOf: (ops: WriteBatch) => EntryContent | null;
+  /** The entry as the journal shows it. */
+  readonly describe: (entry: Entry) => DescribedEntry;
   /** The batch has taken effect on this replica. */
   onApplied(regionId: RegionId, ops: WriteBatch): void;
 }

@@ -79,15 +79,14 @@ export function contentOf(
   if (entry.data === '' && entry.entryType === 'EntryNormal') return { type: 'empty' };
   const { ops, admin } = commandOf(entry);
   if (admin !== undefined) return { type: 'admin', command: admin.type, detail: adminWords(admin) };
-  return describe(ops) ?? rawContent(entry);
+  return describe(ops) ?? rawContent(ops);
 }
 
-const rawContent = onceForEntry((entry): EntryContent => {
-  const { ops } = commandOf(entry);
+function rawContent(ops: WriteBatch): EntryContent {
   const [op] = ops;
   if (ops.length !== 1 || op?.type !== 'put') return { type: 'admin', command: 'write' };
   const key = decodeRawKey(op.key);
   if (key === null) return { type: 'admin', command: 'write' };
   const value = decodeRawValue(op.value);
   return value === null ? { type: 'delete', key } : { type: 'put', key, value };
-});
+}

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
+import type { LoggedEntry } from '../raft/event.ts';
 import type { RegionError } from './message.ts';
 import type { Region } from './region.ts';
 import type { Verdict } from './rules.ts';
@@ -34,6 +35,10 @@ export type EntryContent =
   /** `detail` says more, in a few words: `+s4`, `compact to 20`. */
   | { readonly type: 'admin'; readonly command: string; readonly detail?: string };
 
+export interface DescribedEntry extends LoggedEntry {
+  readonly content: EntryContent;
+}
+
 export type RaftstoreEvent =
   | {
       readonly type: 'raftstore/store-started';
@@ -55,13 +60,8 @@ export type RaftstoreEvent =
       readonly applied: number;
       readonly firstIndex: number;
       readonly lastIndex: number;
-      /** The log that was read back, [index, term, digest, content]. */
-      readonly log: readonly {
-        readonly index: number;
-        readonly term: number;
-        readonly digest: number;
-        readonly content: EntryContent;
-      }[];
+      /** The log that was read back. */
+      readonly log: readonly DescribedEntry[];
     }
   /** The leader took a command into its log. `request` is the client's id of the call. */
   | {
@@ -76,12 +76,7 @@ export type RaftstoreEvent =
   | {
       readonly type: 'raftstore/entries-taken';
       readonly region: RegionId;
-      readonly entries: readonly {
-        readonly index: number;
-        readonly term: number;
-        readonly digest: number;
-        readonly content: EntryContent;
-      }[];
+      readonly entries: readonly DescribedEntry[];
     }
   /** A new term or vote went to the disk: it is durable when `disk/durable` names this write, or a later one, of the
    * raft queue. */

@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { microsOf } from '../config.ts';
 import { storeNode, type Micros, type PeerId, type RegionId } from '../ids.ts';
-import { entryDigest, payloadSize, type Entry } from '../raft/entry.ts';
+import { payloadSize, type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { newMessage, type Draft, type Message, type SoftState } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode } from '../raft/raw-node.ts';
@@ -14,7 +14,6 @@ import { confChangeOf, type PeerChange } from './admin-command.ts';
 import { Applier, type DataStats } from './apply.ts';
 import { CmdEpochChecker } from './cmd-epoch-checker.ts';
 import { Hibernation } from './hibernation.ts';
-import { contentOf } from './command.ts';
 import type { RaftstoreEvent } from './event.ts';
 import type { RaftMessage, RegionError, WriteDoubt } from './message.ts';
 import { unknownRegion } from './bootstrap.ts';
@@ -301,7 +300,7 @@ export abstract class PeerState {
       log: this.options.engines
         .log(this.regionId)
         .filter(({ index }) => index >= this.storage.firstIndex())
-        .map(this.logged),
+        .map(this.options.observer.describe),
     });
   }
 
@@ -462,17 +461,10 @@ export abstract class PeerState {
 
   protected tellEntries(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
-    const taken = mapped(entries, this.logged);
+    const taken = mapped(entries, this.options.observer.describe);
     const { regionId: region } = this;
     this.options.sink.emit({ type: 'raftstore/entries-taken', region, entries: taken });
   }
-
-  protected logged = (entry: Entry) => ({
-    index: entry.index,
-    term: entry.term,
-    digest: entryDigest(entry),
-    content: contentOf(entry, this.options.observer.contentOf),
-  });
 
   protected tellRaftEvents(): void {
     const events = this.raw.takeEvents();

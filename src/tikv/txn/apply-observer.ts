@@ -6,19 +6,28 @@ import type { WriteBatch } from '../kv/engine.ts';
 import { eventsOfBatch } from '../mvcc/batch-events.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
 import type { PlainTs } from '../mvcc/timestamp.ts';
+import { entryDigest, onceForEntry } from '../raft/entry.ts';
 import type { ApplyObserver } from '../raftstore/apply.ts';
-import type { EntryContent } from '../raftstore/event.ts';
+import { contentOf } from '../raftstore/command.ts';
+import type { DescribedEntry, EntryContent } from '../raftstore/event.ts';
 import type { RegionTxnEvent } from './message.ts';
 
 /** Tells what entries of transactions have changed, on every replica where they are applied. */
 export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserver {
   return {
-    contentOf: txnContentOf,
+    describe,
     onApplied: (region, ops) => {
       for (const event of eventsOfBatch(ops)) emit({ region, ...event });
     },
   };
 }
+
+const describe = onceForEntry((entry): DescribedEntry => ({
+  index: entry.index,
+  term: entry.term,
+  digest: entryDigest(entry),
+  content: contentOf(entry, txnContentOf),
+}));
 
 type TxnContent = Extract<EntryContent, { type: 'txn' }>;
 type LockWritten = Extract<MvccEvent, { type: 'mvcc/lock-written' }>;
