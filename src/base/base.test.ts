@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
 import { below, between, luck, newChance } from './chance.ts';
-import { digestOf, hashDigits, hashWord, newHash } from './hash.ts';
+import { digestOf, hashDigits, hashWords, newHash } from './hash.ts';
 import { ofPlain } from './summary.ts';
 import { Heap } from './heap.ts';
 import { clonePlain, deepFreeze, equalPlain } from './plain.ts';
@@ -64,7 +64,7 @@ test('chance is even enough, and keeps its bounds', () => {
 
 function quickDigestOf(value: unknown): string {
   const hash = newHash();
-  hashWord(hash, ofPlain(value, 'value'));
+  hashWords(hash, Int32Array.of(ofPlain(value, 'value')));
   return hashDigits(hash);
 }
 

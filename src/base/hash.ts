@@ -14,14 +14,31 @@ export function newHash(): Hash {
   return { a: 0x811c9dc5 | 0, b: 0x2f0b4a27 | 0 };
 }
 
+const nextA = (lane: number, word: number): number => {
+  const a = imul(lane ^ word, 0x85ebca6b);
+  return (imul((a << 13) | (a >>> 19), 5) + 0x52dce729) | 0;
+};
+
+const nextB = (lane: number, word: number): number => {
+  const b = imul(lane + word, 0xc2b2ae35);
+  return (imul(b ^ (b >>> 15), 0x27d4eb2f) + 0x165667b1) | 0;
+};
+
 /** Feeds one 32-bit word to both lanes. */
-export function hashWord(hash: Hash, value: number): void {
-  let a = imul(hash.a ^ value, 0x85ebca6b);
-  a = imul((a << 13) | (a >>> 19), 5) + 0x52dce729;
-  hash.a = a | 0;
-  let b = imul(hash.b + value, 0xc2b2ae35);
-  b ^= b >>> 15;
-  hash.b = (imul(b, 0x27d4eb2f) + 0x165667b1) | 0;
+function hashWord(hash: Hash, word: number): void {
+  hash.a = nextA(hash.a, word);
+  hash.b = nextB(hash.b, word);
+}
+
+/** Feeds them one after the other. */
+export function hashWords(hash: Hash, words: Int32Array): void {
+  let { a, b } = hash;
+  for (let i = 0; i < words.length; i++) {
+    a = nextA(a, words[i]!);
+    b = nextB(b, words[i]!);
+  }
+  hash.a = a;
+  hash.b = b;
 }
 
 function text(hash: Hash, value: string): void {

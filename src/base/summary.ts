@@ -20,10 +20,20 @@ export const mix = (a: Summary, b: Summary): Summary => {
 export const ofBoolean = (value: boolean): Summary => (value ? 3 : 2);
 
 /** Of an object whose fields add up to this. */
-export const ofFields = (sum: number): Summary => mix(OBJECT, sum);
+export const ofFields = (sum: number): Summary => mix(OBJECT, sum | 0);
 
 export const ofInteger = (value: number, place: string): Summary =>
   (value | 0) === value ? mix(INTEGER, value) : ofLarge(value, place);
+
+const BEFORE_INTEGER = imul(INTEGER, 0x9e3779b1);
+
+/** `mix(name, ofInteger(value))` in one piece: most fields are integers, and the three calls cost more than the arithmetic. */
+export const ofIntegerField = (name: Summary, value: number): Summary => {
+  if ((value | 0) !== value) return mix(name, ofLarge(value, 'event'));
+  let x = imul(BEFORE_INTEGER ^ value, 0x85ebca6b);
+  x = imul(imul(name, 0x9e3779b1) ^ (imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1), 0x85ebca6b);
+  return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
+};
 
 function ofLarge(value: number, place: string): Summary {
   if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
@@ -67,13 +77,19 @@ export const ofList = <T>(
 /** Throws a TypeError that names the place of anything that is not canonical plain data. */
 export const ofPlain = (value: unknown, place: string): Summary => {
   if (typeof value === 'number') return ofInteger(value, place);
-  if (typeof value === 'string') return place === 'type' ? ofName(value) : ofText(value);
+  if (typeof value === 'string')
+    return place === 'type' || place === 'rule' ? ofName(value) : ofText(value);
   if (typeof value === 'boolean') return ofBoolean(value);
   if (typeof value !== 'object') throw new TypeError(`${place}: ${typeof value} is not plain data`);
   if (value === null) return OF_NULL;
   if (Array.isArray(value)) return ofList(value, ofPlain, place);
   const fields = value as Record<string, unknown>;
   let sum = 0;
-  for (const key in fields) sum = (sum + mix(ofName(key), ofPlain(fields[key], key))) | 0;
+  for (const key in fields) {
+    const field = fields[key];
+    const name = ofName(key);
+    const isSmall = typeof field === 'number' && (field | 0) === field;
+    sum = (sum + (isSmall ? ofIntegerField(name, field) : mix(name, ofPlain(field, key)))) | 0;
+  }
   return ofFields(sum);
 };

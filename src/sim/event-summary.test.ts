@@ -1,7 +1,9 @@
-import { onceForEntry } from '../tikv/raft/entry.ts';
 import { expect, test } from 'vitest';
-import { ofName, ofPlain, ofText } from '../base/summary.ts';
+import { mix, ofInteger, ofIntegerField, ofName, ofPlain, ofText } from '../base/summary.ts';
 import { recorded } from '../testing/lab-of.ts';
+import { onceForEntry } from '../tikv/raft/entry.ts';
+import { newMessage } from '../tikv/raft/message.ts';
+import type { RaftMessage } from '../tikv/raftstore/message.ts';
 import { ofEvent, ofId } from './event-summary.ts';
 
 test('fields added up by name give what a walk over all fields gives', async () => {
@@ -18,6 +20,7 @@ test('fields added up by name give what a walk over all fields gives', async () 
       'disk s5 almost-full',
     ],
     ...[16, 'isolate s1', 20, 'heal', 'config set max-replicas 3', 28, 'load stop', 36],
+    ...['config set client.lease-reads true', 'get a', 'begin', 'put b 1', 'commit', 38],
   ]);
   const all = JSON.stringify(records);
   for (const rare of [
@@ -28,6 +31,8 @@ test('fields added up by name give what a walk over all fields gives', async () 
     'extra',
     'snapshot',
     'Learner',
+    'read',
+    'txn-request',
   ])
     expect(all.includes(`"${rare}"`), rare).toBe(true);
   const differs = records.find(
@@ -41,4 +46,37 @@ test('a remembered summary is never that of another name or entry', () => {
   const entry = { entryType: 'EntryNormal', term: 6, index: 9, data: 'a' } as const;
   const dataOf = onceForEntry(({ data }) => data);
   expect([entry, { ...entry, data: 'b' }, entry].map(dataOf)).toEqual(['a', 'b', 'a']);
+});
+
+test('a remembered address is never that of another message', () => {
+  const usual: RaftMessage = {
+    type: 'raft',
+    regionId: 1,
+    regionEpoch: { confVer: 1, version: 1 },
+    fromPeer: { id: 1, storeId: 1, role: 'Voter' },
+    toPeer: { id: 2, storeId: 2, role: 'Voter' },
+    message: newMessage('MsgHeartbeat', 2),
+  };
+  const others: RaftMessage[] = [
+    { ...usual, regionId: 2 },
+    { ...usual, regionEpoch: { confVer: 1, version: 2 } },
+    { ...usual, fromPeer: { ...usual.fromPeer, role: 'DemotingVoter' } },
+    { ...usual, toPeer: { ...usual.toPeer, role: 'Learner' } },
+  ];
+  for (const message of others.flatMap((other) => [usual, other])) {
+    const event = {
+      type: 'network/sent',
+      from: 's1',
+      to: 's2',
+      message,
+      arrivesAt: 5,
+      lostAt: null,
+    } as const;
+    expect(ofEvent(event)).toBe(ofPlain(event, 'event'));
+  }
+});
+
+test('the shortcut for a field of integers gives what the long way gives', () => {
+  for (const value of [0, 1, -1, 2 ** 31 - 1, -(2 ** 31), 2 ** 31, 2 ** 53 - 1])
+    expect(ofIntegerField(-7, value)).toBe(mix(-7, ofInteger(value, 'value')));
 });
