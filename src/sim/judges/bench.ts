@@ -166,7 +166,7 @@ export class Bench {
           found.push(violation);
         }
       }
-      this.#past.take(record);
+      this.#past.take(record, type);
     }
     return found;
   }

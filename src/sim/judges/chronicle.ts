@@ -92,6 +92,25 @@ export class RegionPast {
     }
   }
 
+  takeCommitted(index: number, by: RecordId): void {
+    const peer = this.peerOn(by.node);
+    if (peer === undefined) return;
+    peer.committed = index;
+    this.commit(peer, index, by);
+  }
+
+  takeApplied(event: RecordOf<'raftstore/applied'>['event'], by: RecordId): void {
+    const peer = this.peerOn(by.node);
+    if (peer === undefined) return;
+    const { index, term, digest, state } = event;
+    peer.applied = index;
+    if (index > peer.disk.last) peer.appliedFirst = index;
+    peer.appliedTerm = term;
+    this.reached = Math.max(this.reached, index);
+    if (this.applied.at(index) === undefined && index > this.applied.base)
+      this.applied.put(index, { term, digest, state, by });
+  }
+
   /** Everything up to `index` of this peer's log is committed; what is new in that is kept. */
   commit(peer: PeerPast, index: number, by: RecordId): void {
     const { committed } = this;
@@ -187,22 +206,50 @@ export class Chronicle {
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
   }
 
-  /** Takes a record in. */
-  take(record: JournalRecord): void {
-    const { event, id } = record;
-    switch (event.type) {
-      // Cases are tried in order, so the frequent ones come first.
+  /** Takes a record in. Reading `type` is slow where events of every shape pass, so a caller that has it hands it over. */
+  take(record: JournalRecord, type = record.event.type): void {
+    const { id } = record;
+    switch (type) {
       case 'disk/write-started':
         return;
-      case 'network/sent':
-        if (event.message.type === 'raft') this.#sent(event.message, id);
+      case 'network/sent': {
+        const { message } = (record as RecordOf<typeof type>).event;
+        if (message.type === 'raft') this.#sent(message, id);
         return;
-      case 'raft/appended':
-        return this.peer(event.region, id.node)?.append(event.entries, id);
-      case 'raftstore/entries-taken':
-        return this.peer(event.region, id.node)?.write(event.entries, id);
-      case 'raftstore/persisted':
-        return this.peer(event.region, id.node)?.persisted(event.index, event.term);
+      }
+      case 'raft/appended': {
+        const { region, entries } = (record as RecordOf<typeof type>).event;
+        return this.peer(region, id.node)?.append(entries, id);
+      }
+      case 'raftstore/entries-taken': {
+        const { region, entries } = (record as RecordOf<typeof type>).event;
+        return this.peer(region, id.node)?.write(entries, id);
+      }
+      case 'raftstore/persisted': {
+        const { region, index, term } = (record as RecordOf<typeof type>).event;
+        return this.peer(region, id.node)?.persisted(index, term);
+      }
+      case 'disk/durable': {
+        const { queue, write } = (record as RecordOf<typeof type>).event;
+        if (queue === 'raft') for (const peer of this.peersOn(id.node)) peer.keep(write);
+        return;
+      }
+      case 'raft/committed': {
+        const { region, index } = (record as RecordOf<typeof type>).event;
+        return this.region(region)?.takeCommitted(index, id);
+      }
+      case 'raftstore/applied': {
+        const { event } = record as RecordOf<typeof type>;
+        return this.region(event.region)?.takeApplied(event, id);
+      }
+      default:
+        return this.#takeRare(record);
+    }
+  }
+
+  #takeRare(record: JournalRecord): void {
+    const { event, id } = record;
+    switch (event.type) {
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);
       case 'node/killed':
@@ -215,21 +262,15 @@ export class Chronicle {
       case 'node/destroyed':
         for (const peer of this.peersOn(event.node)) peer.destroy();
         return;
-      case 'disk/durable':
-        if (event.queue === 'raft')
-          for (const peer of this.peersOn(id.node)) peer.keep(event.write);
-        return;
       case 'raft/became-follower':
       case 'raft/became-pre-candidate':
       case 'raft/became-candidate':
       case 'raft/became-leader':
       case 'raft/voted':
       case 'raft/truncated':
-      case 'raft/committed':
       case 'raft/snapshot-restored':
       case 'raft/conf-changed':
       case 'raftstore/hard-state-written':
-      case 'raftstore/applied':
       case 'raftstore/log-compacted':
       case 'raftstore/snapshot-installed': {
         const region = this.region(event.region);
@@ -322,11 +363,9 @@ type RaftRecord = RecordOf<
   | keyof typeof ROLES
   | 'raft/voted'
   | 'raft/truncated'
-  | 'raft/committed'
   | 'raft/snapshot-restored'
   | 'raft/conf-changed'
   | 'raftstore/hard-state-written'
-  | 'raftstore/applied'
   | 'raftstore/log-compacted'
   | 'raftstore/snapshot-installed'
 >;
@@ -349,9 +388,6 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
       return;
     case 'raft/truncated':
       return peer.log.cut(event.from);
-    case 'raft/committed':
-      peer.committed = event.index;
-      return region.commit(peer, event.index, id);
     case 'raft/snapshot-restored':
       return peer.restore(event.index);
     case 'raft/conf-changed':
@@ -359,16 +395,6 @@ function takeRaft({ event, id }: RaftRecord, region: RegionPast, peer: PeerPast)
       return;
     case 'raftstore/hard-state-written':
       return peer.promise(event.write, event.term, event.vote);
-    case 'raftstore/applied': {
-      const { index, term, digest, state } = event;
-      peer.applied = index;
-      if (index > peer.disk.last) peer.appliedFirst = index;
-      peer.appliedTerm = term;
-      region.reached = Math.max(region.reached, index);
-      if (region.applied.at(index) === undefined && index > region.applied.base)
-        region.applied.put(index, { term, digest, state, by: id });
-      return;
-    }
     case 'raftstore/log-compacted':
       peer.forget(event.index);
       return region.prune();

@@ -195,7 +195,7 @@ export function keyInRegion(): Judge {
         let writes = open.get(replica);
         if (writes === undefined) open.set(replica, (writes = newList()));
         for (const { index, content } of event.entries) {
-          while ((writes.at(-1)?.index ?? 0) >= index) writes.pop();
+          while (writes.length > 0 && writes.at(-1)!.index >= index) writes.pop();
           const key = keyOf(content);
           if (key !== null) writes.push({ index, key, by: id });
           if (writes.length > OPEN_MAX) writes.shift();
@@ -206,9 +206,10 @@ export function keyInRegion(): Judge {
         atlas.take({ event, id } as Parameters<Atlas['take']>[0]);
         return null;
       }
-      const writes = open.get(replicaKey(event.region, id.node)) ?? [];
+      const writes = open.get(replicaKey(event.region, id.node));
+      if (writes === undefined) return null;
       let entry;
-      while ((writes[0]?.index ?? Infinity) <= event.index) entry = writes.shift();
+      while (writes.length > 0 && writes[0]!.index <= event.index) entry = writes.shift();
       const region = atlas.on(id.node).get(event.region)?.region;
       if (entry?.index !== event.index || region === undefined || event.refused === true)
         return null;
