@@ -40,6 +40,11 @@ export class SortedMap<V> {
     return this.#tree.delete(key);
   }
 
+  /** In the order of their keys. */
+  values(): V[] {
+    return this.#tree.valuesArray();
+  }
+
   /** An independent map with the same entries, in O(1); either may change afterwards. */
   snapshot(): SortedMap<V> {
     return new SortedMap(this.#tree.clone());

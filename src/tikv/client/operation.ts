@@ -11,13 +11,19 @@ import { move, type Step } from './move.ts';
 import { exists, lockKeys, releaseLocks } from './pessimistic.ts';
 import { runRaw } from './raw.ts';
 import { Calls } from './region-request.ts';
-import { isRaw, type ClientRequest, type ClientResult, type TxnClientRequest } from './request.ts';
+import {
+  isRaw,
+  type ClientRequest,
+  type ClientResult,
+  type RawClientRequest,
+  type TxnClientRequest,
+} from './request.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
 import { newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
 import { Ended, failed, inBackground, type Operation, type Part } from './wait.ts';
 
 /** `txn` is the open transaction of an operation that belongs to one. */
-export function* operation(
+export function operation(
   request: ClientRequest,
   maxBackoffMs: number,
   txn: OpenTxn | null = null,
@@ -26,7 +32,7 @@ export function* operation(
   const calls = new Calls(maxBackoffMs, broken);
   const read = request.type === 'get' || request.type === 'scan' ? request.read : undefined;
   if (read?.type === 'replica') calls.readAt = read.store;
-  return yield* outcomeOf(run(calls, request, txn));
+  return outcomeOf(run(calls, request, txn));
 }
 
 function* outcomeOf(part: Part<ClientResult>): Operation {
@@ -38,8 +44,14 @@ function* outcomeOf(part: Part<ClientResult>): Operation {
   }
 }
 
-function* run(calls: Calls, request: ClientRequest, txn: OpenTxn | null): Part<ClientResult> {
-  if (isRaw(request)) return yield* runRaw(calls, request);
+const run = (calls: Calls, request: ClientRequest, txn: OpenTxn | null): Part<ClientResult> =>
+  isRaw(request) ? runRaw(calls, request) : runTransactional(calls, request, txn);
+
+function* runTransactional(
+  calls: Calls,
+  request: Exclude<ClientRequest, RawClientRequest>,
+  txn: OpenTxn | null,
+): Part<ClientResult> {
   if (request.type === 'begin') {
     const startTs = yield* startOf(calls, request.at ?? null);
     yield* inBackground(reportReader(calls.anew(), startTs, request.at !== undefined));

@@ -149,9 +149,10 @@ export class RegionTree {
 
   /** In key order. */
   all(): readonly KnownRegion[] {
-    return (this.#sorted ??= [...this.#byKey.range()].flatMap(
-      ([, id]) => this.#regions.get(id) ?? [],
-    ));
+    return (this.#sorted ??= this.#byKey
+      .values()
+      .map((id) => this.#regions.get(id))
+      .filter((known) => known !== undefined));
   }
 
   /** Those that have a peer on a store. */
