@@ -48,8 +48,8 @@ interface Queue {
   first: number;
 }
 
-/** Complete writes that a queue keeps before it drops them. */
-const COMPLETE_MAX = 32;
+/** A queue drops its complete writes when they are this many, and at least half of it. */
+const DROP_FROM = 32;
 
 const newQueue = (): Queue => ({ writes: newList(), first: 0 });
 
@@ -58,7 +58,7 @@ const headOf = ({ writes, first }: Queue): PendingWrite | undefined =>
 
 function takeHead(queue: Queue, expected: PendingWrite): void {
   assert(queue.writes[queue.first++] === expected, 'writes of a queue complete in order');
-  if (queue.first < COMPLETE_MAX) return;
+  if (queue.first < DROP_FROM || 2 * queue.first < queue.writes.length) return;
   queue.writes = queue.writes.slice(queue.first);
   queue.first = 0;
 }
