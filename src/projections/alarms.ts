@@ -7,6 +7,7 @@ import type { Bytes } from '../base/bytes.ts';
 import { canDecide, isAlive, termSpans } from './questions.ts';
 import type { Replica } from './raft.ts';
 import { mapRegions, reachesMajority, type MappedRegion } from './region-map.ts';
+import { untilChange } from './until-change.ts';
 import type { World } from './world.ts';
 
 /** In the order of urgency. `unavailable`: too few of its voters run to elect anybody. */
@@ -51,8 +52,9 @@ export function alarmsOf(world: World, now: Micros): readonly Alarm[] {
 function findAlarms(world: World, now: Micros): Alarm[] {
   const locks = oldLocks(world, now);
   const found: Alarm[] = [];
-  for (const region of mapRegions(world)) {
-    if (!locks.has(region.id) && isHealthy(world, region)) continue;
+  const { regions, unwell } = checkRegions(world);
+  for (const region of regions) {
+    if (!locks.has(region.id) && !unwell.has(region)) continue;
     const replicas = replicasAt(world, region);
     const alarm =
       alarmOf(world, region, replicas) ?? locks.get(region.id) ?? lagging(world, region, replicas);
@@ -61,6 +63,11 @@ function findAlarms(world: World, now: Micros): Alarm[] {
   const rank = (alarm: Alarm) => ALARM_KINDS.indexOf(alarm.kind);
   return found.toSorted((a, b) => rank(a) - rank(b) || b.count - a.count);
 }
+
+const checkRegions = untilChange((world) => {
+  const regions = mapRegions(world);
+  return { regions, unwell: new Set(regions.filter((region) => !isHealthy(world, region))) };
+});
 
 /** All its stores run, one leads, none campaigns or lags. True of nearly every Region, so this check builds no lists. */
 function isHealthy(world: World, { id, stores }: MappedRegion): boolean {

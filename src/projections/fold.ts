@@ -36,6 +36,7 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
   const { at, id, event } = record;
   world.at = at;
   world.records += 1;
+  if (event.type !== 'network/sent' && event.type !== 'network/delivered') world.changes += 1;
   foldOf(event.type)(world, at, id, event);
 }
 

@@ -19,6 +19,8 @@ export interface World {
   readonly at: Micros;
   /** How many records were folded. */
   readonly records: number;
+  /** How many of them did more than send or deliver a message. */
+  readonly changes: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
   /** As commands have left them. */
@@ -56,6 +58,7 @@ export function newWorld(): World {
   return {
     at: 0,
     records: 0,
+    changes: 0,
     seed: 0,
     cluster: { stores: 0, clients: 0, settings: {} },
     settings: settingsFrom({}),

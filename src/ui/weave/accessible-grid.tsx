@@ -1,8 +1,9 @@
 // The grid over the cells: a name for each replica, arrows to move between them, Enter to look inside, the store's verbs
 // in its row head. Dragging a replica or a leader to another store asks PD for the move.
 
-import { memo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { memo, useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { equalPlain } from '../../base/plain.ts';
+import { untilChange } from '../../projections/until-change.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { placeOf } from '../chart/place.ts';
 import { useLive, useModel } from '../session/live.ts';
@@ -38,9 +39,14 @@ export const WeaveTwin = memo(function WeaveTwin({ layout, shape }: TwinProps) {
   const stores = shape.stores.map(({ node }) => node);
   const regions = shape.regions.map(({ id }) => id);
   const middle = Math.max(0, focus === null ? 0 : regions.indexOf(focus.region));
+  const key = `${stores.join(' ')} ${regions.join(' ')}`;
   const model = useModel(
-    (world) => twinModel(world, stores, regions, middle),
-    [stores.join(' '), regions.join(' '), middle],
+    useMemo(
+      () => untilChange((world) => twinModel(world, stores, regions, middle)),
+      // The key stands for both lists.
+      // oxlint-disable-next-line react/exhaustive-deps
+      [key, middle],
+    ),
   );
   const grid = useRef<HTMLDivElement>(null);
   const { drag, cancel, handlers } = useDrag(layout, grid);

@@ -2,6 +2,7 @@
 
 import { isAlive } from '../../projections/questions.ts';
 import { holdsUnsplit, mapped } from '../../projections/region-map.ts';
+import { changeMark } from '../../projections/until-change.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Box } from '../chart/geometry.ts';
@@ -18,6 +19,8 @@ export class Cloth {
   #keys: string[] = [];
   /** Of narrow columns: what each cell shows, as a number. */
   #signs: number[] = [];
+  /** The `changeMark` of the world that the signs are from. */
+  #signed: symbol | null = null;
   #layout: Layout | null = null;
   #ink: unknown = null;
 
@@ -63,8 +66,13 @@ export class Cloth {
 
   #paintNarrow(pen: Pen, world: World, layout: Layout, whole: boolean): void {
     const stores = layout.rows.map(({ name }) => storeSight(world, name));
+    const mark = changeMark(world);
+    const same = !whole && mark === this.#signed;
+    this.#signed = mark;
     for (const [i, column] of layout.columns.entries()) {
       const spoken = column.level <= 1;
+      // Messages change only words: a vote on its way, the leader that a follower has heard.
+      if (!spoken && same) continue;
       if (!spoken && !this.#changed(i, column.ids, stores) && !whole) continue;
       const sights = sightsOf(world, column);
       const drawn =

@@ -1,6 +1,7 @@
 // The heat of Regions: bytes written and read in a second, as the heartbeats of their leaders told PD. A row of its own
 // where columns are narrow, a line under the ruler where they are wide.
 
+import { changeMark } from '../../projections/until-change.ts';
 import type { World } from '../../projections/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { Pen } from './pen.ts';
@@ -23,6 +24,7 @@ export const heatBottom = ({ heatY, rulerY }: WeaveLayout<RegionId>): number =>
 /** Paints again only when a column's heat has changed. */
 export class Heat {
   #heats: readonly number[] = [];
+  #mark: symbol | null = null;
   #layout: WeaveLayout<RegionId> | null = null;
   /** Another ink or pixel density comes with another pen. */
   #pen: Pen | null = null;
@@ -33,10 +35,13 @@ export class Heat {
   }
 
   paint(pen: Pen, world: World, layout: WeaveLayout<RegionId>): void {
+    const kept = this.#layout === layout && this.#pen === pen;
+    const mark = changeMark(world);
+    if (kept && mark === this.#mark) return;
+    this.#mark = mark;
     const heats = layout.columns.map(({ ids }) =>
       ids.reduce((most, id) => Math.max(most, heatOf(world, id)), 0),
     );
-    const kept = this.#layout === layout && this.#pen === pen;
     if (kept && heats.every((heat, i) => heat === this.#heats[i])) return;
     this.#heats = heats;
     this.#layout = layout;

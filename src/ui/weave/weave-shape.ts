@@ -15,6 +15,7 @@ import {
   type MappedRegion,
   type SplitUnderWay,
 } from '../../projections/region-map.ts';
+import { untilChange } from '../../projections/until-change.ts';
 import { outWords, weaveSentence, wordedAlarm } from '../../projections/words/alarm-words.ts';
 import { clock, commas, nodeName, plural, shown } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
@@ -70,18 +71,25 @@ const LOCKS = 400;
 const MANY = 40;
 
 export function weaveShape(world: World, now: Micros) {
+  const grid = gridOf(world);
+  const alarms = alarmsOf(world, now);
+  return {
+    ...grid,
+    links: linkSquares(world, grid.groups.flat(), now),
+    flags: alarms.map((alarm) => wordedAlarm(world, alarm)),
+    sentence: weaveSentence(world, alarms),
+  };
+}
+
+/** The part that neither time nor messages change. */
+const gridOf = untilChange((world) => {
   const regions = mapRegions(world);
   const groups = groupsOf(world);
-  const alarms = alarmsOf(world, now);
   const splits = splitsUnderWay(world, regions);
-  const order = groups.flat();
   return {
     groups,
     regions: headsOf(world, regions, { groups, splits, count: regions.length }),
-    stores: order.map((store) => storeHead(world, store)),
-    links: linkSquares(world, order, now),
-    flags: alarms.map((alarm) => wordedAlarm(world, alarm)),
-    sentence: weaveSentence(world, alarms),
+    stores: groups.flat().map((store) => storeHead(world, store)),
     /** Since when the network is torn, and how many links are cut; null where it is whole. */
     torn: tornOf(world, groups),
     /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
@@ -89,7 +97,7 @@ export function weaveShape(world: World, now: Micros) {
     /** Keys that hold something, where they are few. */
     keys: regions.length > 12 ? [] : keysOf(world, regions),
   };
-}
+});
 
 export type LockShape = ReturnType<typeof lockShape>;
 
