@@ -4,6 +4,7 @@ import type { Command } from '../sim/command.ts';
 import type { Hold, LinkProperties } from '../sim/network.ts';
 import { nodeRank, type NodeId } from '../tikv/ids.ts';
 import type { LinkState, NodeState } from './cluster.ts';
+import { flightCount } from './flights.ts';
 import { newLink } from './fold-network.ts';
 import { duration, nodeName, percent, plural } from './words/format.ts';
 import { linkKey, type World } from './world.ts';
@@ -223,7 +224,7 @@ function qualityWords(world: World, link: LinkState): string {
 }
 
 export const isHolding = (world: World): boolean =>
-  world.holds.length > 0 || world.flights.some((flight) => flight.heldAt !== null);
+  world.holds.length > 0 || flightCount(world, 'held') > 0;
 
 /** Whose messages are held: `hold MsgHeartbeat from S1`. */
 export function holdWords({ kind, from, to }: Hold): string {
@@ -242,12 +243,12 @@ function held(world: World): Broken[] {
       mend: [whole ? { type: 'release', message: null } : { type: 'release-kind', ...hold }],
     };
   });
-  const byHand = world.flights.filter((flight) => flight.heldAt !== null);
-  if (byHand.length === 0 || world.holds.length > 0) return rules;
+  const byHand = flightCount(world, 'held');
+  if (byHand === 0 || world.holds.length > 0) return rules;
   return [
     {
       key: 'held',
-      words: `${plural(byHand.length, 'message')} held`,
+      words: `${plural(byHand, 'message')} held`,
       mending: 'Release all',
       mend: [{ type: 'release', message: null }],
     },

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest';
 import { below, newChance, pick } from '../base/chance.ts';
-import { addFlight, endFlight, flightSentBy, putFlight, raftFlightsOf } from './flights.ts';
+import {
+  addFlight,
+  endFlight,
+  flightCount,
+  flightSentBy,
+  putFlight,
+  raftFlightsOf,
+} from './flights.ts';
 import type { Flight } from './messages.ts';
 import { keepWorld } from './own.ts';
 import { newWorld, type World } from './world.ts';
@@ -8,11 +15,15 @@ import { newWorld, type World } from './world.ts';
 /** Two stores use each number. */
 function flightOf(i: number): Flight {
   const sent = { node: `s${1 + (i % 2)}`, n: i >> 1 };
-  return { id: `${i}`, sent, region: i % 5, twinOf: null, message: { type: 'raft' } } as Flight;
+  const message = { type: 'raft' };
+  return { id: `${i}`, sent, region: i % 5, twinOf: null, heldAt: null, message } as Flight;
 }
 
 function check(world: World): void {
   expect(raftFlightsOf(world, 3)).toEqual(world.flights.filter(({ region }) => region === 3));
+  const held = world.flights.filter(({ heldAt }) => heldAt !== null);
+  expect(flightCount(world, 'held')).toBe(held.length);
+  expect(flightCount(world, 'raft')).toBe(world.flights.length);
   expect(world.flights.every((flight) => flightSentBy(world, flight.sent) === flight)).toBe(true);
 }
 
@@ -25,7 +36,7 @@ test('answers follow the list while it grows and shrinks, also in worlds that we
     if (world.flights.length < 2 || below(chance, 4) < (grows ? 3 : 1))
       addFlight(world, flightOf(i));
     else endFlight(world, pick(chance, world.flights));
-    putFlight(world, { ...pick(chance, world.flights), heldAt: i });
+    putFlight(world, { ...pick(chance, world.flights), heldAt: i % 3 === 0 ? i : null });
     if (i % 20 === 0) check(world);
     if (i % 70 === 0) kept.push(keepWorld(world));
   }

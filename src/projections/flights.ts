@@ -10,10 +10,24 @@ import type { World } from './world.ts';
 
 type Groups = Map<number | null, Flight[]>;
 
+const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
+
+/** The sorts of flights that views count. */
+const SORTS = {
+  raft: isRaft,
+  pd: ({ kind }) => kind === 'pd',
+  held: ({ heldAt }) => heldAt !== null,
+  doomed: ({ doomed }) => doomed !== null,
+  delayed: ({ moved }) => moved === 'delayed',
+  twin: ({ twinOf }) => twinOf !== null,
+} satisfies Record<string, (flight: Flight) => boolean>;
+
 /** The same flights, oldest first: by the number of the record that sent them, and by Region. */
 interface Register {
   readonly byNumber: Groups;
   readonly byRegion: Groups;
+  /** Only of the sorts that were asked for. */
+  readonly tallies: { readonly is: (flight: Flight) => boolean; count: number }[];
 }
 
 /** So few are searched faster than a register is kept up. */
@@ -36,17 +50,25 @@ function note(register: Register | undefined, change: typeof join, flight: Fligh
   if (register === undefined) return;
   change(register.byNumber, flight.sent.n, flight);
   change(register.byRegion, flight.region, flight);
+  tally(register, flight, change === join ? 1 : -1);
+}
+
+function tally(register: Register | undefined, flight: Flight, by: 1 | -1): void {
+  for (const each of register?.tallies ?? NONE) if (each.is(flight)) each.count += by;
+}
+
+function registerOf(flights: World['flights']): Register {
+  let register = registers.get(flights);
+  if (register === undefined) {
+    registers.set(flights, (register = { byNumber: new Map(), byRegion: new Map(), tallies: [] }));
+    for (const flight of flights) note(register, join, flight);
+  }
+  return register;
 }
 
 /** A short list that has all flights of this group, and perhaps others. */
-function among({ flights }: World, by: keyof Register, key: number): readonly Flight[] {
-  if (flights.length <= FEW) return flights;
-  let register = registers.get(flights);
-  if (register === undefined) {
-    registers.set(flights, (register = { byNumber: new Map(), byRegion: new Map() }));
-    for (const flight of flights) note(register, join, flight);
-  }
-  return register[by].get(key) ?? NONE;
+function among({ flights }: World, by: 'byNumber' | 'byRegion', key: number): readonly Flight[] {
+  return flights.length <= FEW ? flights : (registerOf(flights)[by].get(key) ?? NONE);
 }
 
 /** A world's flights, to be changed; their register goes with them. */
@@ -76,11 +98,15 @@ export function putFlight(world: World, flight: Flight): void {
     register?.byRegion.get(old.region),
   ])
     if (list !== undefined) list[list.indexOf(old)] = flight;
+  tally(register, old, -1);
+  tally(register, flight, 1);
 }
 
 export function endFlight(world: World, flight: Flight): void {
   const flights = ownFlights(world);
-  flights.splice(flights.indexOf(flight), 1);
+  // Usually the oldest ends first, and `shift` does not move the others.
+  if (flights[0] === flight) flights.shift();
+  else flights.splice(flights.indexOf(flight), 1);
   note(registers.get(flights), leave, flight);
 }
 
@@ -99,11 +125,16 @@ export const flightSentBy = (world: World, record: RecordId): Flight | undefined
     ({ sent, twinOf }) => sameId(sent, record) && twinOf === null,
   );
 
-const isRaft = (flight: Flight): boolean => flight.message.type === 'raft';
-
 /** Those that carry a Raft message about a Region, oldest first. */
 export const raftFlightsOf = (world: World, region: RegionId): readonly Flight[] =>
   among(world, 'byRegion', region).filter((flight) => flight.region === region && isRaft(flight));
 
-/** How many Raft messages are under way, in all Regions. */
-export const raftFlightCount = (world: World): number => world.flights.filter(isRaft).length;
+/** How many messages of a sort are under way, in all Regions. */
+export function flightCount({ flights }: World, sort: keyof typeof SORTS): number {
+  const is = SORTS[sort];
+  if (flights.length <= FEW) return flights.filter(is).length;
+  const { tallies } = registerOf(flights);
+  let found = tallies.find((each) => each.is === is);
+  if (found === undefined) tallies.push((found = { is, count: flights.filter(is).length }));
+  return found.count;
+}

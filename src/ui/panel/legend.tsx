@@ -5,6 +5,7 @@ import { commandMark } from '../../projections/commands/all.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { lockedKeys, transactionsInSight } from '../../projections/facts/transaction.ts';
 import { membersIn } from '../../projections/questions.ts';
+import { flightCount } from '../../projections/flights.ts';
 import type { World } from '../../projections/world.ts';
 import { useModel } from '../session/live.ts';
 import { MessageMark } from '../ring/message-mark.tsx';
@@ -207,15 +208,15 @@ function seldomThere(world: World, region: RegionId, ofAll: boolean): readonly s
   const there: Readonly<Record<string, boolean>> = {
     learner: learners.length > 0,
     joint: outgoing.length > 0,
-    lost: world.flights.some((flight) => flight.doomed !== null),
-    delayed: world.flights.some(({ moved }) => moved === 'delayed'),
+    lost: flightCount(world, 'doomed') > 0,
+    delayed: flightCount(world, 'delayed') > 0,
     heat: Object.values(world.pd.flow).some(
       (flow) => flow.writtenBytesRate + flow.readBytesRate > 0,
     ),
     knot: under.some((txn) => lockedKeys(txn).length > 0),
     settled: under.some(({ committedAt }) => committedAt !== null),
     wait: under.some(({ waits, deadlock }) => waits !== null || deadlock !== null),
-    twin: world.flights.some((flight) => flight.twinOf !== null),
+    twin: flightCount(world, 'twin') > 0,
     campaign: !ofAll && campaigns.some((mark) => mark.kind === 'vote' && mark.won !== true),
     elected: !ofAll && campaigns.some((mark) => mark.kind === 'vote' && mark.won === true),
     'write-ok': !ofAll && writes.some((mark) => mark.outcome === 'ok'),

@@ -34,21 +34,24 @@ function tell(world: World, _now: Micros, region: RegionId) {
   };
 }
 
+/** Of thousands of messages, only the oldest are listed. */
+const MOST_MESSAGES = 40;
+
 function inFlight(world: World, now: Micros): string[] {
-  return world.flights
-    .filter((flight) => !isHeartbeat(flight.kind) && flight.sentAt <= now)
-    .slice(0, 40)
-    .map((flight) => {
-      const doom = doomWords(flight);
-      const held = flight.heldAt === null ? '' : ', held';
-      const way = `${nodeName(flight.from)} to ${nodeName(flight.to)}`;
-      return `${flight.label}, ${way}${held}${doom === null ? '' : `, ${doom}`}`;
-    });
+  const listed: string[] = [];
+  for (const flight of world.flights) {
+    if (listed.length === MOST_MESSAGES) break;
+    if (isHeartbeat(flight.kind) || flight.sentAt > now) continue;
+    const doom = doomWords(flight);
+    const held = flight.heldAt === null ? '' : ', held';
+    const way = `${nodeName(flight.from)} to ${nodeName(flight.to)}`;
+    listed.push(`${flight.label}, ${way}${held}${doom === null ? '' : `, ${doom}`}`);
+  }
+  return listed;
 }
 
 export const Spoken = memo(function Spoken() {
   const told = useModel(tell);
-  const messages = useModel(inFlight);
   return (
     <section className="unseen" aria-label="The cluster in words">
       <h2>The cluster in words</h2>
@@ -77,15 +80,23 @@ export const Spoken = memo(function Spoken() {
           ))}
         </ul>
       )}
-      <ul aria-label="Messages in flight">
-        {messages.map((words, i) => (
-          <li key={i}>{words}</li>
-        ))}
-      </ul>
+      <Messages />
       <LatestWords />
     </section>
   );
 });
+
+/** They change all the time, so they render apart from the rest. */
+function Messages() {
+  const messages = useModel(inFlight);
+  return (
+    <ul aria-label="Messages in flight">
+      {messages.map((words, i) => (
+        <li key={i}>{words}</li>
+      ))}
+    </ul>
+  );
+}
 
 /** At most one announcement in this time. */
 const EVERY_MS = 2500;

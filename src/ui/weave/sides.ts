@@ -1,5 +1,6 @@
 // Clients and the placement driver, which have no row in the Weave: what each does, in a few words.
 
+import { flightCount } from '../../projections/flights.ts';
 import { commas, plural } from '../../projections/words/format.ts';
 import type { World } from '../../projections/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -46,7 +47,7 @@ function clientSide(world: World, { node, asks, answer, tone }: ClientCardModel)
 
 function pdDoes(world: World): string {
   const operators = Object.keys(world.pd.operators).length;
-  const calls = world.flights.filter(({ kind }) => kind === 'pd').length;
+  const calls = flightCount(world, 'pd');
   const given = world.pd.given;
   return [
     operators === 0 ? 'nothing to move' : plural(operators, 'operator'),

@@ -1,6 +1,6 @@
 // Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
 
-import { raftFlightCount } from '../../projections/flights.ts';
+import { flightCount } from '../../projections/flights.ts';
 import { isHeartbeat } from '../../projections/message-kind.ts';
 import type { World } from '../../projections/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
@@ -66,7 +66,7 @@ const hasHeartbeats = (world: World): boolean =>
 function Caption({ layout }: FootProps) {
   const tempo = useTempo();
   const narrow = layout.level >= 2;
-  const all = useModel((world) => (narrow ? raftFlightCount(world) : 0), [narrow]);
+  const all = useModel((world) => (narrow ? flightCount(world, 'raft') : 0), [narrow]);
   const beating = useModel((world) => !narrow && hasHeartbeats(world), [narrow]);
   const parts: string[] = [];
   const shared = layout.columns.reduce((most, { ids }) => Math.max(most, ids.length), 1);
