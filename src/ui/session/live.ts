@@ -80,6 +80,7 @@ function useMade<T>(
     const now = live ? source.liveAt() : source.shownAt();
     const made = make(world, now, regionShown(world, region));
     const value = kept !== null && equalPlain(kept.value, made) ? kept.value : made;
+    if (value !== kept?.value) source.noteRender();
     last.current = { version, of, region, value };
     return value;
   });
@@ -137,6 +138,7 @@ function useSameLines(read: (source: WorldSource) => readonly Line[]): readonly 
       before?.lines.length === now.length &&
       before.lines[0] === now[0] &&
       before.lines.at(-1) === now.at(-1);
+    if (!same) source.noteRender();
     // The source goes on with its own list.
     kept.current = { version, lines: same ? before.lines : now.slice() };
     return kept.current.lines;

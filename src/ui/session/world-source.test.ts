@@ -25,6 +25,32 @@ test('every panel hears of changes, also where each frame begins a round', () =>
   expect(told.size).toBe(20);
 });
 
+test('panels that render get a frame each, and a round still ends in time', () => {
+  const listeners: RecordListener[] = [];
+  const session = {
+    kept: () => [],
+    onRecords: (listener: RecordListener) => void listeners.push(listener),
+  };
+  const source = new WorldSource(session as unknown as Session);
+  const noted = vi.spyOn(source, 'noteRender');
+  let changing = 3;
+  for (let panel = 0; panel < 20; panel++)
+    source.subscribe(() => (panel < changing ? source.noteRender() : undefined));
+  const round = (reached: number) => {
+    for (const listener of listeners) listener.records([], reached);
+    source.beginRound();
+    return [1, 2, 3, 4].map(() => {
+      noted.mockClear();
+      source.announceSome();
+      return noted.mock.calls.length;
+    });
+  };
+  expect(round(1)).toEqual([1, 1, 1, 0]);
+  changing = 20;
+  expect(round(2)).toEqual([1, 1, 1, 17]);
+  expect(round(3)).toEqual([5, 5, 5, 5]);
+});
+
 test('what the page knows of a record goes when the record does', async () => {
   const records = await recorded(3, {}, [10]);
   const listeners: RecordListener[] = [];

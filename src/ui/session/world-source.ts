@@ -41,9 +41,14 @@ export class WorldSource {
   #numbers = new RecordNumbers();
   #announced = -1;
   #announcedToStage = -1;
-  /** Of a round: who is still to be told, and how many in a frame. */
+  /** Of a round: who is still to be told, and in how many frames. */
   #due: (() => void)[] = [];
-  #share = 0;
+  #framesLeft = 0;
+  /** New values that hooks have handed to React, ever. */
+  #renders = 0;
+  /** Of a round: how many panels had to render so far, and how many may in one frame. */
+  #rendered = 0;
+  #rendersPerFrame = 1;
   #reached: Micros = 0;
   readonly #session: Session;
   readonly #listeners = new Set<() => void>();
@@ -132,6 +137,11 @@ export class WorldSource {
     return () => this.#stage.delete(listener);
   };
 
+  /** A hook has a new value, so its component will render. */
+  noteRender(): void {
+    this.#renders++;
+  }
+
   /** Tells the stage, where anything has changed since the last time. */
   announceStage(): void {
     if (this.#announcedToStage === this.version) return;
@@ -158,17 +168,26 @@ export class WorldSource {
     if (this.#announced === now || this.#due.length > 0) return;
     this.#announced = now;
     this.#due = [...this.#listeners];
-    this.#share = Math.ceil(this.#due.length / ROUND_FRAMES);
+    this.#framesLeft = ROUND_FRAMES;
+    this.#rendersPerFrame = Math.max(1, Math.ceil(this.#rendered / ROUND_FRAMES));
+    this.#rendered = 0;
   }
 
-  /** The next few of a round, so that no frame has to redraw every panel. */
+  /**
+   * The next few of a round, so that no frame has to redraw every panel. React renders only after this has returned, so the
+   * clock misses the larger cost: panels that render are counted, and shared among the frames too.
+   */
   announceSome(): void {
     const end = performance.now() + PANELS_MS;
-    for (let told = 0; told < this.#share; told++) {
+    const frames = Math.max(1, this.#framesLeft--);
+    const share = Math.ceil(this.#due.length / frames);
+    const most = frames === 1 ? Infinity : this.#rendersPerFrame;
+    const before = this.#renders;
+    for (let told = 0; told < share && this.#renders - before < most; told++) {
       const listener = this.#due.shift();
-      if (listener === undefined) return;
-      if (this.#listeners.has(listener)) listener();
-      if (performance.now() > end) return;
+      if (listener !== undefined && this.#listeners.has(listener)) listener();
+      if (performance.now() > end) break;
     }
+    this.#rendered += this.#renders - before;
   }
 }
