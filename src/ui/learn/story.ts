@@ -41,16 +41,21 @@ export function toldNow(story: Story, history: number, now: Told): Story {
   return { history, told: [now, ...told].slice(0, MOST) };
 }
 
-function tellNow(world: World, at: Micros, region: RegionId): Told {
+/** Without its instant, or it would be a new value every time. */
+function tellNow(world: World, at: Micros, region: RegionId): Omit<Told, 'at'> {
   const { what, then } = narrate(world, region, at);
-  return { at, what, then };
+  return { what, then };
 }
 
 /** Writes the story down while the page is open. It renders whenever time moves, so it must have no children. */
 export function StoryKeeper(): null {
   const { source } = useLive();
-  const now = useLiveModel(tellNow);
-  useEffect(() => useStory.setState((story) => toldNow(story, source.history, now)), [now, source]);
+  const { what, then } = useLiveModel(tellNow);
+  const history = useLiveModel(() => source.history, [source]);
+  useEffect(() => {
+    const now = { at: source.liveAt(), what, then };
+    useStory.setState((story) => toldNow(story, history, now));
+  }, [what, then, source, history]);
   return null;
 }
 

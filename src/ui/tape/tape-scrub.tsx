@@ -133,8 +133,9 @@ function Handle({ layout }: { layout: TapeLayout }) {
   const looking = useLooking();
   const live = useLiveModel(liveTenths);
   useFrameAndLayout((now) => {
-    if (ref.current !== null)
-      ref.current.style.left = `calc(${layout.x(now).toFixed(1)} * var(--px))`;
+    const left = `calc(${layout.x(now).toFixed(1)} * var(--px))`;
+    // Reading a style is cheaper than parsing it again.
+    if (ref.current !== null && ref.current.style.left !== left) ref.current.style.left = left;
   });
   const keyed = (event: KeyboardEvent) => {
     if (!moveByKey(source, event.key, event.shiftKey)) return;
