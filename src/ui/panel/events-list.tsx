@@ -1,16 +1,16 @@
 // What happened, newest first, in sentences. A line leads to what it is about.
 
-import { memo, useMemo, useState } from 'react';
+import { memo, useMemo, useState, type CSSProperties } from 'react';
 import { clock } from '../../projections/words/format.ts';
 import { lineKey, type Family, type Line } from '../../projections/words/line.ts';
 import { Kinds } from './log-filters.tsx';
 import { Button } from '../chart/button.tsx';
-import { useScreenKind } from '../chart/use-size.ts';
+import { typeScale, useScreenKind, useSize } from '../chart/use-size.ts';
 import { useManyRegions } from '../session/use-view.ts';
 import { useLines, useSessionState } from '../session/live.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
-import { regionBefore } from './log-rows.ts';
+import { regionBefore, rowsInView } from './log-rows.ts';
 import { Slots } from './row-recycling.ts';
 import './panel.css';
 
@@ -18,6 +18,10 @@ import './panel.css';
 const MOST = 150;
 /** Rendered before you scroll. The list changes twelve times a second, so it has to be short. */
 const AT_FIRST = 30;
+/** The least height of `.event-button`. */
+const ROW_HEIGHT = 26;
+/** One row below the edge is always there, so that Tab reaches it and scrolls. */
+const BELOW = 1;
 
 interface EventsListProps {
   readonly title: string;
@@ -28,20 +32,7 @@ interface EventsListProps {
 export function EventsList({ title, first = null }: EventsListProps) {
   const [families, setFamilies] = useState<readonly Family[] | null>(first);
   const lines = useLines();
-  const { violations } = useSessionState();
-  const witnesses = useMemo(
-    () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
-    [violations],
-  );
-  const [room, setRoom] = useState(AT_FIRST);
-  const shown = (families === null ? lines : lines.filter((line) => families.includes(line.family)))
-    .slice(-room)
-    .toReversed();
-  const [slots] = useState(() => new Slots());
-  const keys = shown.map(lineKey);
-  const rows = slots.of(keys);
-  const chosen = useViewer(({ selection }) => (selection?.type === 'event' ? selection.key : null));
-  const many = useManyRegions();
+  const shown = families === null ? lines : lines.filter((line) => families.includes(line.family));
   return (
     <section className="events" aria-label="Events">
       <Head title={title} families={families} onChoose={setFamilies} />
@@ -55,29 +46,58 @@ export function EventsList({ title, first = null }: EventsListProps) {
           )}
         </p>
       ) : (
-        // The list scrolls: it takes the focus so that keys can scroll it.
-        <ol
-          className="event-rows"
-          tabIndex={0}
-          aria-label="Newest first"
-          onScroll={({ currentTarget: list }) => {
-            const below = list.scrollHeight - list.scrollTop - list.clientHeight;
-            if (list.scrollTop === 0) setRoom(AT_FIRST);
-            else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
-          }}
-        >
-          {shown.map((line, i) => (
-            <EventRow
-              key={rows[i]}
-              line={line}
-              many={many}
-              chosen={keys[i] === chosen}
-              witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
-            />
-          ))}
-        </ol>
+        <Rows lines={shown} />
       )}
     </section>
+  );
+}
+
+function Rows({ lines }: { readonly lines: readonly Line[] }) {
+  const { violations, playing } = useSessionState();
+  const witnesses = useMemo(
+    () => violations.flatMap((found) => found.witnesses.map(({ n }) => n)),
+    [violations],
+  );
+  const [room, setRoom] = useState(AT_FIRST);
+  const [scrolled, setScrolled] = useState(false);
+  const [ref, size] = useSize<HTMLOListElement>();
+  const listed = Math.min(room, lines.length);
+  // While time runs, rows below the edge would change twelve times a second, unseen. An empty space keeps their height.
+  const drawn =
+    playing && !scrolled && size !== null
+      ? rowsInView({ top: 0, height: size.height }, ROW_HEIGHT * typeScale(), listed, BELOW).to
+      : listed;
+  const shown = lines.slice(-drawn).toReversed();
+  const [slots] = useState(() => new Slots());
+  const keys = shown.map(lineKey);
+  const rows = slots.of(keys);
+  const chosen = useViewer(({ selection }) => (selection?.type === 'event' ? selection.key : null));
+  const many = useManyRegions();
+  return (
+    // The list scrolls: it takes the focus so that keys can scroll it.
+    <ol
+      ref={ref}
+      className="event-rows"
+      style={{ '--left-out': (listed - drawn) * ROW_HEIGHT } as CSSProperties}
+      tabIndex={0}
+      aria-label="Newest first"
+      onScroll={({ currentTarget: list }) => {
+        const below = list.scrollHeight - list.scrollTop - list.clientHeight;
+        setScrolled(list.scrollTop > 0);
+        if (list.scrollTop === 0) setRoom(AT_FIRST);
+        else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
+      }}
+    >
+      {shown.map((line, i) => (
+        <EventRow
+          key={rows[i]}
+          line={line}
+          many={many}
+          chosen={keys[i] === chosen}
+          witness={witnesses.some((n) => line.n <= n && n <= line.lastN)}
+        />
+      ))}
+    </ol>
   );
 }
 

@@ -34,9 +34,10 @@ export function filtered(lines: readonly Line[], filter: LogFilter): readonly Li
 /** The Region to be named before a line's words; null: there is none, or the words name it themselves. */
 export function regionBefore(line: Line): RegionId | null {
   const { region } = line;
-  return region === null || new RegExp(`\\bRegion ${region}\\b`).test(lineText(line))
-    ? null
-    : region;
+  const text = lineText(line);
+  // Compiling a pattern costs more than the rest of a row, and most lines name no Region.
+  const named = text.includes('Region ') && new RegExp(`\\bRegion ${region}\\b`).test(text);
+  return named ? null : region;
 }
 
 /** One for each node, in the order of the picture: stores, PD, clients. */
@@ -63,10 +64,11 @@ export function rowsInView(
   scroll: { readonly top: number; readonly height: number },
   rowHeight: number,
   count: number,
+  around = AROUND,
 ): { readonly from: number; readonly to: number } {
   const fit = Math.ceil(scroll.height / rowHeight);
   const first = Math.min(Math.floor(scroll.top / rowHeight), Math.max(0, count - fit));
-  return { from: Math.max(0, first - AROUND), to: Math.min(count, first + fit + AROUND) };
+  return { from: Math.max(0, first - around), to: Math.min(count, first + fit + around) };
 }
 
 const AROUND = 8;
