@@ -149,7 +149,7 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen }: EventRo
         <time className="event-time">{clock(line.at)}</time>
         <GlyphMark glyph={line.glyph} />
         <span className="event-text">
-          {region !== null && <span className="event-region">R{region}: </span>}
+          {region !== null && <span className="event-region">{`R${region}: `}</span>}
           {line.parts.map((part, i) => (
             <span key={i} className={`part-${part.tone}`}>
               {part.text}

@@ -11,7 +11,7 @@ import { txnStateWords } from '../../projections/words/txn-words.ts';
 import { momentOf } from '../../projections/words/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { ringModel } from '../ring/ring-model.ts';
-import { useLive, useModel } from '../session/live.ts';
+import { useLive, useModel, useSessionState } from '../session/live.ts';
 import type { Looking } from '../session/look-back.ts';
 import { announcement } from './announce.ts';
 
@@ -88,14 +88,26 @@ export const Spoken = memo(function Spoken() {
 
 /** They change all the time, so they render apart from the rest. */
 function Messages() {
-  const messages = useModel(inFlight);
-  return (
-    <ul aria-label="Messages in flight">
-      {messages.map((words, i) => (
-        <li key={i}>{words}</li>
-      ))}
-    </ul>
-  );
+  const { playing } = useSessionState();
+  return <ul aria-label="Messages in flight">{playing ? <Sampled /> : <Exact />}</ul>;
+}
+
+const items = (messages: readonly string[]) => messages.map((words, i) => <li key={i}>{words}</li>);
+
+const Exact = () => items(useModel(inFlight));
+
+const SAMPLE_EVERY_MS = 1000;
+
+/** Nobody can listen to a list that changes twelve times a second. */
+function Sampled() {
+  const { source } = useLive();
+  const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
+  useEffect(() => {
+    const sample = () => setMessages(inFlight(source.world, source.shownAt()));
+    const timer = setInterval(sample, SAMPLE_EVERY_MS);
+    return () => clearInterval(timer);
+  }, [source]);
+  return items(messages);
 }
 
 /** At most one announcement in this time. */

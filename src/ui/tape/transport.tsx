@@ -1,15 +1,13 @@
 // Play and stop, one step, the speed of time, and the clock.
 
 import { Slider } from '../chart/slider.tsx';
-import { useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { Button } from '../chart/button.tsx';
-import type { World } from '../../projections/world.ts';
 import { clock, commas } from '../../projections/words/format.ts';
 import {
   useFrame,
   useLive,
   useLooking,
-  useModel,
   useSession,
   useSessionState,
 } from '../session/live.ts';
@@ -105,12 +103,20 @@ const ZOOMS = [
   [1, '+', 'Show less time'],
 ] as const;
 
-const recordsOf = (world: World) => world.records;
-
-/** Changes all the time, so it renders apart from the zoom buttons. */
+/** Changes all the time, so it is written without React. */
 function EventCount() {
-  const records = useModel(recordsOf);
-  return <span className="clock-event">event {commas(records)}</span>;
+  const { source } = useLive();
+  const text = useRef<HTMLSpanElement>(null);
+  useLayoutEffect(() => {
+    const write = () => {
+      const words = `event ${commas(source.world.records)}`;
+      if (text.current !== null && text.current.textContent !== words)
+        text.current.textContent = words;
+    };
+    write();
+    return source.subscribe(write);
+  }, [source]);
+  return <span ref={text} className="clock-event" />;
 }
 
 /** The right half: the moment shown, and how many events led to it. */
