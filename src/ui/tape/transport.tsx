@@ -4,13 +4,7 @@ import { Slider } from '../chart/slider.tsx';
 import { useLayoutEffect, useRef } from 'react';
 import { Button } from '../chart/button.tsx';
 import { clock, commas } from '../../projections/words/format.ts';
-import {
-  useFrame,
-  useLive,
-  useLooking,
-  useSession,
-  useSessionState,
-} from '../session/live.ts';
+import { useFrame, useLive, useLooking, useSession, useSessionState } from '../session/live.ts';
 import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './tape-stretch.ts';
 import { SPEEDS, speedWords, stopOf } from './speed.ts';
