@@ -8,13 +8,19 @@ vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.spyOn(performance, 'now').mockReturnValue(0);
 const { WorldSource } = await import('./world-source.ts');
 
-test('every panel hears of changes, also where each frame begins a round', () => {
+/** A source over a session without records, and its listeners to that session. */
+function emptySource() {
   const listeners: RecordListener[] = [];
   const session = {
     kept: () => [],
     onRecords: (listener: RecordListener) => void listeners.push(listener),
   };
   const source = new WorldSource(session as unknown as Session);
+  return { source, listeners };
+}
+
+test('every panel hears of changes, also where each frame begins a round', () => {
+  const { source, listeners } = emptySource();
   const told = new Set<number>();
   for (let panel = 0; panel < 20; panel++) source.subscribe(() => told.add(panel));
   for (let frame = 1; frame <= 8; frame++) {
@@ -26,12 +32,7 @@ test('every panel hears of changes, also where each frame begins a round', () =>
 });
 
 test('panels that render get a frame each, and a round still ends in time', () => {
-  const listeners: RecordListener[] = [];
-  const session = {
-    kept: () => [],
-    onRecords: (listener: RecordListener) => void listeners.push(listener),
-  };
-  const source = new WorldSource(session as unknown as Session);
+  const { source, listeners } = emptySource();
   const noted = vi.spyOn(source, 'noteRender');
   let changing = 3;
   for (let panel = 0; panel < 20; panel++)
