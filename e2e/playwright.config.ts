@@ -3,10 +3,13 @@ import { defineConfig } from 'playwright/test';
 import { findChromium } from '../.ci/chromium.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
+const SLOW = '*.slow.spec.ts';
 const executablePath = await findChromium();
 
 export default defineConfig({
   testDir: '.',
+  // Tests that need several tabs or servers of their own take too long for `npm test`.
+  ...(process.env['LOOM_SLOW'] ? { testMatch: SLOW } : { testIgnore: SLOW }),
   outputDir: '../test-results',
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),

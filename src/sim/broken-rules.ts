@@ -1,5 +1,6 @@
 // Which rules can be broken on purpose, by whatever name people give them: `M03`, `mut:M03`, `raft/vote-log`.
 
+import { CORRECTIONS } from '../tikv/editions.ts';
 import { MUTATIONS } from '../tikv/raft/mutations.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
 import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/rules.ts';
@@ -15,6 +16,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...STORE_RULES,
   ...PD_RULES,
   ...Object.values(TXN_MUTATIONS),
+  ...CORRECTIONS,
 ]);
 
 /** All of them: the exercises' names first. */

@@ -1,0 +1,27 @@
+// Editions of the engine. A recording only means something to an engine that behaves as it did then, so a correction
+// that changes journals is a named rule, and a recording of an earlier edition runs with that rule switched off.
+
+/**
+ * The rules that each edition added. Edition 1 is the engine without any of them. An edition that has been released
+ * never changes: the next correction opens the next edition.
+ */
+const ADDED = {
+  2: [],
+} as const satisfies Record<number, readonly `${string}/${string}`[]>;
+
+export type Correction = (typeof ADDED)[keyof typeof ADDED][number];
+
+export const FIRST_EDITION = 1;
+/** The edition that scripts, scenes and new clusters run. */
+export const NEWEST_EDITION: number = Math.max(FIRST_EDITION, ...Object.keys(ADDED).map(Number));
+
+/** The rules that `edition` lacks, because a later edition added them. */
+export const lackedBy = (edition: number): readonly Correction[] =>
+  Object.entries(ADDED).flatMap(([added, rules]) => (Number(added) > edition ? rules : []));
+
+/** Every correction. Each can also be switched off by its name, like any other rule. */
+export const CORRECTIONS: readonly Correction[] = lackedBy(FIRST_EDITION);
+
+/** Whether a node follows a correction. `broken` is the node's list of rules that are switched off. */
+export const inForce = (rule: Correction, broken: readonly string[]): boolean =>
+  !broken.includes(rule);
