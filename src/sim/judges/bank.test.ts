@@ -35,6 +35,14 @@ describe('the total of a bank', () => {
     expect(objections(journal)).toEqual([]);
   });
 
+  test('an old amount that is written again with a rollback is not paid again', () => {
+    const journal = bank();
+    pay(journal, [30, 40], { ann: '70', bob: '130' });
+    journal.write('ann', [10, 20], { shortValue: '100', overlappedRollback: true, gcFence: 40 });
+    journal.applied();
+    expect(objections(journal)).toEqual([]);
+  });
+
   test('a one-phase commit counts as a whole', () => {
     const journal = bank();
     journal.write('ann', [30, 31], { shortValue: '70' });

@@ -6,7 +6,7 @@ import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { isData } from './txn-past.ts';
-import { txnWords } from './txns.ts';
+import { isRewrite, txnWords } from './txns.ts';
 
 /** A transaction as one change, at the moment of its first record: what its locks hold then is committed. */
 interface Change {
@@ -47,7 +47,8 @@ export function sameTotal(): Judge {
       }
       if (accounts.size === 0 || !past.isFirst(event.region, id.node)) return null;
       if (event.type === 'mvcc/write-written') {
-        if (event.writeType === 'Rollback') return null;
+        if (event.writeType === 'Rollback' || isRewrite(event, past.txns.keys.get(event.key)))
+          return null;
         const [startTs, commitTs] = [tsOf(event.startTs), tsOf(event.commitTs)];
         if (!past.txns.txns.get(startTs)?.commit) takeLocks(past, startTs);
         take(event.key, event.writeType, event.shortValue);

@@ -17,12 +17,16 @@ class Collected extends TxnJournal {
   }
 
   /** C1 tells PD where it reads. */
-  report(startTs: number | null, isAnswered = true): void {
+  report(startTs: number | null, isAnswered = true): number {
     const id = ++this.#calls;
     const call = { type: 'report-min-start-ts', startTs } as const;
     const request = { type: 'pd-request', id, call } as const;
     this.tell('c1', { type: 'network/sent', from: 'c1', to: 'pd1', message: request, ...AT });
-    if (!isAnswered) return;
+    if (isAnswered) this.takeReport(id);
+    return id;
+  }
+
+  takeReport(id: number): void {
     const answer = { type: 'gc-state', txnSafePoint: 0, gcSafePoint: 0 } as const;
     const message = { type: 'pd-response', id, answer } as const;
     this.tell('pd1', { type: 'network/sent', from: 'pd1', to: 'c1', message, ...AT });
@@ -73,6 +77,46 @@ describe('M14 only garbage', () => {
     journal.records.length = settled;
     journal.rollbackKey('a', 10);
     journal.move(20, 20);
+    expect(objections(journal)).toEqual([]);
+  });
+
+  test('each of two overlapping rounds answers only for the locks that it could find', () => {
+    const journal = new Collected();
+    journal.lock('a', 25);
+    journal.move(20, 0);
+    journal.lock('b', 12);
+    journal.move(30, 0);
+    journal.move(30, 20);
+    expect(objections(journal)).toEqual([]);
+    journal.move(30, 30);
+    expect(judged(onlyGarbage(), journal)?.facts).toMatchObject({ key: 'a', safePoint: 30 });
+    const skipped = new Collected();
+    skipped.lock('a', 10);
+    skipped.move(20, 0);
+    skipped.move(30, 0);
+    skipped.move(30, 20);
+    expect(judged(onlyGarbage(), skipped)?.facts).toMatchObject({ key: 'a', safePoint: 20 });
+  });
+
+  test('a reader’s silence is measured on PD’s clock', () => {
+    const after = (node: 'pd1' | 's1', offset: number) => {
+      const journal = new Collected();
+      journal.report(40);
+      journal.tell('world', { type: 'node/clock-set', node, offset, ppm: 0 });
+      journal.move(50, 0);
+      return judged(onlyGarbage(), journal)?.facts ?? null;
+    };
+    expect(after('pd1', 16_000_000)).toBeNull();
+    expect(after('pd1', 5_000_000)).toMatchObject({ readTs: 40 });
+    expect(after('s1', 16_000_000)).toMatchObject({ readTs: 40 });
+  });
+
+  test('the report that reaches PD last counts, whichever was sent last', () => {
+    const journal = new Collected();
+    const late = journal.report(null, false);
+    journal.report(40);
+    journal.takeReport(late);
+    journal.move(50, 0);
     expect(objections(journal)).toEqual([]);
   });
 

@@ -3,6 +3,8 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
+import { newClock, readClock, setClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
@@ -10,24 +12,28 @@ import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast, type Told } from './txn-past.ts';
 import { txnWords } from './txns.ts';
 
-/** PD counts on a reader for so long after its report. */
-const READER_GOOD_FOR: Micros = 15_000_000;
+/** Reports that are remembered, because the network may deliver them late or twice; the oldest is forgotten first. */
+const REPORTS_MAX = 256;
 
 interface Reader {
   readonly startTs: Ts;
+  /** On PD's clock, by which PD forgets a silent reader. */
   readonly at: Micros;
   readonly by: RecordId;
 }
 
-/** A lock from before the safe point, when clients were told of it. */
+/** A lock from before the transaction safe point that was there when that safe point moved. */
 interface OldLock {
   readonly key: Bytes;
   readonly startTs: Ts;
+  /** The safe point of the first round that had to find it. Rounds overlap, and an earlier one need not have seen it. */
+  readonly round: Ts;
 }
 
 const newMemory = () => ({
-  /** The newest report of each client, until PD has answered it; without a timestamp it reads no more. */
-  reports: new Map<NodeId, { readonly call: number; readonly startTs: Ts | null }>(),
+  /** By client and call. Null: the client has stopped reading. */
+  reports: new Map<string, Ts | null>(),
+  pdClock: newClock(),
   readers: new Map<NodeId, Reader>(),
   txnSafePoint: 0,
   locks: [] as readonly OldLock[],
@@ -46,6 +52,7 @@ export function onlyGarbage(): Judge {
       'client/op-started',
       'network/sent',
       'node/booted',
+      'node/clock-set',
       'pd/safe-point-moved',
       'mvcc/write-removed',
     ],
@@ -64,6 +71,9 @@ export function onlyGarbage(): Judge {
         case 'node/booted':
           if (event.node === PD_NODE) memory.readers.clear();
           return null;
+        case 'node/clock-set':
+          if (event.node === PD_NODE) setClock(memory.pdClock, record.at, event);
+          return null;
         case 'pd/safe-point-moved':
           return (
             disturbedReader(memory, record as RecordOf<'pd/safe-point-moved'>) ??
@@ -81,15 +91,19 @@ export function onlyGarbage(): Judge {
 /** PD knows of a reader once it has answered the report. */
 function noteReport(memory: Memory, { event, id, at }: RecordOf<'network/sent'>): void {
   const { from, to, message } = event;
-  if (message.type === 'pd-request' && message.call.type === 'report-min-start-ts')
-    memory.reports.set(from, { call: message.id, startTs: message.call.startTs });
-  if (message.type !== 'pd-response') return;
-  const report = memory.reports.get(to);
-  if (report?.call !== message.id) return;
-  memory.reports.delete(to);
-  const { startTs } = report;
-  if (startTs === null) memory.readers.delete(to);
-  else memory.readers.set(to, { startTs, at, by: id });
+  const { reports, readers, pdClock } = memory;
+  if (message.type === 'pd-request') {
+    // A client that restarts numbers its calls from the beginning.
+    const call = `${from} ${message.id}`;
+    reports.delete(call);
+    if (message.call.type === 'report-min-start-ts') reports.set(call, message.call.startTs);
+    const [oldest] = reports.size > REPORTS_MAX ? reports.keys() : [];
+    if (oldest !== undefined) reports.delete(oldest);
+  }
+  if (message.type !== 'pd-response' || message.answer.type !== 'gc-state') return;
+  const startTs = reports.get(`${to} ${message.id}`);
+  if (startTs === null) readers.delete(to);
+  else if (startTs !== undefined) readers.set(to, { startTs, at: readClock(pdClock, at), by: id });
 }
 
 function disturbedReader(
@@ -98,8 +112,9 @@ function disturbedReader(
 ): Finding | null {
   const { txnSafePoint: safePoint } = event;
   if (safePoint <= Math.max(memory.txnSafePoint, memory.named)) return null;
+  const now = readClock(memory.pdClock, at);
   for (const [client, reader] of memory.readers) {
-    if (reader.startTs > safePoint || at - reader.at >= READER_GOOD_FOR) continue;
+    if (reader.startTs > safePoint || now - reader.at >= READER_GOOD_FOR) continue;
     return {
       text: `The safe point moves to ${safePoint}, and ${called(client)} still reads at ${reader.startTs}.`,
       facts: { safePoint, client, readTs: reader.startTs },
@@ -117,14 +132,17 @@ function leftLock(
   const { keys } = past.txns;
   if (txnSafePoint > memory.txnSafePoint) {
     memory.txnSafePoint = txnSafePoint;
-    memory.locks = [...keys].flatMap(([key, { lock }]) =>
-      lock !== null && lock.type !== 'Pessimistic' && lock.startTs <= txnSafePoint
-        ? [{ key, startTs: lock.startTs }]
-        : [],
-    );
+    const before = new Map(memory.locks.map((old) => [old.key, old]));
+    memory.locks = [...keys].flatMap(([key, { lock }]) => {
+      if (lock === null || lock.type === 'Pessimistic' || lock.startTs > txnSafePoint) return [];
+      const [old, { startTs }] = [before.get(key), lock];
+      return old?.startTs === startTs ? old : { key, startTs, round: txnSafePoint };
+    });
   }
   if (gcSafePoint <= past.txns.safePoint) return null;
-  const left = memory.locks.find(({ key, startTs }) => keys.get(key)?.lock?.startTs === startTs);
+  const left = memory.locks.find(
+    ({ key, startTs, round }) => round <= gcSafePoint && keys.get(key)?.lock?.startTs === startTs,
+  );
   if (left === undefined) return null;
   const { key, startTs } = left;
   return {

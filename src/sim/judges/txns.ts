@@ -5,7 +5,7 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
-import type { KeyPast, TxnPast } from './txn-past.ts';
+import type { KeyPast, Told, TxnPast } from './txn-past.ts';
 
 /** A record of `write` on the first replica that applies it, and what was known of its key and its transaction. */
 export interface Written {
@@ -19,9 +19,18 @@ export interface Written {
   readonly txn: TxnPast | undefined;
 }
 
+/** A rollback is folded into a commit record that was already there. Only such a record gets a GC fence. */
+export const isRewrite = (event: Told<'mvcc/write-written'>, on: KeyPast | undefined): boolean => {
+  if (!event.overlappedRollback) return false;
+  const stood = on?.writes.find(({ ts }) => ts === tsOf(event.commitTs));
+  return stood === undefined ? event.gcFence !== null : stood.startTs === tsOf(event.startTs);
+};
+
 /** A judge of what is written to the column family `write`. */
 export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name' | 'says'> & {
+    /** A commit record that is written again with a rollback in it is not a new commit: only judges of rollbacks see it. */
+    readonly judgesRollbacks?: true;
     readonly find: (write: Written, past: Chronicle) => Finding | null;
   },
 ): Judge =>
@@ -34,6 +43,7 @@ export const judgeOfWrites = (
       const [ts, startTs] = [tsOf(event.commitTs), tsOf(event.startTs)];
       const { keys, txns } = past.txns;
       const [on, txn] = [keys.get(key), txns.get(startTs)];
+      if (parts.judgesRollbacks !== true && isRewrite(event, on)) return null;
       return parts.find({ key, ts, startTs, type, hasRollback, by: id, on, txn }, past);
     },
   });
@@ -51,6 +61,7 @@ export const oneOutcome = (): Judge =>
     id: 'inv:M3',
     name: 'one-outcome',
     says: 'On a key, a transaction is committed or rolled back, never both.',
+    judgesRollbacks: true,
     find(write, past) {
       const { key, startTs, on, type } = write;
       const rolledBack = rolledBackBy(write);
@@ -121,6 +132,7 @@ export const allOrNothing = (): Judge =>
     id: 'inv:M5',
     name: 'all-or-nothing',
     says: 'A committed transaction is rolled back on none of its keys.',
+    judgesRollbacks: true,
     find(write, past) {
       const { key, startTs, on, txn } = write;
       const rolledBack = rolledBackBy(write);

@@ -38,6 +38,18 @@ describe('M8 no lost update', () => {
     expect(judged(noLostUpdate(), journal)?.text).toMatch(/C2’s two.*C1’s one/);
   });
 
+  test('an old commit record that is written again with a rollback is not a new commit', () => {
+    const journal = new TxnJournal();
+    journal.put('a', [10, 20]);
+    journal.lock('a', 30, { lockType: 'Delete', shortValue: null });
+    journal.commitKey('a', [30, 40], { writeType: 'Delete', shortValue: null });
+    journal.read('a', 50, null);
+    journal.write('a', [10, 20], { overlappedRollback: true, gcFence: 40 });
+    expect(objections(journal)).toEqual([]);
+    journal.write('a', [11, 60], { overlappedRollback: true });
+    expect(judged(noLostUpdate(), journal)?.facts).toMatchObject({ startTs: 11, missed: 40 });
+  });
+
   test('a pessimistic transaction has seen what it has locked', () => {
     const journal = new TxnJournal();
     journal.put('a', [10, 20]);

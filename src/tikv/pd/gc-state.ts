@@ -7,7 +7,7 @@ import type { Micros, NodeId } from '../ids.ts';
 import type { PdAnswer, PdCall } from './message.ts';
 
 /** A reader that has not reported for so long is gone. */
-const READER_GOOD_FOR: Micros = 15_000_000;
+export const READER_GOOD_FOR: Micros = 15_000_000;
 
 type GcCall = Extract<PdCall, { type: 'advance-txn-safe-point' | 'advance-gc-safe-point' }>;
 
