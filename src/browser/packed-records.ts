@@ -1,17 +1,33 @@
 // Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: much
-// faster than JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here.
+// faster than JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here. A new field of
+// a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `Carried` leaves it out.
 
+import type { RequiredField, Whole } from '../base/all-fields.ts';
 import { interned } from '../base/remember.ts';
 import type { RecordId } from '../sim/record-id.ts';
 import type { JournalRecord, LoomEvent } from '../sim/record.ts';
 import type { NodeId } from '../tikv/ids.ts';
-import type { Message } from '../tikv/raft/message.ts';
-import type { RaftMessage } from '../tikv/raftstore/message.ts';
 import { Packer, Unpacker, type Packed } from './packing.ts';
 
+type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
+
+/** A Raft message or envelope without optional fields. One that has any is recognized by its count of fields. */
+type Usual<T> = Pick<T, RequiredField<T>>;
+type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }>;
+type Message = Envelope['message'];
+type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
+
+/** The fields that the form of an event must carry: all of them, except those for which it falls back to JSON. */
+type Carried<Event> =
+  Event extends Of<'network/sent'>
+    ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
+    : Event extends Of<'raftstore/applied'>
+      ? Omit<Event, 'refused'>
+      : Event;
+
 /** How the events of one type travel. */
-interface Form<Event extends LoomEvent> {
-  /** False: this one has more to say, and travels as JSON. */
+interface Form<Event extends LoomEvent, Restored = Whole<Carried<Event>>> {
+  /** False if this event has fields that the form does not carry. It then travels as JSON. */
   readonly fits?: (event: Event, record: JournalRecord) => boolean;
   readonly pack: (out: Packer, event: Event) => void;
   readonly unpack: (
@@ -19,12 +35,20 @@ interface Form<Event extends LoomEvent> {
     type: Event['type'],
     node: NodeId,
     cause: RecordId | null,
-  ) => Event;
+  ) => Restored;
 }
 
-/** How many fields a Raft message and its envelope have without the optional ones. */
-const MESSAGE_FIELDS = 8;
-const ENVELOPE_FIELDS = 6;
+const countFields = <T>(fields: Record<RequiredField<T>, true>): number =>
+  Object.keys(fields).length;
+
+// oxfmt-ignore
+const MESSAGE_FIELDS = countFields<Message>({
+  msgType: true, to: true, from: true, term: true, logTerm: true, index: true, entries: true, commit: true,
+});
+// oxfmt-ignore
+const ENVELOPE_FIELDS = countFields<Envelope>({
+  type: true, regionId: true, fromPeer: true, toPeer: true, regionEpoch: true, message: true,
+});
 
 const packShared = (out: Packer, item: unknown) => out.shared(item);
 const unpackPart = (from: Unpacker) => from.part();
@@ -35,7 +59,7 @@ function packMessage(out: Packer, m: Message): void {
   out.int(m.index).list(m.entries, packShared).int(m.commit);
 }
 
-function unpackMessage(from: Unpacker): Message {
+function unpackMessage(from: Unpacker): Whole<Usual<Message>> {
   if (from.flag()) return from.part();
   return {
     msgType: from.part(),
@@ -69,7 +93,7 @@ const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = 
       message.type === 'raft' &&
       Object.keys(message).length === ENVELOPE_FIELDS,
     pack(out, e) {
-      const m = e.message as RaftMessage;
+      const m = e.message as Envelope;
       out.shared(e.to).int(m.regionId).shared(m.fromPeer).shared(m.toPeer).shared(m.regionEpoch);
       packMessage(out, m.message);
       out.int(e.arrivesAt as number);
@@ -93,7 +117,11 @@ const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = 
   'network/delivered': {
     fits: ({ sent }, { cause }) => sent === cause,
     pack: (out, e) => out.shared(e.to),
-    unpack: (from, type, _node, cause) => ({ type, sent: cause as RecordId, to: from.part() }),
+    unpack: (from, type, _node, cause) => ({
+      type,
+      sent: cause as Whole<RecordId>,
+      to: from.part(),
+    }),
   },
   'disk/write-started': {
     pack: (out, e) => out.shared(e.queue).int(e.write).int(e.ops).int(e.durableAt),
@@ -192,7 +220,7 @@ const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = 
 };
 
 const NUMBERED = Object.entries(FORMS).map(([type, form], number) => {
-  const { fits, pack, unpack } = form as Form<LoomEvent>;
+  const { fits, pack, unpack } = form as Form<LoomEvent, LoomEvent>;
   return { type: type as LoomEvent['type'], number, fits, pack, unpack };
 });
 const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
@@ -230,13 +258,13 @@ export function unpackRecords(packed: Packed): JournalRecord[] {
   let cause: RecordId | null = null;
   for (let n = first; n < end; n++) {
     const at = from.int();
-    const id: RecordId = { node: from.part(), n: from.int() };
+    const id: Whole<RecordId> = { node: from.part(), n: from.int() };
     const causeN = from.int();
     if (causeN !== SAME_CAUSE)
       cause = causeN === NO_CAUSE ? null : { node: from.part(), n: causeN };
     const form = NUMBERED[from.int()];
     const event = form?.unpack(from, form.type, id.node, cause) ?? fromJson(from.part());
-    records.push({ n, at, id, cause, event });
+    records.push({ n, at, id, cause, event } satisfies Required<JournalRecord>);
   }
   return records;
 }

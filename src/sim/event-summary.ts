@@ -1,6 +1,10 @@
 // An event's summary, for the journal's fingerprint. Nearly all records are the traffic of Raft and of clients, so their fields
-// are added up by name here, about twice as fast as `ofPlain` finds them. The test beside this file checks that both agree.
+// are added up by name here, about twice as fast as `ofPlain` finds them. Both ways must agree, which every storm samples.
+//
+// Each shortcut lists its fields with `AllFields`, so a new field does not compile until it is listed. Add it to the sum too, or,
+// if it is rare, send the object through `ofPlain`.
 
+import type { AllFields } from '../base/all-fields.ts';
 import {
   mix,
   OF_NULL,
@@ -14,16 +18,27 @@ import {
   type Summary,
 } from '../base/summary.ts';
 import { onceForEntry } from '../tikv/raft/entry.ts';
-import type { LoggedEntry } from '../tikv/raft/event.ts';
-import type { Message } from '../tikv/raft/message.ts';
-import type { DescribedEntry, EntryContent } from '../tikv/raftstore/event.ts';
-import type { RaftMessage, RequestContext } from '../tikv/raftstore/message.ts';
-import type { Peer, RegionEpoch } from '../tikv/raftstore/region.ts';
 import type { EventOf } from './event.ts';
 import { WORLD, type RecordId } from './record-id.ts';
 
 type LoomEvent = EventOf<unknown>;
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
+
+// The nested types are taken from the events, so that the lists also notice when an event starts to carry a wider type.
+type Sent = Of<'network/sent'>['message'];
+type Envelope = Extract<Sent, { readonly type: 'raft' }>;
+type Call = Extract<Sent, { readonly type: 'kv-request' | 'txn-request' }>;
+type Context = Call['context'];
+// oxlint-disable-next-line typescript/no-duplicate-type-constituents -- they are the same only until one changes
+type Peer = Envelope['fromPeer' | 'toPeer'] | Context['peer'];
+type Epoch = (Envelope | Context)['regionEpoch'];
+type Message = Envelope['message'];
+type Entry = Message['entries'][number];
+type Appended = Of<'raft/appended'>['entries'][number];
+type Taken = Of<'raftstore/entries-taken'>['entries'][number];
+type Put = Extract<Taken['content'], { readonly type: 'put' }>;
+// oxlint-disable-next-line typescript/no-duplicate-type-constituents -- as above
+type Id = RecordId | Of<'network/delivered'>['sent'];
 
 // oxfmt-ignore
 const NAMES = [
@@ -60,7 +75,7 @@ export const ofNode = (node: string): Summary => {
 /** The last id, and its summary: a delivery and all records of the step that follows name the same one. */
 const last = { node: '', n: -1, ofId: 0 };
 
-export const ofId = ({ node, n }: RecordId): Summary => {
+export const ofId = ({ node, n }: AllFields<Id, 'node n'>): Summary => {
   if (n !== last.n || node !== last.node) {
     last.ofId = ofFields(text(N.node, node) + int(N.n, n));
     last.node = node;
@@ -71,35 +86,39 @@ export const ofId = ({ node, n }: RecordId): Summary => {
 
 const VOTER = word(N.role, 'Voter');
 
-const ofPeer = ({ id, storeId, role }: Peer): Summary =>
+const ofPeer = ({ id, storeId, role }: AllFields<Peer, 'id storeId role'>): Summary =>
   ofFields(
     int(N.id, id) + int(N.storeId, storeId) + (role === 'Voter' ? VOTER : word(N.role, role)),
   );
 
 const place = (index: number, term: number): number => int(N.index, index) + int(N.term, term);
 
-const ofEntry = onceForEntry((e) =>
+const ofEntry = onceForEntry((e: AllFields<Entry, 'index term entryType data context'>) =>
   e.context === undefined
     ? ofFields(place(e.index, e.term) + word(N.entryType, e.entryType) + text(N.data, e.data))
     : ofPlain(e, 'entries'),
 );
 
-const ofAppended = onceForEntry((e: LoggedEntry) =>
+const ofAppended = onceForEntry((e: AllFields<Appended, 'index term digest'>) =>
   ofFields(place(e.index, e.term) + int(N.digest, e.digest)),
 );
 
 const PUT = word(N.type, 'put');
 
-const ofContent = (c: EntryContent): Summary =>
-  c.type === 'put'
-    ? ofFields(PUT + text(N.key, c.key) + text(N.value, c.value))
-    : ofPlain(c, 'content');
+const ofPut = ({ key, value }: AllFields<Put, 'type key value'>): Summary =>
+  ofFields(PUT + text(N.key, key) + text(N.value, value));
 
-const ofTaken = onceForEntry((e: DescribedEntry) =>
+const ofContent = (c: Taken['content']): Summary =>
+  c.type === 'put' ? ofPut(c) : ofPlain(c, 'content');
+
+const ofTaken = onceForEntry((e: AllFields<Taken, 'index term digest content'>) =>
   ofFields(place(e.index, e.term) + int(N.digest, e.digest) + mix(N.content, ofContent(e.content))),
 );
 
-const ofMessage = (m: Message): Summary => {
+type UsualInMessage = 'msgType to from index term logTerm commit context entries';
+type RareInMessage = 'commitTerm snapshot reject rejectHint requestSnapshot priority';
+
+const ofMessage = (m: AllFields<Message, UsualInMessage | RareInMessage>): Summary => {
   const rare =
     m.commitTerm ?? m.snapshot ?? m.reject ?? m.rejectHint ?? m.requestSnapshot ?? m.priority;
   if (rare !== undefined) return ofPlain(m, 'message');
@@ -111,7 +130,7 @@ const ofMessage = (m: Message): Summary => {
 
 const RAFT = word(N.type, 'raft');
 
-type Address = Pick<RaftMessage, 'regionId' | 'regionEpoch' | 'fromPeer' | 'toPeer'>;
+type Address = Pick<Envelope, 'regionId' | 'regionEpoch' | 'fromPeer' | 'toPeer'>;
 
 const SLOTS = 512;
 const addresses = Array.from({ length: SLOTS }, (): (Address & { sum: number }) | null => null);
@@ -134,16 +153,19 @@ const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): num
   return sum;
 };
 
-const ofEnvelope = (m: RaftMessage): Summary => {
+type UsualInEnvelope = 'type regionId regionEpoch fromPeer toPeer message';
+type RareInEnvelope = 'startKey endKey diskUsage extra checkPeers isTombstone';
+
+const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): Summary => {
   const rare = m.startKey ?? m.endKey ?? m.diskUsage ?? m.extra ?? m.checkPeers ?? m.isTombstone;
   if (rare !== undefined) return ofPlain(m, 'message');
   return ofFields(sumOfAddress(m) + mix(N.message, ofMessage(m.message)));
 };
 
-const ofEpoch = ({ confVer, version }: RegionEpoch): Summary =>
+const ofEpoch = ({ confVer, version }: AllFields<Epoch, 'confVer version'>): Summary =>
   ofFields(int(N.confVer, confVer) + int(N.version, version));
 
-const ofContext = (c: RequestContext): Summary =>
+const ofContext = (c: AllFields<Context, 'regionId regionEpoch peer term read'>): Summary =>
   ofFields(
     int(N.regionId, c.regionId) +
       mix(N.regionEpoch, ofEpoch(c.regionEpoch)) +
@@ -152,33 +174,38 @@ const ofContext = (c: RequestContext): Summary =>
       (c.read === undefined ? 0 : word(N.read, c.read)),
   );
 
-const ofOther = (m: Of<'network/sent'>['message']): Summary =>
-  m.type === 'kv-request' || m.type === 'txn-request'
-    ? ofFields(
-        word(N.type, m.type) +
-          int(N.id, m.id) +
-          mix(N.context, ofContext(m.context)) +
-          mix(N.request, ofPlain(m.request, 'request')),
-      )
-    : ofPlain(m, 'message');
+const ofCall = (m: AllFields<Call, 'type id context request'>): Summary =>
+  ofFields(
+    word(N.type, m.type) +
+      int(N.id, m.id) +
+      mix(N.context, ofContext(m.context)) +
+      mix(N.request, ofPlain(m.request, 'request')),
+  );
+
+const ofOther = (m: Sent): Summary =>
+  m.type === 'kv-request' || m.type === 'txn-request' ? ofCall(m) : ofPlain(m, 'message');
 
 const SENT = word(N.type, 'network/sent');
-const ofSent = ({ from, to, message: m, arrivesAt, lostAt }: Of<'network/sent'>): Summary =>
+const ofSent = (
+  e: AllFields<Of<'network/sent'>, 'type from to message arrivesAt lostAt'>,
+): Summary =>
   ofFields(
     SENT +
-      mix(N.from, ofNode(from)) +
-      text(N.to, to) +
-      mix(N.message, m.type === 'raft' ? ofEnvelope(m) : ofOther(m)) +
-      time(N.arrivesAt, arrivesAt) +
-      time(N.lostAt, lostAt),
+      mix(N.from, ofNode(e.from)) +
+      text(N.to, e.to) +
+      mix(N.message, e.message.type === 'raft' ? ofEnvelope(e.message) : ofOther(e.message)) +
+      time(N.arrivesAt, e.arrivesAt) +
+      time(N.lostAt, e.lostAt),
   );
 
 const DELIVERED = word(N.type, 'network/delivered');
-const ofDelivered = (e: Of<'network/delivered'>): Summary =>
+const ofDelivered = (e: AllFields<Of<'network/delivered'>, 'type sent to'>): Summary =>
   ofFields(DELIVERED + mix(N.sent, ofId(e.sent)) + mix(N.to, ofNode(e.to)));
 
 const TIMEOUT_SET = word(N.type, 'raft/timeout-set');
-const ofTimeoutSet = (e: Of<'raft/timeout-set'>): Summary =>
+const ofTimeoutSet = (
+  e: AllFields<Of<'raft/timeout-set'>, 'type region randomizedElectionTimeout electionElapsed'>,
+): Summary =>
   ofFields(
     TIMEOUT_SET +
       int(N.region, e.region) +
@@ -187,7 +214,12 @@ const ofTimeoutSet = (e: Of<'raft/timeout-set'>): Summary =>
   );
 
 const PROGRESS = word(N.type, 'raft/progress-changed');
-const ofProgress = (e: Of<'raft/progress-changed'>): Summary =>
+const ofProgress = (
+  e: AllFields<
+    Of<'raft/progress-changed'>,
+    'type region peer matched nextIdx state paused inflight pendingSnapshot recentActive'
+  >,
+): Summary =>
   ofFields(
     PROGRESS +
       int(N.region, e.region) +
@@ -202,7 +234,9 @@ const ofProgress = (e: Of<'raft/progress-changed'>): Summary =>
   );
 
 const WRITE_STARTED = word(N.type, 'disk/write-started');
-const ofWriteStarted = (e: Of<'disk/write-started'>): Summary =>
+const ofWriteStarted = (
+  e: AllFields<Of<'disk/write-started'>, 'type queue write ops durableAt'>,
+): Summary =>
   ofFields(
     WRITE_STARTED +
       text(N.queue, e.queue) +
@@ -212,11 +246,11 @@ const ofWriteStarted = (e: Of<'disk/write-started'>): Summary =>
   );
 
 const DURABLE = word(N.type, 'disk/durable');
-const ofDurable = (e: Of<'disk/durable'>): Summary =>
+const ofDurable = (e: AllFields<Of<'disk/durable'>, 'type queue write'>): Summary =>
   ofFields(DURABLE + text(N.queue, e.queue) + int(N.write, e.write));
 
 const APPEND = word(N.type, 'raft/appended');
-const ofAppend = (e: Of<'raft/appended'>): Summary =>
+const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>): Summary =>
   ofFields(
     APPEND +
       int(N.region, e.region) +
@@ -225,11 +259,13 @@ const ofAppend = (e: Of<'raft/appended'>): Summary =>
   );
 
 const PERSISTED = word(N.type, 'raft/persisted');
-const ofPersisted = (e: Of<'raft/persisted'>): Summary =>
+const ofPersisted = (e: AllFields<Of<'raft/persisted'>, 'type region index term'>): Summary =>
   ofFields(PERSISTED + int(N.region, e.region) + place(e.index, e.term));
 
 const COMMITTED = word(N.type, 'raft/committed');
-const ofCommitted = (e: Of<'raft/committed'>): Summary =>
+const ofCommitted = (
+  e: AllFields<Of<'raft/committed'>, 'type region index term by verdicts'>,
+): Summary =>
   ofFields(
     COMMITTED +
       int(N.region, e.region) +
@@ -239,17 +275,21 @@ const ofCommitted = (e: Of<'raft/committed'>): Summary =>
   );
 
 const ENTRIES_TAKEN = word(N.type, 'raftstore/entries-taken');
-const ofEntriesTaken = (e: Of<'raftstore/entries-taken'>): Summary =>
+const ofEntriesTaken = (
+  e: AllFields<Of<'raftstore/entries-taken'>, 'type region entries'>,
+): Summary =>
   ofFields(
     ENTRIES_TAKEN + int(N.region, e.region) + mix(N.entries, ofList(e.entries, ofTaken, 'entries')),
   );
 
 const STORED = word(N.type, 'raftstore/persisted');
-const ofStored = (e: Of<'raftstore/persisted'>): Summary =>
+const ofStored = (e: AllFields<Of<'raftstore/persisted'>, 'type region index term'>): Summary =>
   ofFields(STORED + int(N.region, e.region) + place(e.index, e.term));
 
 const APPLIED = word(N.type, 'raftstore/applied');
-const ofApplied = (e: Of<'raftstore/applied'>): Summary =>
+const ofApplied = (
+  e: AllFields<Of<'raftstore/applied'>, 'type region index term digest state refused'>,
+): Summary =>
   ofFields(
     APPLIED +
       int(N.region, e.region) +
@@ -260,7 +300,9 @@ const ofApplied = (e: Of<'raftstore/applied'>): Summary =>
   );
 
 const ROUTED = word(N.type, 'client/routed');
-const ofRouted = (e: Of<'client/routed'>): Summary =>
+const ofRouted = (
+  e: AllFields<Of<'client/routed'>, 'type op regionId to attempt cached'>,
+): Summary =>
   ofFields(
     ROUTED +
       int(N.op, e.op) +
@@ -271,7 +313,9 @@ const ofRouted = (e: Of<'client/routed'>): Summary =>
   );
 
 const PROPOSED = word(N.type, 'raftstore/proposed');
-const ofProposed = (e: Of<'raftstore/proposed'>): Summary =>
+const ofProposed = (
+  e: AllFields<Of<'raftstore/proposed'>, 'type region index term client request'>,
+): Summary =>
   ofFields(
     PROPOSED +
       int(N.region, e.region) +
@@ -281,7 +325,7 @@ const ofProposed = (e: Of<'raftstore/proposed'>): Summary =>
   );
 
 const LEASE = word(N.type, 'raftstore/lease-changed');
-const ofLease = (e: Of<'raftstore/lease-changed'>): Summary =>
+const ofLease = (e: AllFields<Of<'raftstore/lease-changed'>, 'type region state until'>): Summary =>
   ofFields(LEASE + int(N.region, e.region) + word(N.state, e.state) + time(N.until, e.until));
 
 export const ofEvent = (event: LoomEvent): Summary => {

@@ -15,6 +15,7 @@ import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import { labOf } from './lab-of.ts';
 import { replayProblem } from './replays.ts';
+import { shortcutProblem } from './shortcuts.ts';
 
 /** A broken promise, in one sentence. */
 export type Breach = string;
@@ -61,6 +62,8 @@ export class StormCounts {
 
 /** So long everything may take to go on after the weather has passed. */
 const CALM = 120_000_000;
+/** Checking the shortcuts on every record would make a storm about a third slower. */
+const BATCHES_PER_SAMPLE = 11;
 
 /** Plays a storm to its end and judges it. */
 export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
@@ -94,6 +97,7 @@ export class Storm {
   readonly #asking = new Set<NodeId>();
 
   #lab!: Lab;
+  #batches = 0;
 
   /** `watch` hears of every record too. */
   static async start(
@@ -121,6 +125,8 @@ export class Storm {
     this.#history.observe(records);
     for (const { judge, record, text } of this.#bench.observe(records))
       this.breaches.push(`${judge} at record ${record}: ${text}`);
+    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
+    if (lost !== null) this.breaches.push(lost);
     const { counts } = this;
     for (const { n, event, id } of records) {
       if (event.type === 'node/panicked')

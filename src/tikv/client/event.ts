@@ -1,7 +1,7 @@
 // What happens at a client.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { NodeId, RegionId } from '../ids.ts';
+import type { FixedText, NodeId, RegionId } from '../ids.ts';
 import type { Region, Peer } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CommitStep } from './commit-step.ts';
@@ -140,7 +140,7 @@ export type ClientEvent =
   | {
       readonly type: 'client/region-invalidated';
       readonly regionId: RegionId;
-      readonly reason: string;
+      readonly reason: FixedText;
     }
   | {
       readonly type: 'client/op-ended';

@@ -1,7 +1,7 @@
 // Why a client waits, and why an operation ended without a result: facts, which `projections/words` puts into sentences.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { NodeId } from '../ids.ts';
+import type { FixedText, NodeId } from '../ids.ts';
 import type { RegionError, WriteDoubt } from '../raftstore/message.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 
@@ -13,7 +13,7 @@ export type CallError =
   | { readonly type: 'timed-out'; readonly node: NodeId }
   /** A store refused, under TiKV's name. */
   | { readonly type: 'refused'; readonly error: RegionError['type'] | PlainTxnError['kind'] }
-  | { readonly type: 'pd-refused'; readonly reason: string };
+  | { readonly type: 'pd-refused'; readonly reason: FixedText };
 
 /** Why an operation certainly did not happen. */
 export type Failure =

@@ -1,6 +1,6 @@
 // What happens at the placement driver.
 
-import type { NodeId, RegionId, StoreId } from '../ids.ts';
+import type { FixedText, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { PdCommand } from './command.ts';
 import type { SplitIds, StoreInfo, StoreStats } from './message.ts';
@@ -80,7 +80,7 @@ export type PdEvent =
       readonly regionId: RegionId;
       readonly desc: string;
       readonly status: Exclude<OperatorStatus, 'CREATED' | 'STARTED'>;
-      readonly why: string | null;
+      readonly why: FixedText | null;
     }
   | { readonly type: 'pd/schedulers-changed'; readonly schedulers: readonly SchedulerInfo[] }
   | ({
@@ -91,7 +91,7 @@ export type PdEvent =
   | {
       readonly type: 'pd/command-refused';
       readonly command: PdCommand;
-      readonly reason: string;
+      readonly reason: FixedText;
     }
   | {
       readonly type: 'pd/region-answered';

@@ -1,7 +1,7 @@
 // What PD is asked and what it answers. (kvproto: pdpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
+import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ConfChangeType } from '../raft/conf-change.ts';
 import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
 
@@ -128,7 +128,7 @@ export type PdAnswer =
   | { readonly type: 'scan-regions'; readonly regions: readonly RegionAndLeader[] }
   | { readonly type: 'gc-state'; readonly txnSafePoint: number; readonly gcSafePoint: number }
   /** A definite refusal. */
-  | { readonly type: 'refused'; readonly reason: string };
+  | { readonly type: 'refused'; readonly reason: FixedText };
 
 /** Why PD refuses stores before there is a first Region. */
 export const NOT_BOOTSTRAPPED = 'the cluster is not bootstrapped';

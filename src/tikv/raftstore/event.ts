@@ -1,7 +1,7 @@
 // What happens in a store. Events of the Raft core are wrapped with the Region and peer that they belong to.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
+import type { FixedText, Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { LoggedEntry } from '../raft/event.ts';
 import type { RegionError } from './message.ts';
 import type { Region } from './region.ts';
@@ -33,7 +33,7 @@ export type EntryContent =
       readonly commitTs: number | 'max' | null;
     }
   /** `detail` says more, in a few words: `+s4`, `compact to 20`. */
-  | { readonly type: 'admin'; readonly command: string; readonly detail?: string };
+  | { readonly type: 'admin'; readonly command: string; readonly detail?: FixedText };
 
 export interface DescribedEntry extends LoggedEntry {
   readonly content: EntryContent;
@@ -48,7 +48,11 @@ export type RaftstoreEvent =
       readonly firstTickIn: Micros;
     }
   /** The store will not take part: PD has refused it, or knows another disk under its number. */
-  | { readonly type: 'raftstore/start-refused'; readonly store: StoreId; readonly reason: string }
+  | {
+      readonly type: 'raftstore/start-refused';
+      readonly store: StoreId;
+      readonly reason: FixedText;
+    }
   | { readonly type: 'raftstore/store-bootstrapped'; readonly store: StoreId }
   | {
       readonly type: 'raftstore/peer-started';
@@ -129,13 +133,13 @@ export type RaftstoreEvent =
       readonly index: number;
       readonly term: number;
       readonly command: string;
-      readonly detail: string;
+      readonly detail: FixedText;
     }
   | {
       readonly type: 'raftstore/admin-refused';
       readonly region: RegionId;
       readonly command: string;
-      readonly reason: string;
+      readonly reason: FixedText;
     }
   // Membership
   /** The entry `index` has made this of the Region, on this replica. */
@@ -179,8 +183,8 @@ export type RaftstoreEvent =
       readonly type: 'raftstore/order-received';
       readonly region: RegionId;
       readonly order: 'change-peer' | 'transfer-leader' | 'split';
-      readonly detail: string;
-      readonly refused: string | null;
+      readonly detail: FixedText;
+      readonly refused: FixedText | null;
     }
   /** A peer has heard of no leader since then, on its node's own clock: it asks the peers on these stores whether it is still
    * a member, and PD too in the state `ToValidate`. */
@@ -253,7 +257,7 @@ export type RaftstoreEvent =
       readonly region: RegionId;
       readonly side: 'sender' | 'receiver';
       readonly stream: number;
-      readonly why: string;
+      readonly why: FixedText;
     }
   /** `kv`: it is on its way to the kv engine; `raft`: the old log goes; `data`: the data are exchanged. */
   | {

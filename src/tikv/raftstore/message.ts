@@ -2,7 +2,7 @@
 // (kvproto: raft_serverpb.proto RaftMessage, kvrpcpb.proto, errorpb.proto)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { RegionId, StoreId } from '../ids.ts';
+import type { FixedText, RegionId, StoreId } from '../ids.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
 import type { Peer, Region, RegionEpoch } from './region.ts';
 
@@ -60,7 +60,7 @@ export interface SnapshotAnswer {
   readonly regionId: RegionId;
   readonly stream: number;
   readonly ok: boolean;
-  readonly why: string | null;
+  readonly why: FixedText | null;
 }
 
 export type SnapshotMessage = SnapshotChunk | SnapshotAnswer;
@@ -112,12 +112,12 @@ export type RegionError =
   | { readonly type: 'StaleCommand' }
   | { readonly type: 'StoreNotMatch'; readonly requested: StoreId; readonly actual: StoreId }
   | { readonly type: 'MismatchPeerId'; readonly requested: number; readonly actual: number }
-  | { readonly type: 'ServerIsBusy'; readonly reason: string; readonly backoffMs: number }
+  | { readonly type: 'ServerIsBusy'; readonly reason: FixedText; readonly backoffMs: number }
   /** The stores that have no room. */
   | { readonly type: 'DiskFull'; readonly storeIds: readonly StoreId[] }
   | { readonly type: 'RaftEntryTooLarge'; readonly size: number; readonly limit: number }
   | { readonly type: 'RegionNotInitialized'; readonly regionId: RegionId }
-  | { readonly type: 'ReadIndexNotReady'; readonly reason: string }
+  | { readonly type: 'ReadIndexNotReady'; readonly reason: FixedText }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 
 /** What came before the write was applied here: the store will never know whether it was committed. */

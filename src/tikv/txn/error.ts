@@ -3,6 +3,7 @@
 // src/storage/txn/mod.rs; kvproto: kvrpcpb.proto KeyError)
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { FixedText } from '../ids.ts';
 import type { Cf } from '../kv/engine.ts';
 import type { LockInfo } from '../mvcc/lock.ts';
 import type { PlainTs, Ts } from '../mvcc/timestamp.ts';
@@ -84,9 +85,9 @@ export type TxnError =
       /** The engine key. */
       readonly key: Bytes;
       readonly offset: number;
-      readonly what: string;
+      readonly what: FixedText;
     }
-  | { readonly kind: 'Other'; readonly reason: string };
+  | { readonly kind: 'Other'; readonly reason: FixedText };
 
 export interface WriteConflict {
   readonly kind: 'WriteConflict';

@@ -1,0 +1,20 @@
+// Types for code that handles an object field by field, so that a field added later is a compile error instead of a silent loss.
+
+/** Unlike `keyof`, this includes the fields that only some members of a union have. */
+type Field<T> = T extends unknown ? keyof T : never;
+
+type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
+
+type Unlisted<T, Names> = Exclude<Field<T>, Words<Names>>;
+
+/** `T` itself. It compiles only if `Names`, separated by spaces, lists every field of `T`. */
+export type AllFields<
+  T extends Record<Unlisted<T, Names>, 'handled here, and listed'>,
+  Names extends string,
+> = T;
+
+/** `T` with every optional field required, at any depth. Code that builds one cannot forget a field. */
+export type Whole<T> = T extends object ? { [K in keyof T]-?: Whole<T[K]> } : T;
+
+/** The names of the fields that are not optional. */
+export type RequiredField<T> = { [K in keyof T]-?: object extends Pick<T, K> ? never : K }[keyof T];

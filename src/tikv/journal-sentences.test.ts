@@ -1,0 +1,49 @@
+// The engine's refusals and reasons look like prose, but they travel in events and messages, so the journal's hash covers them.
+// Rewording one changes the hash of every stored history that contains it. Word them for the screen in `projections` instead.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseAst } from 'vite';
+import { expect, test } from 'vitest';
+
+const PINNED = 'testdata/journal-sentences.txt';
+const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
+
+/** These files describe settings and rules to people, and none of that enters the journal. */
+const NOT_IN_JOURNAL = /(\.test|(^|[/\\])(config|rules|mutations))\.ts$|testdata/;
+/** These calls report a bug in Loom. */
+const THROWS = /^(assert|must|\w*Error)$/;
+
+interface Syntax {
+  readonly type?: string;
+  readonly value?: unknown;
+  readonly callee?: { readonly name?: string };
+  readonly quasis?: readonly { readonly value: { readonly cooked: string } }[];
+}
+
+/** Every string below `node`, with `{}` in place of what a template fills in. */
+function stringsIn(node: unknown): string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const { type, value, callee, quasis } = node as Syntax;
+  if (THROWS.test(callee?.name ?? '')) return [];
+  if (type === 'Literal') return typeof value === 'string' ? [value] : [];
+  const own = quasis === undefined ? [] : [quasis.map((part) => part.value.cooked).join('{}')];
+  return [...own, ...Object.values(node).flatMap(stringsIn)];
+}
+
+/** The items of `list` that `other` lacks. Each copy counts, because one of several equal sentences may have been reworded. */
+function without(list: readonly string[], other: readonly string[]): string[] {
+  const left = [...list];
+  for (const item of other) if (left.includes(item)) left.splice(left.indexOf(item), 1);
+  return left;
+}
+
+test('no sentence that can enter the journal is reworded', () => {
+  const found = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.endsWith('.ts') && !NOT_IN_JOURNAL.test(path))
+    .flatMap((path) => stringsIn(parseAst(read(path), { lang: 'ts' })))
+    .filter((text) => /[a-z] | [a-z]/i.test(text))
+    .map((text) => JSON.stringify(text));
+  const pinned = read(PINNED).trim().split(/\r?\n/);
+  expect(without(pinned, found), 'Restore these: stored histories contain them').toEqual([]);
+  expect(without(found, pinned), `Add these lines to ${PINNED}`).toEqual([]);
+});
