@@ -22,6 +22,18 @@ export function all<T>(answers: readonly Answer<T>[]): Answer<T[]> {
   return { ok: true, value: values };
 }
 
+/** An error that says "nothing happened" must not hide a write of the batch that did happen, or may have. */
+function allWritten(answers: readonly Answer<void>[]): Answer<void> {
+  const errors = answers.flatMap((answer) => (answer.ok ? [] : [answer.error]));
+  const unknown = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
+  const error = unknown ?? errors[0];
+  if (error === undefined) return { ok: true, value: undefined };
+  const written = answers.length - errors.length;
+  const part =
+    written === 0 ? '' : ` ${written} of the batch’s ${answers.length} writes succeeded.`;
+  return { ok: false, error: { ...error, message: `${error.message}${part}` } };
+}
+
 export class RawClient {
   readonly #ask: (request: RawClientRequest) => Promise<Asked>;
 
@@ -71,8 +83,7 @@ export class RawClient {
 
   /** All at the same time. A batch is not a transaction: some keys may be written and others not. */
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
-    const done = all(await Promise.all(pairs.map(([key, value]) => this.put(key, value))));
-    return done.ok ? { ok: true, value: undefined } : done;
+    return allWritten(await Promise.all(pairs.map(([key, value]) => this.put(key, value))));
   }
 
   /** The pairs that exist, in the order of `keys`. */
@@ -87,7 +98,6 @@ export class RawClient {
   }
 
   async batchDelete(keys: readonly string[]): Promise<Answer<void>> {
-    const done = all(await Promise.all(keys.map((key) => this.delete(key))));
-    return done.ok ? { ok: true, value: undefined } : done;
+    return allWritten(await Promise.all(keys.map((key) => this.delete(key))));
   }
 }

@@ -43,6 +43,8 @@ const BROKEN: Readonly<Record<string, string>> = {
   'no-orphan-lock': 'A finished transaction left a lock for good',
   'only-garbage': 'Data that is still needed was deleted',
   'sees-acknowledged': 'A transaction missed a finished commit',
+  'true-failure': 'A committed transaction was reported as failed',
+  'true-commit': 'A client reported a commit that no version matches',
   'same-total': 'The total of the accounts is wrong',
 };
 

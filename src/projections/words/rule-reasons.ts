@@ -44,6 +44,10 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/snapshot-acceptable': 'Two Regions on one store must never hold the same key.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',
+  'client/certain-outcome':
+    'A request whose answer was lost may have committed the transaction, and a rollback would then undo half of it.',
+  'client/release-unanswered-locks':
+    'The store may have taken the lock, and others would wait until it expires.',
   'mvcc/lock-blocks-read': 'The reader would see only half of the transaction.',
   'txn/write-conflict': 'It would undo a change that it has never seen.',
   'txn/self-rolled-back': 'Others have already been told that it failed.',

@@ -1,6 +1,7 @@
 // The rules by name: what each says, and what a verdict found. The numbers are the verdict's facts.
 
 import type { Plain } from '../../base/plain.ts';
+import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
 import { REASONS } from './rule-reasons.ts';
 import type { RuleWords } from './rule-entry.ts';
@@ -14,7 +15,12 @@ export interface AnyVerdict {
   readonly facts: Readonly<Record<string, Plain>>;
 }
 
-const RULES: Readonly<Record<string, RuleWords>> = { ...RAFT_RULES, ...STORE_RULES, ...TXN_RULES };
+const RULES: Readonly<Record<string, RuleWords>> = {
+  ...RAFT_RULES,
+  ...STORE_RULES,
+  ...TXN_RULES,
+  ...CLIENT_RULES,
+};
 
 const factText = (value: Plain | undefined): string =>
   typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'

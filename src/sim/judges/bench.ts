@@ -22,6 +22,7 @@ import { onlyGarbage } from './garbage.ts';
 import { leaseExclusivity } from './leases.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
 import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
+import { trueCommit, trueFailure } from './outcomes.ts';
 import { durableAck, persistBeforeReply } from './promises.ts';
 import {
   epochRange,
@@ -89,6 +90,8 @@ export function allJudges(): Judge[] {
     onlyGarbage(),
     seesAcknowledged(),
     sameTotal(),
+    trueFailure(),
+    trueCommit(),
   ];
 }
 

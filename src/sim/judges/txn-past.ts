@@ -66,6 +66,8 @@ export interface TxnPast {
   decided: RecordId | null;
   /** Its client has said at which commit_ts. */
   acknowledged: { readonly ts: Ts; readonly by: RecordId } | null;
+  /** Its client has reported a failure. */
+  failed: RecordId | null;
   /** Its first rollback, on any key. */
   rollback: { readonly key: Bytes; readonly by: RecordId } | null;
   /** The keys on which a store has said that it is rolled back. One of them may be its primary, which decides. */
@@ -113,6 +115,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
     commit: null,
     decided: null,
     acknowledged: null,
+    failed: null,
     rollback: null,
     over: new Map(),
   };
@@ -156,6 +159,7 @@ export function takeTxn(past: TxnsPast, event: LoomEvent, by: RecordId): void {
     case 'client/txn-ended': {
       const { startTs, commitTs: ts } = event;
       if (ts !== null) txnPast(past, startTs).acknowledged = { ts, by };
+      if (event.status === 'failed') txnPast(past, startTs).failed = by;
       return;
     }
     default:

@@ -4,6 +4,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { encodeKey } from '../mvcc/key.ts';
 import { composeTs, physicalOf } from '../mvcc/timestamp.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import { keepAlive } from './keep-alive.ts';
@@ -13,12 +14,14 @@ import {
   ASYNC_COMMIT_SAFE_WINDOW,
   lockTtlOf,
 } from './limits.ts';
+import { releaseStrays } from './pessimistic.ts';
 import { prewriteAll, sizeOfAll, type Committing } from './prewrite.ts';
 import type { Calls } from './region-request.ts';
 import type { CommitPath } from './request.ts';
 import { commitTsAfterPrewrite, primaryFirst } from '../txn/rules.ts';
-import { mutationsOf, type KeyMutation, type OpenTxn } from './transaction.ts';
-import { Ended, failed, inBackground, type Part } from './wait.ts';
+import { keysOf, mutationsOf, type KeyMutation, type OpenTxn } from './transaction.ts';
+import { Unanswered } from './unanswered.ts';
+import { Ended, failed, inBackground, quietly, type Part } from './wait.ts';
 
 /** A store that wants a commit so much later than the client offers is out of its mind. Milliseconds. */
 const COMMIT_TS_GAP_MAX = 3_600_000;
@@ -30,28 +33,42 @@ export interface Committed {
 }
 
 export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
+  yield* releaseStrays(calls.anew(), open);
   const mutations = mutationsOf(open);
   if (mutations.length === 0) return { commitTs: null, path: '2pc' };
   const txn = yield* prepare(calls, open, mutations);
   const { startTs, primary, path } = txn;
   yield { type: 'reach', step: 'before-locks', startTs };
-  const keys = mutations.map(({ key }) => key);
+  const keys = keysOf(mutations);
   const event = { type: 'client/txn-prewriting', startTs, primary, keys, path } as const;
   yield { type: 'tell', event };
   const progress = { startTs, prewritten: 0, keys: keys.length };
   const isEarly = path === '2pc' && commitTsAfterPrewrite(progress, calls.broken).holds;
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
   try {
-    yield* prewriteAll(calls, txn);
+    return yield* carryOut(watched(calls, txn), txn, earlyTs);
   } catch (end) {
-    if (!(end instanceof Ended)) throw end;
-    if (end.outcome.status === 'undetermined') throw end;
-    if (txn.doubt !== null) throw new Ended({ status: 'undetermined', why: txn.doubt });
-    yield* inBackground(cleanUp(calls.anew(), txn));
+    // Once a prewrite is sent, this is the only way to "failed" and to a rollback.
+    if (!(end instanceof Ended) || end.outcome.status === 'undetermined') throw end;
+    const { doubt } = txn.unanswered;
+    if (doubt !== null) throw new Ended({ status: 'undetermined', why: doubt });
+    if (!txn.isLocating) yield* inBackground(cleanUp(calls.anew(), txn));
     throw end;
   }
+}
+
+/** The transaction hears of every request of these calls that goes unanswered. */
+function watched(calls: Calls, { unanswered }: Committing): Calls {
+  calls.onUnanswered = (request, doubt) => unanswered.add(request, doubt);
+  return calls;
+}
+
+function* carryOut(calls: Calls, txn: Committing, earlyTs: number | null): Part<Committed> {
+  const { startTs, mutations } = txn;
+  yield* prewriteAll(calls, txn);
   const locked = mutations.filter(({ op }) => op !== 'CheckNotExists');
   if (locked.length === 0) return { commitTs: null, path: txn.path };
+  if (txn.path === '2pc' && txn.unanswered.doubt !== null) yield* askPrimary(calls.anew(), txn);
   if (txn.path !== '2pc') yield { type: 'reach', step: 'before-answer', startTs };
   if (txn.path === '1pc') return { commitTs: txn.onePcCommitTs, path: '1pc' };
   if (txn.path === 'async') {
@@ -59,13 +76,35 @@ export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
     yield* inBackground(commitRest(calls.anew(), txn, { keys: keysOf(locked), commitTs }));
     return { commitTs, path: 'async' };
   }
-  return {
-    commitTs: yield* commitInTwoPhases(calls.anew(), txn, { locked, earlyTs }),
-    path: '2pc',
-  };
+  const second = watched(calls.anew(), txn);
+  return { commitTs: yield* commitInTwoPhases(second, txn, { locked, earlyTs }), path: '2pc' };
 }
 
-const keysOf = (mutations: readonly KeyMutation[]): Bytes[] => mutations.map(({ key }) => key);
+/**
+ * A one-phase prewrite went unanswered, and its keys were prewritten again for two phases. Stores accept that whether or
+ * not the first attempt committed, so only the primary can tell if it did, and at which timestamp.
+ */
+function* askPrimary(calls: Calls, txn: Committing): Part<void> {
+  const { primary, startTs } = txn;
+  const { response } = yield* calls.send(encodeKey(primary), {
+    type: 'check-txn-status',
+    primary,
+    lockTs: startTs,
+    // With these timestamps the check neither pushes the lock nor finds it expired.
+    callerStartTs: 0,
+    currentTs: 0,
+    rollbackIfNotExist: false,
+    forceSyncCommit: false,
+    resolvingPessimisticLock: false,
+    verifyIsPrimary: true,
+  });
+  if (response.type === 'refused')
+    throw failed({ type: 'txn-refused', error: must(response.errors[0], 'why it is refused') });
+  assert(response.type === 'check-txn-status', 'a check is answered or refused');
+  if (response.status !== 'Committed') return txn.unanswered.sawOrdinaryLock();
+  txn.path = '1pc';
+  txn.onePcCommitTs = response.commitTs as number;
+}
 
 function* prepare(
   calls: Calls,
@@ -94,8 +133,8 @@ function* prepare(
     txnSizes: new Map(),
     minCommitTs,
     onePcCommitTs: 0,
-    doubt: null,
-    isCancelled: false,
+    unanswered: new Unanswered(primary),
+    isLocating: false,
     isSpread: false,
     isPrimaryLocked: false,
     keepAlive: () => keepAlive(calls.anew(), { startTs, primary, heartbeat: startTs }),
@@ -121,28 +160,22 @@ function* commitInTwoPhases(
   { locked, earlyTs }: Prewritten,
 ): Part<number> {
   const { primary } = txn;
+  txn.isLocating = true;
   const [first, ...others] = yield* batchesOf(calls, locked, { primary });
+  txn.isLocating = false;
   const batch = must(first, 'the request with the primary');
   const keys = others.flatMap(({ items }) => keysOf(items));
   const follow = function* (commitTs: number): Part<void> {
     if (keys.length > 0) yield* inBackground(commitRest(calls.anew(), txn, { keys, commitTs }));
   };
-  const firstTs = earlyTs ?? (yield* timestampOr(calls, txn));
+  const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
   const mayGoAhead = primaryFirst(keys, { primary, primaryCommitted: false }, calls.broken).holds;
   if (mayGoAhead) yield* follow(firstTs);
   const { commitTs, left } = yield* commitPrimary(calls, txn, { batch, firstTs });
   if (!mayGoAhead) yield* follow(commitTs);
+  // Readers settle whatever this leaves behind.
   for (const own of left) yield* quietly(commitKeys(calls.anew(), txn, { keys: own, commitTs }));
   return commitTs;
-}
-
-/** Whether this works does not matter: readers settle what it leaves. */
-function* quietly(part: Part<void>): Part<void> {
-  try {
-    yield* part;
-  } catch (end) {
-    if (!(end instanceof Ended)) throw end;
-  }
 }
 
 /** Once the primary was sent, only a definite answer says what became of the transaction. */
@@ -158,59 +191,36 @@ function* commitPrimary(
   let own = keysOf(batch.items);
   /** Keys that were split off the primary's Region meanwhile. They are committed before anybody is answered. */
   let left: Bytes[][] = [];
-  const undetermined = (): Ended =>
-    new Ended({ status: 'undetermined', why: { type: 'primary-unanswered', primary } });
-  try {
-    for (;;) {
-      const event = {
-        type: 'client/txn-committing',
-        startTs,
-        commitTs,
-        primary,
-        keys: own,
-      } as const;
-      yield { type: 'tell', event };
-      const request = { type: 'commit', keys: own, startTs, commitTs } as const;
-      const items = own.map((key) => ({ key }));
-      const response = yield* sendBatch(calls, { ...batch, items }, () => request);
-      if (response === null) {
-        // The Region was split: the part with the primary goes first again.
-        const parts = yield* batchesOf(calls, items, { primary });
-        const [first = [], ...others] = parts.map((part) => part.items.map(({ key }) => key));
-        own = first;
-        left = [...others, ...left];
-        continue;
-      }
-      calls.doubt = null;
-      if (response.type === 'commit') {
-        yield { type: 'reach', step: 'before-answer', startTs };
-        return { commitTs, left };
-      }
-      assert(response.type === 'refused', 'a commit is answered or refused');
-      const error = must(response.errors[0], 'why the commit is refused');
-      const isPushed =
-        error.kind === 'CommitTsExpired' &&
-        error.key === primary &&
-        physicalOf(error.minCommitTs as number) - physicalOf(commitTs) <= COMMIT_TS_GAP_MAX;
-      if (!isPushed) throw failed({ type: 'txn-refused', error });
-      // A reader has pushed the lock behind its own timestamp: the next timestamp is late enough.
-      commitTs = yield* calls.timestamp();
+  for (;;) {
+    const event = { type: 'client/txn-committing', startTs, commitTs, primary, keys: own } as const;
+    yield { type: 'tell', event };
+    const request = { type: 'commit', keys: own, startTs, commitTs } as const;
+    const items = own.map((key) => ({ key }));
+    const response = yield* sendBatch(calls, { ...batch, items }, () => request);
+    if (response === null) {
+      // The Region was split: the part with the primary goes first again.
+      const parts = yield* batchesOf(calls, items, { primary });
+      const [first = [], ...others] = parts.map((part) => keysOf(part.items));
+      own = first;
+      left = [...others, ...left];
+      continue;
     }
-  } catch (end) {
-    if (!(end instanceof Ended) || end.outcome.status === 'undetermined') throw end;
-    if (calls.doubt !== null) throw undetermined();
-    yield* inBackground(cleanUp(calls.anew(), txn));
-    throw end;
-  }
-}
-
-/** Without a timestamp there is no commit, and that is certain. */
-function* timestampOr(calls: Calls, txn: Committing): Part<number> {
-  try {
-    return yield* calls.anew().timestamp();
-  } catch (end) {
-    if (end instanceof Ended) yield* inBackground(cleanUp(calls.anew(), txn));
-    throw end;
+    if (response.type === 'commit') {
+      yield { type: 'reach', step: 'before-answer', startTs };
+      return { commitTs, left };
+    }
+    assert(response.type === 'refused', 'a commit is answered or refused');
+    const error = must(response.errors[0], 'why the commit is refused');
+    // An earlier attempt would be refused for the same reason, unless it succeeded and its record has been collected.
+    const isForgotten = error.kind === 'TxnLockNotFound' && error.hasNoRecord === true;
+    if (!isForgotten) txn.unanswered.settlePrimaryCommit();
+    const isPushed =
+      error.kind === 'CommitTsExpired' &&
+      error.key === primary &&
+      physicalOf(error.minCommitTs as number) - physicalOf(commitTs) <= COMMIT_TS_GAP_MAX;
+    if (!isPushed) throw failed({ type: 'txn-refused', error });
+    // A reader has pushed the lock past its own timestamp; the next timestamp is late enough.
+    commitTs = yield* calls.timestamp();
   }
 }
 

@@ -8,7 +8,7 @@ import type { PlainTs } from '../mvcc/timestamp.ts';
 import { commit } from './commit.ts';
 import { collectGarbage, reportReader } from './gc.ts';
 import { move, type Step } from './move.ts';
-import { exists, lockKeys, releaseLocks } from './pessimistic.ts';
+import { exists, lockKeys, releaseLocks, releaseStrays } from './pessimistic.ts';
 import { runRaw } from './raw.ts';
 import { Calls } from './region-request.ts';
 import {
@@ -19,8 +19,8 @@ import {
   type TxnClientRequest,
 } from './request.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
-import { newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
-import { Ended, failed, inBackground, type Operation, type Part } from './wait.ts';
+import { keysOf, newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
+import { Ended, failed, inBackground, quietly, type Operation, type Part } from './wait.ts';
 
 /** `txn` is the open transaction of an operation that belongs to one. */
 export function operation(
@@ -170,12 +170,8 @@ const rememberedOnly = (keys: readonly Bytes[]): HeldLock[] =>
 /** No store knows an optimistic transaction that was not committed. */
 function* rollBack(calls: Calls, txn: OpenTxn): Part<void> {
   const { startTs, forUpdateTs, locks, mode } = txn;
+  yield* releaseStrays(calls.anew(), txn);
   if (mode.pessimistic !== true || locks.length === 0) return;
-  const keys = locks.map(({ key }) => key);
-  try {
-    yield* releaseLocks(calls, keys, { startTs, forUpdateTs });
-  } catch (end) {
-    // Locks that could not be given back run out.
-    if (!(end instanceof Ended)) throw end;
-  }
+  // Locks that cannot be released expire.
+  yield* quietly(releaseLocks(calls, keysOf(locks), { startTs, forUpdateTs }));
 }

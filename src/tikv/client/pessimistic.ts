@@ -12,8 +12,9 @@ import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
-import { withRows, type HeldLock, type OpenTxn } from './transaction.ts';
-import { Ended, failed, inBackground, together, type Part } from './wait.ts';
+import { releasesUnansweredLocks } from './rules.ts';
+import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
+import { Ended, failed, inBackground, quietly, together, type Part } from './wait.ts';
 
 /** After a circle that the statement closed with its own locks, whoever waited for them goes first. Milliseconds. */
 const AFTER_DEADLOCK = 5;
@@ -42,12 +43,42 @@ export function* lockKeys(
   if (statement.onlyIfExists && txn.primary === null && wanted.length > 1)
     throw failed({ type: 'no-primary' });
   const begunAt = yield* clock();
-  for (;;) {
-    const forUpdateTs = yield* calls.anew().timestamp();
-    const attempt = new Attempt(txn, { ...statement, keys: wanted }, { forUpdateTs, begunAt });
-    const locked = yield* attempt.run(calls.anew());
-    if (locked !== null) return withRows(held, locked);
+  const unanswered = new Set<Bytes>();
+  let forUpdateTs = 0;
+  try {
+    for (;;) {
+      forUpdateTs = yield* calls.anew().timestamp();
+      const attempt = new Attempt(txn, { ...statement, keys: wanted }, { forUpdateTs, begunAt });
+      const own = calls.anew();
+      own.onUnanswered = (request) => {
+        if (request.type === 'acquire-pessimistic-lock')
+          for (const { key } of request.keys) unanswered.add(key);
+      };
+      const locked = yield* attempt.run(own);
+      if (locked !== null) return withRows(held, locked);
+    }
+  } catch (end) {
+    // The statement releases its keys, but that may get lost too, or overtake a request that is still on its way.
+    if (end instanceof Ended && unanswered.size > 0 && releasesUnansweredLocks(calls.broken)) {
+      const strays = {
+        keys: [...new Set([...(txn.strays?.keys ?? []), ...unanswered])],
+        forUpdateTs,
+      };
+      yield { type: 'note', startTs: txn.startTs, change: { strays } };
+    }
+    throw end;
   }
+}
+
+/** When a transaction ends, it releases what its failed statements may have locked. */
+export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
+  const { startTs, strays, locks, writes } = txn;
+  if (strays === undefined) return;
+  const held = new Set(keysOf(locks));
+  const keys = strays.keys.filter((key) => !held.has(key)).toSorted();
+  const release = releaseLocks(calls, keys, { startTs, forUpdateTs: strays.forUpdateTs });
+  // A prewrite that does not expect such a lock would be refused, so it waits.
+  yield* writes.some(({ key }) => keys.includes(key)) ? quietly(release) : inBackground(release);
 }
 
 function* clock(): Part<Micros> {

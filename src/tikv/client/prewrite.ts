@@ -7,12 +7,13 @@ import type { RegionId } from '../ids.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
-import type { Doubt } from './failure.ts';
 import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
-import type { KeyMutation } from './transaction.ts';
+import { reportsCertainOutcome } from './rules.ts';
+import { keysOf, type KeyMutation } from './transaction.ts';
+import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
 
 const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
@@ -37,9 +38,9 @@ export interface Committing {
   minCommitTs: number;
   /** 0: not committed in one phase. */
   onePcCommitTs: number;
-  /** A call whose answer never came may have committed the transaction. */
-  doubt: Doubt | null;
-  isCancelled: boolean;
+  readonly unanswered: Unanswered;
+  /** The client is looking up the Regions of its keys. If that fails, it has nowhere to send rollbacks. */
+  isLocating: boolean;
   /** The prewrites are several requests. */
   isSpread: boolean;
   isPrimaryLocked: boolean;
@@ -62,14 +63,25 @@ export function* prewriteAll(
   if (!isAgain)
     for (const { regionId, items } of batches)
       txn.txnSizes.set(regionId, (txn.txnSizes.get(regionId) ?? 0) + items.length);
-  const parts = batches.map((batch) => prewriteBatch(calls.fork(), txn, batch, isAgain));
-  yield* together(parts, 'first-failure');
+  if (isAgain && !reportsCertainOutcome(calls.broken)) txn.unanswered.forget(keysOf(mutations));
+  const checks = batches.filter((batch) => goesFirst(calls, txn, batch));
+  for (const group of [checks, batches.filter((batch) => !checks.includes(batch))]) {
+    const parts = group.map((batch) => prewriteBatch(calls.fork(), txn, batch, isAgain));
+    yield* together(parts, 'first-failure');
+  }
 }
+
+/** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
+const goesFirst = (calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean =>
+  txn.path === 'async' &&
+  items.every(({ op }) => op === 'CheckNotExists') &&
+  reportsCertainOutcome(calls.broken);
 
 function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 'store'): Part<void> {
   const { startTs, path: from } = txn;
   if (from === to) return;
   txn.path = to;
+  if (why === 'store') txn.unanswered.sawOrdinaryLock();
   yield { type: 'tell', event: { type: 'client/txn-fell-back', startTs, from, to, why } };
 }
 
@@ -80,18 +92,14 @@ function* prewriteBatch(
   isAgain: boolean,
 ): Part<void> {
   calls.decides = () => txn.path !== '2pc';
-  if (!batch.isPrimary) {
+  if (!batch.isPrimary && !goesFirst(calls, txn, batch)) {
     const reached = { type: 'reach', step: 'between-locks', startTs: txn.startTs } as const;
     yield txn.isPrimaryLocked ? reached : { ...reached, follows: true };
   }
   try {
     yield* prewriteUntilLocked(calls, txn, batch, isAgain);
   } catch (end) {
-    if (end instanceof Ended) {
-      // Of a request that was called off nobody waits for the answer: the other failure is definite.
-      if (txn.path !== '2pc' && calls.doubt !== null && !txn.isCancelled) txn.doubt ??= calls.doubt;
-      txn.isCancelled = true;
-    }
+    if (end instanceof Ended) txn.unanswered.abandon(keysOf(batch.items));
     throw end;
   }
 }
@@ -108,7 +116,6 @@ function* prewriteUntilLocked(
     const response = yield* sendBatch(calls, batch, make);
     if (response === null) return yield* prewriteAll(calls, txn, batch.items, true);
     if (response.type === 'prewrite') {
-      calls.doubt = null;
       txn.isPrimaryLocked ||= batch.isPrimary;
       if (batch.isPrimary && txn.isSpread)
         yield { type: 'reach', step: 'between-locks', startTs: txn.startTs };

@@ -46,14 +46,14 @@ interface Patience {
   waitedMs: number;
 }
 
-/** The calls of one operation, or of a part that runs beside others: its patience, and what was never answered. */
+/** The calls of one operation, or of a part that runs beside others, and its patience. */
 export class Calls {
   readonly #patience: Patience;
   #attempts = 0;
   /** Nobody knows whether an earlier call was executed. */
   isRetry = false;
-  /** The newest such call, until an answer has settled it. */
-  doubt: Doubt | null = null;
+  /** Hears of each such call. Forks inherit it, so that regrouping keys cannot lose a doubt. */
+  onUnanswered: (request: StoreRequest, doubt: Doubt) => void = () => undefined;
   /** The store whose replicas are asked first; null: the leaders. */
   readAt: StoreId | null = null;
   /** Regions whose replica there was asked: now the leader is. (client-go: ReplicaReadMixed) */
@@ -82,6 +82,7 @@ export class Calls {
     const { waits, ...rest } = this.#patience;
     const calls = new Calls({ ...rest, waits: new Map(waits) });
     calls.isRetry = this.isRetry;
+    calls.onUnanswered = this.onUnanswered;
     return calls;
   }
 
@@ -150,7 +151,7 @@ export class Calls {
       const doubt = doubtOf(answer, peer);
       if (doubt !== null) {
         this.isRetry = true;
-        this.doubt = doubt;
+        this.onUnanswered(request, doubt);
         if (isRawWrite(request) || (doubt.type === 'undetermined' && this.decides()))
           throw new Ended({ status: 'undetermined', why: doubt });
       }

@@ -32,6 +32,8 @@ export interface OpenTxn {
   readonly writes: readonly Write[];
   /** By key. An optimistic transaction only remembers them for its commit. */
   readonly locks: readonly HeldLock[];
+  /** Keys that a failed statement may have locked, because a request went unanswered. Absent: none. */
+  readonly strays?: { readonly keys: readonly Bytes[]; readonly forUpdateTs: number };
   /** Of a pessimistic transaction; null: it has locked nothing yet. */
   readonly primary: Bytes | null;
   /** Of the newest statement that locked something; 0: none. */
@@ -94,6 +96,9 @@ export interface KeyMutation {
   /** The transaction holds a pessimistic lock on it. */
   readonly isLocked: boolean;
 }
+
+export const keysOf = (rows: readonly { readonly key: Bytes }[]): Bytes[] =>
+  rows.map(({ key }) => key);
 
 /** What the commit has to do, by key. (client-go: 2pc.go initKeysAndMutations) */
 export function mutationsOf({ mode, writes, locks }: OpenTxn): readonly KeyMutation[] {

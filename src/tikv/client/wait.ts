@@ -147,6 +147,15 @@ export function* inBackground(part: Part<unknown>): Part<void> {
   yield { type: 'fork', parts: [part], until: 'none' };
 }
 
+/** Runs a part whose failure does not matter. */
+export function* quietly(part: Part<void>): Part<void> {
+  try {
+    yield* part;
+  } catch (end) {
+    if (!(end instanceof Ended)) throw end;
+  }
+}
+
 /** The end of an operation, from deep inside. */
 export class Ended {
   readonly outcome: ClientOutcome;

@@ -8,7 +8,7 @@ import type { Ts } from '../mvcc/timestamp.ts';
 import { newWrite, WRITE_TYPE_OF } from '../mvcc/write.ts';
 import { granted, refused } from './error.ts';
 import type { Refusable } from './error.ts';
-import { commitTsExpired, ownLockStands } from './rules.ts';
+import { commitTsExpired, ownLockStands, tellsMissingRecord } from './rules.ts';
 import type { Work } from './work.ts';
 
 export function commitKey(work: Work, key: Bytes, commitTs: Ts): Refusable<null> {
@@ -19,7 +19,9 @@ export function commitKey(work: Work, key: Bytes, commitTs: Ts): Refusable<null>
   if (lock === null || lock.startTs !== startTs) {
     const record = reader.getTxnCommitRecord(key, startTs);
     if (record.type === 'single-record' && record.write.type !== 'Rollback') return granted(null);
-    if (!stands) return refused({ kind: 'TxnLockNotFound', startTs, commitTs, key });
+    const isUnknown = record.type === 'none' && tellsMissingRecord(work.broken);
+    const unknown = isUnknown && ({ hasNoRecord: true } as const);
+    if (!stands) return refused({ kind: 'TxnLockNotFound', startTs, commitTs, key, ...unknown });
     // Only with the rule removed: there is nothing to commit, and it is committed.
     txn.putWrite(key, commitTs, newWrite('Lock', startTs));
     return granted(null);

@@ -28,6 +28,8 @@ export type TxnError =
   | { readonly kind: 'AlreadyExist'; readonly key: Bytes; readonly existingStartTs: Ts }
   | {
       readonly kind: 'TxnLockNotFound';
+      /** There is no rollback record either: whatever became of the transaction here has been collected. */
+      readonly hasNoRecord?: true;
       readonly startTs: Ts;
       readonly commitTs: Ts;
       readonly key: Bytes;

@@ -3,6 +3,7 @@
 // Invariant: a mutation breaks exactly one of these, by name. (TiKV: src/storage/txn/actions/*.rs; Percolator, OSDI 2010)
 
 import type { Bytes } from '../../base/bytes.ts';
+import { inForce } from '../editions.ts';
 import type { Lock } from '../mvcc/lock.ts';
 import type { WriteAt } from '../mvcc/reader.ts';
 import { verdict } from '../mvcc/rules.ts';
@@ -72,6 +73,10 @@ export function ownLockStands(
     },
   });
 }
+
+/** Does a refused commit say that the key has no record of the transaction? Only a rollback record proves a failure. */
+export const tellsMissingRecord = (broken: Broken): boolean =>
+  inForce('client/certain-outcome', broken);
 
 /** Is this commit_ts early enough to contradict what a reader was told? */
 const COMMIT_TS_EXPIRED = unbreakable('txn/commit-ts-expired');

@@ -1,0 +1,14 @@
+// The rules that clients follow, in words.
+
+import type { RuleWords } from './rule-entry.ts';
+
+export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
+  'client/certain-outcome': {
+    rule: 'A client reports a failure or a commit timestamp only when none of its unanswered requests can contradict it.',
+    found: (_, holds) => (holds ? 'the outcome is certain' : 'a request is still unanswered'),
+  },
+  'client/release-unanswered-locks': {
+    rule: 'When a transaction ends, it also releases the keys whose lock requests went unanswered.',
+    found: (_, holds) => (holds ? 'they are released' : 'they may stay locked'),
+  },
+};

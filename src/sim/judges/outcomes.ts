@@ -1,0 +1,64 @@
+// What a client reports about a transaction is true. Raw writes are checked by `linearizable.ts`, for which a failed
+// write never takes effect.
+
+import { textOf } from '../../base/bytes.ts';
+import { tsOf } from '../../tikv/mvcc/timestamp.ts';
+import { judgeOf, type Judge } from './judge.ts';
+import { txnWords } from './txns.ts';
+
+export const trueFailure = (): Judge =>
+  judgeOf({
+    id: 'inv:true-failure',
+    name: 'true-failure',
+    says: 'A transaction that its client reports as failed has no version, and never gets one.',
+    reads: ['client/txn-ended', 'mvcc/write-written'],
+    find({ event }, past) {
+      const startTs = tsOf(event.startTs);
+      const txn = past.txns.txns.get(startTs);
+      if (txn === undefined) return null;
+      if (event.type === 'client/txn-ended') {
+        if (event.status !== 'failed' || txn.commit === null) return null;
+        return {
+          text: `${txnWords(past, startTs)} is reported as failed, but it committed at ${txn.commit.ts}.`,
+          facts: { startTs, commitTs: txn.commit.ts },
+          witnesses: [txn.commit.by],
+        };
+      }
+      if (event.writeType === 'Rollback' || txn.failed === null) return null;
+      return {
+        text: `${txnWords(past, startTs)} commits on ${textOf(event.key)} after it was reported as failed.`,
+        facts: { startTs, commitTs: event.commitTs },
+        witnesses: [txn.failed],
+      };
+    },
+  });
+
+/** An async commit is reported before it has versions; the first one is checked here, and M6 ties the others to it. */
+export const trueCommit = (): Judge =>
+  judgeOf({
+    id: 'inv:true-commit',
+    name: 'true-commit',
+    says: 'The commit timestamp that a client reports is the one that the versions have.',
+    reads: ['client/txn-ended', 'mvcc/write-written'],
+    find({ event }, past) {
+      const startTs = tsOf(event.startTs);
+      const txn = past.txns.txns.get(startTs);
+      if (txn === undefined) return null;
+      const { commit, acknowledged } = txn;
+      const untrue = (reported: number, commitTs: number | null) => ({
+        text: `${txnWords(past, startTs)} is reported as committed at ${reported}, but ${commitTs === null ? 'it has no version' : `its versions have ${commitTs}`}.`,
+        facts: { startTs, reported, commitTs },
+        witnesses: [(commit ?? acknowledged)?.by],
+      });
+      if (event.type === 'mvcc/write-written') {
+        if (event.writeType === 'Rollback' || commit !== null || acknowledged === null) return null;
+        const commitTs = tsOf(event.commitTs);
+        return commitTs === acknowledged.ts ? null : untrue(acknowledged.ts, commitTs);
+      }
+      if (event.commitTs === null) return null;
+      if (commit !== null)
+        return commit.ts === event.commitTs ? null : untrue(event.commitTs, commit.ts);
+      // Without a name it began before the journal did, and may have committed there too.
+      return event.path === 'async' || txn.name === null ? null : untrue(event.commitTs, null);
+    },
+  });

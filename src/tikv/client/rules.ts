@@ -1,0 +1,12 @@
+// The corrections that clients follow. Each has a name, so that it can be switched off to show what went wrong without it.
+
+import { inForce } from '../editions.ts';
+import type { Broken } from '../mvcc/rules.ts';
+
+/** Does a client report an outcome only when none of its unanswered requests can contradict it? */
+export const reportsCertainOutcome = (broken: Broken): boolean =>
+  inForce('client/certain-outcome', broken);
+
+/** Does a transaction, when it ends, release the locks that its unanswered requests may have taken? */
+export const releasesUnansweredLocks = (broken: Broken): boolean =>
+  inForce('client/release-unanswered-locks', broken);

@@ -1,0 +1,97 @@
+// What a client reports after a request went unanswered, with each correction and without it.
+import { expect, test } from 'vitest';
+import {
+  begin,
+  ClientBench,
+  commit,
+  del,
+  get,
+  insert,
+  lock,
+  meddling,
+  put,
+  rollback,
+} from '../../testing/client-bench.ts';
+import type { TxnMode } from './request.ts';
+
+const CERTAIN = 'client/certain-outcome';
+
+/** The only prewrite of `a` and `x` gets no answer, and their Region splits before the retry. */
+function splitAfter(how: 'mute' | 'lose', mode: TxnMode, broken: readonly string[] = []) {
+  const bench = new ClientBench();
+  bench.broken.rules = broken;
+  bench.do(1, begin(mode), put('a'), put('x'));
+  bench.meddle = meddling('prewrite', null, how);
+  const op = bench.begin(1, commit);
+  bench.run(50);
+  bench.split('m');
+  bench.meddle = () => null;
+  return { bench, op };
+}
+
+test.each([{ asyncCommit: true }, { onePc: true }, { asyncCommit: true, onePc: true }] as const)(
+  'giving up after a split leaves %j undetermined, and rolls nothing back',
+  (mode) => {
+    for (const broken of [[], [CERTAIN]]) {
+      const { bench, op } = splitAfter('mute', mode, broken);
+      bench.meddle = ({ region }) => (region.epoch.version > 1 ? 'unreachable' : null);
+      expect(bench.end(op).status).toBe(broken.length === 0 ? 'undetermined' : 'failed');
+      bench.run(50);
+      expect(bench.callsOf('rollback').length > 0).toBe(broken.length > 0);
+    }
+  },
+);
+
+test('a one-phase commit that never arrived goes on in two phases', () => {
+  const { bench, op } = splitAfter('lose', { onePc: true });
+  expect(bench.end(op)).toMatchObject({ status: 'ok', result: { path: '2pc' } });
+  expect(bench.value('a')).toBe('1');
+});
+
+test('a refused commit proves nothing once the record of the primary is collected', () => {
+  const bench = new ClientBench();
+  bench.do(1, begin(), put('a'));
+  bench.meddle = meddling('commit', 'a', 'mute');
+  const op = bench.begin(1, commit);
+  bench.run(50);
+  bench.meddle = ({ client }) => (client === 1 ? 'lose' : null);
+  bench.write({ a: '2' });
+  const now = bench.do(2, begin());
+  const safePoint = now.status === 'ok' && now.result.type === 'begin' ? now.result.startTs : 0;
+  expect(bench.do(3, { type: 'gc', safePoint })).toMatchObject({ result: { deleted: 1 } });
+  bench.meddle = () => null;
+  expect(bench.end(op).status).toBe('undetermined');
+});
+
+test('an async commit whose check fails in another Region cannot be committed by a reader', () => {
+  for (const broken of [[], [CERTAIN]]) {
+    const bench = new ClientBench(['m']);
+    bench.broken.rules = broken;
+    bench.write({ x: '0' });
+    bench.meddle = meddling('rollback', null, 'lose');
+    const requests = [begin({ asyncCommit: true }), put('a'), insert('x'), del('x'), commit];
+    expect(bench.do(1, ...requests).status).toBe('failed');
+    bench.run(4000);
+    const value = broken.length === 0 ? null : '1';
+    expect(bench.do(2, begin(), get('a'))).toMatchObject({ result: { value } });
+  }
+});
+
+test.each([commit, rollback])('$type releases a lock whose answer was lost', (end) => {
+  for (const broken of [[], ['client/release-unanswered-locks']]) {
+    const bench = new ClientBench(['m']);
+    bench.broken.rules = broken;
+    bench.do(1, begin({ pessimistic: true }), lock('a'));
+    bench.meddle = (call) =>
+      meddling('acquire-pessimistic-lock', 'x', 'mute')(call) ??
+      meddling('pessimistic-rollback', 'x', 'unreachable')(call);
+    expect(bench.do(1, lock('x')).status).toBe('failed');
+    bench.run(60_000);
+    bench.meddle = () => null;
+    expect(bench.do(1, end).status).toBe('ok');
+    bench.run(50);
+    bench.do(2, begin({ pessimistic: true }), { type: 'lock', keys: ['x'], wait: 0 });
+    const hasMetLock = bench.events.some(({ event }) => event.type === 'client/lock-met');
+    expect(hasMetLock).toBe(broken.length > 0);
+  }
+});
