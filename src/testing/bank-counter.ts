@@ -2,16 +2,19 @@
 // collects garbage now and then, and sometimes thinks while its transaction is open.
 
 import { below, between, luck, pick, type Chance } from '../base/chance.ts';
-import type { ClientOutcome, ClientRequest, TxnMode } from '../tikv/client/request.ts';
+import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../tikv/client/request.ts';
 import type { Breach } from './storm-run.ts';
 
 /** What every account holds when the bank opens. */
 export const EACH = 100;
 
+/** A key that is not an account. */
+const NOTE = 'note';
+
 export const BEGIN: ClientRequest = { type: 'begin', name: null };
 export const COMMIT: ClientRequest = { type: 'commit', name: null };
 export const ROLLBACK: ClientRequest = { type: 'rollback', name: null };
-export const SCAN: ClientRequest = { type: 'txn-scan', from: '', to: '', limit: 100 };
+export const SCAN = { type: 'txn-scan', from: '', to: '', limit: 100 } as const;
 
 /** How a payment may be made; each one draws. The last is how TiDB makes them. */
 const MODES: readonly TxnMode[] = [
@@ -33,6 +36,12 @@ export interface Habits {
   readonly thinks: number;
   /** It goes to the last account, as to the till of a shop: most conflicts are there. */
   readonly shops: number;
+  /** The kinds of transaction that pay. All of `MODES` if absent. */
+  readonly modes?: readonly TxnMode[];
+  /** Reads go to the replicas on these first stores half of the time. */
+  readonly replicas?: number;
+  /** A pessimistic payment also writes `NOTE`, which it does not lock. */
+  readonly notes?: boolean;
 }
 
 export interface Bank {
@@ -56,7 +65,7 @@ export type Counter = Asking<never>;
 
 export function* counter(bank: Bank): Counter {
   const { chance, accounts } = bank;
-  const { collects, adds, looksBack } = bank.habits;
+  const { collects, adds, looksBack, modes = MODES } = bank.habits;
   for (;;) {
     let drawn = below(chance, 100);
     if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
@@ -68,17 +77,17 @@ export function* counter(bank: Bank): Counter {
         const outcome = yield { type: 'read', keys: accounts, at };
         if (outcome.status === 'ok') report(bank, outcome);
       }
-    } else if (luck(chance, 500_000)) yield* pay(bank, pick(chance, MODES));
+    } else if (luck(chance, 500_000)) yield* pay(bank, pick(chance, modes));
     else {
       const [from, to] = twoOf(bank);
-      yield { type: 'move', amount: between(chance, 1, 20), from, to, ...pick(chance, MODES) };
+      yield { type: 'move', amount: between(chance, 1, 20), from, to, ...pick(chance, modes) };
     }
   }
 }
 
 function* addUp(bank: Bank, mode: TxnMode): Asking<void> {
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
-  const outcome = yield SCAN;
+  const outcome = yield* read(bank, { ...SCAN, type: 'scan' });
   if (outcome.status === 'ok') report(bank, outcome);
   yield* think(bank);
   const again = yield SCAN;
@@ -98,7 +107,7 @@ export function totalProblem(
 ): Breach | null {
   if (outcome?.status !== 'ok' || !('pairs' in outcome.result))
     return `the accounts cannot be read: ${JSON.stringify(outcome)}`;
-  const { pairs } = outcome.result;
+  const pairs = outcome.result.pairs.filter(([key]) => key !== NOTE);
   const sum = pairs.reduce((all, [, amount]) => all + Number(amount), 0);
   const total = accounts.length * EACH;
   return sum === total && pairs.length === accounts.length
@@ -110,7 +119,7 @@ function* pay(bank: Bank, mode: TxnMode): Asking<void> {
   const { chance } = bank;
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
   const keys = twoOf(bank);
-  const held = yield* mode.pessimistic === true ? lockAll(chance, keys) : readAll(keys);
+  const held = yield* mode.pessimistic === true ? lockAll(chance, keys) : readAll(bank, keys);
   if (held === null) {
     yield ROLLBACK;
     return;
@@ -121,7 +130,20 @@ function* pay(bank: Bank, mode: TxnMode): Asking<void> {
   yield* think(bank);
   yield { type: 'txn-put', key: from, value: String(has - paid) };
   yield { type: 'txn-put', key: to, value: String(gets + paid) };
+  if (bank.habits.notes === true && mode.pessimistic === true)
+    yield { type: 'txn-put', key: NOTE, value: from };
   yield COMMIT;
+}
+
+type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
+
+/** A read of the open transaction, at the leader or at a replica. */
+function* read({ chance, habits: { replicas } }: Bank, request: Read): Asking<ClientOutcome> {
+  if (replicas !== undefined && luck(chance, 500_000)) {
+    const path: ReadPath = { type: 'replica', store: between(chance, 1, replicas) };
+    return yield { ...request, read: path };
+  }
+  return yield request.type === 'get' ? { type: 'txn-get', key: request.key } : SCAN;
 }
 
 type Two<T> = readonly [T, T];
@@ -141,10 +163,10 @@ function* think({ chance, habits }: Bank): Asking<void> {
     yield { type: 'think', ms: between(chance, 1000, 12_000) };
 }
 
-function* readAll(keys: Two<string>): Asking<Two<number> | null> {
+function* readAll(bank: Bank, keys: Two<string>): Asking<Two<number> | null> {
   const held: number[] = [];
   for (const key of keys) {
-    const outcome = yield { type: 'txn-get', key };
+    const outcome = yield* read(bank, { type: 'get', key });
     if (outcome.status !== 'ok' || outcome.result.type !== 'get') return null;
     held.push(Number(outcome.result.value));
   }

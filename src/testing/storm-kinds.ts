@@ -29,7 +29,7 @@ import {
   type StormKind,
   type StormResult,
 } from './storm-run.ts';
-import { fault, newWeather, nextAction, pauseBetween } from './storm-weather.ts';
+import { fault, newWeather, nextAction, pauseBetween, unreadable } from './storm-weather.ts';
 
 export interface StormPlan {
   readonly seed: number;
@@ -79,15 +79,7 @@ function weather(plan: StormPlan, profile: Profile): StormKind {
       const command = nextAction(drawn, world);
       if (command !== null) await conductor.give(command);
     },
-    async afterwards(storm) {
-      const wrong: Breach[] = [];
-      for (const key of drawn.keys) {
-        const outcome = await storm.ask('c1', [{ type: 'get', key }]);
-        if (outcome?.status !== 'ok')
-          wrong.push(`a read in calm weather ends with ${JSON.stringify(outcome)}`);
-      }
-      return wrong;
-    },
+    afterwards: (storm) => unreadable(storm, drawn.keys),
   };
 }
 

@@ -34,7 +34,7 @@ interface Aim {
 }
 
 /** A follower that lags a few entries gets a snapshot. */
-const SHORT_LOGS = {
+export const SHORT_LOGS = {
   'raftstore.raft-log-gc-tick-interval': 100,
   'raftstore.raft-log-gc-threshold': 1,
   'raftstore.raft-log-gc-count-limit': 5,

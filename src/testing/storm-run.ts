@@ -1,7 +1,7 @@
 // One storm: a cluster, its weather, the calm after it, the judgement, and the same recording once more.
 
 import type { Lab } from '../lab/lab.ts';
-import { leaderOf, openOperations, replicasOf } from '../projections/questions.ts';
+import { leaderOf, replicasOf } from '../projections/questions.ts';
 import type { World } from '../projections/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';
@@ -14,6 +14,7 @@ import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import { labOf } from './lab-of.ts';
+import { operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
 import { shortcutProblem } from './shortcuts.ts';
 
@@ -29,6 +30,10 @@ export interface StormKind {
   isOver(storm: Storm): boolean;
   /** Its recording is not run again. */
   readonly isRunOnce?: boolean;
+  /** The storm is cut off, and fails, at this many records. */
+  readonly recordsMax?: number;
+  /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
+  readonly clear?: (storm: Storm) => Promise<void>;
   /** Ends what is open and would stay open, while the weather passes. */
   readonly finish?: (storm: Storm) => Promise<void>;
   /** What is wrong when the weather has passed, besides what no storm may leave behind. */
@@ -68,9 +73,11 @@ const BATCHES_PER_SAMPLE = 11;
 /** Plays a storm to its end and judges it. */
 export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
-  while (!kind.isOver(storm)) await kind.act(storm);
+  storm.recordsMax = kind.recordsMax ?? Infinity;
+  while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
   // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
   if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
+  await kind.clear?.(storm);
   const stuck = await storm.calm(async () => kind.finish?.(storm));
   const found = stuck === null ? await kind.afterwards(storm) : [stuck];
   return storm.judged([...found, await storm.level()], kind.isRunOnce);
@@ -95,6 +102,8 @@ export class Storm {
    * elections: a leader that has restarted may need their word before it can make one. Only their restart ends that.
    */
   readonly #asking = new Set<NodeId>();
+
+  recordsMax = Infinity;
 
   #lab!: Lab;
   #batches = 0;
@@ -121,6 +130,10 @@ export class Storm {
     return this.#lab.world;
   }
 
+  get isCutOff(): boolean {
+    return this.conductor.records >= this.recordsMax;
+  }
+
   #take(records: readonly JournalRecord[]): void {
     this.#history.observe(records);
     for (const { judge, record, text } of this.#bench.observe(records))
@@ -145,12 +158,20 @@ export class Storm {
 
   /** The weather passes: nothing is broken from here on, and all operations end. Null, or what is wrong. */
   async calm(finish?: () => Promise<void>): Promise<Breach | null> {
+    await this.mend();
+    const left = await this.settle('', () => operationsLeft(this.world).length === 0, finish);
+    return left === null ? null : `${operationsLeft(this.world).join('; ')}${left}`;
+  }
+
+  /** Undoes every fault and stops every load. The nodes in `leftDown` are not restarted. */
+  async mend(leftDown: readonly NodeId[] = []): Promise<void> {
     const { conductor, world } = this;
     for (const node of this.#asking) await conductor.give({ type: 'kill', node });
     for (const { id, status } of Object.values(world.nodes)) {
       await conductor.give({ type: 'disk', node: id, fault: { type: 'none' } });
       if (status === 'paused') await conductor.give({ type: 'resume', node: id });
-      if (status === 'down') await conductor.give({ type: 'restart', node: id });
+      if (status === 'down' && !leftDown.includes(id))
+        await conductor.give({ type: 'restart', node: id });
     }
     await conductor.give({ type: 'heal', node: null });
     await conductor.give({ type: 'release', message: null });
@@ -158,7 +179,6 @@ export class Storm {
       if (changed) await conductor.give(usualLink(from, to));
     for (const [client, { load }] of Object.entries(world.clients))
       if (load !== null) await conductor.give({ type: 'load-stop', client });
-    return this.settle('operations stay open', () => openOperations(world).length === 0, finish);
   }
 
   /** Moves time until it is so. Null; or, where it takes longer than calm may, what is wrong. */
@@ -172,6 +192,7 @@ export class Storm {
     for (;;) {
       await meanwhile?.();
       if (isSo()) return null;
+      if (this.isCutOff) return `${wrong} when the storm was cut off`;
       if (conductor.now >= limit) return `${wrong} after ${CALM / 1_000_000} s of calm`;
       await conductor.advance(conductor.now + 100_000);
     }
@@ -221,12 +242,13 @@ export class Storm {
       time: conductor.now,
     });
     const again = isRunOnce ? null : await replayProblem(recording, hash);
-    const all = [...verdict, ...found, again];
+    const cutOff = this.isCutOff ? `the storm was cut off at ${this.recordsMax} records` : null;
+    const all = [...verdict, ...found, cutOff, again];
     return { breaches: all.filter((breach) => breach !== null), recording, hash, counts };
   }
 }
 
-const usualLink = (from: string, to: string) =>
+export const usualLink = (from: string, to: string) =>
   ({
     type: 'link',
     ...{ from, to, latency: 30_000, jitter: 10_000 },

@@ -9,6 +9,7 @@ import { linkKey, type World } from '../projections/world.ts';
 import type { AdminRequest, WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';
 import { aimOf, isBank, type FaultKind, type Profile } from './storm-profiles.ts';
+import type { Breach, Storm } from './storm-run.ts';
 import { straggle } from './storm-straggler.ts';
 
 export interface Weather {
@@ -37,7 +38,7 @@ export const pauseBetween = ({ chance, profile }: Weather): number =>
   between(chance, 1, profile === 'leases' ? 60_000 : 250_000);
 
 /** Operations of all clients that may be open at once: a history with more has too many orders to check. */
-const OPEN_MAX = 12;
+export const OPEN_MAX = 12;
 
 /** What is done next: a fault, a request, or nothing. The cluster may refuse it; then nothing happens. */
 export function nextAction(weather: Weather, world: World): Command | null {
@@ -46,9 +47,14 @@ export function nextAction(weather: Weather, world: World): Command | null {
   return openOperations(world).length < OPEN_MAX ? request(weather, world) : null;
 }
 
-function request(weather: Weather, world: World): Command {
+/** A raw request by one of these clients. */
+export function request(
+  weather: Weather,
+  world: World,
+  clients: readonly NodeId[] = Object.keys(world.clients),
+): Command {
   const { chance, keys } = weather;
-  const client = pick(chance, Object.keys(world.clients));
+  const client = pick(chance, clients);
   const key = pick(chance, keys);
   // Reads renew a lease and leave the logs equal, so that another store can win.
   if (weather.profile === 'leases' && luck(chance, 950_000))
@@ -79,6 +85,17 @@ function request(weather: Weather, world: World): Command {
   }
 }
 
+/** Reads each key once the weather has passed. The history is judged with these reads, so they must find what was acknowledged. */
+export async function unreadable(storm: Storm, keys: readonly string[]): Promise<Breach[]> {
+  const wrong: Breach[] = [];
+  for (const key of keys) {
+    const outcome = await storm.ask('c1', [{ type: 'get', key }]);
+    if (outcome?.status !== 'ok')
+      wrong.push(`a read in calm weather ends with ${JSON.stringify(outcome)}`);
+  }
+  return wrong;
+}
+
 /** Where leaders change often, replicas are asked too. */
 function readPath({ chance, profile }: Weather, world: World): { readonly read?: ReadPath } {
   if (profile !== 'elections' || luck(chance, 500_000)) return {};
@@ -94,6 +111,11 @@ export function fault(weather: Weather, world: World): Command {
     weights.reduce((sum, [, weight]) => sum + weight, 0),
   );
   const kind = weights.find(([, weight]) => (left -= weight) < 0)?.[0] ?? 'power';
+  return faultOfKind(kind, weather, world);
+}
+
+export function faultOfKind(kind: FaultKind, weather: Weather, world: World): Command {
+  const { chance, profile } = weather;
   const stores = Object.values(world.nodes).filter((node) => node.kind === 'store');
   const store = pick(chance, stores).id;
   switch (kind) {
@@ -303,9 +325,12 @@ function someRegion({ chance, profile }: Weather, world: World): RegionId {
 }
 
 /** Something for the leader to do with its Region, sensible or not: it refuses what it must. */
-function admin(weather: Weather, world: World): Command {
+export function admin(
+  weather: Weather,
+  world: World,
+  region = someRegion(weather, world),
+): Command {
   const { chance, profile, keys } = weather;
-  const region = someRegion(weather, world);
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
   const some = () => pick(chance, stores).number;
   const node = leaderOf(world, region)?.store ?? pick(chance, stores).id;
