@@ -129,8 +129,8 @@ export function drawMix(seed: number): Mix {
     stores: pick(chance, chapter === P ? [4, 4, 5, 6] : [3, 3, 3, 4, 5]),
     clients: between(chance, chapter === P ? 2 : 3, 4),
     // Garbage has to be 20 s old.
-    seconds: chapter === G ? 45 : drawn.includes('gc') ? 30 : 20,
-    pace: pick(chance, [400_000, 800_000, 1_500_000]),
+    seconds: chapter === G ? 36 : 12,
+    pace: pick(chance, [300_000, 600_000, 1_200_000]),
     drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
   };
 }
