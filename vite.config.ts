@@ -34,7 +34,7 @@ const ownFilesOnly: Plugin = {
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|projections|lab|testing)\/(?!fresh-|room-of).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
-  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,scene-session,strangers}.test.ts',
+  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,scene-session,strangers,two-tabs}.test.ts',
   'lab/node/**/*.test.ts',
   'ui/session/*.test.ts',
 ];

@@ -75,6 +75,21 @@ export class ClusterList {
     await this.#database.put('clusters', entry, entry.id);
   }
 
+  /** Changes only the name, because the tab that owns the cluster may be changing the rest of its row. */
+  async rename({ id, name }: ClusterEntry): Promise<void> {
+    const { store, done } = this.#database.transaction('clusters', 'readwrite');
+    const change = store.get(id).then(async (row) => {
+      if (isEntry(row)) await store.put({ ...row, name }, id);
+    });
+    await Promise.all([change, done]);
+  }
+
+  /** False if the cluster was deleted or got another generation since `entry` was read. */
+  async isCurrent({ id, generation, last }: ClusterEntry): Promise<boolean> {
+    const row = await this.get(id);
+    return row?.generation === generation && row.last === last;
+  }
+
   async remove(id: string): Promise<void> {
     await this.#database.delete('clusters', id);
   }

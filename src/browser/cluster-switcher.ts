@@ -86,9 +86,10 @@ export class ClusterSwitcher {
 
   /** A tab ended while it started a cluster that had never run: nothing is in it. */
   async #discardUnstarted(list: ClusterList): Promise<void> {
-    const held = await this.#locks.held();
+    if (!this.#locks.exclusive) return;
     for (const id of await list.starting())
-      if (this.#locks.exclusive && !held.has(lockName(id))) await this.#discard(id);
+      if (!(await this.#locks.held()).has(lockName(id)) && (await list.get(id)) === null)
+        await this.#discard(id);
   }
 
   async #recent(): Promise<ClusterEntry | null> {
@@ -125,9 +126,13 @@ export class ClusterSwitcher {
   async #hold(entry: ClusterEntry, work: (home: Home) => Promise<void>): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
-    const release = await claim(this.#locks, lockName(entry.id));
-    if (release === null) return this.#cluster.set({ phase: { name: 'elsewhere' } });
+    const release = await claim(this.#locks, lockName(entry.id), () => this.#yield());
+    if (release === null) return this.#yield();
     this.#held = { release, session: null };
+    // Only the lock's holder may list a new cluster or trust a row: until now, another tab could change it.
+    if (entry.starting === true) await this.#list?.put(entry);
+    else if ((await this.#list?.isCurrent(entry)) === false)
+      return this.#leave().then(() => this.#openRecent(entry.id));
     try {
       this.#held.session = await SessionDb.openOrReplace(entry.id);
       await work({ entry, session: this.#held.session });
@@ -137,6 +142,12 @@ export class ClusterSwitcher {
       if (!(error instanceof DamagedData) || !error.later) throw error;
       this.#newer(error);
     }
+  }
+
+  /** Another tab owns the cluster. */
+  #yield(): void {
+    this.#cluster.abandon();
+    this.#cluster.set({ phase: { name: 'elsewhere' } });
   }
 
   async #open(entry: ClusterEntry): Promise<void> {
@@ -208,8 +219,7 @@ export class ClusterSwitcher {
       this.#show(entry);
       return start(null);
     }
-    await this.#list.put({ ...entry, starting: true });
-    await this.#hold(entry, start);
+    await this.#hold({ ...entry, starting: true }, start);
     await this.#keep(entry);
   }
 
@@ -293,7 +303,9 @@ export class ClusterSwitcher {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
     if (entry === null || entry === undefined) return refuse('This cluster is gone.');
     if (name.trim() === '') return refuse('A cluster needs a name.');
-    await this.#keep({ ...entry, name: name.trim().slice(0, 80) });
+    const renamed = { ...entry, name: name.trim().slice(0, 80) };
+    await this.#list?.rename(renamed);
+    if (this.#entry?.id === id) this.#show(renamed);
     return DONE;
   }
 
@@ -304,10 +316,9 @@ export class ClusterSwitcher {
     const isOurs = this.#entry?.id === id;
     if (isOurs) await this.#leave();
     const release = await claim(this.#locks, lockName(id));
-    if (release === null)
-      return refuse(`${entry.name} is open in another tab. Close it there first.`);
+    if (release === null) return refuse(openElsewhere(entry));
     await this.forgetDeleted();
-    await this.#list.putAside(entry);
+    await this.#list.putAside((await this.#list.get(id)) ?? entry);
     await this.#showDeleted();
     release();
     const { stores, clients, seed, settings } = entry;
@@ -375,9 +386,10 @@ export class ClusterSwitcher {
   async undoStartOver(): Promise<Done> {
     const entry = this.#entry;
     if (entry === null || entry.aside === null) return refuse('There is nothing to undo.');
-    await this.#leave();
+    if (this.#cluster.state.phase.name === 'elsewhere') return refuse(openElsewhere(entry));
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.#keep(back);
+    await this.#leave();
     await this.#open(back);
     return DONE;
   }
@@ -425,6 +437,9 @@ export class ClusterSwitcher {
     return dumpUnder(this.#entry === null ? 'loom/' : `loom/${this.#entry.id}/`);
   }
 }
+
+const openElsewhere = ({ name }: ClusterEntry): string =>
+  `${name} is open in another tab. Close it there first.`;
 
 const cannotReplay = (error: unknown): string =>
   `Loom cannot replay this recording: ${reasonOf(error)}. It was edited, or made by another version of Loom.`;

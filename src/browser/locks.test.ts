@@ -1,5 +1,8 @@
+import { forceCloseDatabase } from 'fake-indexeddb';
+import 'fake-indexeddb/auto';
 import { afterEach, expect, test, vi } from 'vitest';
 import { fakeLocks } from '../testing/fake-locks.ts';
+import { fakeBrowser } from '../testing/fake-tabs.ts';
 import { browserLocks, claim, type Locks } from './locks.ts';
 
 function locksOf(manager: LockManager | undefined): Locks {
@@ -56,4 +59,24 @@ test('without locks, an owner that answers still is one', async () => {
   const next = await claim(locks, 'c');
   expect(next).not.toBeNull();
   next?.();
+});
+
+test('without locks, a frozen owner whose connections the browser closes hears that it lost the cluster', async () => {
+  const newTab = fakeBrowser({ webLocks: false });
+  const [frozen, second] = [newTab(), newTab()];
+  const open = vi.spyOn(indexedDB, 'open');
+  const lost = vi.fn<() => void>();
+  const release = await frozen.run(() => claim(frozen.locks, 'c', lost));
+  const connections = open.mock.results.map(({ value }) => (value as IDBOpenDBRequest).result);
+  frozen.stall();
+  for (const token of connections.filter(({ name }) => name.startsWith('loom owner ')))
+    forceCloseDatabase(token as never);
+  const taken = await second.run(() => claim(second.locks, 'c'));
+  expect(taken).not.toBeNull();
+  frozen.wake();
+  await vi.waitFor(() => expect(lost).toHaveBeenCalledOnce(), 10_000);
+  release?.();
+  taken?.();
+  const names = async () => (await indexedDB.databases()).map(({ name }) => name);
+  await vi.waitFor(async () => expect(await names()).toEqual(['loom owners']), 10_000);
 });

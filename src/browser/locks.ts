@@ -1,5 +1,7 @@
-// Who owns what, across threads and tabs: the browser's own locks. A lock is let go of when its holder does so, or when
-// its thread ends in any way, which is how the death of a worker is known. (determinism: rule 16)
+// Who owns what, across threads and tabs: the browser's own locks. A lock is released by its holder, or when the holder's
+// thread ends in any way, which is how the death of a worker is noticed. (determinism: rule 16)
+
+import { own, type OwnershipOptions } from './ownership.ts';
 
 /** Lets a lock go; resolves at once. */
 export type Release = () => void;
@@ -13,7 +15,7 @@ export interface Locks {
   held(): Promise<ReadonlySet<string>>;
 }
 
-/** The browser's locks; without them (a page that is not from a secure origin) everybody owns what they ask for. */
+/** The browser's locks. An insecure origin has none: there `hold` always succeeds, and only `claim` keeps other tabs out. */
 export function browserLocks(): Locks {
   // The types promise it, insecure origins do not have it.
   const manager = navigator.locks as LockManager | undefined;
@@ -49,37 +51,50 @@ const noLocks: Locks = {
 
 const CHANNEL = 'loom';
 /** A tab that is just ending lets go within this time. */
-const PATIENCE_MS = 5000;
-/** Without locks, an owner has this long to say so. */
-const ANSWER_MS = 400;
+export const PATIENCE_MS = 5000;
+/** Without Web Locks, an owner has this long to answer. It is all that protects a tab of an earlier release. */
+export const ANSWER_MS = 400;
 
 /**
- * The cluster's lock, or null where another tab has it and says so. The lock of a tab that is ending is waited for. The
- * owner answers others until it lets go.
+ * Takes a cluster's lock, or resolves with null if another tab has it. An owner that answers ends the wait at once; a tab that
+ * is closing is waited for. `onLost` is called if the browser gives the lock to another tab.
  */
-export async function claim(locks: Locks, name: string): Promise<Release | null> {
+export async function claim(
+  locks: Locks,
+  name: string,
+  onLost: () => void = () => undefined,
+): Promise<Release | null> {
   const channel = new BroadcastChannel(CHANNEL);
   const giveUp = new AbortController();
+  const { signal } = giveUp;
   const timer = setTimeout(() => giveUp.abort(), PATIENCE_MS);
-  channel.addEventListener('message', ({ data }: MessageEvent<{ owned?: string }>) => {
-    if (data.owned === name) giveUp.abort();
+  let owned = false;
+  channel.addEventListener('message', ({ data }: MessageEvent<Record<string, string>>) => {
+    if (owned && data['wanted'] === name) channel.postMessage({ owned: name });
+    if (!owned && data['owned'] === name) giveUp.abort();
   });
   channel.postMessage({ wanted: name });
-  try {
-    const release = await locks.hold(name, giveUp.signal);
-    if (!locks.exclusive) await new Promise((answered) => setTimeout(answered, ANSWER_MS));
-    giveUp.signal.throwIfAborted();
-    channel.addEventListener('message', ({ data }: MessageEvent<{ wanted?: string }>) => {
-      if (data.wanted === name) channel.postMessage({ owned: name });
-    });
-    return () => {
-      channel.close();
-      release();
-    };
-  } catch {
+  const release = await (locks.exclusive
+    ? locks.hold(name, signal).catch(() => null)
+    : holdWithoutWebLocks(name, { signal, onLost }));
+  clearTimeout(timer);
+  if (release === null) {
     channel.close();
     return null;
-  } finally {
-    clearTimeout(timer);
   }
+  owned = true;
+  return () => {
+    channel.close();
+    release();
+  };
+}
+
+async function holdWithoutWebLocks(
+  name: string,
+  options: OwnershipOptions,
+): Promise<Release | null> {
+  await new Promise((answered) => setTimeout(answered, ANSWER_MS));
+  if (options.signal.aborted) return null;
+  // A full storage cannot record an owner, but you must still be able to delete a cluster to make room.
+  return own(name, options).catch(() => (options.signal.aborted ? null : () => undefined));
 }

@@ -1,0 +1,153 @@
+// A lock made of IndexedDB, for origins without Web Locks (plain http). It does not depend on how fast an owner answers, so a
+// busy or throttled tab keeps its cluster.
+//
+// A row names the owner's token: an empty database that the owner keeps open. Browsers delete a database only when nobody has
+// it open, so deleting the token succeeds once its tab is gone. An owner that is alive notices the attempt, puts its next token
+// into the row, and then lets the old one go: the other tab finds the row changed, and gives up.
+
+import { deleteDB, openDB, type IDBPDatabase } from 'idb';
+
+/** These names are outside `loom/`, where every database belongs to a cluster. */
+const OWNERS = 'loom owners';
+const tokenName = ({ owner, turn }: Row): string => `loom owner ${owner} ${turn}`;
+
+interface Row {
+  readonly owner: string;
+  readonly turn: number;
+}
+
+interface Token {
+  /** Resolves when another tab tries to delete it, or the browser closes it. */
+  readonly challenged: Promise<void>;
+  discard(): void;
+}
+
+export interface OwnershipOptions {
+  /** Ends the wait for an owner that does not react. */
+  readonly signal: AbortSignal;
+  /** The browser closed the token, as it may for a frozen tab, and another tab has taken over. */
+  readonly onLost: () => void;
+}
+
+const following = (row: Row): Row => ({ ...row, turn: row.turn + 1 });
+const isSame = (a: Row | undefined, b: Row | undefined): boolean =>
+  a?.owner === b?.owner && a?.turn === b?.turn;
+
+/** Resolves with a function that gives `name` up again, or with null if another tab owns it. Rejects if nothing can be stored. */
+export async function own(name: string, options: OwnershipOptions): Promise<(() => void) | null> {
+  const rows = await openDB(OWNERS, 1, {
+    upgrade: (fresh) => void fresh.createObjectStore('rows'),
+  });
+  const ownership = new Ownership(rows, name);
+  try {
+    if (await ownership.take(options.signal)) return ownership.keep(options.onLost);
+  } catch (error) {
+    await ownership.end();
+    throw error;
+  }
+  await ownership.end();
+  return null;
+}
+
+class Ownership {
+  readonly #rows: IDBPDatabase;
+  readonly #name: string;
+  #row: Row = { owner: crypto.getRandomValues(new Uint32Array(2)).join('-'), turn: 0 };
+  /** The token and the next one. Firefox may make a new connection wait for a blocked deletion, so the next is opened ahead. */
+  readonly #tokens: Promise<Token>[] = [];
+
+  constructor(rows: IDBPDatabase, name: string) {
+    this.#rows = rows;
+    this.#name = name;
+  }
+
+  async take(signal: AbortSignal): Promise<boolean> {
+    const before = await this.#read();
+    const isFree = (row: Row | undefined): boolean => row === undefined || isSame(row, before);
+    if (before !== undefined) {
+      await Promise.race([deleteDB(tokenName(before)), aborted(signal)]);
+      if (signal.aborted || !isFree(await this.#read())) return false;
+    }
+    this.#tokens.push(openToken(this.#row), openToken(following(this.#row)));
+    await Promise.all(this.#tokens);
+    if (!(await this.#replace(isFree, this.#row))) return false;
+    if (before !== undefined) deleteToken(following(before));
+    return true;
+  }
+
+  /** Answers challenges until the returned function is called. */
+  keep(onLost: () => void): () => void {
+    const released = new AbortController();
+    const defend = async (): Promise<void> => {
+      for (;;) {
+        const token = await this.#tokens[0];
+        await Promise.race([token?.challenged, aborted(released.signal)]);
+        if (released.signal.aborted) return;
+        if (!(await this.#renew())) return released.signal.aborted ? undefined : onLost();
+      }
+    };
+    // If the storage fails or is cleared meanwhile, the open token still keeps other tabs out.
+    void defend()
+      .catch(() => aborted(released.signal))
+      .then(() => this.end());
+    return () => released.abort();
+  }
+
+  async #renew(): Promise<boolean> {
+    const next = following(this.#row);
+    await this.#tokens[1];
+    this.#tokens.push(openToken(following(next)));
+    if (!(await this.#replace((row) => isSame(row, this.#row), next))) return false;
+    this.#row = next;
+    (await this.#tokens.shift())?.discard();
+    return true;
+  }
+
+  async end(): Promise<void> {
+    for (const token of this.#tokens.splice(0))
+      token.then((open) => open.discard()).catch(() => undefined);
+    // A row that stays behind is harmless, because its token is closed.
+    await this.#replace((row) => row?.owner === this.#row.owner, undefined).catch(() => undefined);
+    this.#rows.close();
+  }
+
+  #read(): Promise<Row | undefined> {
+    return this.#rows.get('rows', this.#name) as Promise<Row | undefined>;
+  }
+
+  /** Compare-and-swap: of two tabs that expect the same row, only one replaces it. */
+  async #replace(expected: (row: Row | undefined) => boolean, next: Row | undefined) {
+    const { store, done } = this.#rows.transaction('rows', 'readwrite');
+    const swap = async (): Promise<boolean> => {
+      if (!expected((await store.get(this.#name)) as Row | undefined)) return false;
+      await (next === undefined ? store.delete(this.#name) : store.put(next, this.#name));
+      return true;
+    };
+    const [swapped] = await Promise.all([swap(), done]);
+    return swapped;
+  }
+}
+
+function openToken(row: Row): Promise<Token> {
+  const opening = openDB(tokenName(row)).then((database) => ({
+    challenged: new Promise<void>((resolve) => {
+      for (const type of ['versionchange', 'close'])
+        database.addEventListener(type, () => resolve());
+    }),
+    discard() {
+      database.close();
+      deleteToken(row);
+    },
+  }));
+  // A token that is opened ahead reports its failure when it is needed.
+  opening.catch(() => undefined);
+  return opening;
+}
+
+const deleteToken = (row: Row): void => void deleteDB(tokenName(row)).catch(() => undefined);
+
+const aborted = (signal: AbortSignal): Promise<void> =>
+  new Promise((resolve) => {
+    if (signal.aborted) resolve();
+    else signal.addEventListener('abort', () => resolve());
+  });
