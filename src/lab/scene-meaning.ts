@@ -19,6 +19,7 @@ import {
   type Step,
 } from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
+import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { VERBS } from './verbs/all.ts';
@@ -124,7 +125,9 @@ function stepWrong(step: Step, path: ScenePath, check: Check): Problem {
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
   if (before !== null) return before;
   for (const [name, expression] of Object.entries(step.bind)) {
-    const message = check.expression(expression);
+    // The bindings are in order by now, so a name that still has no value is part of a circle.
+    const unbound = namesRead(expression, step.bind).find((other) => !check.has(other));
+    const message = unbound === undefined ? check.expression(expression) : circle(name, unbound);
     if (message !== null) return at([...path, 'bind', name], message);
     check.bind(name);
   }
@@ -136,6 +139,9 @@ function stepWrong(step: Step, path: ScenePath, check: Check): Problem {
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
   );
 }
+
+const circle = (name: string, other: string): string =>
+  `${name === other ? `${name} depends on itself` : `${name} and ${other} depend on each other`}. Bind ${other} in an earlier step first.`;
 
 /** What a question says may name only what was bound before it. Each world binds for itself. */
 function askWrong(ask: Ask, path: ScenePath, check: Check): Problem {
@@ -213,6 +219,10 @@ class Check {
     const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
     this.#names = { ...known.names };
     this.#vocabulary = { ...known, names: this.#names };
+  }
+
+  has(name: string): boolean {
+    return Object.hasOwn(this.#names, name);
   }
 
   bind(name: string): void {

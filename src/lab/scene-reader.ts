@@ -5,7 +5,8 @@ import { closestWord } from '../base/closest-word.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from './commands/atoms.ts';
 import { durationOf } from './line-args.ts';
-import { canonicalJson, SEED_MAX } from './recording-format.ts';
+import { SEED_MAX } from './recording-format.ts';
+import { namesRead, orderBindings } from './scene-bindings.ts';
 import {
   inLanguage,
   LONGEST_WAIT,
@@ -28,7 +29,8 @@ export function readScene(data: unknown, languages: readonly string[] = []): Sce
     return { ok: false, problem: { path: ['format'], message: formatProblem(format) } };
   const checked = v.safeParse(SceneSchema, data, { abortEarly: true });
   if (!checked.success) return { ok: false, problem: issueProblem(checked.issues[0]) };
-  const scene = spoken(checked.output, languages) as Scene;
+  const given = spoken(checked.output, languages) as Scene;
+  const scene = { ...given, script: orderBindings(given.script) };
   const problem = meaningProblem(scene);
   return problem === null ? { ok: true, scene } : { ok: false, problem };
 }
@@ -43,8 +45,18 @@ function spoken(data: unknown, languages: readonly string[]): unknown {
   );
 }
 
-/** Equal scenes are equal texts. */
-export const writeScene = (scene: Scene): string => canonicalJson(scene);
+/** Equal scenes are equal texts: fields are sorted, unless their order means something. */
+export const writeScene = (scene: Scene): string =>
+  JSON.stringify(scene, (field, value: unknown) => {
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+    if (isOrdered(field, value as Record<string, string>)) return value;
+    return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  });
+
+/** Timers become one console line in their written order, and bindings may read each other. */
+const isOrdered = (field: string, value: Readonly<Record<string, string>>): boolean =>
+  field === 'electionTimeout' ||
+  (field === 'bind' && Object.values(value).some((text) => namesRead(text, value).length > 0));
 
 /** `script[2] (elected).expect[0]` */
 export function pathWords(path: ScenePath, data: unknown): string {

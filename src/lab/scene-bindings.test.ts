@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { CHALLENGES, SCENES } from '../lessons/catalogue.ts';
+import { playScene } from './play-scene.ts';
+import { canonicalJson } from './recording-format.ts';
+import type { Scene } from './scene-format.ts';
+import { readScene, writeScene } from './scene-reader.ts';
+
+const source = (...binds: Record<string, string>[]) => ({
+  ...{ format: 'loom/1', id: 'a', title: 'A', seed: 1, cluster: { stores: 1 }, start: 'empty' },
+  script: binds.map((bind, i) => ({ id: `s${i}`, bind, say: 'Done.' })),
+});
+
+function sceneOf(data: unknown): Scene {
+  const read = readScene(data);
+  if (!read.ok) throw new Error(read.problem.message);
+  return read.scene;
+}
+
+const boundBy = async (json: string) => (await playScene(sceneOf(JSON.parse(json)))).steps.at(-1);
+
+test('every built-in scene can be read back, also with sorted fields', () => {
+  for (const scene of [...SCENES, ...CHALLENGES].map(sceneOf))
+    for (const json of [writeScene(scene), canonicalJson(scene)])
+      expect(sceneOf(JSON.parse(json))).toEqual(scene);
+});
+
+test('sorted bindings wait for the ones that they read', async () => {
+  const sorted = canonicalJson(source({ $z: '1', $a: '$z + 1' }));
+  expect(await boundBy(sorted)).toMatchObject({ bound: { $a: 2 } });
+});
+
+test('a name that is bound again keeps its meaning when the scene is written', async () => {
+  const scene = sceneOf(source({ $n: '1' }, { $old: '$n', $n: '$n + 1', $a: '$n' }));
+  expect(await boundBy(writeScene(scene))).toMatchObject({ bound: { $old: 1, $n: 2, $a: 2 } });
+});
+
+test('bindings in a circle are refused', () => {
+  expect(() => sceneOf(source({ $a: '$b', $b: '$a' }))).toThrow('$b and $a depend on each other');
+  expect(() => sceneOf(source({ $a: '$a' }))).toThrow('$a depends on itself');
+});
