@@ -2,6 +2,7 @@
 
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
 import type { Scene } from './scene-format.ts';
 import { Lab } from './lab.ts';
 import type { Referee } from './referee.ts';
@@ -21,13 +22,15 @@ export interface Played {
 export interface PlayOptions {
   /** Hears of each step as it ends. */
   readonly told?: (step: StepAnswer) => void;
+  /** Called with each record, right after the lab has taken it. */
+  readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
   /** So many steps in place of all. */
   readonly steps?: number;
 }
 
 export async function playScene(
   scene: Scene,
-  { told = () => undefined, steps: most = scene.script.length }: PlayOptions = {},
+  { told = () => undefined, onRecord, steps: most = scene.script.length }: PlayOptions = {},
 ): Promise<Played> {
   const lab = new Lab({ loom: 'scene', build: '' });
   const referee = lab.referee(scene);
@@ -36,7 +39,12 @@ export async function playScene(
       seed: scene.seed,
       cluster: clusterOf(scene),
       hosts: memoryHosts(),
-      onRecords: (records) => lab.take(records),
+      onRecords: (records) => {
+        for (const record of records) {
+          lab.take([record]);
+          onRecord?.(lab, record);
+        }
+      },
     }),
   );
   const run = new SceneRun(scene, lab);

@@ -24,7 +24,7 @@ import { canonicalJson, clusterProblem, readRecording, seedProblem } from '../re
 import { helpText } from '../verbs/all.ts';
 import { RULES } from '../verbs/raft-looks.ts';
 import { Judged } from './judged.ts';
-import { operationLines } from './operations.ts';
+import { OperationLog } from './operations.ts';
 import { readScript, setSetting, type Script } from '../script.ts';
 import { Ended, readOptions } from './ended.ts';
 import { gradeFolder } from './grade.ts';
@@ -121,12 +121,15 @@ function readText(file: string): string {
 
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
+const operations = new OperationLog();
+
 /** Passes each new record to the lab, the printed events, the judges and the trace. */
 function reader(lab: Lab, judged: Judged, trace: number | null, telling: Telling | null) {
   return (records: readonly JournalRecord[]): void => {
     for (const record of records) {
       telling?.take(lab, record);
       lab.take([record]);
+      operations.take(lab, record);
     }
     judged.take(records);
     if (trace === null || records.length === 0) return;
@@ -207,7 +210,7 @@ async function runRecording(
 function printResult(lab: Lab, judged: Judged): boolean {
   const { world, conductor } = lab;
   say('');
-  for (const line of operationLines(lab)) say(line);
+  for (const line of operations.lines(lab)) say(line);
   for (const region of Object.keys(world.regions)) {
     const { chip } = momentOf(world, Number(region), conductor.now);
     say(`Region ${region}: ${chip}`);

@@ -12,7 +12,7 @@ import { problemWords, readScene, writeScene } from '../scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scene-run.ts';
 import { readSceneText } from '../scene-text.ts';
 import { Ended, readOptions } from './ended.ts';
-import { operationLines } from './operations.ts';
+import { OperationLog } from './operations.ts';
 
 /** From the root of the sources, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
@@ -27,11 +27,15 @@ export async function runScene(args: readonly string[]): Promise<void> {
   const scene = sceneNamed(name);
   if (json === true) return say(writeScene(scene));
   say(`${scene.title} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
-  const { steps, hash, lab } = await playScene(scene, { told: printStep });
+  const operations = new OperationLog();
+  const { steps, hash, lab } = await playScene(scene, {
+    told: printStep,
+    onRecord: (from, record) => operations.take(from, record),
+  });
   if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
   const failed = steps.find((step) => !step.ok);
   say('');
-  for (const line of operationLines(lab)) say(line);
+  for (const line of operations.lines(lab)) say(line);
   if (failed !== undefined && !failed.ok) throw new Ended(1, failureWords(failed));
   say(`hash ${hash}`);
 }
