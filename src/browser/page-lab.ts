@@ -6,7 +6,7 @@ import type { PageLab } from '../lab/page-api.ts';
 import type { PageSession } from './page-session.ts';
 import type { ConductorCalls } from './protocol.ts';
 import type { Caller } from './rpc.ts';
-import type { Speed } from './session-types.ts';
+import type { Clusters, Done, Speed } from './session-types.ts';
 
 export type BrowserLab = ReturnType<typeof newPageLab>;
 
@@ -17,6 +17,9 @@ export function newPageLab(
   version: PageLab['version'],
 ) {
   const { until, now, step, state, events, hash } = call;
+  // The session's own `clusters` is a proxy that would accept any name.
+  const { list, create, open, rename, remove, undoRemove, forgetDeleted } = call;
+  const { startOver, undoStartOver, dump } = call;
   return {
     ...{ version, until, now, step, state, events, hash, export: call.export },
     run: session.run,
@@ -33,8 +36,19 @@ export function newPageLab(
     status: session.state,
     /** Takes a notice away. */
     dismiss: session.dismiss,
-    /** The clusters of this browser: list, create, open, rename, remove, startOver, undoStartOver, dump. */
-    clusters: session.clusters,
+    /** The clusters of this browser: see `Clusters`. */
+    clusters: {
+      ...{ list, create, open, rename, remove, undoRemove, forgetDeleted },
+      ...{ startOver, undoStartOver, dump },
+      /** If the cluster cannot be opened, goes on with an empty one of the same shape. The stored one stays. */
+      async freshStart(): Promise<Done> {
+        const { phase, cluster } = session.state();
+        if (phase.name !== 'failed' && phase.name !== 'newer')
+          return { ok: false, reason: 'Nothing is damaged.' };
+        const { name, stores, clients, seed, settings } = cluster ?? FIRST;
+        return create({ name: `${name}, afresh`, stores, clients, seed, settings });
+      },
+    } satisfies Clusters & Record<string, unknown>,
     /** Time runs on, at this speed from now on where one is given: virtual milliseconds in a second, or as fast as it goes. */
     async play(speed?: number | 'max') {
       if (speed !== undefined) session.setSpeed(microsOf(speed));
@@ -58,6 +72,8 @@ export function newPageLab(
     terminateNode: call.terminate,
   } satisfies PageLab & Record<string, unknown>;
 }
+
+const FIRST = { name: 'Cluster', stores: 3, clients: 1, seed: 1, settings: {} };
 
 const microsOf = (speed: number | 'max'): Speed =>
   speed === 'max' ? speed : Math.max(1, Math.round(speed * 1000));

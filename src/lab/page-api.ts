@@ -1,8 +1,8 @@
 // `window.lab`: the page's end of the lab, always there. The same words as in scenes and on the command line. The page
 // keeps this promise (browser); the lab behind it is lab.ts.
 //
-//   await lab.run('put ann 43');                     // { ok: true, kind: 'command', op: 1, … }
-//   await lab.until('op(1).ended', { within: '5s' });  // { met: true, at: 1284.311, … }
+//   const { op } = await lab.run('put ann 43');             // { ok: true, kind: 'command', op: 4, … }
+//   await lab.until(`op(${op}).ended`, { within: '5s' });  // { met: true, … }
 //   (await lab.state()).clients.c1.ended.at(-1).outcome;
 //
 // Times are milliseconds of virtual time with up to three decimals, as on the screen; records and the state hold whole
@@ -31,7 +31,7 @@ export interface PageLab {
   now(): Promise<number>;
   /** Exactly one input. `moved` is false where nothing will ever come. */
   step(): Promise<{ readonly moved: boolean; readonly at: number }>;
-  /** What is true now: the world that the screen is drawn from, as plain data. */
+  /** What is true now: the world that the screen is drawn from, as plain data. `flights` is a list, oldest first. */
   state(): Promise<World>;
   /** The records from number `since` on (0: all that are kept). `first` is the number of the oldest one kept. */
   events(since?: number): Promise<EventsAnswer>;
