@@ -171,6 +171,18 @@ export class Args {
     return place >= 0;
   }
 
+  /** For a command with a list of keys, which would take another command's option for one more key. */
+  refuseOptions(names: readonly string[], remedy: string): void {
+    const token = this.#tokens
+      .slice(this.#next)
+      .find(
+        ({ type, text }) =>
+          type === 'word' && names.some((name) => text.toLowerCase() === `--${name}`),
+      );
+    if (token !== undefined)
+      throw new LineProblem(`\`${token.text}\` does not apply here. ${remedy}`, token);
+  }
+
   /** Where `--name` stands among the words that are left; −1, and noted as an option, where it does not. */
   #placeOf(name: string, short = ''): number {
     const place = this.#tokens.findIndex(

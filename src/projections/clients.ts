@@ -60,6 +60,8 @@ export interface Operation {
   readonly outcome: ClientOutcome | null;
   /** What the other key space held at the keys that it read, when it ended. */
   readonly unseen: readonly UnseenPair[];
+  /** It wrote a key in a pessimistic transaction that had not locked that key. */
+  readonly isUnlocked?: boolean;
   /** The client lost its power before it ended: nobody waits for it any more. */
   readonly abandoned: boolean;
 }

@@ -110,6 +110,15 @@ function start(
   markWrite(world, { op, client: client.node, startedAt: at, endedAt: null, outcome: null });
 }
 
+function writesUnlocked({ transactions }: World, { client, request }: Operation): boolean {
+  if (request.type !== 'txn-put' && request.type !== 'txn-delete') return false;
+  const txn = transactions.list.findLast((each) => each.client === client && each.endedAt === null);
+  if (txn?.pessimistic !== true) return false;
+  return !txn.keys.some(
+    ({ key, lockedAt, endedAt }) => key === request.key && lockedAt !== null && endedAt === null,
+  );
+}
+
 function end(
   world: World,
   client: Own<ClientState>,
@@ -123,7 +132,8 @@ function end(
   own(world, client, 'open').splice(place, 1);
   const ended = own(world, client, 'ended');
   const unseen = unseenBy(world, operation.request);
-  ended.push({ ...operation, endedAt: at, outcome, unseen, waiting: null });
+  const unlocked = writesUnlocked(world, operation) && { isUnlocked: true };
+  ended.push({ ...operation, endedAt: at, outcome, unseen, ...unlocked, waiting: null });
   if (ended.length > ENDED_KEPT) ended.shift();
   endWrite(world, op, { endedAt: at, outcome: outcome.status });
 }

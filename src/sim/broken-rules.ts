@@ -27,6 +27,7 @@ export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
 
 /** Rules that do no harm when they alone are broken, and why. */
 export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
+  'client/options-in-transactions': 'The leader gives the same answer as a follower.',
   'client/release-unanswered-locks': 'A lock that is left behind expires.',
   'raft/append-commit-bound':
     'Appends begin where two logs part, so they leave nothing wrong behind.',

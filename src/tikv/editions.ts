@@ -6,7 +6,11 @@
  * never changes: the next correction opens the next edition.
  */
 const ADDED = {
-  2: ['client/certain-outcome', 'client/release-unanswered-locks'],
+  2: [
+    'client/certain-outcome',
+    'client/release-unanswered-locks',
+    'client/options-in-transactions',
+  ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 
 export type Correction = (typeof ADDED)[keyof typeof ADDED][number];

@@ -75,9 +75,15 @@ const request = describe<ClientRequest>(
     commit: ended,
     rollback: ended,
     'txn-put': written,
-    'txn-get': ofKey,
+    'txn-get': entry(
+      { key: bytes, read },
+      (asked) => `txn-get ${wordOf(asked.key)}${printPath(asked.read)}`,
+    ),
     'txn-delete': ofKey,
-    'txn-scan': entry(range, (asked) => `txn-scan ${printRange(asked)}`),
+    'txn-scan': entry(
+      { ...range, read },
+      (asked) => `txn-scan ${printRange(asked)}${printPath(asked.read)}`,
+    ),
     insert: written,
     lock: entry({ keys, wait: v.nullable(whole(0, 3_600_000)), onlyIfExists: yes }, (asked) => {
       const limit = asked.wait === 0 ? ' --nowait' : ` --wait ${asked.wait}ms`;
@@ -177,11 +183,18 @@ function readPath(args: Args): ReadPath | null {
   );
 }
 
+function pathOf(args: Args): { readonly read?: ReadPath } {
+  const read = readPath(args);
+  return read === null ? {} : { read };
+}
+
+const PATH_USAGE = '[--path lease|read-index|replica] [--store STORE]';
+
 export const DATA_VERBS: readonly Verb[] = [
   {
     aliases: ['set'],
     usage: 'put KEY VALUE',
-    what: 'Writes a key and its value.',
+    what: 'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
     example: 'put ann 43',
     read: asks((args) => ({ type: 'put', key: key(args), value: args.bytes('a value') })),
   },
@@ -265,7 +278,7 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'begin [pessimistic] [async] [1pc] [at TIMESTAMP] [as NAME]',
-    what: 'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it.',
+    what: 'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
     example: 'begin as t1',
     read: asks((args) => {
       const mode = { ...modeOf(args), ...(args.has('at') && { at: args.timestamp() }) };
@@ -274,13 +287,16 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'lock KEY… [--nowait] [--wait DURATION] [--if-exists]',
-    what: 'Locks keys for a pessimistic transaction and reads their newest values. An optimistic transaction locks them when it commits.',
+    what: 'Locks keys for a pessimistic transaction and reads their newest values. An optimistic transaction locks them when it commits, and refuses --if-exists.',
     example: 'lock ann bob',
     before: ['begin pessimistic as t1'],
     read: asks((args) => {
       const nowait = args.flag('nowait');
       const limit = args.option('wait', { type: 'duration' });
       const only = args.flag('if-exists') && { onlyIfExists: true as const };
+      if (nowait && limit !== null)
+        throw new LineProblem('Use either --nowait or --wait, not both.', limit);
+      args.refuseOptions(['path', 'store'], 'Only a leader can lock keys.');
       const wait = nowait ? 0 : limit === null ? null : waitOf(limit);
       return { type: 'lock', keys: args.keys(), wait, ...only };
     }),
@@ -297,6 +313,10 @@ export const TXN_VERBS: readonly Verb[] = [
     what: 'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
     example: 'read ann bob',
     read: (args, client) => {
+      args.refuseOptions(
+        ['path', 'store'],
+        'To choose a read path, use get or scan in a transaction.',
+      );
       if (args.has('at')) {
         const timestamp = args.timestamp();
         return looks(snapshotText, timestamp, { type: 'snapshot', timestamp });
@@ -314,7 +334,7 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'commit [NAME]',
-    what: 'Commits the open transaction in two phases: prewrite, then commit.',
+    what: 'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc.',
     example: 'commit t1',
     before: ['begin as t1'],
     read: asks((args) => ({ type: 'commit', name: nameOf(args) })),
@@ -330,9 +350,14 @@ export const TXN_VERBS: readonly Verb[] = [
     ...{ type: 'txn-put', key: key(args) },
     value: args.bytes('a value'),
   })),
-  inTxn('get KEY', 'get ann', (args) => ({ type: 'txn-get', key: key(args) })),
+  inTxn(`get KEY ${PATH_USAGE}`, 'get ann', (args) => ({
+    ...pathOf(args),
+    type: 'txn-get',
+    key: key(args),
+  })),
   inTxn('delete KEY', 'delete ann', (args) => ({ type: 'txn-delete', key: key(args) })),
-  inTxn('scan FROM [TO] [limit N]', 'scan a z limit 10', (args) => ({
+  inTxn(`scan FROM [TO] [limit N] ${PATH_USAGE}`, 'scan a z limit 10', (args) => ({
+    ...pathOf(args),
     ...scanOf(args),
     type: 'txn-scan',
   })),

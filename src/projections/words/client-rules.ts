@@ -7,6 +7,10 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A client reports a failure or a commit timestamp only when none of its unanswered requests can contradict it.',
     found: (_, holds) => (holds ? 'the outcome is certain' : 'a request is still unanswered'),
   },
+  'client/options-in-transactions': {
+    rule: 'Inside a transaction, a client obeys or refuses each option of a request, such as the replica to read from.',
+    found: (_, holds) => (holds ? 'the option counts' : 'the option is ignored'),
+  },
   'client/release-unanswered-locks': {
     rule: 'When a transaction ends, it also releases the keys whose lock requests went unanswered.',
     found: (_, holds) => (holds ? 'they are released' : 'they may stay locked'),

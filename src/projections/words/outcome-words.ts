@@ -18,6 +18,7 @@ export interface Ended {
   readonly request: ClientRequest;
   readonly outcome: ClientOutcome;
   readonly unseen: readonly UnseenPair[];
+  readonly isUnlocked?: boolean;
 }
 
 /** An operation that has ended, in a sentence or two without the last full stop: `c1 wrote a = 3`, `c1 read a: not found`. */
@@ -29,10 +30,13 @@ export function endedWords(who: string, ended: Ended): string {
 /** The same in two parts: what happened, and what there is to know about it. */
 export function endedParts(
   who: string,
-  { request, outcome, unseen }: Ended,
+  { request, outcome, unseen, isUnlocked = false }: Ended,
 ): { readonly head: string; readonly why: string } {
   if (outcome.status === 'ok')
-    return { head: `${who} ${doneWords(request, outcome)}`, why: unseenWords(request, unseen) };
+    return {
+      head: `${who} ${doneWords(request, outcome)}`,
+      why: isUnlocked ? unlockedWords(request) : unseenWords(request, unseen),
+    };
   const what = requestWords(request);
   if (outcome.status === 'undetermined')
     return {
@@ -41,6 +45,11 @@ export function endedParts(
     };
   const more = outcome.why.type === 'no-account' ? unseenWords(request, unseen) : '';
   return { head: `${who} could not ${what}`, why: `: ${failureWords(outcome.why)}${more}` };
+}
+
+function unlockedWords(request: ClientRequest): string {
+  if (!('key' in request)) return '';
+  return `. Warning: ${shown(request.key)} is not locked, so this pessimistic transaction can overwrite another one’s update. Lock a key before you read or write it: lock ${wordOf(request.key)}`;
 }
 
 /** Where the other key space holds something at the keys that were read: that it does, and the line that reads it. */
@@ -178,6 +187,8 @@ function failureWords(why: Failure): string {
       return `it has ${commas(why.limit)} operations under way already`;
     case 'txn-refused':
       return txnErrorWords(why.error);
+    case 'not-pessimistic':
+      return 'only a pessimistic transaction can lock a key if it exists. Start one with: begin pessimistic';
     case 'lock-not-free':
       return `another transaction holds the lock on ${shown(why.key)}`;
     case 'lock-wait-timeout':

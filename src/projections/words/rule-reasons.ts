@@ -46,6 +46,8 @@ export const REASONS: Readonly<Record<string, string>> = {
   'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',
   'client/certain-outcome':
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo half of it.',
+  'client/options-in-transactions':
+    'Otherwise the leader would serve a read that you sent to a follower.',
   'client/release-unanswered-locks':
     'The store may have taken the lock, and others would wait until it expires.',
   'mvcc/lock-blocks-read': 'The reader would see only half of the transaction.',

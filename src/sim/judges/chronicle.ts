@@ -10,7 +10,7 @@ import type { RecordId } from '../record-id.ts';
 import { Indexed } from './indexed.ts';
 import type { RecordOf } from './record-of.ts';
 import { PeerPast, type Entry, type Voters } from './peer-past.ts';
-import { newTxnsPast, takeTxn, type TxnsPast } from './txn-past.ts';
+import { newTxnsPast, takeRequest, takeTxn, type TxnsPast } from './txn-past.ts';
 
 /** The first that was ever seen committed at an index. */
 export interface Committed {
@@ -215,6 +215,7 @@ export class Chronicle {
       case 'network/sent': {
         const { message } = (record as RecordOf<typeof type>).event;
         if (message.type === 'raft') this.#sent(message, id);
+        else if (message.type === 'txn-request') takeRequest(this.txns, message.request);
         return;
       }
       case 'raft/appended': {

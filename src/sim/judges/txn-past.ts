@@ -4,6 +4,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { LoomEvent } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 
@@ -60,6 +61,8 @@ export interface TxnPast {
   /** Some key was prewritten for two phases: the primary decides. */
   hasPlainLock: boolean;
   forUpdateTs: Ts;
+  /** Keys that a pessimistic transaction prewrote without a lock. Stores skip the conflict check for them. */
+  readonly unlocked: Set<Bytes>;
   /** The first record of its commit, on any key. */
   commit: { readonly ts: Ts; readonly by: RecordId } | null;
   /** The primary's record. */
@@ -112,6 +115,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
     prewritten: new Map(),
     hasPlainLock: false,
     forUpdateTs: 0,
+    unlocked: new Set(),
     commit: null,
     decided: null,
     acknowledged: null,
@@ -164,6 +168,13 @@ export function takeTxn(past: TxnsPast, event: LoomEvent, by: RecordId): void {
     }
     default:
   }
+}
+
+export function takeRequest(past: TxnsPast, request: TxnRequest): void {
+  if (request.type !== 'prewrite' || request.forUpdateTs === 0) return;
+  for (const { key, pessimisticAction } of request.mutations)
+    if (pessimisticAction === 'SkipPessimisticCheck')
+      txnPast(past, request.startTs).unlocked.add(key);
 }
 
 /** What a store answers about a transaction that will never commit. */

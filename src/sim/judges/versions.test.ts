@@ -98,7 +98,7 @@ describe('M9 snapshot read', () => {
     const journal = new TxnJournal();
     journal.put('a', [5, 6]);
     journal.lock('a', 10, { useAsyncCommit: true });
-    const blocked = { rule: 'mvcc/lock-blocks-read', holds: true, facts: {} };
+    const blocked = { rule: 'mvcc/lock-blocks-read', holds: true, facts: { lockTs: 10 } };
     const read = { region: 1, key: 'a', readTs: 25, found: true, commitTs: null, startTs: 10 };
     journal.tell('s1', { type: 'mvcc/key-read', ...read, verdicts: [blocked] });
     expect(objections(journal)).toEqual([]);

@@ -37,9 +37,19 @@ export const noLostUpdate = (): Judge =>
       const newest = on?.writes.findLast((write) => write.type !== 'Rollback');
       if (newest === undefined || newest.startTs === startTs) return null;
       if (Math.max(startTs, txn?.forUpdateTs ?? 0) >= newest.ts && ts > startTs) return null;
+      const missingLock = txn?.unlocked.has(key) === true;
+      const why = missingLock
+        ? ` It is pessimistic and never locked ${textOf(key)}, so no store checked that key for a conflict.`
+        : '';
       return {
-        text: `${txnWords(past, startTs)} writes ${textOf(key)}, and has not seen what ${txnWords(past, newest.startTs)} wrote there.`,
-        facts: { key, startTs, commitTs: ts, missed: newest.ts },
+        text: `${txnWords(past, startTs)} writes ${textOf(key)}, and has not seen what ${txnWords(past, newest.startTs)} wrote there.${why}`,
+        facts: {
+          key,
+          startTs,
+          commitTs: ts,
+          missed: newest.ts,
+          ...(missingLock && { missingLock }),
+        },
         witnesses: [newest.by],
       };
     },
@@ -52,8 +62,11 @@ function lockedVersion(past: Chronicle, lock: LockPast | null, read: Told<'mvcc/
   const txn = past.txns.txns.get(startTs);
   const commit = txn?.commit ?? txn?.acknowledged;
   const ts = commit?.ts ?? Infinity;
-  // The lock stood in the way, and the client knew that its transaction has committed.
-  const isRead = read.verdicts.some(({ rule, holds }) => rule === 'mvcc/lock-blocks-read' && holds);
+  // The lock was in the way, and the client knew that its transaction had committed. A follower may see an older lock.
+  const isRead = read.verdicts.some(
+    ({ rule, holds, facts }) =>
+      rule === 'mvcc/lock-blocks-read' && holds && facts.lockTs === startTs,
+  );
   const readTs = tsOf(read.readTs);
   return isRead || ts <= readTs ? { startTs, type, by, ts: Math.min(ts, readTs) } : null;
 }

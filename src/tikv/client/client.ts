@@ -22,7 +22,7 @@ import type { ClientOutcome, ClientRequest, RawClientRequest, ReadPath } from '.
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import type { OpenTxn } from './transaction.ts';
-import type { Answer, StoreRequest, Wait } from './wait.ts';
+import { isRead, type Answer, type StoreRequest, type Wait } from './wait.ts';
 
 /** Operations at a time; more fail at once. */
 const OPERATIONS_MAX = 1024;
@@ -352,10 +352,9 @@ export class Client {
   }
 
   /** Null: the store's own way, by a read index. Every request of a transaction reads before it writes. */
-  #readPath({ request: wanted }: RunningOperation, call: StoreRequest): ReadPath | null {
+  #readPath({ chosenPath }: RunningOperation, call: StoreRequest): ReadPath | null {
     if (isRawCall(call) && call.type !== 'raw-get' && call.type !== 'raw-scan') return null;
-    const chosen = wanted.type === 'get' || wanted.type === 'scan' ? wanted.read : undefined;
-    if (chosen !== undefined) return chosen;
+    if (chosenPath !== null && isRead(call)) return chosenPath;
     return this.#options.settings['client.lease-reads'] ? { type: 'lease' } : null;
   }
 

@@ -32,6 +32,8 @@ export type Failure =
     }
   /** Several keys cannot be locked "only if they exist" before there is a primary. */
   | { readonly type: 'no-primary' }
+  /** An optimistic transaction does not look at a key that it locks, so it cannot lock it "only if it exists". */
+  | { readonly type: 'not-pessimistic' }
   /** Versions that the transaction may need have been collected. */
   | { readonly type: 'aborted-by-gc'; readonly startTs: number; readonly safePoint: number }
   /** PD has not given out this timestamp yet. */

@@ -16,8 +16,10 @@ import {
   type ClientRequest,
   type ClientResult,
   type RawClientRequest,
+  type ReadPath,
   type TxnClientRequest,
 } from './request.ts';
+import { obeysOptionsInTxn } from './rules.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
 import { keysOf, newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
 import { Ended, failed, inBackground, quietly, type Operation, type Part } from './wait.ts';
@@ -30,9 +32,15 @@ export function operation(
   broken: Broken = [],
 ): Operation {
   const calls = new Calls(maxBackoffMs, broken);
-  const read = request.type === 'get' || request.type === 'scan' ? request.read : undefined;
+  const read = chosenPath(request, broken);
   if (read?.type === 'replica') calls.readAt = read.store;
   return outcomeOf(run(calls, request, txn));
+}
+
+/** How the request wants its keys to be read; null if it does not say. */
+export function chosenPath(request: ClientRequest, broken: Broken): ReadPath | null {
+  if (!('read' in request)) return null;
+  return isRaw(request) || obeysOptionsInTxn(broken) ? (request.read ?? null) : null;
 }
 
 function* outcomeOf(part: Part<ClientResult>): Operation {
@@ -98,8 +106,12 @@ function* runInTxn(
     case 'insert':
       yield* insert(calls, txn, request.key);
       return { type: 'buffered' };
-    case 'txn-get':
-      return { type: 'get', value: yield* txnGet(calls, txn, request.key) };
+    case 'txn-get': {
+      // A read that names its path goes to a store, even if the transaction has read the key before.
+      const isFresh = chosenPath(request, calls.broken) !== null;
+      const reading = isFresh ? { ...txn, snapshot: { ...txn.snapshot, values: [] } } : txn;
+      return { type: 'get', value: yield* txnGet(calls, reading, request.key) };
+    }
     case 'txn-scan':
       return { type: 'scan', pairs: yield* txnScan(calls, txn, request) };
     case 'lock':
@@ -153,6 +165,7 @@ function* lock(
 ): Part<(readonly [Bytes, Bytes | null])[]> {
   const { keys, wait: waitMs, onlyIfExists = false } = request;
   if (txn.mode.pessimistic !== true) {
+    if (onlyIfExists && obeysOptionsInTxn(calls.broken)) throw failed({ type: 'not-pessimistic' });
     const locks = withRows(txn.locks, rememberedOnly(keys));
     yield { type: 'note', startTs: txn.startTs, change: { locks } };
     return [];

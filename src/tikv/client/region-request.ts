@@ -12,6 +12,7 @@ import type { CallError, Doubt } from './failure.ts';
 import {
   Ended,
   failed,
+  isRead,
   type Answer,
   type Part,
   type StoreRequest,
@@ -132,7 +133,7 @@ export class Calls {
   /** Null: this Region is not what it was; locate again. */
   *ask(located: Located, make: (target: Target) => StoreRequest): Part<Answered | null> {
     const { region } = located;
-    const replicas = new Replicas(region, located.leader, this.#replicaToRead(region));
+    const replicas = new Replicas(region, located.leader, this.#replicaToRead(region, make));
     for (;;) {
       const peer = replicas.target();
       if (peer === null) {
@@ -144,6 +145,8 @@ export class Calls {
       const request = make({ region, isRetry: this.isRetry });
       const answer = yield { type: 'call', region, peer, request, attempt, cached: located.cached };
       if (answer.type === 'response') {
+        // The replica works, so it also gets the next read: after a lock is resolved, or for the rest of a scan.
+        if (replicas.wasFirst) this.#askedThere.delete(region.id);
         if (!replicas.wasFirst && replicas.leader?.id !== peer.id)
           yield { type: 'set-leader', regionId: region.id, leader: peer };
         return { response: answer.response, region };
@@ -164,8 +167,9 @@ export class Calls {
   }
 
   /** Null: the leader answers. */
-  #replicaToRead(region: Region): Peer | null {
+  #replicaToRead(region: Region, make: (target: Target) => StoreRequest): Peer | null {
     if (this.readAt === null || this.#askedThere.has(region.id)) return null;
+    if (!isRead(make({ region, isRetry: this.isRetry }))) return null;
     this.#askedThere.add(region.id);
     return peerOn(region, this.readAt) ?? null;
   }

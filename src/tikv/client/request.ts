@@ -50,9 +50,15 @@ export type TxnClientRequest =
   | { readonly type: 'commit'; readonly name: string | null }
   | { readonly type: 'rollback'; readonly name: string | null }
   | { readonly type: 'txn-put'; readonly key: Bytes; readonly value: Bytes }
-  | { readonly type: 'txn-get'; readonly key: Bytes }
+  | { readonly type: 'txn-get'; readonly key: Bytes; readonly read?: ReadPath }
   | { readonly type: 'txn-delete'; readonly key: Bytes }
-  | { readonly type: 'txn-scan'; readonly from: Bytes; readonly to: Bytes; readonly limit: number }
+  | {
+      readonly type: 'txn-scan';
+      readonly from: Bytes;
+      readonly to: Bytes;
+      readonly limit: number;
+      readonly read?: ReadPath;
+    }
   /** A put of a key that has no value. A pessimistic transaction knows at once, an optimistic one at its commit. */
   | { readonly type: 'insert'; readonly key: Bytes; readonly value: Bytes }
   | {

@@ -10,3 +10,7 @@ export const reportsCertainOutcome = (broken: Broken): boolean =>
 /** Does a transaction, when it ends, release the locks that its unanswered requests may have taken? */
 export const releasesUnansweredLocks = (broken: Broken): boolean =>
   inForce('client/release-unanswered-locks', broken);
+
+/** Is an option of a request inside a transaction obeyed or refused, as it is outside? */
+export const obeysOptionsInTxn = (broken: Broken): boolean =>
+  inForce('client/options-in-transactions', broken);

@@ -18,6 +18,10 @@ import type { TxnRequest } from '../txn/request.ts';
 export type StoreRequest = RawRequest | TxnRequest;
 export type StoreResponse = RawResponse | TxnAnswer;
 
+/** Only these follow a chosen read path. What a reader does about the locks it meets is for leaders. */
+export const isRead = ({ type }: StoreRequest): boolean =>
+  type === 'get' || type === 'scan' || type === 'raw-get' || type === 'raw-scan';
+
 /** What became of a transaction, for ever. `commitTs` null: rolled back. */
 export interface Fate {
   readonly startTs: number;

@@ -135,7 +135,8 @@ export class StoreNode implements Node {
   #storeOptions() {
     const { settings, incarnation, chance } = this.#options;
     const [sink, engines, storeId] = [this.#out, this.#engines, this.#storeId];
-    const observer = txnObserver((event) => sink.emit(event));
+    const checkLocks = (region: number, check: string) => this.#txn.checkLocks(region, check);
+    const observer = { ...txnObserver((event) => sink.emit(event)), checkLocks };
     const [broken, disk] = [this.#broken, this.#usage];
     return { sink, engines, storeId, incarnation, settings, chance, observer, broken, disk };
   }

@@ -34,6 +34,8 @@ export interface DataStats {
 
 /** Who is told of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
 export interface ApplyObserver {
+  /** At a leader: answers the lock check of a follower's read. Only the layer above knows what the bytes mean. */
+  readonly checkLocks?: (regionId: RegionId, check: Bytes) => Bytes;
   /** The entry as the journal shows it. */
   readonly describe: (entry: Entry) => DescribedEntry;
   /** The batch has taken effect on this replica. */

@@ -34,6 +34,8 @@ export type PeerResult =
       readonly readIndex: number;
       readonly term: number;
       readonly path: 'local' | 'read-index' | 'replica';
+      /** The leader's answer to the lock check of a follower's read; empty or absent if there was none. */
+      readonly lockCheck?: Bytes;
     }
   /** A definite refusal: it did not happen and will not. */
   | { readonly type: 'refused'; readonly tag: number; readonly error: RegionError };

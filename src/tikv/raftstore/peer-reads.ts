@@ -8,12 +8,13 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
+import type { ApplyObserver } from './apply.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
 import type { RegionError } from './message.ts';
 import type { PeerResult, PeerSink } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
-import { ReadIndexQueue, type PendingRead } from './read-queue.ts';
+import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-queue.ts';
 import type { Region } from './region.ts';
 import { epochCurrent, leaseValid, readOwnTerm, unlessBroken } from './rules.ts';
 
@@ -43,6 +44,7 @@ export interface ReadsOptions {
   readonly incarnation: number;
   readonly results: PeerResult[];
   readonly disk: DiskUsage;
+  readonly observer: Pick<ApplyObserver, 'checkLocks'>;
 }
 
 type Saved = ReturnType<PeerReads['save']>;
@@ -84,7 +86,7 @@ export class PeerReads {
   // ---- asking ------------------------------------------------------------------------------------------------
 
   /** Asks for a state that may be read. Null, or why there is none. (peer.rs inspect, read_local, read_index) */
-  ask(tag: number, mode: ReadMode, version: number): RegionError | null {
+  ask(tag: number, mode: ReadMode, version: number, lockCheck: Bytes = ''): RegionError | null {
     const peer = this.#peer;
     const { results, sink } = this.#options;
     if (mode === 'lease' && peer.isLeader && this.#mayReadLocally()) {
@@ -94,7 +96,7 @@ export class PeerReads {
     }
     const error = peer.isLeader ? this.#leaderProblem() : this.#replicaProblem();
     if (error !== null) return error;
-    this.#begin(tag, mode === 'replica' ? 'replica' : 'read-index', version);
+    this.#begin(tag, mode === 'replica' ? 'replica' : 'read-index', version, lockCheck);
     // A transfer came to nothing: only an entry makes the lease good again.
     if (this.#lease.inspect(sink.now) === 'suspect') peer.propose('', 0);
     return null;
@@ -140,10 +142,10 @@ export class PeerReads {
     return unlessBroken(own, this.#options.broken.rules).holds;
   }
 
-  #begin(tag: number, path: PendingRead['path'], version: number): void {
+  #begin(tag: number, path: PendingRead['path'], version: number, lockCheck: Bytes = ''): void {
     const { incarnation, sink } = this.#options;
     this.#rounds += 1;
-    const context = u32Bytes(incarnation) + u64Bytes(this.#rounds);
+    const context = u32Bytes(incarnation) + u64Bytes(this.#rounds) + lockCheck;
     this.#queue.push({
       context,
       tag,
@@ -186,11 +188,19 @@ export class PeerReads {
     const { region, applied, isSplitting } = this.#peer;
     if (isSplitting) return;
     const { results, broken } = this.#options;
-    for (const { tag, readIndex, term, path, version } of this.#queue.takeServable(applied)) {
+    for (const read of this.#queue.takeServable(applied)) {
+      const { tag, readIndex, term, path, version } = read;
       if (tag === 0) continue;
       const current = epochCurrent({ version, confVer: 0 }, region.epoch);
       if (unlessBroken(current, broken.rules).holds)
-        results.push({ type: 'readable', tag, readIndex, term, path });
+        results.push({
+          type: 'readable',
+          tag,
+          readIndex,
+          term,
+          path,
+          lockCheck: lockCheckIn(read.context),
+        });
       else this.#refuse(tag, { type: 'EpochNotMatch', currentRegions: [region] });
     }
     if (!this.#peer.isLeader) this.#refuseWhatIsFar();
@@ -223,6 +233,19 @@ export class PeerReads {
   /** Nobody waits for what renews a lease. */
   #refuse(tag: number, error: RegionError): void {
     if (tag !== 0) this.#options.results.push({ type: 'refused', tag, error });
+  }
+
+  /** A leader puts its answer to a follower's lock check into the request, whose context comes back with the read index. */
+  withLocksChecked(asked: Message): Message {
+    const { raw, regionId } = this.#peer;
+    const { checkLocks } = this.#options.observer;
+    const [entry] = asked.entries;
+    if (entry === undefined || checkLocks === undefined || raw.raft.leaderId !== raw.id)
+      return asked;
+    const check = lockCheckIn(entry.data);
+    if (check === '') return asked;
+    const data = roundOf(entry.data) + checkLocks(regionId, check);
+    return { ...asked, entries: [{ ...entry, data }] };
   }
 
   /** A follower's read index, answered from the lease; null: it takes a round. (peer.rs step) */

@@ -2,6 +2,7 @@
 // which their work is done. A leader's messages leave before its disk has the entries, everybody else's after; what is
 // committed is applied once it is durable here. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 
+import type { Bytes } from '../../base/bytes.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import { microsOf } from '../config.ts';
 import { type PeerId, type StoreId } from '../ids.ts';
@@ -117,10 +118,11 @@ export class PeerFsm extends PeerState {
     // Who leads needs room to write. (on_raft_message)
     if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
     if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
-    const atOnce = msgType === 'MsgReadIndex' ? this.reads.answerFromLease(message) : null;
+    const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
+    const atOnce = asked === null ? null : this.reads.answerFromLease(asked);
     if (atOnce !== null) return this.say(atOnce);
     try {
-      this.raw.step(message);
+      this.raw.step(asked ?? message);
     } catch (error) {
       // What another node says is never a bug of ours: a message that Raft refuses is dropped.
       if (!(error instanceof RaftError)) throw error;
@@ -167,10 +169,10 @@ export class PeerFsm extends PeerState {
   }
 
   /** Asks for a state that may be read. Null, or why there is none. */
-  read(tag: number, mode: ReadMode, version: number): RegionError | null {
+  read(tag: number, mode: ReadMode, version: number, lockCheck?: Bytes): RegionError | null {
     // What the lease answers is no work for the others.
     this.wake('request');
-    return this.reads.ask(tag, mode, version);
+    return this.reads.ask(tag, mode, version, lockCheck);
   }
 
   /** A write of the raft engine is durable, and with it all earlier ones. */

@@ -8,8 +8,15 @@ import type { ReadState } from '../raft/message.ts';
 import type { Micros } from '../ids.ts';
 import { readApplied } from './rules.ts';
 
+/** Bytes of a round's id. */
+const ID_SIZE = 12;
+
+export const roundOf = (context: Bytes): Bytes => context.slice(0, ID_SIZE);
+/** What a follower's read asks its leader to check, or the leader's answer; empty for all other reads. */
+export const lockCheckIn = (context: Bytes): Bytes => context.slice(ID_SIZE);
+
 export interface PendingRead {
-  /** Names the round; never used again, not even after a restart. */
+  /** The round's id, which is never used again, not even after a restart. A lock check may follow it. */
   readonly context: Bytes;
   /** 0: nobody waits for it; a leader asks to renew its lease. */
   readonly tag: number;
@@ -52,10 +59,10 @@ export class ReadIndexQueue {
     let latest: Micros | null = null;
     for (const { index, requestCtx } of states)
       this.#reads = mapped(this.#reads, (read) => {
-        if (read.context !== requestCtx || read.readIndex !== null) return read;
-        const { context, tag, at, path, term, version } = read;
+        if (read.readIndex !== null || roundOf(read.context) !== roundOf(requestCtx)) return read;
+        const { tag, at, path, term, version } = read;
         latest = Math.max(latest ?? 0, at);
-        return { context, tag, at, path, term, version, readIndex: index };
+        return { context: requestCtx, tag, at, path, term, version, readIndex: index };
       });
     return latest;
   }

@@ -421,12 +421,12 @@ export class Store {
   }
 
   /** Asks for a state that may be read; the answer is a result. Null: under way. (raftkv async_snapshot) */
-  asyncSnapshot(context: RequestContext, tag: number): RegionError | null {
+  asyncSnapshot(context: RequestContext, tag: number, lockCheck = ''): RegionError | null {
     const admission = this.admit(context);
     if (!admission.ok) return admission.error;
     const { peer } = admission;
     const { version } = context.regionEpoch;
-    const error = peer.read(tag, context.read ?? 'read-index', version);
+    const error = peer.read(tag, context.read ?? 'read-index', version, lockCheck);
     peer.handleReady();
     return error;
   }

@@ -3,6 +3,7 @@
 // the rest when its batch is applied on this store. (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
 
 import { must } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Micros, NodeId, RegionId } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
@@ -38,6 +39,7 @@ import {
   type PessimisticLocks,
   type SavedPessimisticLocks,
 } from './pessimistic-locks.ts';
+import { answerLockCheck, lockCheckOf, withLeaderLocks } from './replica-read.ts';
 import { keysOf } from './request.ts';
 import {
   cancelWaits,
@@ -234,6 +236,15 @@ export class TxnStorage {
     for (const event of raised) this.#sink.emit(event);
   }
 
+  /** A follower asks for a read index on behalf of a transaction. */
+  checkLocks(region: RegionId, check: Bytes): Bytes {
+    const from = this.#concurrency.maxTs;
+    const answer = answerLockCheck(this.#concurrency, check, this.#broken.rules);
+    const to = this.#concurrency.maxTs;
+    if (to > from) this.#sink.emit({ type: 'txn/max-ts-raised', from, to, region });
+    return answer;
+  }
+
   // ---- a command's way -------------------------------------------------------------------------------------
 
   /** Does what a step of the scheduler asks for. */
@@ -257,11 +268,13 @@ export class TxnStorage {
 
   /** The command holds its latches: asks for a state that may be read. */
   #begin(task: number): void {
-    const { cookie } = commandOf(this.#scheduler, task);
+    const { cookie, request } = commandOf(this.#scheduler, task);
+    const { context } = this.#owner(cookie);
+    const lockCheck = context.read === 'replica' ? lockCheckOf(request) : '';
     const tag = this.#store.nextTag();
     const pending: Pending = { task, cookie, events: [] };
     this.#pending.set(tag, pending);
-    const error = this.#store.asyncSnapshot(this.#owner(cookie).context, tag);
+    const error = this.#store.asyncSnapshot(context, tag, lockCheck);
     if (error === null) return;
     this.#pending.delete(tag);
     this.#giveUp(pending, error);
@@ -280,7 +293,9 @@ export class TxnStorage {
     const served = { region: regionId, path, readIndex, client };
     this.#sink.emit({ type: 'raftstore/read-served', ...served, request: call });
     const snapshot = this.#store.data;
-    const memory = { ...this.#memory(region, read.term), snapshot };
+    const own = this.#concurrency;
+    const concurrency = read.lockCheck ? withLeaderLocks(own, read.lockCheck) : own;
+    const memory = { ...this.#memory(region, read.term), concurrency, snapshot };
     const step = runCommand(this.#scheduler, task, memory);
     const writes = step.propose.find(({ id }) => id === task);
     const events = step.events.map((event) => ({ ...event, region: regionId }));
