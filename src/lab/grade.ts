@@ -2,7 +2,7 @@
 // learner's page. So a name may be changed, but not a result.
 
 import { must } from '../base/assert.ts';
-import { listed } from '../projections/words/format.ts';
+import { commas, listed } from '../projections/words/format.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -206,14 +206,28 @@ function beginsWith(run: Recording, start: Recording): boolean {
   );
 }
 
-/** For each grade the others with the same run, by name. A learner who hands in twice is not among them. */
+/** Naming everyone in every row would make the table grow with the square of the class. */
+const EQUAL_NAMED = 50;
+
+/** For each grade the others with the same run, by name, then how many more. A learner who hands in twice is not among them. */
 export function equalRuns(grades: readonly Grade[]): string[][] {
-  const names = new Map<string, Set<string>>();
-  for (const { run, by } of grades)
-    if (run !== null) names.set(run, (names.get(run) ?? new Set()).add(by));
-  return grades.map(({ run, by }) =>
-    [...(names.get(run ?? '') ?? [])].filter((name) => name.toLowerCase() !== by.toLowerCase()),
-  );
+  const learners = new Map<string | null, Map<string, string>>();
+  for (const { run, by } of grades) {
+    if (run === null) continue;
+    const names = learners.get(run) ?? new Map<string, string>();
+    if (!names.has(by.toLowerCase())) learners.set(run, names.set(by.toLowerCase(), by));
+  }
+  return grades.map(({ run, by }) => {
+    const names = learners.get(run) ?? new Map<string, string>();
+    const others: string[] = [];
+    for (const [key, name] of names) {
+      if (key === by.toLowerCase()) continue;
+      if (others.length === EQUAL_NAMED)
+        return [...others, `${commas(names.size - 1 - EQUAL_NAMED)} more`];
+      others.push(name);
+    }
+    return others;
+  });
 }
 
 const RESULT_WORDS: Readonly<Record<Result, string>> = {

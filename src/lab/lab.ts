@@ -284,7 +284,12 @@ export class Lab {
       const command = typeof wanted === 'function' ? wanted() : wanted;
       const referee = this.#referee?.hasBegun === true ? this.#referee : null;
       const unfit =
-        referee?.refusal(command) ?? this.#gate.problem(command, this.conductor.commands);
+        referee?.refusal(command) ??
+        this.#gate.problem(
+          command,
+          this.conductor.commands,
+          Object.keys(this.world.regions).length,
+        );
       if (unfit !== null) return this.#refuse(unfit);
       const { refused } = this.world.pd;
       const before = this.journal.total;

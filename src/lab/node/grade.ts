@@ -1,11 +1,12 @@
 // `npm run lab -- grade CHALLENGE FOLDER`: what a class has handed in, as a table for a spreadsheet.
 
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { plural } from '../../projections/words/format.ts';
 import { equalRuns, gradeAny, Grader, gradesAsCsv, type Grade } from '../grade.ts';
-import { findHandIns } from '../hand-in.ts';
+import { findHandIns, type FoundHandIn } from '../hand-in.ts';
 import { Ended } from './ended.ts';
+import { readLimited } from './read-file.ts';
 import { sceneNamed } from './scenes.ts';
 
 const USAGE =
@@ -27,13 +28,18 @@ export async function gradeFolder(args: readonly string[]): Promise<void> {
   const grades: Grade[] = [];
   const sources: string[] = [];
   for (const file of filesUnder(place))
-    for (const found of findHandIns(readFileSync(file, 'utf8'), ownerOf(file))) {
+    for (const found of handInsIn(file)) {
       grades.push(await gradeAny(found, [grader]));
       sources.push(relative(place, file) || basename(file));
     }
   if (grades.length === 0) throw new Ended(2, `${place} is empty.`);
   process.stdout.write(gradesAsCsv(grades, sources));
   process.stderr.write(`${summaryOf(grades)}\n`);
+}
+
+function handInsIn(file: string): FoundHandIn[] {
+  const read = readLimited(file);
+  return read.ok ? findHandIns(read.text, ownerOf(file)) : [{ ...read, by: ownerOf(file) }];
 }
 
 function filesUnder(place: string): string[] {

@@ -6,7 +6,7 @@
 // judges say and the journal's hash. Exit codes: 0 it ran; 1 a line was refused, a condition was not met, an expectation is
 // false or a promise of the database was broken; 2 the command line or the file makes no sense.
 
-import { closeSync, openSync, readFileSync, writeSync } from 'node:fs';
+import { closeSync, openSync, writeSync } from 'node:fs';
 import { isTrue } from '../../base/expression-interpreter.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
@@ -29,6 +29,7 @@ import { readScript, setSetting, type Script } from '../script.ts';
 import { Ended, readOptions } from './ended.ts';
 import { gradeFolder } from './grade.ts';
 import { writeGuides } from './guides.ts';
+import { readLimited } from './read-file.ts';
 import { Telling } from './telling.ts';
 import { checkFiles, checkScenes, runScene } from './scenes.ts';
 
@@ -110,7 +111,9 @@ function readRules(text: string): string[] {
 
 function readText(file: string): string {
   try {
-    return readFileSync(file === '-' ? 0 : file, 'utf8');
+    const read = readLimited(file);
+    if (!read.ok) throw new Error(read.reason);
+    return read.text;
   } catch (error) {
     throw new Ended(
       2,

@@ -5,6 +5,7 @@ import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
 import { clock } from '../../projections/words/format.ts';
 import { checkScene } from '../check-scene.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../golden.ts';
+import { SCENE_BYTES_MAX } from '../limits.ts';
 import { playScene, type Played } from '../play-scene.ts';
 import { canonicalJson } from '../recording-format.ts';
 import type { Scene, SceneSource } from '../scene-format.ts';
@@ -13,6 +14,7 @@ import { failureWords, type StepAnswer } from '../scene-run.ts';
 import { readSceneText } from '../scene-text.ts';
 import { Ended, readOptions } from './ended.ts';
 import { OperationLog } from './operations.ts';
+import { readLimited } from './read-file.ts';
 
 /** From the root of the sources, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
@@ -65,13 +67,13 @@ const ids = (): string => ALL.map(({ id }) => id).join(', ');
 export function sceneNamed(name: string): Scene {
   const source = ALL.find(({ id }) => id === name);
   if (source !== undefined) return sceneOf(source);
-  let text: string;
+  let file: ReturnType<typeof readLimited>;
   try {
-    text = readFileSync(name, 'utf8');
+    file = readLimited(name, SCENE_BYTES_MAX);
   } catch {
     throw new Ended(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
   }
-  const read = readSceneText(text);
+  const read = file.ok ? readSceneText(file.text) : file;
   if (!read.ok) throw new Ended(2, `${name}: ${read.reason}`);
   return read.scene;
 }

@@ -1,6 +1,7 @@
 // What the menus and dialogs do when they are done: a line under the stage, or a file.
 
 import type { Done, Session } from '../../browser/session-types.ts';
+import { sizeProblem } from '../../lab/limits.ts';
 import { setViewer, tell } from '../session/viewer-store.ts';
 
 /** Says under the stage what came of it. */
@@ -36,8 +37,11 @@ export function sayOpened({ name }: ChosenFile, done: Done, words: string): void
   if (done.ok) say(`open ${name}`, done, words);
 }
 
-/** Lets the user choose a file; null where the choice was given up. */
-export function askForFile(accept: string): Promise<ChosenFile | null> {
+/** Lets the user choose a file; null if they cancel, or if the file is too large, which `refused` then hears. */
+export function askForFile(
+  accept: string,
+  refused = (name: string, reason: string): void => setViewer({ refusedFile: { name, reason } }),
+): Promise<ChosenFile | null> {
   const input = document.createElement('input');
   input.type = 'file';
   input.accept = accept;
@@ -45,8 +49,12 @@ export function askForFile(accept: string): Promise<ChosenFile | null> {
     input.addEventListener('cancel', () => resolve(null));
     input.addEventListener('change', () => {
       const file = input.files?.[0];
-      if (file === undefined) resolve(null);
-      else void file.text().then((text) => resolve({ name: file.name, text }));
+      if (file === undefined) return resolve(null);
+      const problem = sizeProblem(file.size);
+      if (problem === null)
+        return void file.text().then((text) => resolve({ name: file.name, text }));
+      refused(file.name, problem);
+      return resolve(null);
     });
     input.click();
   });

@@ -4,6 +4,7 @@
 import type { Done } from '../../browser/session-types.ts';
 import { findHandIns } from '../../lab/hand-in.ts';
 import { isLink } from '../../lab/is-link.ts';
+import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/limits.ts';
 import { refuse } from '../../lab/recording-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../lab/scene-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
@@ -75,6 +76,11 @@ async function openFileAt(path: string, place: Place): Promise<Done> {
     );
   try {
     const response = await fetch(address);
+    const problem = sizeProblem(Number(response.headers.get('content-length')), SCENE_BYTES_MAX);
+    if (response.ok && problem !== null) {
+      await response.body?.cancel();
+      return refuse(`${shown}: ${problem}`);
+    }
     const text = await response.text();
     // Some servers answer with the page itself where there is no such file.
     if (!response.ok || /^\s*</.test(text))

@@ -28,11 +28,18 @@ let stop = new AbortController();
 
 /** Adds all hand-ins of these texts, and grades them. A run that is there already is not added again. */
 export async function addHandIns(
-  texts: readonly { readonly name: string; readonly text: string }[],
+  texts: readonly {
+    readonly name: string;
+    readonly text: string;
+    readonly problem?: string | null;
+  }[],
 ): Promise<void> {
   const all: HandedIn[] = [];
-  for (const { name, text } of texts)
-    for (const found of await take(text, name)) all.push({ found, source: name, grade: null });
+  for (const { name, text, problem = null } of texts) {
+    const runs: FoundHandIn[] =
+      problem === null ? await take(text, name) : [{ ok: false, reason: problem, by: name }];
+    for (const found of runs) all.push({ found, source: name, grade: null });
+  }
   const before = useHandIns.getState().runs;
   const known = new Set(before.map(keyOf));
   const added: HandedIn[] = [];

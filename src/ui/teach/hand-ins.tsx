@@ -2,6 +2,7 @@
 
 import { useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
 import { equalRuns, goalWords, gradesAsCsv, resultWords, type Grade } from '../../lab/grade.ts';
+import { sizeProblem } from '../../lab/limits.ts';
 import { listed, plural } from '../../projections/words/format.ts';
 import { Button } from '../chart/button.tsx';
 import { offerFile } from '../clusters/say-done.ts';
@@ -75,7 +76,10 @@ function saveTable(runs: readonly HandedIn[]): void {
 const readFiles = async (files: Iterable<File>): Promise<void> =>
   addHandIns(
     await Promise.all(
-      [...files].map(async (file) => ({ name: file.name, text: await file.text() })),
+      [...files].map(async (file) => {
+        const problem = sizeProblem(file.size);
+        return { name: file.name, text: problem === null ? await file.text() : '', problem };
+      }),
     ),
   );
 

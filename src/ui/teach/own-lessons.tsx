@@ -25,7 +25,9 @@ export function OwnLessons() {
   const [said, setSaid] = useState<{ words: string; undo?: () => void } | null>(null);
   const say = (words: string, undo?: () => void) => setSaid({ words, ...(undo && { undo }) });
   const openFile = async () => {
-    const file = await askForFile('.yaml,.yml,.json');
+    const file = await askForFile('.yaml,.yml,.json', (name, reason) =>
+      say(`Loom could not open ${name}. ${reason}`),
+    );
     if (file === null) return;
     const opened = isHandInFile(file.text) ? openRun(file.text) : await openSceneText(file.text);
     if (!opened.ok) say(`Loom could not open ${file.name}. ${opened.reason}`);

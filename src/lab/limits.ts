@@ -1,0 +1,16 @@
+// Limits on what people give to Loom. They apply to new commands and files, never to a replay, so old recordings still open.
+
+const MIB = 1024 * 1024;
+
+/** The default of TiKV's `storage.max-key-size`. */
+export const KEY_BYTES_MAX = 8192;
+/** From this many Regions on, a split by hand is refused. Splits by size go on. */
+export const SPLIT_REGIONS_MAX = 10_000;
+export const FILE_BYTES_MAX = 256 * MIB;
+export const SCENE_BYTES_MAX = MIB;
+
+/** Why a file of this size is not read; null if it fits. */
+export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null =>
+  bytes > max
+    ? `This file is larger than ${max / MIB} MiB, the most that Loom reads. Check that it is the right file.`
+    : null;
