@@ -1,7 +1,10 @@
 // Records of the placement driver, folded into what it believes and wants.
 
+import { equalPlain } from '../base/plain.ts';
+import type { SimEvent } from '../sim/event.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { PdEvent } from '../tikv/pd/event.ts';
+import type { StoreInfo } from '../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../tikv/raftstore/event.ts';
 import { own, ownEntry, type Own } from './own.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from './pd.ts';
@@ -14,6 +17,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       pd.bootstrapped = true;
       return;
     case 'pd/store-changed':
+      noteStore(world, pd, event.store);
       own(world, pd, 'stores')[event.store.id] = event.store;
       // It says nothing of itself any more, and holds nothing.
       if (event.store.state === 'Tombstone') delete own(world, pd, 'stats')[event.store.id];
@@ -39,6 +43,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       pd.schedulers = event.schedulers;
       return;
     case 'pd/config-changed':
+      noteConfig(world, pd);
       pd.maxReplicas = event.maxReplicas;
       pd.locationLabels = event.locationLabels;
       pd.isolationLevel = event.isolationLevel;
@@ -111,7 +116,41 @@ export function foldOrder(
   if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
 }
 
-/** Memory is gone: operators are nowhere else. What is on PD's disk it will know again. */
+function noteConfig(world: World, pd: Own<PdState>): void {
+  const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;
+  const before = { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits };
+  own(world, pd, 'unsynced').push({ write: null, before });
+}
+
+/** PD stores labels and membership, but not whether a member is heard from. */
+function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
+  const before = pd.stores[store.id];
+  const stored = ({ state, labels }: StoreInfo) => [
+    state === 'Offline',
+    state === 'Tombstone',
+    labels,
+  ];
+  if (before !== undefined && !equalPlain(stored(before), stored(store)))
+    own(world, pd, 'unsynced').push({ write: null, before });
+}
+
+/** A change is stored by the first write that PD starts after it. */
+export function foldPdDisk(world: World, event: SimEvent): void {
+  const { unsynced } = world.pd;
+  if (unsynced.length === 0) return;
+  const pd = own(world, world, 'pd');
+  if (event.type === 'disk/write-started')
+    pd.unsynced = unsynced.map(({ write, before }) => ({ write: write ?? event.write, before }));
+  if (event.type === 'disk/durable')
+    pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
+}
+
+/** PD starts from its disk, which holds no operators and none of the unsynced changes. */
 export function foldPdDown(world: World): void {
-  own(world, world, 'pd').operators = {};
+  const pd = own(world, world, 'pd');
+  pd.operators = {};
+  for (const { before } of pd.unsynced.toReversed())
+    if ('id' in before) own(world, pd, 'stores')[before.id] = before;
+    else Object.assign(pd, before);
+  pd.unsynced = [];
 }

@@ -37,6 +37,8 @@ export interface PdState {
   /** Regions that PD only repairs. */
   readonly pinned: readonly PinnedRange[];
   readonly limits: readonly StoreLimit[];
+  /** Changes that are not on PD's disk yet, oldest first. A power loss takes them back. */
+  readonly unsynced: readonly UnsyncedChange[];
   /** What was asked last and could not be done. */
   readonly refused: { at: Micros; reason: string } | null;
   /** Timestamps below this many milliseconds may be given out. */
@@ -46,6 +48,13 @@ export interface PdState {
   readonly given: number;
   /** Reads before this timestamp are refused, because garbage collection may delete what they would see; 0: none are. */
   readonly safePoint: number;
+}
+
+interface UnsyncedChange {
+  /** The number of the write that stores it; null until that write has started. */
+  readonly write: number | null;
+  /** The settings, or the store, as they were before it. */
+  readonly before: Partial<PdState> | StoreInfo;
 }
 
 export interface OperatorState {
@@ -79,6 +88,7 @@ export const newPdState = (): PdState => ({
   rules: [],
   pinned: [],
   limits: [],
+  unsynced: [],
   refused: null,
   boundMs: 0,
   timestamp: 0,
