@@ -8,6 +8,7 @@
 const ADDED = {
   2: [
     'client/certain-outcome',
+    'client/outwait-lock-wait',
     'client/release-unanswered-locks',
     'client/options-in-transactions',
   ],

@@ -11,6 +11,10 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'Inside a transaction, a client obeys or refuses each option of a request, such as the replica to read from.',
     found: (_, holds) => (holds ? 'the option counts' : 'the option is ignored'),
   },
+  'client/outwait-lock-wait': {
+    rule: 'A lock request does not time out while the store may still let it wait, however short client.rpc-timeout is.',
+    found: (_, holds) => (holds ? 'the client waits long enough' : 'the client gives up too early'),
+  },
   'client/release-unanswered-locks': {
     rule: 'When a transaction ends, it also releases the keys whose lock requests went unanswered.',
     found: (_, holds) => (holds ? 'they are released' : 'they may stay locked'),

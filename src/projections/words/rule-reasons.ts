@@ -48,6 +48,8 @@ export const REASONS: Readonly<Record<string, string>> = {
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo half of it.',
   'client/options-in-transactions':
     'Otherwise the leader would serve a read that you sent to a follower.',
+  'client/outwait-lock-wait':
+    'Only the store’s answer names the lock. Without it, the client could never resolve an expired one.',
   'client/release-unanswered-locks':
     'The store may have taken the lock, and others would wait until it expires.',
   'mvcc/lock-blocks-read': 'The reader would see only half of the transaction.',

@@ -17,6 +17,7 @@ import { ClientMemory, type SavedMemory } from './client-memory.ts';
 import type { CommitStep } from './commit-step.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
+import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
 import type { ClientOutcome, ClientRequest, RawClientRequest, ReadPath } from './request.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
@@ -346,7 +347,7 @@ export class Client {
     };
     const { op } = running;
     this.#emit({ type: 'client/routed', op, regionId: region.id, to, attempt, cached });
-    const id = this.#beginCall(asker);
+    const id = this.#beginCall(asker, leastTimeout(request, this.#options.broken.rules));
     this.#options.sink.send(to, messageOf(id, context, request));
     return null;
   }
@@ -358,11 +359,14 @@ export class Client {
     return this.#options.settings['client.lease-reads'] ? { type: 'lease' } : null;
   }
 
-  #beginCall({ running, part }: Asker): number {
+  #beginCall({ running, part }: Asker, least = 0): number {
     const { sink, settings } = this.#options;
     const call = this.#nextCall++;
     running.calls.set(part, call);
-    sink.timer(callTimer(call), sink.now + microsOf(settings['client.rpc-timeout']));
+    sink.timer(
+      callTimer(call),
+      sink.now + Math.max(least, microsOf(settings['client.rpc-timeout'])),
+    );
     return call;
   }
 

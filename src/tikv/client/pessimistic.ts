@@ -4,17 +4,27 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
+import type { Broken } from '../mvcc/rules.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { keyHash } from '../txn/latch.ts';
 import type { AcquirePessimisticLockRequest } from '../txn/request.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from '../txn/storage.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
-import { releasesUnansweredLocks } from './rules.ts';
+import { outwaitsLockWait, releasesUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
-import { Ended, failed, inBackground, quietly, together, type Part } from './wait.ts';
+import {
+  Ended,
+  failed,
+  inBackground,
+  quietly,
+  together,
+  type Part,
+  type StoreRequest,
+} from './wait.ts';
 
 /** After a circle that the statement closed with its own locks, whoever waited for them goes first. Milliseconds. */
 const AFTER_DEADLOCK = 5;
@@ -79,6 +89,12 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   const release = releaseLocks(calls, keys, { startTs, forUpdateTs: strays.forUpdateTs });
   // A prewrite that does not expect such a lock would be refused, so it waits.
   yield* writes.some(({ key }) => keys.includes(key)) ? quietly(release) : inBackground(release);
+}
+
+/** A request that may wait for a lock needs that wait and a round trip, whatever `client.rpc-timeout` says. */
+export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
+  const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
+  return mayWait && outwaitsLockWait(broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
 }
 
 function* clock(): Part<Micros> {

@@ -14,3 +14,7 @@ export const releasesUnansweredLocks = (broken: Broken): boolean =>
 /** Is an option of a request inside a transaction obeyed or refused, as it is outside? */
 export const obeysOptionsInTxn = (broken: Broken): boolean =>
   inForce('client/options-in-transactions', broken);
+
+/** Does a client wait for the answer to a lock request for longer than the store may let that request wait? */
+export const outwaitsLockWait = (broken: Broken): boolean =>
+  inForce('client/outwait-lock-wait', broken);

@@ -63,11 +63,14 @@ import type { TxnRequest } from './request.ts';
 
 const WAIT_TIMER = 'txn-lock-wait';
 
+/** The longest that a store lets a request wait for a lock. */
+export const WAIT_FOR_LOCK_TIMEOUT = 800_000;
+
 /** Teach values of scheduler-concurrency, scheduler-pending-write-threshold, wait-for-lock-timeout, wake-up-delay. */
 const SCHEDULER: SchedulerConfig = {
   latchSlots: 64,
   pendingWritesMax: 32,
-  waitForLockTimeout: 800_000,
+  waitForLockTimeout: WAIT_FOR_LOCK_TIMEOUT,
   wakeUpDelay: 20_000,
 };
 /** Reads and writes that one store holds at a time. */
