@@ -96,7 +96,7 @@ export class BankStorm implements StormKind {
     const reached = await strikes.advance(conductor, conductor.now + between(chance, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // The wanted step changes often, because some steps are not taken for a long time.
-    if (luck(chance, 60_000)) strikes.wanted = pick(chance, TXN_STEPS);
+    if (luck(chance, 60_000)) strikes.wanted = [pick(chance, TXN_STEPS)];
     if (below(chance, 100) < aimOf(this.#of.profile).faults)
       await conductor.give(fault(this.#weather, world));
     for (const { id, status } of Object.values(world.nodes))

@@ -2,11 +2,13 @@
 // at its chapter, seed after seed, until a promise is broken.
 
 import { HARMLESS_ALONE, RULE_NAMES } from '../sim/broken-rules.ts';
+import { CORRECTIONS } from '../tikv/editions.ts';
 import { PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { breachOf } from './storm-kinds.ts';
+import { swarmBreach } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
@@ -38,26 +40,34 @@ const TWINS: ReadonlySet<string> = new Set(
 /** Decoys change how something is done, and break no rule. */
 const isTried = (rule: string): boolean => !rule.startsWith('mut:D') && !TWINS.has(rule);
 
+/** Corrections are tried in mixed storms. Those aim at no rule in particular, so they get at least this many seeds. */
+const MIXED_SEEDS = 200;
+const isCorrection = (rule: string): boolean => CORRECTIONS.some((each) => each === rule);
+
 /** One line for each rule: in which weather, at which seed, and what was broken first. */
 export async function* rulesAtWork(
   from: number,
   seeds: number,
   seconds: number,
+  rules = RULE_NAMES,
 ): AsyncGenerator<{ readonly line: string; readonly found: boolean }> {
-  for (const rule of RULE_NAMES.filter(isTried)) {
+  for (const rule of rules.filter(isTried)) {
     const name = rule.replace(/^mut:/, '').padEnd(31);
     const harmless = HARMLESS_ALONE[rule];
     if (harmless !== undefined) {
       yield { line: `${name} does no harm alone: ${harmless}`, found: true };
       continue;
     }
-    const profile = AIMED_AT[rule] ?? 'elections';
-    let told = `not found by ${seeds} storms`;
+    const profile = isCorrection(rule) ? 'swarm' : (AIMED_AT[rule] ?? 'elections');
+    const tries = profile === 'swarm' ? Math.max(seeds, MIXED_SEEDS) : seeds;
+    let told = `not found by ${tries} storms`;
     let found = false;
-    for (let seed = from; seed < from + seeds && !found; seed++) {
+    for (let seed = from; seed < from + tries && !found; seed++) {
       const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
-      const plan = { seed, stores, clients: 3, profile, seconds, broken: [rule] };
-      const breach = await breachOf(plan);
+      const plan = { seed, stores, clients: 3, seconds, broken: [rule] };
+      const breach = await (profile === 'swarm'
+        ? swarmBreach(seed, [rule])
+        : breachOf({ ...plan, profile }));
       found = breach !== null;
       if (breach !== null) told = `seed ${seed}: ${breach}`;
     }

@@ -7,6 +7,7 @@ import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { Bench } from '../sim/judges/bench.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
+import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
@@ -21,6 +22,13 @@ import { shortcutProblem } from './shortcuts.ts';
 /** A broken promise, in one sentence. */
 export type Breach = string;
 
+/**
+ * Two promises break in TiKV too: a late MsgTimeoutNow elects a leader while the old one holds its lease, and a pessimistic
+ * transaction loses an update to a key that it did not lock.
+ */
+export const KNOWN_CAUSES = ['lateTimeoutNow', 'missingLock'] as const;
+export type KnownCause = (typeof KNOWN_CAUSES)[number];
+
 export interface StormKind {
   readonly cluster: ClusterConfig;
   /** Hears of every record. */
@@ -32,6 +40,8 @@ export interface StormKind {
   readonly isRunOnce?: boolean;
   /** The storm is cut off, and fails, at this many records. */
   readonly recordsMax?: number;
+  /** A violation with a known cause is counted, and does not fail the storm. */
+  readonly knownCause?: (violation: Violation) => KnownCause | null;
   /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
   readonly clear?: (storm: Storm) => Promise<void>;
   /** Ends what is open and would stay open, while the weather passes. */
@@ -63,6 +73,8 @@ export class StormCounts {
   ok = 0;
   failed = 0;
   undetermined = 0;
+  lateTimeoutNow = 0;
+  missingLock = 0;
 }
 
 /** So long everything may take to go on after the weather has passed. */
@@ -74,9 +86,10 @@ const BATCHES_PER_SAMPLE = 11;
 export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   storm.recordsMax = kind.recordsMax ?? Infinity;
+  if (kind.knownCause !== undefined) storm.knownCause = kind.knownCause;
   while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
   // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
-  if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
+  if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
   await kind.clear?.(storm);
   const stuck = await storm.calm(async () => kind.finish?.(storm));
   const found = stuck === null ? await kind.afterwards(storm) : [stuck];
@@ -104,6 +117,7 @@ export class Storm {
   readonly #asking = new Set<NodeId>();
 
   recordsMax = Infinity;
+  knownCause: (violation: Violation) => KnownCause | null = () => null;
 
   #lab!: Lab;
   #batches = 0;
@@ -130,14 +144,23 @@ export class Storm {
     return this.#lab.world;
   }
 
+  /** A promise is broken, or stale reads are possible, so whatever follows proves nothing. */
+  get isSpoiled(): boolean {
+    return this.breaches.length > 0 || this.counts.lateTimeoutNow > 0;
+  }
+
   get isCutOff(): boolean {
     return this.conductor.records >= this.recordsMax;
   }
 
   #take(records: readonly JournalRecord[]): void {
     this.#history.observe(records);
-    for (const { judge, record, text } of this.#bench.observe(records))
-      this.breaches.push(`${judge} at record ${record}: ${text}`);
+    for (const violation of this.#bench.observe(records)) {
+      const { judge, record, text } = violation;
+      const cause = this.knownCause(violation);
+      if (cause === null) this.breaches.push(`${judge} at record ${record}: ${text}`);
+      else this.counts[cause] += 1;
+    }
     const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
     if (lost !== null) this.breaches.push(lost);
     const { counts } = this;

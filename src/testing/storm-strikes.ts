@@ -9,21 +9,22 @@ import type { Micros, NodeId } from '../tikv/ids.ts';
 export type Step = JournalRecord['event']['type'];
 
 export class Strikes {
-  /** The step to stop at next. */
-  wanted: Step | null = null;
+  /** The steps to stop at. */
+  wanted: readonly Step[] = [];
   #reached: JournalRecord | null = null;
   #endings: { readonly at: Micros; readonly node: NodeId | null; readonly command: Command }[] = [];
 
   note(record: JournalRecord): void {
-    if (record.event.type === this.wanted) this.#reached ??= record;
+    if (this.wanted.includes(record.event.type)) this.#reached ??= record;
   }
 
-  /** Moves time, and stops early at the wanted step. Returns that step's record, or null if no node took it. */
+  /** Moves time, and stops early at a wanted step. Returns that step's record, or null if no node took it. */
   async advance(conductor: Conductor, to: Micros): Promise<JournalRecord | null> {
     const isReached = () => this.#reached !== null;
-    if (!(await conductor.advance(to, this.wanted === null ? undefined : isReached))) return null;
+    if (!(await conductor.advance(to, this.wanted.length === 0 ? undefined : isReached)))
+      return null;
     const reached = this.#reached;
-    this.wanted = null;
+    this.wanted = [];
     this.#reached = null;
     return reached;
   }

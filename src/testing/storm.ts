@@ -7,11 +7,12 @@ import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording-format.ts';
 import { Ended } from '../lab/node/ended.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
+import { CORRECTIONS } from '../tikv/editions.ts';
 import { runProgram, say, wholeNumber } from './program.ts';
 import { runStorm, type StormPlan } from './storm-kinds.ts';
 import { BANKS, PROFILES, STORES_IN_TURN } from './storm-profiles.ts';
 import { rulesAtWork } from './storm-rules.ts';
-import { StormCounts, type StormResult } from './storm-run.ts';
+import { KNOWN_CAUSES, StormCounts, type StormResult } from './storm-run.ts';
 import { drawMix, mixText, type Mix } from './swarm-mix.ts';
 import { runSwarm } from './swarm-storm.ts';
 
@@ -25,15 +26,16 @@ const USAGE = `npm run storm -- [--seeds N] [--from S] [--seconds V] [--stores N
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
                  ${PROFILES.join(', ')}
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
-  --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects
+  --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
+                 corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
   --save-all     also writes the recordings of storms that pass
 `;
 
 /** 1 where nobody notices that a rule is broken. */
-async function breakEach(from: number, seeds: number, seconds: number): Promise<number> {
+async function breakEach(...which: Parameters<typeof rulesAtWork>): Promise<number> {
   let missed = 0;
-  for await (const { line, found } of rulesAtWork(from, seeds, seconds)) {
+  for await (const { line, found } of rulesAtWork(...which)) {
     say(line);
     if (!found) missed += 1;
   }
@@ -93,6 +95,7 @@ await runProgram(USAGE, async (args) => {
   if (wanted === undefined)
     throw new Ended(2, `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`);
   if (options.break.includes('all')) return breakEach(from, seeds, given.seconds ?? 60);
+  if (options.break.includes('corrections')) return breakEach(from, seeds, 0, CORRECTIONS);
   const broken = options.break.map(ruleOf);
   const totals = new StormCounts();
   const began = performance.now();
@@ -101,6 +104,7 @@ await runProgram(USAGE, async (args) => {
     const profile = wanted === 'each' ? inTurn(PROFILES_IN_TURN, seed) : wanted;
     const { breaches, recording, counts } = await play(seed, profile, given, broken);
     for (const name of Object.keys(totals) as (keyof StormCounts)[]) totals[name] += counts[name];
+    for (const cause of KNOWN_CAUSES) if (counts[cause] > 0) say(`  known cause: ${cause}`);
     const name = `${profile}-${recording.cluster.stores}-${seed}`;
     const file = join(options.save, `storm-${name}.json`);
     if (breaches.length > 0 || options['save-all'])

@@ -7,6 +7,7 @@ import type { World } from '../projections/world.ts';
 import type { Command } from '../sim/command.ts';
 import { nextStore } from '../sim/commands/nodes.ts';
 import type { DiskFault } from '../sim/disk.ts';
+import { kindOf } from '../sim/network.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand, RegionTarget } from '../tikv/pd/command.ts';
@@ -106,7 +107,13 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   'stray-messages': (scene) => [[1, 2, 3].map(() => borrowed(scene, 'messages', 'message'))],
   'late-calls': ({ chance, client }) => hold(pick(chance, [...HELD_CALLS, ...MORE_CALLS]), client),
-  'late-raft': ({ chance, store }) => hold(pick(chance, RAFT_KINDS), pick(chance, [store, null])),
+  'late-raft'({ world, chance, store }) {
+    const inFlight = world.flights.map(({ message }) => kindOf(message));
+    const rare = RAFT_KINDS.filter(
+      (kind) => inFlight.includes(kind) && !/Append|Heartbeat/.test(kind),
+    );
+    return hold(pick(chance, rare.length > 0 ? rare : RAFT_KINDS), pick(chance, [store, null]));
+  },
   'late-pd': ({ chance }) => hold(pick(chance, PD_KINDS), null),
   'slow-disks': ({ chance, store }) =>
     disk(

@@ -4,15 +4,18 @@ import { between, luck, newChance, pick, type Chance } from '../base/chance.ts';
 import { openOperations, storesOf } from '../projections/questions.ts';
 import type { World } from '../projections/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
+import type { Violation } from '../sim/judges/judge.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { TxnMode } from '../tikv/client/request.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { Habits } from './bank-counter.ts';
 import { TXN_STEPS } from './bank-storm.ts';
 import { Tellers } from './bank-tellers.ts';
+import { ReplicaReads } from './replica-reads.ts';
 import {
   playStorm,
   type Breach,
+  type KnownCause,
   type Storm,
   type StormKind,
   type StormResult,
@@ -21,37 +24,54 @@ import { Strikes, type Step } from './storm-strikes.ts';
 import { newWeather, OPEN_MAX, request, unreadable, type Weather } from './storm-weather.ts';
 import { BLOWS, zoneOf, type Scene } from './swarm-actions.ts';
 import { comeToRest, makeProgressPossible } from './swarm-calm.ts';
-import { actionsOf, settingsOf, type Chapter, type IngredientName, type Mix } from './swarm-mix.ts';
+import {
+  actionsOf,
+  drawMix,
+  settingsOf,
+  type Chapter,
+  type IngredientName,
+  type Mix,
+} from './swarm-mix.ts';
 
-const REGION_STEPS: readonly Step[] = [
-  'raft/became-leader',
-  'raft/transfer-started',
-  'raft/conf-changed',
-  'raft/snapshot-sent',
-  'raftstore/admin-proposed',
-  'raftstore/peer-created',
-  'raftstore/region-split',
-];
-
-/** The steps after which a storm about each chapter strikes. */
-const STEPS: Readonly<Record<Chapter, readonly Step[]>> = {
-  transactions: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
-  garbage: TXN_STEPS,
-  placement: [
-    ...REGION_STEPS,
-    ...(['pd/operator-started', 'pd/operator-step-finished', 'raftstore/order-received'] as const),
-  ],
-  raft: [
-    ...REGION_STEPS,
-    ...(['raft/transfer-timeout-now-sent', 'raft/voted', 'raft/read-index-requested'] as const),
-    ...(['raftstore/hibernated', 'raftstore/woken', 'raftstore/snapshot-installing'] as const),
-  ],
+/** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
+const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
+  transactions: {
+    frequent: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
+    rare: ['client/txn-fell-back', 'txn/secondaries-checked'],
+  },
+  garbage: { frequent: TXN_STEPS, rare: ['pd/safe-point-moved'] },
+  placement: {
+    frequent: ['raftstore/order-received', 'raft/conf-changed', 'raftstore/peer-created'],
+    rare: ['pd/operator-step-finished', 'raft/snapshot-sent'],
+  },
+  raft: {
+    frequent: [
+      ...([
+        'raft/voted',
+        'raft/conf-changed',
+        'raft/read-index-requested',
+        'raftstore/region-split',
+      ] as const),
+      ...(['raftstore/hibernated', 'raftstore/woken', 'raftstore/snapshot-installing'] as const),
+    ],
+    rare: ['raft/transfer-timeout-now-sent', 'raft/became-leader', 'raftstore/admin-proposed'],
+  },
 };
+
+/** The end of a fault is a delicate moment too, so some targets are struck again this long before it. */
+const ENCORE_BEFORE: Micros = 50_000;
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 /** Several times what the busiest storm needs, and a few seconds of real time. */
 const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
+
+/** The first broken promise. The storm is not replayed. */
+export async function swarmBreach(seed: number, broken: readonly string[]): Promise<Breach | null> {
+  const kind = new SwarmStorm(seed, drawMix(seed), broken);
+  kind.isRunOnce = true;
+  return (await playStorm(seed, kind)).breaches[0] ?? null;
+}
 
 export const runSwarm = (
   seed: number,
@@ -62,6 +82,7 @@ export const runSwarm = (
 class SwarmStorm implements StormKind {
   readonly cluster: ClusterConfig;
   readonly recordsMax: number;
+  isRunOnce = false;
   readonly #mix: Mix;
   readonly #chance: Chance;
   readonly #strikes = new Strikes();
@@ -69,10 +90,14 @@ class SwarmStorm implements StormKind {
   readonly #tellers: Tellers | null;
   readonly #raw: Weather;
   readonly #rawClients: readonly NodeId[];
+  readonly #replicaReads = new ReplicaReads();
+  readonly #misrouted: Breach[] = [];
   readonly #lost: NodeId[] = [];
   /** Null until the clients have started. */
   #endsAt: Micros | null = null;
   #strikeAt: Micros = 0;
+  #struckAt: Micros = 0;
+  #encore: { readonly at: Micros; readonly scene: Scene } | null = null;
   #calmSince: Micros = 0;
 
   constructor(seed: number, mix: Mix, broken: readonly string[]) {
@@ -98,15 +123,22 @@ class SwarmStorm implements StormKind {
 
   readonly #has = (name: IngredientName): boolean => this.#mix.drawn.includes(name);
 
+  readonly knownCause = ({ judge, facts }: Violation): KnownCause | null => {
+    if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
+    return judge === 'inv:M8' && facts.missingLock === true ? 'missingLock' : null;
+  };
+
   readonly watch = (records: readonly JournalRecord[]): void => {
     for (const record of records) {
       this.#strikes.note(record);
       this.#tellers?.note(record);
+      const wrong = this.#replicaReads.find(record);
+      if (wrong !== null) this.#misrouted.push(wrong);
     }
   };
 
-  isOver({ conductor, breaches }: Storm): boolean {
-    return breaches.length > 0 || conductor.now >= (this.#endsAt ?? Infinity);
+  isOver({ conductor, isSpoiled }: Storm): boolean {
+    return isSpoiled || conductor.now >= (this.#endsAt ?? Infinity);
   }
 
   async act(storm: Storm): Promise<void> {
@@ -123,16 +155,24 @@ class SwarmStorm implements StormKind {
     const reached = await strikes.advance(conductor, conductor.now + between(chance, 1, 40_000));
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
-      await this.#strike(storm, reached);
-    else if (conductor.now >= this.#strikeAt)
-      strikes.wanted = pick(chance, STEPS[this.#mix.chapter]);
+      await this.#strike(storm, this.#sceneAt(world, reached));
+    else if (this.#encore !== null && conductor.now >= this.#encore.at - ENCORE_BEFORE) {
+      const { scene } = this.#encore;
+      this.#encore = null;
+      await this.#strike(storm, scene);
+    }
+    const { frequent, rare } = STEPS[this.#mix.chapter];
+    strikes.wanted = [
+      ...(conductor.now >= this.#strikeAt ? [pick(chance, frequent)] : []),
+      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(chance, 300_000)) : []),
+    ];
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
         strikes.endAt(this.#later(storm), node, { type: 'restart', node });
     await strikes.endDue(conductor);
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
-    storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
+    storm.breaches.push(...this.#misrouted.splice(0), ...(this.#tellers?.wrong.splice(0) ?? []));
   }
 
   async #begin(storm: Storm): Promise<void> {
@@ -150,12 +190,11 @@ class SwarmStorm implements StormKind {
   }
 
   /** One to three actions at once, all at the same target. */
-  async #strike(storm: Storm, step: JournalRecord | null): Promise<void> {
-    const { conductor, world } = storm;
+  async #strike(storm: Storm, scene: Scene): Promise<void> {
+    const { conductor } = storm;
     const [chance, actions] = [this.#chance, actionsOf(this.#mix)];
-    this.#strikes.wanted = null;
+    this.#struckAt = conductor.now;
     this.#strikeAt = conductor.now + between(chance, 0, this.#mix.pace);
-    const scene = this.#sceneAt(world, step);
     for (let left = actions.length === 0 ? 0 : between(chance, 1, 3); left > 0; left--) {
       const [begin, end = []] = BLOWS[pick(chance, actions)](scene);
       for (const command of begin)
@@ -163,6 +202,7 @@ class SwarmStorm implements StormKind {
           this.#tellers?.trapped.add(command.node);
       const at = this.#later(storm);
       for (const command of end) this.#strikes.endAt(at, null, command);
+      if (end.length > 0 && luck(chance, 400_000)) this.#encore ??= { at, scene };
     }
   }
 
@@ -197,7 +237,7 @@ class SwarmStorm implements StormKind {
   }
 
   readonly clear = async (storm: Storm): Promise<void> => {
-    this.#strikes.wanted = null;
+    this.#strikes.wanted = [];
     await makeProgressPossible(storm, this.#lost);
     for (const [node, { trap }] of Object.entries(storm.world.clients))
       if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
