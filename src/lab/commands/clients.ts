@@ -200,7 +200,7 @@ export const DATA_VERBS: readonly Verb[] = [
   },
   {
     usage: 'get KEY [--path lease|read-index|replica] [--store STORE]',
-    what: 'Reads a key. The answer is never stale, whichever path it takes: the leader first makes sure that it is still the leader.',
+    what: 'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
     example: 'get ann',
     read: asks((args) => {
       const read = readPath(args);

@@ -6,7 +6,14 @@ import { newClock, readClock, setClock, type Clock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Chronicle } from './chronicle.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import {
+  noteTransfer,
+  TRANSFER_EVENTS,
+  withLateTransfer,
+  type Transfers,
+} from './late-transfer.ts';
 import type { PeerPast } from './peer-past.ts';
+import type { RecordOf } from './record-of.ts';
 
 const LEASE_READS = 'client.lease-reads';
 
@@ -25,7 +32,8 @@ interface Lease {
 export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, Clock>();
   const leases = new Map<number, Lease>();
-  const memory = { clocks, leases, isUsed: KNOBS[LEASE_READS].teach };
+  const transfers: Transfers = new Map();
+  const memory = { clocks, leases, transfers, isUsed: KNOBS[LEASE_READS].teach };
   const held = (peer: PeerPast, at: Micros): Lease | null => {
     const lease = leases.get(replicaKey(peer.region, peer.node));
     if (!memory.isUsed || lease === undefined || !peer.alive || peer.appliedTerm !== peer.term)
@@ -36,7 +44,7 @@ export function leaseExclusivity(): Judge {
   return judgeOf({
     id: 'inv:R14',
     name: 'lease-exclusivity',
-    says: 'While a leader’s lease is valid, there is no leader in a later term. So its reads cannot be stale.',
+    says: 'While a leader’s lease is valid, there is no leader in a later term. Otherwise its reads can be stale.',
     reads: [
       'world/started',
       'command/given',
@@ -45,9 +53,12 @@ export function leaseExclusivity(): Judge {
       'raftstore/lease-changed',
       'raft/became-leader',
       'raftstore/read-served',
+      ...TRANSFER_EVENTS,
     ],
+    skipsReplication: true,
     memory,
-    find({ event, id, at }, past) {
+    find(record, past) {
+      const { event, id, at } = record;
       const { node } = id;
       switch (event.type) {
         case 'world/started':
@@ -74,28 +85,38 @@ export function leaseExclusivity(): Judge {
           }
           leases.set(replicaKey(region, node), { until, by: id });
           const peer = past.peer(region, node);
-          return peer === undefined || held(peer, at) === null ? null : overtaken(peer, past);
+          return peer === undefined || held(peer, at) === null
+            ? null
+            : overtaken(peer, past, transfers);
         }
         case 'raft/became-leader': {
           const { region, term } = event;
           for (const peer of past.region(region)?.peers ?? []) {
             if (peer.node === node || peer.term >= term) continue;
             const lease = held(peer, at);
-            if (lease !== null) return beside(peer, { node, term, by: lease.by });
+            if (lease !== null) return beside(peer, { node, term, by: lease.by }, transfers);
           }
           return null;
         }
         case 'raftstore/read-served':
-          return event.path === 'local' ? servedAlone(event.region, node, past) : null;
+          return event.path === 'local' ? servedAlone(event.region, node, past, transfers) : null;
+        default:
+          noteTransfer(transfers, record as RecordOf<typeof event.type>, past);
+          return null;
       }
     },
   });
 }
 
-function servedAlone(region: RegionId, node: NodeId, past: Chronicle): Finding | null {
+function servedAlone(
+  region: RegionId,
+  node: NodeId,
+  past: Chronicle,
+  transfers: Transfers,
+): Finding | null {
   const reader = past.peer(region, node);
   if (reader === undefined) return null;
-  if (reader.role === 'Leader') return overtaken(reader, past);
+  if (reader.role === 'Leader') return overtaken(reader, past, transfers);
   return {
     text: `${called(node)} answered a read from its lease, but is not the leader.`,
     facts: { node, region, term: reader.term },
@@ -104,15 +125,19 @@ function servedAlone(region: RegionId, node: NodeId, past: Chronicle): Finding |
 }
 
 /** There is a leader in a later term than the lease holder's. */
-function overtaken(holder: PeerPast, past: Chronicle): Finding | null {
+function overtaken(holder: PeerPast, past: Chronicle, transfers: Transfers): Finding | null {
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;
-    return beside(holder, {
-      node: other.node,
-      term: other.term,
-      by: region?.leaders.get(other.term)?.by ?? null,
-    });
+    return beside(
+      holder,
+      {
+        node: other.node,
+        term: other.term,
+        by: region?.leaders.get(other.term)?.by ?? null,
+      },
+      transfers,
+    );
   }
   return null;
 }
@@ -120,8 +145,9 @@ function overtaken(holder: PeerPast, past: Chronicle): Finding | null {
 function beside(
   holder: PeerPast,
   leader: { readonly node: NodeId; readonly term: number; readonly by: RecordId | null },
+  transfers: Transfers,
 ): Finding {
-  return {
+  const finding = {
     text: `${called(holder.node)} has a valid lease in term ${holder.term}, while ${called(leader.node)} is the leader in term ${leader.term}.`,
     facts: {
       region: holder.region,
@@ -132,4 +158,5 @@ function beside(
     },
     witnesses: [leader.by],
   };
+  return withLateTransfer(finding, holder, transfers);
 }

@@ -1,0 +1,66 @@
+// A known bug of raft-rs, which Loom keeps: a leader gives up a transfer and renews its lease, and the target obeys the old
+// MsgTimeoutNow all the same. Followers grant the votes of a transfer at once, so the lease no longer protects the leader.
+
+import type { NodeId } from '../../tikv/ids.ts';
+import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
+import type { RecordId } from '../record-id.ts';
+import type { Chronicle } from './chronicle.ts';
+import { called, replicaKey, type Finding } from './judge.ts';
+import type { PeerPast } from './peer-past.ts';
+import type { RecordOf } from './record-of.ts';
+
+/** A leader that has sent MsgTimeoutNow in this term. */
+interface Transfer {
+  readonly term: number;
+  abandoned: RecordId | null;
+  /** The store that started an election because of the message. */
+  obeyed: { readonly node: NodeId; readonly by: RecordId } | null;
+}
+
+/** By the leader's replica. */
+export type Transfers = Map<number, Transfer>;
+
+export const TRANSFER_EVENTS = [
+  'raft/transfer-timeout-now-sent',
+  'raft/transfer-aborted',
+  'network/sent',
+] as const;
+
+export function noteTransfer(
+  transfers: Transfers,
+  { event, id }: RecordOf<(typeof TRANSFER_EVENTS)[number]>,
+  past: Chronicle,
+): void {
+  if (event.type === 'network/sent') {
+    if (event.message.type !== 'raft') return;
+    const { regionId, message } = event.message;
+    if (message.msgType !== 'MsgRequestVote' || message.context !== CAMPAIGN_TRANSFER) return;
+    for (const { node } of past.region(regionId)?.peers ?? []) {
+      const transfer = transfers.get(replicaKey(regionId, node));
+      if (transfer?.term === message.term - 1) transfer.obeyed ??= { node: event.from, by: id };
+    }
+    return;
+  }
+  const key = replicaKey(event.region, id.node);
+  const [transfer, term] = [transfers.get(key), past.peer(event.region, id.node)?.term ?? 0];
+  if (event.type === 'raft/transfer-aborted') {
+    if (transfer?.term === term) transfer.abandoned ??= id;
+  } else if (transfer?.term !== term) transfers.set(key, { term, abandoned: null, obeyed: null });
+}
+
+/** Adds the cause to a finding about the lease of `holder`, if it is this bug: in words, and as the fact `lateTimeoutNow`. */
+export function withLateTransfer(
+  finding: Finding,
+  holder: PeerPast,
+  transfers: Transfers,
+): Finding {
+  const transfer = transfers.get(replicaKey(holder.region, holder.node));
+  if (transfer?.term !== holder.term) return finding;
+  const { abandoned, obeyed } = transfer;
+  if (abandoned === null || obeyed === null) return finding;
+  return {
+    text: `${finding.text} ${called(holder.node)} had given up a leadership transfer, but its MsgTimeoutNow still made ${called(obeyed.node)} start an election. This is a known bug of raft-rs (#234), which Loom keeps.`,
+    facts: { ...finding.facts, lateTimeoutNow: true },
+    witnesses: [...finding.witnesses, abandoned, obeyed.by],
+  };
+}
