@@ -62,3 +62,23 @@ describe('links', () => {
     expect(links.find((link) => link.a === 's1' && link.b === 's3')?.cutThere).toBe(false);
   });
 });
+
+test('PD’s card names the leader of the Region that the ring shows', () => {
+  const story = ringStory();
+  for (const [id, storeId] of [
+    [1, 3],
+    [1001, 1],
+  ] as const) {
+    const leader = { id: id + storeId, storeId, role: 'Voter' } as const;
+    const region = {
+      id,
+      startKey: '',
+      endKey: '',
+      epoch: { confVer: 1, version: 2 },
+      peers: [leader],
+    };
+    story.tell('pd1', { type: 'pd/region-learned', region, leader, term: 6 });
+  }
+  const lines = [1, 1001, 1005].map((region) => ringModel(worldOf(story), region).pd?.line);
+  expect(lines).toEqual(['leader: S3', 'leader: S1', 'leader: unknown']);
+});

@@ -73,7 +73,7 @@ export function ringModel(world: World, region: RegionId) {
     region,
     stores: stores.map((node) => storeCard(world, node, region)),
     clients: nodesOf(world, 'client').map((node) => clientCard(world, node)),
-    pd: pd === undefined ? null : pdCard(world, pd),
+    pd: pd === undefined ? null : pdCard(world, pd, region),
     links: linksOf(world, stores, region),
     /** `3 replicas` · `3 voters, 1 learner` */
     replicas: replicasWords(world, region),
@@ -253,13 +253,15 @@ function answerOf(operation: Operation): Pick<ClientCardModel, 'tone' | 'answer'
   };
 }
 
-function pdCard(world: World, node: NodeState): PdCardModel {
-  const known = Object.values(world.pd.regions)[0];
+function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
+  const known = world.pd.regions[region];
   const line =
     node.status !== 'up'
       ? node.status
       : known === undefined
-        ? 'no Region yet'
+        ? Object.keys(world.pd.regions).length === 0
+          ? 'no Region yet'
+          : 'leader: unknown'
         : `leader: ${nodeName(`s${known.leader.storeId}`)}`;
   return { node: node.id, status: node.status, line, says: `Placement driver, ${line}` };
 }
