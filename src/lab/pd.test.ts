@@ -117,7 +117,9 @@ describe('asking PD', () => {
     const why = /S1 rejected the order: S3 does not answer, .*rule raftstore\/change-keeps-quorum/;
     expect(await said(lab, 'operator show')).toMatch(why);
     await runAll(lab, ['wait 25s']);
-    expect(await said(lab, 'operator check r1')).toMatch(/ended: TIMEOUT, .*S1 rejected the order/);
+    expect(await said(lab, 'operator check r1')).toMatch(
+      /ended: CANCELED, it made no progress .*S1 rejected the order/,
+    );
   });
 
   test.each([

@@ -2,7 +2,7 @@
 
 import { equalPlain } from '../base/plain.ts';
 import type { SimEvent } from '../sim/event.ts';
-import type { Micros, NodeId } from '../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../tikv/ids.ts';
 import type { PdEvent } from '../tikv/pd/event.ts';
 import type { StoreInfo } from '../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../tikv/raftstore/event.ts';
@@ -108,12 +108,27 @@ function foldOperator(world: World, pd: Own<PdState>, at: Micros, event: PdEvent
 export function foldOrder(
   world: World,
   store: NodeId,
-  { region, refused }: Extract<RaftstoreEvent, { type: 'raftstore/order-received' }>,
+  { region, refused }: { readonly region: RegionId; readonly refused: string | null },
 ): void {
   const operator = operatorOn(world.pd, region);
   if (operator === null) return;
   const state = ownEntry(world, own(world, own(world, world, 'pd'), 'operators'), operator.plan.id);
   if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
+}
+
+/** An order can also fail after the leader took it: the target declines the leadership, or the split is not proposed. */
+export function foldLateRefusal(
+  world: World,
+  store: NodeId,
+  { region, command, reason }: Extract<RaftstoreEvent, { type: 'raftstore/admin-refused' }>,
+): void {
+  const operator = operatorOn(world.pd, region);
+  const step = operator?.plan.steps[operator.step];
+  const isOrdered =
+    step?.type === 'TransferLeader'
+      ? command === 'transfer-leader' && store === storeNode(step.toStore)
+      : step?.type === 'SplitRegion' && command === 'batch-split';
+  if (isOrdered) foldOrder(world, store, { region, refused: reason });
 }
 
 function noteConfig(world: World, pd: Own<PdState>): void {

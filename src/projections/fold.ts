@@ -16,7 +16,7 @@ import {
 } from './fold-mvcc.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
-import { foldOrder, foldPd, foldPdDisk, foldPdDown } from './fold-pd.ts';
+import { foldLateRefusal, foldOrder, foldPd, foldPdDisk, foldPdDown } from './fold-pd.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { markFault } from './fold-timeline.ts';
@@ -55,6 +55,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     if (type === 'raftstore/peer-destroyed') foldRemoved(world, node, event.region);
     if (type === 'raftstore/region-split') foldSplitVersions(world, node, event);
     if (type === 'raftstore/order-received') foldOrder(world, node, event);
+    if (type === 'raftstore/admin-refused') foldLateRefusal(world, node, event);
   },
   disk(world, at, { node }, event) {
     foldDisk(world, at, node, event);

@@ -49,6 +49,8 @@ export class PdBench {
   readonly events: PdEvent[] = [];
   readonly stores = new Map<StoreId, HandStore>();
   readonly regions = new Map<RegionId, HandRegion>();
+  /** Rules that are switched off. */
+  readonly broken: { rules: readonly string[] } = { rules: [] };
   /** What PD has ordered and what nobody does while this is false. */
   obeys = true;
   /** A new replica takes until the next beat to have the data. */
@@ -86,7 +88,11 @@ export class PdBench {
     this.#timers.clear();
     this.#out.now = this.now;
     const chance = newChance(this.#seed, 'pd1#1');
-    const pd = new PlacementDriver(this.#out, { settings: this.settings, chance });
+    const pd = new PlacementDriver(this.#out, {
+      settings: this.settings,
+      chance,
+      broken: this.broken,
+    });
     const rows = [...this.#rows].toSorted(([a], [b]) => (a < b ? -1 : 1));
     const disk: DiskImage = { meta: rows };
     pd.boot(disk);
@@ -98,7 +104,11 @@ export class PdBench {
   /** PD's whole state, given to a new one that goes on from there. */
   moveOver(): void {
     const saved = this.#pd.save();
-    this.#pd = new PlacementDriver(this.#out, { settings: this.settings }, saved);
+    this.#pd = new PlacementDriver(
+      this.#out,
+      { settings: this.settings, broken: this.broken },
+      saved,
+    );
   }
 
   call(call: PdCall): PdAnswer | undefined {

@@ -7,6 +7,8 @@
  */
 const ADDED = {
   2: [
+    'pd/liveness-by-heartbeat',
+    'pd/step-makes-progress',
     'client/certain-outcome',
     'client/outwait-lock-wait',
     'client/release-unanswered-locks',

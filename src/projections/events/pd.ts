@@ -84,6 +84,8 @@ function storeWords(name: string, before: StoreState | undefined, state: StoreSt
       return `PD removed ${name} from the cluster: it holds no Region`;
     case 'Disconnected':
     case 'Down':
+      if (before === 'Offline')
+        return `PD keeps ${name} after all, but its heartbeats do not arrive`;
       return `PD marked ${name} as ${state.toLowerCase()}: its heartbeats do not arrive`;
   }
 }

@@ -42,7 +42,9 @@ const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
   RemovePeer: ({ fromStore }, region) =>
     `remove the replica of Region ${region} on ${store(fromStore)}`,
   ChangePeerV2Enter: (step, region) =>
-    `move Region ${region} to a joint configuration${changeWords(step)}`,
+    isJointChange(step)
+      ? `move Region ${region} to a joint configuration to ${changeWords(step)}`
+      : `${changeWords(step)} in Region ${region}`,
   ChangePeerV2Leave: (_, region) => `let Region ${region} leave the joint configuration`,
   SplitRegion: ({ policy, keys }, region) =>
     policy === 'usekey' && keys.length > 0
@@ -50,19 +52,18 @@ const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
       : `split Region ${region} in the middle`,
 };
 
-function changeWords({
-  promote,
-  demote,
-}: {
-  readonly promote: readonly PeerAt[];
-  readonly demote: readonly PeerAt[];
-}): string {
-  const stores = (peers: readonly PeerAt[]) => listed(peers.map(({ storeId }) => store(storeId)));
-  const parts = [
-    ...(promote.length === 0 ? [] : [`${stores(promote)} will vote`]),
-    ...(demote.length === 0 ? [] : [`${stores(demote)} will not`]),
-  ];
-  return parts.length === 0 ? '' : ` where ${parts.join(', and ')}`;
+type Change = Extract<OperatorStep, { readonly promote: readonly PeerAt[] }>;
+
+/** A single change needs no joint configuration, although the step has the same name. */
+const isJointChange = ({ promote, demote }: Change): boolean => promote.length + demote.length > 1;
+
+/** `promote S4 and demote S1`; with the suffix `d`, in the past tense. */
+function changeWords({ promote, demote }: Change, suffix: '' | 'd' = ''): string {
+  const part = (verb: string, peers: readonly PeerAt[]) =>
+    peers.length === 0
+      ? []
+      : [`${verb}${suffix} ${listed(peers.map(({ storeId }) => store(storeId)))}`];
+  return [...part('promote', promote), ...part('demote', demote)].join(' and ');
 }
 
 const DONE: ByType<OperatorStep, string, [region: RegionId]> = {
@@ -73,7 +74,10 @@ const DONE: ByType<OperatorStep, string, [region: RegionId]> = {
   PromoteLearner: ({ toStore }, region) => `${store(toStore)} became a voter of Region ${region}`,
   RemovePeer: ({ fromStore }, region) =>
     `${store(fromStore)} no longer has a replica of Region ${region}`,
-  ChangePeerV2Enter: (_, region) => `Region ${region} entered a joint configuration`,
+  ChangePeerV2Enter: (step, region) =>
+    isJointChange(step)
+      ? `Region ${region} entered a joint configuration`
+      : `Region ${region} ${changeWords(step, 'd')}`,
   ChangePeerV2Leave: (_, region) => `Region ${region} left the joint configuration`,
   SplitRegion: (_, region) => `Region ${region} was split`,
 };

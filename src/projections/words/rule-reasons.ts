@@ -43,6 +43,10 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/creates-peer': 'A late message must not bring back a replica that was removed.',
   'raftstore/snapshot-acceptable': 'Two Regions on one store must never hold the same key.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
+  'pd/liveness-by-heartbeat':
+    'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',
+  'pd/step-makes-progress':
+    'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
   'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',
   'client/certain-outcome':
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo half of it.',

@@ -46,6 +46,14 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A store takes a snapshot only if it includes its own peer, brings something new, and overlaps no other Region.',
     found: (_, holds) => (holds ? 'it does' : 'it does not'),
   },
+  'pd/liveness-by-heartbeat': {
+    rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
+    found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),
+  },
+  'pd/step-makes-progress': {
+    rule: 'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
+    found: (_, holds) => (holds ? 'the step makes progress' : 'the step is stuck'),
+  },
   'pd/heartbeat-fresh': {
     rule: 'PD accepts a heartbeat only if it knows nothing newer: neither a later term or epoch of the Region, nor a newer Region over the same keys.',
     found: (f, holds) => {

@@ -1,11 +1,18 @@
-// Why PD sends clients where it does: the newest heartbeat that it accepted, and the newest that it ignored.
+// Why PD sends clients where it does: the newest heartbeat that it accepted, and the newest that it ignored. And why
+// the Region's last operator did not succeed.
 
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { clock, nodeName } from './format.ts';
+import { planWords, rejectionWords } from './operator-words.ts';
 import { newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
 
 export function whyRoute(asked: Asked, region: RegionId): Reason[] {
-  return [routeOf(asked, region), ...inVain(asked, region), ...passedOver(asked, region)];
+  return [
+    routeOf(asked, region),
+    ...inVain(asked, region),
+    ...passedOver(asked, region),
+    ...givenUp(asked, region),
+  ];
 }
 
 function routeOf(asked: Asked, id: RegionId): Reason {
@@ -21,12 +28,15 @@ function routeOf(asked: Asked, id: RegionId): Reason {
 /** PD keeps a silent leader until another one sends a heartbeat. */
 function inVain({ world }: Asked, id: RegionId): Reason[] {
   const leader = world.pd.regions[id]?.leader.storeId;
-  const state = leader === undefined ? undefined : world.pd.stores[leader]?.state;
-  if (leader === undefined || (state !== 'Disconnected' && state !== 'Down')) return [];
+  if (leader === undefined) return [];
   const name = nodeName(storeNode(leader));
+  const state = world.pd.stores[leader]?.state;
+  // pd-ctl's word for a deleted store does not say whether it is alive.
+  const isGone = state === 'Offline' && world.nodes[storeNode(leader)]?.status !== 'up';
+  if (!isGone && state !== 'Disconnected' && state !== 'Down') return [];
   return [
     plainly(
-      `${name} is ${state.toLowerCase()}, but PD knows no other leader yet, so clients still try ${name} first.`,
+      `${name} is ${state === 'Offline' ? 'not running' : state.toLowerCase()}, but PD knows no other leader yet, so clients still try ${name} first.`,
     ),
   ];
 }
@@ -38,4 +48,14 @@ function passedOver(asked: Asked, id: RegionId): Reason[] {
   const { leader, verdict } = refused.event;
   const by = nodeName(storeNode(leader.storeId));
   return [reason(`PD ignored a heartbeat from ${by} at ${clock(refused.at)}`, refused, verdict)];
+}
+
+/** The Region's last operator, if it ended before it was done. */
+function givenUp(asked: Asked, id: RegionId): Reason[] {
+  const last = asked.world.pd.ended.findLast(({ plan }) => plan.regionId === id);
+  const ended = newest(asked, 'pd/operator-ended').find(({ event }) => event.regionId === id);
+  if (last === undefined || last.why === null) return [];
+  const rejected = rejectionWords(last);
+  const sentence = `PD gave up its plan to ${planWords(id, last.plan.steps)}, because ${last.why}${rejected === null ? '' : `. ${rejected}`}`;
+  return [ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended)];
 }

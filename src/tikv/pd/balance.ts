@@ -47,7 +47,7 @@ function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Prop
   });
 }
 
-/** Stores that could take the leadership over, the one that leads least first. */
+/** Stores that could take over the leadership, the one that leads least first. One that has just failed to is a last resort. */
 export function leaderTargets(
   view: ClusterView,
   known: KnownRegion,
@@ -56,7 +56,7 @@ export function leaderTargets(
 ): StoreId[] {
   const { region, pending, down } = known;
   const unwell = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
-  return region.peers
+  const able = region.peers
     .filter(({ id, role, storeId }) => {
       const store = view.stores.get(storeId);
       return (
@@ -68,7 +68,10 @@ export function leaderTargets(
         view.mayReplace(known, from, store)
       );
     })
-    .map(({ storeId }) => storeId)
+    .map(({ storeId }) => storeId);
+  const least = Math.min(...able.map((store) => view.distrust(known, store)));
+  return able
+    .filter((store) => view.distrust(known, store) === least)
     .toSorted((a, b) => score(a) - score(b) || a - b);
 }
 
@@ -137,7 +140,12 @@ export function targetOf(
     .all()
     .filter((store) => peerOn(known.region, store.id) === undefined && takesPeers(view, store))
     .filter((store) => view.mayReplace(known, source.id, store))
-    .toSorted((a, b) => score(a.id) - score(b.id) || a.id - b.id);
+    .toSorted(
+      (a, b) =>
+        view.distrust(known, a.id) - view.distrust(known, b.id) ||
+        score(a.id) - score(b.id) ||
+        a.id - b.id,
+    );
   return target ?? null;
 }
 

@@ -203,7 +203,7 @@ describe('balance', () => {
     const pd = leading(3, [2, 3, 7]);
     pd.obeys = false;
     pd.settings['schedule.leader-schedule-limit'] = 20;
-    pd.pass(10_000);
+    pd.pass(6000);
     expect(transfers(pd).toSorted()).toEqual(['3 to 1', '3 to 1', '3 to 2']);
   });
 

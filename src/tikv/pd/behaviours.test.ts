@@ -195,6 +195,7 @@ describe('operators', () => {
 
   test('store:Z5 a step that copies data has ten times as long, and an operator as long as its steps together', () => {
     const pd = bench(4);
+    pd.broken.rules = ['pd/step-makes-progress'];
     pd.obeys = false;
     const lasts = (command: Parameters<PdBench['ask']>[0]): number => {
       const [from, ended] = [pd.now, pd.ended.length];

@@ -1,18 +1,27 @@
 // Is a Region as it should be? Looked at one after the other: a joint configuration that nobody leaves, placement rules that
 // begin or end inside it, and its replicas. (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
+import type { StoreId } from '../ids.ts';
 import { isJoint } from './operator.ts';
 import type { OperatorStep, PeerAt } from './operator-types.ts';
 import { boundsInside, type KeyRange } from './placement-rules.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
 import { checkRules } from './rule-checker.ts';
+import { livenessByHeartbeat } from './rules.ts';
+import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 /** What the Region needs most; null: nothing, or nothing that can be done now. */
 export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | null {
   if (known.leader === null || view.operators.has(known.region.id)) return null;
+  if (view.isOutOfReach(known)) return null;
   if (isJoint(known.region)) return leaveJoint(view, known);
+  const repair = repairOf(view, known);
+  return repair?.desc === view.pausedOn(known) ? null : repair;
+}
+
+function repairOf(view: ClusterView, known: KnownRegion): Proposal | null {
   const { pinned = [], rules } = view.placement;
   const split =
     splitAt(known, 'labeler-split-region', pinned) ?? splitAt(known, 'rule-split-region', rules);
@@ -47,7 +56,7 @@ function splitAt(
  * a voter that answers; null: there is none now.
  */
 function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
-  const { region, leader, pending, down } = known;
+  const { region, leader } = known;
   const at = (role: string): PeerAt[] =>
     region.peers
       .filter((peer) => peer.role === role)
@@ -56,13 +65,9 @@ function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
   const leave: OperatorStep = { type: 'ChangePeerV2Leave', promote, demote };
   const steps: OperatorStep[] = [leave];
   if (leader?.role === 'DemotingVoter') {
-    const silent = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
-    const [target] = region.peers
-      .filter(({ role }) => role === 'Voter' || role === 'IncomingVoter')
-      .filter(({ id, storeId }) => view.stores.get(storeId)?.state === 'Up' && !silent.has(id))
-      .toSorted((a, b) => Number(view.isEvicted(a.storeId)) - Number(view.isEvicted(b.storeId)));
-    if (target === undefined) return null;
-    const [fromStore, toStore] = [leader.storeId, target.storeId];
+    const toStore = successorOf(view, known);
+    if (toStore === null) return null;
+    const fromStore = leader.storeId;
     steps.unshift({ type: 'TransferLeader', fromStore, toStore });
   }
   return {
@@ -73,4 +78,23 @@ function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
     reason: { type: 'joint' },
     steps,
   };
+}
+
+/** A store that is being emptied may lead for the moment: nothing else can be repaired before the Region leaves. */
+function successorOf(view: ClusterView, known: KnownRegion): StoreId | null {
+  const { region, pending, down } = known;
+  const unwell = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
+  const isLeaving = (store: StoreId) => !isUp(view.stores.get(store));
+  const [best] = region.peers
+    .filter(({ id, role }) => (role === 'Voter' || role === 'IncomingVoter') && !unwell.has(id))
+    .map(({ storeId }) => storeId)
+    .filter((store) => !view.isSilent(store))
+    .filter((store) => !isLeaving(store) || livenessByHeartbeat(view.broken))
+    .toSorted(
+      (a, b) =>
+        view.distrust(known, a) - view.distrust(known, b) ||
+        Number(isLeaving(a)) - Number(isLeaving(b)) ||
+        Number(view.isEvicted(a)) - Number(view.isEvicted(b)),
+    );
+  return best ?? null;
 }

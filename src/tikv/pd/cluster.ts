@@ -15,8 +15,17 @@ import type { RegionHeartbeat, StoreLabel, StoreStats } from './message.ts';
 import type { PdSink } from './operator-controller.ts';
 import { PdConfig, type StoredPlacement } from './pd-config.ts';
 import { RegionTree, type KnownRegion } from './regions.ts';
+import { livenessByHeartbeat } from './rules.ts';
 import type { StoredScheduler } from './schedulers.ts';
-import { infoOf, isMember, rowOf, storeFromRow, StoreList, type KnownStore } from './stores.ts';
+import {
+  infoOf,
+  isMember,
+  rowOf,
+  stateName,
+  storeFromRow,
+  StoreList,
+  type KnownStore,
+} from './stores.ts';
 
 const STORES_TIMER = 'stores';
 
@@ -47,7 +56,7 @@ export class RaftCluster {
 
   constructor(parts: ClusterParts, saved?: SavedCluster) {
     this.#parts = parts;
-    const { sink, settings, chance, newPeerId } = parts;
+    const { sink, settings, chance, broken, newPeerId } = parts;
     this.stores = this.#storeList(saved?.stores ?? []);
     this.regions = new RegionTree(saved?.regions ?? []);
     const maxReplicas = settings['replication.max-replicas'];
@@ -57,7 +66,7 @@ export class RaftCluster {
     const regions = () => this.regions;
     const places = { stores, regions, config: () => this.#config };
     this.coordinator = new Coordinator(
-      { sink, settings, chance, newPeerId, ...places },
+      { sink, settings, chance, broken, newPeerId, ...places },
       saved?.coordinator,
     );
   }
@@ -109,7 +118,7 @@ export class RaftCluster {
   /** Why the store cannot be taken in; null where it is. */
   putStore(id: StoreId, labels: readonly StoreLabel[]): string | null {
     const known = this.stores.get(id);
-    if (known?.state === 'Tombstone') return tombstone(id);
+    if (known?.membership === 'Removed') return tombstone(id);
     this.#hear(id, null);
     const store = this.stores.get(id);
     if (store === undefined) return null;
@@ -131,7 +140,7 @@ export class RaftCluster {
   onStoreHeartbeat(id: StoreId, stats: StoreStats): string | null {
     const known = this.stores.get(id);
     if (known === undefined) return `store ${id} is not registered`;
-    if (known.state === 'Tombstone') return tombstone(id);
+    if (known.membership === 'Removed') return tombstone(id);
     this.#hear(id, stats);
     if (!equalPlain(known.stats, stats))
       this.#parts.sink.emit({ type: 'pd/store-measured', store: id, stats });
@@ -158,8 +167,8 @@ export class RaftCluster {
   /** Stores that went and hold nothing any more are buried. (PD: checkStores, BuryStore) */
   #bury(): void {
     for (const store of this.stores.all())
-      if (store.state === 'Offline' && this.regions.on(store.id).length === 0)
-        this.#putStore({ ...store, state: 'Tombstone' });
+      if (store.membership === 'Removing' && this.regions.on(store.id).length === 0)
+        this.#putStore({ ...store, membership: 'Removed' });
   }
 
   // ---- Regions ---------------------------------------------------------------------------------------------
@@ -290,7 +299,7 @@ export class RaftCluster {
   #deleteStore(id: StoreId): string | null {
     const store = this.stores.get(id);
     if (store === undefined) return this.#unknownStore(id);
-    if (!isMember(store)) return `S${id} is already ${store.state}.`;
+    if (!isMember(store)) return `S${id} is already ${stateName(store)}.`;
     const others = this.stores.all().filter((each) => each.id !== id && isMember(each));
     const left = others.length;
     const { maxReplicas } = this.#config.placement;
@@ -302,7 +311,7 @@ export class RaftCluster {
     const { schedulers } = this.coordinator;
     if (others.every((each) => schedulers.isFor('evict-leader-scheduler', each.id)))
       return `S${id} cannot be removed: evict-leader-scheduler runs for every other store, so none could lead. Stop it first: scheduler remove evict-leader-scheduler`;
-    this.#putStore({ ...store, state: 'Offline' });
+    this.#putStore({ ...store, membership: 'Removing' });
     this.#bury();
     this.coordinator.hurry();
     return null;
@@ -311,9 +320,10 @@ export class RaftCluster {
   #keepStore(id: StoreId): string | null {
     const store = this.stores.get(id);
     if (store === undefined) return this.#unknownStore(id);
-    if (store.state !== 'Offline')
-      return `S${id} is ${store.state}: only a store that is being emptied can be kept.`;
-    this.#putStore({ ...store, state: 'Up' });
+    if (store.membership !== 'Removing')
+      return `S${id} is ${stateName(store)}: only a store that is being emptied can be kept.`;
+    const liveness = livenessByHeartbeat(this.#parts.broken.rules) ? store.liveness : 'Connected';
+    this.#putStore({ ...store, membership: 'Serving', liveness });
     this.#watchStores();
     return null;
   }

@@ -33,6 +33,8 @@ export interface CoordinatorParts {
   readonly sink: PdSink;
   readonly settings: Settings;
   readonly chance: Chance;
+  /** Rules that are switched off now. */
+  readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => StoreList;
   readonly regions: () => RegionTree;
   readonly config: () => PdConfig;
@@ -53,9 +55,12 @@ export class Coordinator {
 
   constructor(parts: CoordinatorParts, saved?: SavedCoordinator) {
     this.#parts = parts;
-    const { sink, regions, stores, config } = parts;
+    const { sink, settings, broken, regions, stores, config } = parts;
     const limits = () => config().limits;
-    this.operators = new OperatorController({ sink, regions, stores, limits }, saved?.operators);
+    this.operators = new OperatorController(
+      { sink, settings, broken, regions, stores, limits },
+      saved?.operators,
+    );
     this.#scatterer = new Scatterer(saved?.scatterer);
     this.#schedulers = new Schedulers(saved?.schedulers);
     this.#patrolFrom = saved?.patrolFrom ?? '';
@@ -113,6 +118,8 @@ export class Coordinator {
       stores: this.#parts.stores(),
       regions: this.#parts.regions(),
       operators: this.operators.operators,
+      setbacks: this.operators.setbacks,
+      broken: this.#parts.broken.rules,
       placement,
       limits,
       isEvicted: runsFor('evict-leader-scheduler'),
@@ -136,7 +143,7 @@ export class Coordinator {
       if (this.#prepared()) this.#patrol();
       sink.timer(PATROL_TIMER, sink.now + this.#patrolInterval());
     } else if (name === PUSH_TIMER) {
-      this.operators.push();
+      this.operators.push(PUSH_INTERVAL);
       sink.timer(PUSH_TIMER, sink.now + PUSH_INTERVAL);
     } else if (name === SCHEDULE_TIMER) this.#schedule();
     else return false;

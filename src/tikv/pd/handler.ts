@@ -13,6 +13,7 @@ import type { RuleRole } from './placement-rules.ts';
 import { movedPeers, presentPeers, propose, type Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
 import type { Scatterer } from './scatter.ts';
+import { isUp, stateName } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 export type OperatorCommand = Extract<
@@ -74,9 +75,9 @@ function noPeer({ region }: KnownRegion, store: StoreId): string {
 function storeProblem(view: ClusterView, store: StoreId): string | null {
   const known = view.stores.get(store);
   if (known === undefined) return `PD knows no store ${named(store)}.`;
-  return known.state === 'Up'
+  return isUp(known)
     ? null
-    : `${named(store)} is ${known.state}, so it takes no more replicas.`;
+    : `${named(store)} is ${stateName(known)}, so it takes no more replicas.`;
 }
 
 function transferFor(view: ClusterView, known: KnownRegion, store: StoreId): Proposal | string {

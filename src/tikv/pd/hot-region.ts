@@ -6,6 +6,7 @@ import type { StoreId } from '../ids.ts';
 import { leaderTargets, targetOf } from './balance.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
+import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 type FlowKind = 'write' | 'read';
@@ -73,7 +74,7 @@ function movePeer(view: ClusterView): Proposal | null {
 }
 
 function busiest(view: ClusterView, load: (store: StoreId) => number): StoreId | null {
-  const up = view.stores.all().filter(({ state }) => state === 'Up');
+  const up = view.stores.all().filter(isUp);
   const [first] = up.toSorted((a, b) => load(b.id) - load(a.id) || a.id - b.id);
   return first === undefined || load(first.id) === 0 ? null : first.id;
 }

@@ -28,6 +28,8 @@ export interface BuildPlace {
   readonly mayLead: (store: StoreId) => boolean;
   /** It is not being emptied. */
   readonly stays: (store: StoreId) => boolean;
+  /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
+  readonly distrust: (store: StoreId) => number;
   readonly leaderScore: (store: StoreId) => number;
 }
 
@@ -103,6 +105,7 @@ function chooseLeader(known: KnownRegion, wish: Wish, place: BuildPlace): StoreI
       (a, b) =>
         Number(!place.stays(a)) - Number(!place.stays(b)) ||
         Number(a !== present) - Number(b !== present) ||
+        place.distrust(a) - place.distrust(b) ||
         Number(silent.has(a)) - Number(silent.has(b)) ||
         Number(!isVoter(a)) - Number(!isVoter(b)) ||
         place.leaderScore(a) - place.leaderScore(b) ||

@@ -1,18 +1,30 @@
 // Operators under way, at most one a Region: started, pushed on with every heartbeat and from time to time between them,
-// and ended by success, by a heartbeat that does not fit, by something more urgent, or by the clock.
+// and ended by success, by a heartbeat that does not fit, by a step that is stuck, by something more urgent, or by the clock.
 // (PD: pkg/schedule/operator/operator_controller.go)
 
+import type { Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdEvent } from './event.ts';
 import type { PdOrder, PdResponse } from './message.ts';
-import { confVerChanged, orderOf, stepFinished, stepProblem, timeoutOf } from './operator.ts';
-import type { Operator, OperatorPlan } from './operator-types.ts';
+import {
+  confVerChanged,
+  deadEnd,
+  missesItsKeys,
+  orderOf,
+  stepFinished,
+  stepProblem,
+  timeoutOf,
+} from './operator.ts';
+import type { Operator, OperatorPlan, OperatorStep } from './operator-types.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
+import { stepMakesProgress } from './rules.ts';
+import { nextSetback, type Setback, type Setbacks } from './setbacks.ts';
 import type { LimitType, StoreLimits } from './store-limit.ts';
-import type { StoreList } from './stores.ts';
+import { isUp, type StoreList } from './stores.ts';
+import { isCopying, patienceOf, stuckReason, targetOfStep } from './stuck-step.ts';
 
 export type PdSink = Sink<PdResponse | PdOrder, PdEvent>;
 
@@ -26,6 +38,9 @@ const PRIORITIES = ['low', 'medium', 'high', 'urgent'] as const;
 
 export interface ControllerParts {
   readonly sink: PdSink;
+  readonly settings: Settings;
+  /** Rules that are switched off now. */
+  readonly broken: { readonly rules: readonly string[] };
   readonly regions: () => RegionTree;
   readonly stores: () => StoreList;
   readonly limits: () => StoreLimits;
@@ -35,22 +50,43 @@ export type SavedOperators = ReturnType<OperatorController['save']>;
 
 type Ending = Extract<PdEvent, { type: 'pd/operator-ended' }>['status'];
 
+/** How long a step has shown no progress. It adds up PD's own looks, so a jump of the clock or a pause of PD does not count. */
+export interface Wait {
+  readonly length: Micros;
+  /** Its length when the Region's last heartbeat came. */
+  readonly heardAt: Micros;
+}
+
+const NO_WAIT: Wait = { length: 0, heardAt: 0 };
+
 export class OperatorController {
   readonly #parts: ControllerParts;
   readonly #operators: Map<RegionId, Operator>;
   /** When each was last said to the leader. */
   readonly #sent: Map<RegionId, Micros>;
+  readonly #waits: Map<RegionId, Wait>;
+  readonly #setbacks: Map<RegionId, Setback>;
   #next: number;
 
   constructor(parts: ControllerParts, saved?: SavedOperators) {
     this.#parts = parts;
     this.#operators = new Map(saved?.operators.map((each) => [each.regionId, each]));
     this.#sent = new Map(saved?.sent);
+    this.#waits = new Map(saved?.waits);
+    this.#setbacks = new Map(saved?.setbacks);
     this.#next = saved?.next ?? 1;
   }
 
   get operators(): ReadonlyMap<RegionId, Operator> {
     return this.#operators;
+  }
+
+  get setbacks(): Setbacks {
+    return this.#setbacks;
+  }
+
+  get #wantsProgress(): boolean {
+    return stepMakesProgress(this.#parts.broken.rules);
   }
 
   /** Starts it, or says why it cannot be. */
@@ -110,15 +146,16 @@ export class OperatorController {
   dispatch(known: KnownRegion, from: 'heartbeat' | 'push' | 'create'): void {
     const operator = this.#advance(known);
     if (operator === null) return;
-    const { sink, stores } = this.#parts;
+    const { sink } = this.#parts;
     const step = operator.steps[operator.step];
     if (step === undefined) return this.#end(operator, 'SUCCESS', null);
     const patience = timeoutOf(operator);
     if (sink.now - operator.startedAt > patience)
       return this.#end(operator, 'TIMEOUT', `it took longer than ${patience / 1_000_000} s`);
     if (from === 'heartbeat') {
-      const isUp = (id: StoreId) => stores().get(id)?.state === 'Up';
-      const problem = stepProblem(step, known, isUp) ?? staleness(operator, known);
+      const { length } = this.#waits.get(operator.regionId) ?? NO_WAIT;
+      this.#waits.set(operator.regionId, { length, heardAt: length });
+      const problem = this.#problemOf(operator, step, known);
       if (problem !== null) return this.#end(operator, 'CANCELED', problem);
     }
     const { region, leader } = known;
@@ -135,14 +172,25 @@ export class OperatorController {
     });
   }
 
+  #problemOf(operator: Operator, step: OperatorStep, known: KnownRegion): string | null {
+    const { stores, regions } = this.#parts;
+    return (
+      stepProblem(step, known, (id) => isUp(stores().get(id))) ??
+      staleness(operator, known) ??
+      (this.#wantsProgress ? deadEnd(step, known, regions()) : null)
+    );
+  }
+
   #advance(known: KnownRegion): Operator | null {
     let operator = this.#operators.get(known.region.id);
     if (operator === undefined) return null;
-    const { sink } = this.#parts;
+    const { sink, regions } = this.#parts;
     for (;;) {
       const step = operator.steps[operator.step];
       if (step === undefined || !stepFinished(step, operator, known)) break;
+      if (this.#wantsProgress && missesItsKeys(step, regions(), known.region)) break;
       const { id, regionId } = operator;
+      this.#waits.delete(regionId);
       sink.emit({
         type: 'pd/operator-step-finished',
         operator: id,
@@ -155,21 +203,49 @@ export class OperatorController {
     return operator;
   }
 
-  /** Between heartbeats: what nobody has answered is said again, and what takes too long ends. */
-  push(): void {
+  /** Between heartbeats, `passed` after the last call: repeats unanswered orders, and ends what takes too long. */
+  push(passed: Micros): void {
     const { sink, regions } = this.#parts;
+    for (const [id, { forgottenAt }] of this.#setbacks)
+      if (forgottenAt <= sink.now || !this.#wantsProgress) this.#setbacks.delete(id);
     for (const operator of [...this.#operators.values()]) {
       const known = regions().byId(operator.regionId);
       if (known === null) this.#end(operator, 'CANCELED', 'the Region is gone');
+      else if (this.#wantsProgress && this.#givesUp(operator, known, passed)) continue;
       else if (sink.now - (this.#sent.get(operator.regionId) ?? 0) >= PUSH_AFTER)
         this.dispatch(known, 'push');
     }
+  }
+
+  /** Adds to the wait for the step under way, and cancels the operator once PD's patience has run out. */
+  #givesUp(operator: Operator, known: KnownRegion, passed: Micros): boolean {
+    const { regionId, desc } = operator;
+    const { settings, sink } = this.#parts;
+    const place = { now: sink.now, settings, stores: this.#parts.stores() };
+    const step = operator.steps[operator.step];
+    if (step === undefined || isCopying(step, known, place)) {
+      this.#waits.delete(regionId);
+      return false;
+    }
+    const { length: before, heardAt } = this.#waits.get(regionId) ?? NO_WAIT;
+    const length = before + passed;
+    this.#waits.set(regionId, { length, heardAt });
+    const patience = patienceOf(settings);
+    if (length <= patience) return false;
+    const isReported = 2 * heardAt >= length;
+    const why = stuckReason(step, known, { stores: place.stores, isReported });
+    const stuck = { desc, store: isReported ? targetOfStep(step) : null };
+    const setback = nextSetback(this.#setbacks.get(regionId), stuck, { now: sink.now, patience });
+    this.#setbacks.set(regionId, setback);
+    this.#end(operator, 'CANCELED', `it made no progress for ${patience / 1_000_000} s: ${why}`);
+    return true;
   }
 
   #end(operator: Operator, status: Ending, why: string | null): void {
     const { id, regionId, desc } = operator;
     this.#operators.delete(regionId);
     this.#sent.delete(regionId);
+    this.#waits.delete(regionId);
     const { sink } = this.#parts;
     sink.emit({ type: 'pd/operator-ended', operator: id, regionId, desc, status, why });
   }
@@ -179,6 +255,8 @@ export class OperatorController {
       operators: [...this.#operators.values()],
       next: this.#next,
       sent: [...this.#sent],
+      waits: [...this.#waits],
+      setbacks: [...this.#setbacks],
     };
   }
 }

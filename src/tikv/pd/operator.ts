@@ -2,10 +2,10 @@
 // (PD: pkg/schedule/operator/step.go, operator.go)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
-import { peerOn, type Peer, type Region } from '../raftstore/region.ts';
+import { peerOn, regionHolds, type Peer, type Region } from '../raftstore/region.ts';
 import type { OrderedChange, RegionOrder } from './message.ts';
 import type { Operator, OperatorStep, PeerAt } from './operator-types.ts';
-import type { KnownRegion } from './regions.ts';
+import type { KnownRegion, RegionTree } from './regions.ts';
 
 /** How long a step may take: one that copies data, and any other. (PD: 10 min, 60 s) */
 const SLOW_STEP = 200_000_000;
@@ -130,6 +130,35 @@ export function stepProblem(
     case 'SplitRegion':
       return null;
   }
+}
+
+/**
+ * A new version proves a split only if the Region was cut at one of the step's keys: another split may have come first.
+ */
+export const missesItsKeys = (step: OperatorStep, regions: RegionTree, region: Region): boolean =>
+  step.type === 'SplitRegion' &&
+  step.keys.length > 0 &&
+  !step.keys.some((key) => key === region.endKey || regions.byKey(key)?.region.startKey === key);
+
+/** Why the leader will reject the step's order however often it comes; null if it may not. */
+export function deadEnd(
+  step: OperatorStep,
+  { region, leader }: KnownRegion,
+  regions: RegionTree,
+): string | null {
+  if (step.type === 'SplitRegion') {
+    const holders = step.keys.map((key) => regions.byKey(key)?.region.id);
+    // PD may not have heard yet of the Region that has the key now, which may begin right there.
+    if (holders.includes(undefined) || step.keys.some((key) => regionHolds(region, key)))
+      return null;
+    return holders.length === 0 ? null : `another split moved the key to Region ${holders[0]}`;
+  }
+  if (step.type !== 'ChangePeerV2Enter' || step.promote.length + step.demote.length > 1)
+    return null;
+  // One change is made without a joint configuration, in which a leader could still hand over.
+  return leader !== null && step.demote[0]?.peerId === leader.id
+    ? `S${leader.storeId} is the leader and cannot be demoted`
+    : null;
 }
 
 /** What the leader is asked for; null: nothing, the new peer is there and takes its data. */

@@ -5,22 +5,13 @@ import type { StoreId } from '../ids.ts';
 import { distinctScore, sharesPlace } from './location.ts';
 import { meetsLabels, type PlacementRule } from './placement-rules.ts';
 import type { KnownRegion } from './regions.ts';
-import { isMember, type KnownStore } from './stores.ts';
+import { hasSpace, isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
-
-/** A store that is this full gets nothing more. (PD: low-space-ratio 0.8) */
-const LOW_SPACE_PERCENT = 80;
-
-function hasSpace({ stats }: KnownStore): boolean {
-  const { capacityBytes = 0, availableBytes = 0 } = stats ?? {};
-  const used = capacityBytes - availableBytes;
-  return capacityBytes <= 0 || used * 100 < capacityBytes * LOW_SPACE_PERCENT;
-}
 
 /** May it be given one more replica now? */
 export function takesPeers(view: ClusterView, store: KnownStore): boolean {
   return (
-    store.state === 'Up' &&
+    isUp(store) &&
     store.stats !== null &&
     hasSpace(store) &&
     view.limits.has(store.id, 'add-peer', false, view.now) &&
@@ -39,12 +30,12 @@ export const givesPeers = (view: ClusterView, store: KnownStore): boolean =>
   view.limits.has(store.id, 'remove-peer', false, view.now) && !copiesMuch(view, store);
 
 /** May a balancer take the leadership of a Region from it? A store that is being emptied still gives. */
-export const givesLeaders = (view: ClusterView, { id, state }: KnownStore): boolean =>
-  (state === 'Up' || state === 'Offline') && !view.isGranted(id);
+export const givesLeaders = (view: ClusterView, store: KnownStore): boolean =>
+  store.membership !== 'Removed' && !view.isSilent(store.id) && !view.isGranted(store.id);
 
 /** May it lead one more Region? */
 export const takesLeaders = (view: ClusterView, id: StoreId): boolean =>
-  view.stores.get(id)?.state === 'Up' && !view.isEvicted(id);
+  isUp(view.stores.get(id)) && !view.isEvicted(id);
 
 /** Whether the rules of the Region let this store lead it. (allowLeader) */
 export function rulesLetLead(view: ClusterView, known: KnownRegion, id: StoreId): boolean {
@@ -76,7 +67,8 @@ export function storeToAdd(
     .filter(
       (store) =>
         !held.has(store.id) &&
-        (store.state === 'Up' || store.state === 'Disconnected') &&
+        isMember(store) &&
+        store.liveness !== 'Down' &&
         hasSpace(store) &&
         meetsLabels(store.labels, rule.constraints) &&
         !sharesPlace(locationLabels, isolationLevel, others, store),
@@ -86,7 +78,12 @@ export function storeToAdd(
   const [best] = fitting
     .filter(({ store, far }) => far === farthest && takesPeers(view, store))
     .map(({ store }) => store)
-    .toSorted((a, b) => view.regionScore(a.id) - view.regionScore(b.id) || a.id - b.id);
+    .toSorted(
+      (a, b) =>
+        view.distrust(known, a.id) - view.distrust(known, b.id) ||
+        view.regionScore(a.id) - view.regionScore(b.id) ||
+        a.id - b.id,
+    );
   return best ?? null;
 }
 

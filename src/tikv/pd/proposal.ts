@@ -35,6 +35,7 @@ export function propose(
       const store = view.stores.get(id);
       return store !== undefined && isMember(store);
     },
+    distrust: (store) => view.distrust(known, store),
     leaderScore: (store) => view.leaderScore(store),
   });
   if (!built.ok) return built.reason;

@@ -49,11 +49,7 @@ class RuleChecker {
   #storeOf = ({ storeId }: Peer): KnownStore | undefined => this.#view.stores.get(storeId);
   #isDown = ({ id }: Peer): boolean => this.#known.down.some(({ peer }) => peer.id === id);
   #isPending = ({ id }: Peer): boolean => this.#known.pending.some((peer) => peer.id === id);
-  /** Its store has been silent for a while. */
-  #isSilent(peer: Peer): boolean {
-    const state = this.#storeOf(peer)?.state;
-    return state === undefined || state === 'Disconnected' || state === 'Down';
-  }
+  #isSilent = ({ storeId }: Peer): boolean => this.#view.isSilent(storeId);
 
   // ---- replicas that no rule wants ---------------------------------------------------------------------------
 

@@ -1,6 +1,7 @@
-// The decision of PD on which its routes rest, by name: facts in, verdict out.
-// (PD: pkg/core/region.go PreCheckPutRegion, check)
+// The decisions of PD on which its routes and repairs rest, by name.
+// (PD: pkg/core/region.go PreCheckPutRegion, check; pkg/core/store.go IsDisconnected)
 
+import { inForce } from '../editions.ts';
 import type { Region } from '../raftstore/region.ts';
 
 export interface Verdict {
@@ -66,3 +67,14 @@ const knownFacts = ({ region, term }: Told): Verdict['facts'] => ({
   knownVersion: region.epoch.version,
   knownConfVer: region.epoch.confVer,
 });
+
+/**
+ * Whether PD tells by its heartbeats if a deleted store is alive, as it does for any other. Without this rule a deleted
+ * store is just Offline: never silent enough to count as dead, and never up enough to help.
+ */
+export const livenessByHeartbeat = (broken: readonly string[]): boolean =>
+  inForce('pd/liveness-by-heartbeat', broken);
+
+/** Whether PD gives up an operator whose step cannot succeed. Without this rule it repeats the order until the timeout. */
+export const stepMakesProgress = (broken: readonly string[]): boolean =>
+  inForce('pd/step-makes-progress', broken);

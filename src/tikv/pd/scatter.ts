@@ -6,6 +6,7 @@ import type { TargetPeer } from './operator-builder.ts';
 import { rulesLetLead, takesLeaders } from './placement.ts';
 import { presentPeers, propose, type Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
+import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 /** Counts that nobody has added to for so long are forgotten. (PD: 3 min) */
@@ -85,7 +86,7 @@ export class Scatterer {
     const [least, most] = [Math.min(...counts), Math.max(...counts)];
     const [best] = view.stores
       .all()
-      .filter(({ id, state }) => state === 'Up' && !taken.has(id))
+      .filter((store) => isUp(store) && !taken.has(store.id))
       .filter(({ id }) => least === most || this.#peersOn(id) < most)
       .filter((store) => store.id === from || view.mayReplace(known, from, store))
       .toSorted((a, b) => this.#peersOn(a.id) - this.#peersOn(b.id) || a.id - b.id);

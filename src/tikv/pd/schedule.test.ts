@@ -283,8 +283,8 @@ describe('operators', () => {
     pd.ask({ type: 'transfer-leader', region: 1, store: 2 });
     pd.pass(5000);
     expect(pd.orders.length).toBeGreaterThan(5);
-    pd.pass(17_000);
-    expect(pd.ended).toEqual(['admin-transfer-leader: TIMEOUT']);
+    pd.pass(2000);
+    expect(pd.ended).toEqual(['admin-transfer-leader: CANCELED']);
   });
 
   test('store:Z4 end where somebody else changes the members', () => {
@@ -344,8 +344,7 @@ describe('operators', () => {
       policy: 'usekey',
       keys: [encodeRawKey('m')],
     });
-    cut(1);
-    pd.beat();
+    pd.split(1, encodeRawKey('m'));
     expect(pd.ended).toEqual(['admin-split-region: SUCCESS']);
   });
 

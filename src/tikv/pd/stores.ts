@@ -1,5 +1,5 @@
-// What PD knows of stores: where they stand, what they say of their load, and whether they are up, disconnected after a
-// while of silence, down after a long one, or on their way out. (PD: pkg/core/store.go)
+// What PD knows of stores: their labels, their load, and two facts that do not depend on each other. Membership is what
+// people have decided about a store; liveness is what its heartbeats show. (PD: pkg/core/store.go)
 
 import { newList } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -8,11 +8,16 @@ import type { Micros, StoreId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
 import type { StoreInfo, StoreLabel, StoreState, StoreStats } from './message.ts';
 
+/** Removing: it was deleted and is being emptied. Removed: it is empty and never comes back. (metapb.NodeState) */
+type Membership = 'Serving' | 'Removing' | 'Removed';
+type Liveness = 'Connected' | 'Disconnected' | 'Down';
+
 export interface KnownStore {
   readonly id: StoreId;
-  /** On PD's own clock; after a start of PD, that start. */
+  readonly membership: Membership;
+  readonly liveness: Liveness;
+  /** On PD's own clock. After PD starts, the time of that start. */
   readonly heardAt: Micros;
-  readonly state: StoreState;
   /** Null: it has not spoken since PD began. */
   readonly stats: StoreStats | null;
   readonly labels: readonly StoreLabel[];
@@ -30,21 +35,41 @@ export interface Patience {
   readonly down: Micros;
 }
 
-export const infoOf = ({ id, state, labels }: KnownStore): StoreInfo => ({
-  id,
-  node: storeNode(id),
-  state,
-  labels,
+const STORED = { Serving: 'Up', Removing: 'Offline', Removed: 'Tombstone' } as const;
+const MEMBERSHIPS = { Up: 'Serving', Offline: 'Removing', Tombstone: 'Removed' } as const;
+
+/** pd-ctl's one word for both facts. It hides the liveness of a deleted store, so show it but decide nothing by it. */
+export const stateName = ({ membership, liveness }: KnownStore): StoreState =>
+  membership === 'Serving' && liveness !== 'Connected' ? liveness : STORED[membership];
+
+export const infoOf = (store: KnownStore): StoreInfo => ({
+  id: store.id,
+  node: storeNode(store.id),
+  state: stateName(store),
+  labels: store.labels,
 });
 
-/** A store that serves, or served until it fell silent; not one that is on its way out. */
-export const isMember = ({ state }: KnownStore): boolean =>
-  state !== 'Offline' && state !== 'Tombstone';
+/** Nobody has deleted it. It may be dead. */
+export const isMember = ({ membership }: KnownStore): boolean => membership === 'Serving';
 
-export function rowOf({ id, state, labels }: KnownStore): StoredStore {
-  const kept = state === 'Offline' || state === 'Tombstone' ? state : 'Up';
-  return { id, state: kept, labels };
+/** A member whose heartbeats arrive. Only such a store is given replicas and leaders. */
+export const isUp = (store: KnownStore | undefined): boolean =>
+  store !== undefined && isMember(store) && store.liveness === 'Connected';
+
+/** A store that is this full gets nothing more. (PD: low-space-ratio 0.8) */
+const LOW_SPACE_PERCENT = 80;
+
+export function hasSpace({ stats }: KnownStore): boolean {
+  const { capacityBytes = 0, availableBytes = 0 } = stats ?? {};
+  const used = capacityBytes - availableBytes;
+  return capacityBytes <= 0 || used * 100 < capacityBytes * LOW_SPACE_PERCENT;
 }
+
+export const rowOf = ({ id, membership, labels }: KnownStore): StoredStore => ({
+  id,
+  state: STORED[membership],
+  labels,
+});
 
 /** A store as PD finds it on its disk. (Older disks hold the number alone.) */
 export function storeFromRow(row: Plain, now: Micros): KnownStore {
@@ -52,7 +77,8 @@ export function storeFromRow(row: Plain, now: Micros): KnownStore {
     typeof row === 'number'
       ? { id: row, state: 'Up', labels: [] }
       : (row as unknown as StoredStore);
-  return { id, heardAt: now, state: state === 'Up' ? 'Disconnected' : state, stats: null, labels };
+  const membership = MEMBERSHIPS[state];
+  return { id, membership, liveness: 'Disconnected', heardAt: now, stats: null, labels };
 }
 
 export class StoreList {
@@ -75,39 +101,41 @@ export class StoreList {
     else this.#stores.splice(place, 0, store);
   }
 
-  /** Notes a store, or that it was heard of; returns it where its state is another one now. */
+  /** Notes a new store, or a heartbeat. Returns the store if pd-ctl now shows another state for it. */
   heard(id: StoreId, now: Micros, stats: StoreStats | null): KnownStore | null {
     const known = this.get(id);
-    const state = known === undefined || isMember(known) ? 'Up' : known.state;
-    const labels = known?.labels ?? [];
-    const store = { id, heardAt: now, state, stats: stats ?? known?.stats ?? null, labels };
+    const store: KnownStore = {
+      id,
+      membership: known?.membership ?? 'Serving',
+      liveness: 'Connected',
+      heardAt: now,
+      stats: stats ?? known?.stats ?? null,
+      labels: known?.labels ?? [],
+    };
     this.set(store);
-    return known?.state === state ? null : store;
+    return known !== undefined && stateName(known) === stateName(store) ? null : store;
   }
 
-  /** Looks at the clock; returns the stores whose state is another one now. */
+  /** Updates the liveness of every store by the clock. Returns those for which pd-ctl now shows another state. */
   judge(now: Micros): KnownStore[] {
     const changed: KnownStore[] = [];
     const { disconnect, down } = this.#patience();
     for (const store of this.#stores) {
-      if (!isMember(store)) continue;
       const silent = now - store.heardAt;
-      const state = silent >= down ? 'Down' : silent >= disconnect ? 'Disconnected' : store.state;
-      if (state === store.state) continue;
-      const next = {
-        id: store.id,
-        heardAt: store.heardAt,
-        state,
-        stats: store.stats,
-        labels: store.labels,
-      };
+      if (silent < disconnect) continue;
+      const liveness = silent >= down ? 'Down' : 'Disconnected';
+      if (liveness === store.liveness) continue;
+      const next: KnownStore = { ...store, liveness };
       this.set(next);
-      changed.push(next);
+      if (isMember(next)) changed.push(next);
     }
     return changed;
   }
 
-  /** When the clock has to be looked at next; null: there is nothing to wait for. */
+  /**
+   * When the state of a member changes next if it stays silent; null: never. A deleted store needs no timer, because every
+   * heartbeat of another store has it judged.
+   */
   nextJudgement(now: Micros): Micros | null {
     let next: Micros | null = null;
     const { disconnect, down } = this.#patience();

@@ -9,8 +9,11 @@ import type { Operator, OperatorKind } from './operator-types.ts';
 import { isPinned, rulesOf, type Placement, type PlacementRule } from './placement-rules.ts';
 import { fitRegion, isSatisfied, mayReplace, type FitPlace, type RegionFit } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
+import { livenessByHeartbeat, stepMakesProgress } from './rules.ts';
+import type { Setbacks } from './setbacks.ts';
 import type { StoreLimits } from './store-limit.ts';
 import { isMember, type KnownStore, type StoreList } from './stores.ts';
+import { isUnheard } from './stuck-step.ts';
 
 /** An empty Region counts as so many bytes. (PD: 1 MiB of 256) */
 const SIZE_MIN = 128;
@@ -27,6 +30,9 @@ export interface ViewParts {
   readonly isEvicted: (store: StoreId) => boolean;
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
+  readonly setbacks: Setbacks;
+  /** Rules that are switched off. */
+  readonly broken: readonly string[];
 }
 
 interface OnStore {
@@ -51,7 +57,9 @@ export class ClusterView {
   /** It keeps what it leads. */
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
+  readonly broken: readonly string[];
   readonly all: readonly KnownRegion[];
+  readonly #setbacks: Setbacks;
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, OnStore>();
   #isCounted = false;
@@ -69,6 +77,8 @@ export class ClusterView {
     this.isEvicted = parts.isEvicted;
     this.isGranted = parts.isGranted;
     this.limits = parts.limits;
+    this.broken = parts.broken;
+    this.#setbacks = parts.setbacks;
     this.all = parts.regions.all();
     this.#influence = new Influence(parts.operators.values(), (id) => {
       const known = parts.regions.byId(id);
@@ -134,16 +144,46 @@ export class ClusterView {
     return flow.hotWrites >= hits || flow.hotReads >= hits;
   }
 
-  /** Operators under way that count against a kind's limit: an operator's first kind says which. */
+  /** Its heartbeats do not arrive, whether or not it is a member. (PD: IsDisconnected) */
+  isSilent(id: StoreId): boolean {
+    const store = this.stores.get(id);
+    if (store === undefined) return true;
+    return store.liveness !== 'Connected' && (isMember(store) || livenessByHeartbeat(this.broken));
+  }
+
+  /**
+   * Operators under way that count against a kind's limit: an operator's first kind says which. Those of a Region that was
+   * stuck a moment ago do not count, or a few such Regions would keep all others waiting.
+   */
   count(kind: OperatorKind): number {
     let count = 0;
-    for (const { kinds } of this.operators.values()) if (kinds[0] === kind) count += 1;
+    for (const { kinds, regionId } of this.operators.values())
+      if (kinds[0] === kind && !this.#setbacks.has(regionId)) count += 1;
     return count;
   }
 
+  /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
+  distrust({ region }: KnownRegion, store: StoreId): number {
+    return (this.#setbacks.get(region.id)?.stores.indexOf(store) ?? -1) + 1;
+  }
+
+  /** An operator would only take a slot: no leader would hear its orders. */
+  isOutOfReach(known: KnownRegion): boolean {
+    return stepMakesProgress(this.broken) && isUnheard(known, this);
+  }
+
+  /** The name of the operator that was stuck here again and again, while PD waits to try it once more; else null. */
+  pausedOn({ region }: KnownRegion): string | null {
+    const setback = this.#setbacks.get(region.id);
+    return setback !== undefined && setback.pausedUntil > this.now ? setback.desc : null;
+  }
+
   /** It has a leader and a plain configuration, and nothing is under way. */
-  isFree({ region, leader }: KnownRegion): boolean {
-    return leader !== null && !isJoint(region) && !this.operators.has(region.id);
+  isFree(known: KnownRegion): boolean {
+    const { region, leader } = known;
+    if (leader === null || isJoint(region) || this.operators.has(region.id)) return false;
+    if (!this.#setbacks.has(region.id)) return true;
+    return this.pausedOn(known) === null && !this.isOutOfReach(known);
   }
 
   /** All replicas answer, and none lacks a part of the log. (PD: filter.IsRegionHealthy) */

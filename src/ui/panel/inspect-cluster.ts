@@ -196,10 +196,11 @@ const pdOrders = ({ pd }: World): InspectedTable => ({
     .map((state) => {
       const { id, regionId: region, steps, reason } = state.plan;
       const what = `${capital(planWords(region, steps))}, because ${reasonWords(reason)}`;
-      const rejected = rejectionWords(state);
+      const ending = state.why === null ? null : `It ended because ${state.why}`;
+      const order = [what, ending, rejectionWords(state)].filter((part) => part !== null);
       return {
         key: String(id),
-        cells: [`R${region}`, rejected === null ? what : `${what}. ${rejected}`, stateWords(state)],
+        cells: [`R${region}`, order.join('. '), stateWords(state)],
         to: { type: 'region', region },
       };
     }),

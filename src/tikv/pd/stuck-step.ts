@@ -1,0 +1,66 @@
+// An operator that gets nowhere. A store never tells PD that it rejected an order, so PD sees only that a step takes too
+// long, and looks in the heartbeats for the reason. (PD waits for the operator's timeout, which is minutes.)
+
+import { microsOf, type Settings } from '../config.ts';
+import type { Micros, StoreId } from '../ids.ts';
+import { peerOn } from '../raftstore/region.ts';
+import type { OperatorStep } from './operator-types.ts';
+import type { KnownRegion } from './regions.ts';
+import { hasSpace, type StoreList } from './stores.ts';
+
+export interface StepPlace {
+  readonly now: Micros;
+  readonly settings: Settings;
+  readonly stores: StoreList;
+}
+
+/** How long a step may show no progress: enough for an election, or for PD to notice a silent store first. */
+export const patienceOf = (settings: Settings): Micros =>
+  2 * microsOf(settings['pd.max-store-disconnect']);
+
+/** No leader has reported the Region for so long that an order would reach nobody. */
+export const isUnheard = ({ flow }: KnownRegion, { now, settings }: StepPlace): boolean =>
+  now - flow.since >
+  microsOf(settings['raftstore.pd-heartbeat-tick-interval']) + patienceOf(settings);
+
+const isDownOn = ({ down }: KnownRegion, store: StoreId): boolean =>
+  down.some(({ peer }) => peer.storeId === store);
+
+/** The new replica answers, and its snapshot is arriving or waits for its turn. A slow copy is not a stuck one. */
+export function isCopying(step: OperatorStep, known: KnownRegion, place: StepPlace): boolean {
+  const { region, leader } = known;
+  if (step.type !== 'AddLearner' || peerOn(region, step.toStore) === undefined) return false;
+  if (isDownOn(known, step.toStore) || isUnheard(known, place)) return false;
+  const { stores, settings } = place;
+  const receiving = stores.get(step.toStore)?.stats?.receivingSnapCount ?? 0;
+  const sending = stores.get(leader?.storeId ?? 0)?.stats?.sendingSnapCount ?? 0;
+  return receiving > 0 || sending >= settings['server.concurrent-send-snap-limit'];
+}
+
+/** The store that the step gives a replica or the leadership to. */
+export const targetOfStep = (step: OperatorStep): StoreId | null =>
+  step.type === 'TransferLeader' || step.type === 'AddLearner' ? step.toStore : null;
+
+/** Why the step is stuck, as far as PD can tell. `isReported`: the leader has sent a heartbeat while PD waited. */
+export function stuckReason(
+  step: OperatorStep,
+  known: KnownRegion,
+  { stores, isReported }: { readonly stores: StoreList; readonly isReported: boolean },
+): string {
+  const leader = `S${known.leader?.storeId ?? 0}`;
+  if (!isReported) return 'no leader reports the Region to PD';
+  const id = targetOfStep(step);
+  const target = id === null ? undefined : stores.get(id);
+  if (target !== undefined) {
+    const name = `S${target.id}`;
+    if (!hasSpace(target)) return `${name} is short of disk space`;
+    if (isDownOn(known, target.id)) return `${name} does not answer the leader`;
+    if (known.pending.some(({ storeId }) => storeId === target.id))
+      return `${name} has not caught up with the log`;
+    if (step.type === 'TransferLeader') return `${name} has not taken over the leadership`;
+  }
+  if (step.type === 'SplitRegion') return `${leader} has not split the Region`;
+  const [silent] = known.down;
+  const hint = silent === undefined ? '' : `, and S${silent.peer.storeId} does not answer it`;
+  return `${leader} has not changed the members${hint}`;
+}
