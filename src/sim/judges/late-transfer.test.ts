@@ -21,7 +21,7 @@ test('a MsgTimeoutNow that arrives after its transfer was given up is named as t
 });
 
 test('an abandoned transfer does not excuse a lease that is broken in another way', async () => {
-  const careless = ['mutate raft/vote-stickiness on', 'campaign s2', 'wait 500ms'];
+  const careless = ['mutate raft/vote-stickiness on', 'set-timer r1 s2 10ms', 'wait 500ms'];
   const found = await violationOf([...ABANDONED, ...CUT, ...careless]);
   expect(found?.facts).toMatchObject({ holder: 's1', leader: 's2' });
   expect(found?.facts).not.toHaveProperty('lateTimeoutNow');

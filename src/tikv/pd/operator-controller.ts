@@ -24,7 +24,7 @@ import { stepMakesProgress } from './rules.ts';
 import { nextSetback, type Setback, type Setbacks } from './setbacks.ts';
 import type { LimitType, StoreLimits } from './store-limit.ts';
 import { isUp, type StoreList } from './stores.ts';
-import { isCopying, patienceOf, stuckReason, targetOfStep } from './stuck-step.ts';
+import { generatingTime, isCopying, patienceOf, stuckReason, targetOfStep } from './stuck-step.ts';
 
 export type PdSink = Sink<PdResponse | PdOrder, PdEvent>;
 
@@ -231,13 +231,18 @@ export class OperatorController {
     const length = before + passed;
     this.#waits.set(regionId, { length, heardAt });
     const patience = patienceOf(settings);
-    if (length <= patience) return false;
+    const allowed = patience + generatingTime(step, known, place);
+    if (length <= allowed) return false;
     const isReported = 2 * heardAt >= length;
     const why = stuckReason(step, known, { stores: place.stores, isReported });
     const stuck = { desc, store: isReported ? targetOfStep(step) : null };
     const setback = nextSetback(this.#setbacks.get(regionId), stuck, { now: sink.now, patience });
     this.#setbacks.set(regionId, setback);
-    this.#end(operator, 'CANCELED', `it made no progress for ${patience / 1_000_000} s: ${why}`);
+    this.#end(
+      operator,
+      'CANCELED',
+      `it made no progress for ${Math.floor((length - passed) / 1_000_000)} s: ${why}`,
+    );
     return true;
   }
 

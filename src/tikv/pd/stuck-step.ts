@@ -37,6 +37,14 @@ export function isCopying(step: OperatorStep, known: KnownRegion, place: StepPla
   return receiving > 0 || sending >= settings['server.concurrent-send-snap-limit'];
 }
 
+/** Heartbeats do not show a snapshot while the leader generates it, so PD allows twice the time that its size suggests. */
+export function generatingTime(step: OperatorStep, known: KnownRegion, place: StepPlace): Micros {
+  if (step.type !== 'AddLearner' || isDownOn(known, step.toStore) || isUnheard(known, place))
+    return 0;
+  const rate = place.settings['server.snap-io-max-bytes-per-sec'];
+  return Math.floor((2 * known.flow.size) / rate) * 1_000_000;
+}
+
 /** The store that the step gives a replica or the leadership to. */
 export const targetOfStep = (step: OperatorStep): StoreId | null =>
   step.type === 'TransferLeader' || step.type === 'AddLearner' ? step.toStore : null;
