@@ -17,9 +17,8 @@ const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 /** Stops here, in plain words, on a Node that is too old for the tools. */
 export function ensureNode() {
   const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const enough =
-    major > 22 || (major === 22 && minor >= 12) || major === 21 || (major === 20 && minor >= 19);
-  if (enough && major !== 21) return;
+  // Node 23 can build and serve the page, although Vitest does not support it.
+  if (major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19)) return;
   console.error(
     `Loom needs Node 20.19 or newer, or 22.12 or newer; this is ${process.versions.node}.`,
   );

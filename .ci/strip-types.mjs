@@ -5,8 +5,14 @@ import { register } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 
-// Node runs hooks in a thread of their own, which loads this file once more.
-if (isMainThread) register(import.meta.url);
+// Node runs hooks in a thread of their own, which loads this file once more. Node 26 deprecates `register`, but Node 20 has
+// nothing else, so the warning is kept out of every test file's output.
+if (isMainThread) {
+  const { noDeprecation = false } = process;
+  if (!noDeprecation) process.noDeprecation = true;
+  register(import.meta.url);
+  if (!noDeprecation) process.noDeprecation = false;
+}
 
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, next) {

@@ -3,7 +3,7 @@
 import { expect, test, type Page } from 'playwright/test';
 import { waitForPhase } from './live-page.ts';
 
-test.use({ storageState: { cookies: [], origins: [] } });
+test.use({ storageState: { cookies: [], origins: [] }, serviceWorkers: 'allow' });
 
 /** A lesson that this page has not opened before, from its first step to its second. */
 async function playLesson(page: Page): Promise<void> {

@@ -1,6 +1,8 @@
 import { expect, test } from 'playwright/test';
 import { openLoom } from './live-page.ts';
 
+test.use({ serviceWorkers: 'allow' });
+
 test('T4: other machines may call the server by any name', async ({ request }) => {
   const answer = await request.get('/', { headers: { host: 'teacher-laptop.local:4173' } });
   expect(answer.status()).toBe(200);

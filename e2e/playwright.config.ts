@@ -34,6 +34,8 @@ export default defineConfig({
     },
     // Compressing the page for each test would cost more than sending it.
     extraHTTPHeaders: { 'Accept-Encoding': 'identity' },
+    // Installing it copies the whole page. The tests that need it allow it.
+    serviceWorkers: 'block',
     screenshot: 'only-on-failure',
     launchOptions: {
       ...(executablePath ? { executablePath } : {}),

@@ -186,7 +186,7 @@ test('a worker that ends while nothing is asked of it is noticed, and the next q
   expect(deaths).toHaveLength(1);
 });
 
-test('a worker that never comes up is a crash of its node, or, at the opening, a failure of the whole', async () => {
+test('a node whose worker cannot be loaded runs in this thread', async () => {
   const broken = (): NodeThread => ({
     postMessage: () => undefined,
     terminate: () => undefined,
@@ -195,10 +195,19 @@ test('a worker that never comes up is a crash of its node, or, at the opening, a
         queueMicrotask(() => listener({ message: 'no such script' } as unknown as MessageEvent));
     },
   });
-  const later = setUp({ spawn: broken });
+  const { hosts, deaths } = setUp({ spawn: broken });
+  await hosts.prepare(2);
+  await hosts.start(boot);
+  expect([hosts.workers(), deaths]).toEqual([[], []]);
+  await hosts.stop();
+});
+
+test('a node that cannot start has crashed, or, at the opening, fails the whole cluster', async () => {
+  const locks = { ...fakeLocks(), hold: () => Promise.reject(new Error('no disk')) };
+  const later = setUp({ spawn: null, locks });
   await expect(later.hosts.start(boot)).rejects.toBeInstanceOf(HostDied);
-  expect(later.deaths).toContain('pd1: no such script');
-  const opening = setUp({ spawn: broken, opening: () => true });
+  expect(later.deaths).toContain('pd1: Error: no disk');
+  const opening = setUp({ spawn: null, locks, opening: () => true });
   await expect(opening.hosts.start(boot)).rejects.toBeInstanceOf(CannotStart);
 });
 

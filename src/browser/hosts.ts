@@ -84,8 +84,8 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       const { spawn } = options;
       if (spawn === null) return;
       const threads = Array.from({ length: count - prepared.length }, spawn);
-      await Promise.all(threads.map((thread) => connect<NodeCalls>(thread).call.greet()));
-      prepared.push(...threads);
+      const loaded = await Promise.all(threads.map(loads));
+      prepared.push(...threads.filter((_, index) => loaded[index]));
     },
     async start(boot, saved) {
       const name = nameOf(boot.node, boot.generation);
@@ -126,14 +126,23 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       running.clear();
     },
   };
-  const start = (boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> => {
+  const start = async (boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> => {
     if (hosts.log !== null) return startTogether(boot, { ...place, log: hosts.log }, saved);
     const thread = options.spawn === null ? null : (prepared.shift() ?? options.spawn());
-    return thread === null
+    return thread === null || !(await loads(thread))
       ? startHere(boot, place, saved)
       : startWorker(boot, { ...place, thread }, saved);
   };
   return hosts;
+}
+
+/** False if the worker's script cannot be fetched, as after a deployment or without a network. Its node then runs in this thread. */
+function loads(thread: NodeThread): Promise<boolean> {
+  return new Promise((resolve) => {
+    thread.addEventListener('error', () => resolve(false));
+    const greeted = connect<NodeCalls>(thread).call.greet();
+    void greeted.then(() => resolve(true));
+  });
 }
 
 interface Place extends NodePlace {

@@ -1,56 +1,84 @@
-// Keeps the whole page in the browser after the first visit, so that any lesson works without a network, also after a reload.
-// The page itself comes from the server while there is one: so an update is seen at once.
+// Keeps the whole page in the browser, so that lessons work without a network and an open tab outlives a deployment. The page
+// itself comes from the server while there is one, so an update is seen at once. Other files of the site are left alone.
 
 const worker = self as unknown as ServiceWorkerGlobalScope;
 const { scope } = worker.registration;
 /** Other copies of Loom on the same server have caches of their own. */
 const OURS = `loom ${scope} `;
 const CACHE = `${OURS}${__BUILD_ID__}`;
-/** A network that is there but answers nothing counts as gone. */
+/** After this time without an answer, a kept copy is used if there is one. */
 const PATIENCE_MS = 4000;
 
+/** These names have a fingerprint, so what is kept under them never changes. */
+const ASSET = /^assets\/[\w.-]+-[\w-]{8}\.(?:js|css|woff2)$/;
+const LESSON = /\.(?:ya?ml|json)$/;
+/** Servers say that an answer depends on who asks. These files do not. */
+const ANY = { ignoreVary: true };
+
+/** An address's path below Loom's folder; null if it is elsewhere. */
+const pathOf = (url: string): string | null =>
+  url.startsWith(scope) ? url.slice(scope.length).replace(/[?#].*/, '') : null;
+const isPage = (url: string): boolean => pathOf(url) === '' || pathOf(url) === 'index.html';
+
 worker.addEventListener('install', (event) => event.waitUntil(keepAll()));
-worker.addEventListener('activate', (event) => event.waitUntil(takeOver()));
+worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()));
+worker.addEventListener('message', (event) => event.waitUntil(welcome(event.data)));
 worker.addEventListener('fetch', (event) => {
-  const { method, url, mode } = event.request;
-  if (method !== 'GET' || !url.startsWith(scope)) return;
-  // Names in this folder have a fingerprint: what is kept under them never changes.
-  if (url.startsWith(`${scope}assets/`)) event.respondWith(keptFirst(event.request));
-  else event.respondWith(newestFirst(event.request, mode === 'navigate' ? scope : url));
+  const { request } = event;
+  const path = pathOf(request.url);
+  if (request.method !== 'GET' || path === null || path === 'files.json') return;
+  if (request.mode === 'navigate' && isPage(request.url))
+    event.respondWith(newestFirst(request, scope));
+  else if (path === 'favicon.svg' || path === 'licenses.txt')
+    event.respondWith(newestFirst(request, request.url));
+  else if (ASSET.test(path)) event.respondWith(keptFirst(request));
+  else if (LESSON.test(path) && request.mode !== 'navigate') event.respondWith(lesson(event));
 });
 
 async function keepAll(): Promise<void> {
   const listed = await fetch(`${scope}files.json`, { cache: 'no-cache' });
   const files = (await listed.json()) as string[];
+  // Some hosts refuse the bare folder, and others redirect `index.html` to it.
+  let page = await fetch(scope, { cache: 'no-cache' });
+  if (!page.ok) page = await fetch(`${scope}index.html`, { cache: 'no-cache' });
+  if (!page.ok) throw new Error(`The page cannot be fetched (status ${page.status}).`);
   const cache = await caches.open(CACHE);
-  await cache.addAll([scope, ...files.map((file) => `${scope}${file}`)]);
+  await cache.put(scope, page);
+  await cache.addAll(files.map((file) => `${scope}${file}`));
   await worker.skipWaiting();
 }
 
-async function takeOver(): Promise<void> {
+/** A page has named its build. Older caches go only if it is this build and the only Loom tab, because no tab needs them then. */
+async function welcome(build: unknown): Promise<void> {
   await worker.clients.claim();
-  // Another tab may still have the older page open, and need the rest of it.
-  if ((await worker.clients.matchAll()).length > 1) return;
-  for (const name of await caches.keys())
-    if (name.startsWith(OURS) && name !== CACHE) await caches.delete(name);
+  const tabs = await worker.clients.matchAll({ type: 'window', includeUncontrolled: true });
+  if (build !== __BUILD_ID__ || tabs.filter(({ url }) => isPage(url)).length > 1) return;
+  // Caches are listed oldest first. A later one belongs to an update that is being installed.
+  const names = await caches.keys();
+  for (const name of names.slice(0, Math.max(0, names.indexOf(CACHE))))
+    if (name.startsWith(OURS)) await caches.delete(name);
 }
-
-/** Servers say that an answer depends on who asks. These files do not. */
-const ANY = { ignoreVary: true };
 
 const keptFirst = async (request: Request): Promise<Response> =>
   (await caches.match(request, ANY)) ?? fetch(request);
 
+/** A lesson that Loom fetched from the same server is there again later. What other pages fetch is not kept. */
+async function lesson({ request, clientId }: FetchEvent): Promise<Response> {
+  const client = await worker.clients.get(clientId);
+  if (client === undefined || !isPage(client.url)) return fetch(request);
+  return newestFirst(request, request.url);
+}
+
+/** The request is never aborted, because that would also cut off a body that is still arriving. */
 async function newestFirst(request: Request, name: string): Promise<Response> {
   const cache = await caches.open(CACHE);
-  try {
-    const response = await fetch(request, { signal: AbortSignal.timeout(PATIENCE_MS) });
-    // A lesson from the same server is there again later.
-    if (response.ok && /\.(?:ya?ml|json)$/.test(name)) await cache.put(name, response.clone());
+  const kept = await cache.match(name, ANY);
+  const fetching = fetch(request).then((response) => {
+    if (response.ok && LESSON.test(pathOf(name) ?? ''))
+      cache.put(name, response.clone()).catch(() => undefined);
     return response;
-  } catch (error) {
-    const kept = await cache.match(name, ANY);
-    if (kept === undefined) throw error;
-    return kept;
-  }
+  });
+  if (kept === undefined) return fetching;
+  const late = new Promise<Response>((resolve) => setTimeout(() => resolve(kept), PATIENCE_MS));
+  return Promise.race([fetching.catch(() => kept), late]);
 }

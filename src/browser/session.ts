@@ -14,19 +14,20 @@ import { LOOM_VERSION } from './version.ts';
 
 /**
  * Starts the conductor, asks it for the cluster that the page is about, and puts `window.lab` in its place. `search` is the
- * page's query string, `fragment` what follows `#`. `filled`: a first cluster has a leader and some data.
+ * page's query string, `fragment` what follows `#`. `filled`: a first cluster has a leader and some data. `signal` ends the
+ * conductor for good, which frees its cluster.
  */
 export async function openSession(
   search: string,
   fragment: string,
-  { filled }: { readonly filled: boolean },
+  { filled, signal }: { readonly filled: boolean; readonly signal: AbortSignal },
 ): Promise<Session> {
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const request = requestOf(new URLSearchParams(search), filled);
   session.open({ ...request, link: isLink(fragment) ? fragment : null });
   putLab(newPageLab(session, caller, VERSION));
-  void replaceEnded(conductor, { session, caller, request });
+  void replaceEnded(conductor, { session, caller, request }, signal);
   return session;
 }
 
@@ -37,11 +38,14 @@ const AGAIN_MS = 30_000;
 async function replaceEnded(
   first: ConductorThread,
   { session, caller, request }: Ends & { readonly request: Omit<OpenRequest, 'link'> },
-): Promise<never> {
+  signal: AbortSignal,
+): Promise<void> {
   let conductor = first;
+  signal.addEventListener('abort', () => conductor.end());
   let replacedMs: number | null = null;
   for (;;) {
     const reason = await conductor.ended;
+    if (signal.aborted) return;
     const { phase, cluster } = session.state();
     const soon =
       replacedMs !== null &&

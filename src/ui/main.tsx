@@ -10,9 +10,11 @@ import { enlargeType } from './chart/use-size.ts';
 import { Failed } from './clusters/pages.tsx';
 import { guardPast } from './session/past-guard.ts';
 import { keepPage } from './session/offline.ts';
+import { endWhenCached } from './session/page-cache.ts';
 import { keepClock, keepView } from './session/page-memory.ts';
 import { drawHome } from './scenes/scene-player.ts';
 import { followLinks, linkToOpen } from './session/page-link.ts';
+import { watchForUpdates } from './session/updates.ts';
 import { useViewer } from './session/viewer-store.ts';
 import { WorldSource } from './session/world-source.ts';
 
@@ -30,12 +32,17 @@ async function openPage(): Promise<Session> {
     const { waitForStill } = await import('./stills/still.ts');
     return waitForStill();
   }
-  return openSession(location.search, linkToOpen(), {
+  const left = new AbortController();
+  const session = await openSession(location.search, linkToOpen(), {
+    signal: left.signal,
     filled: !useViewer.getState().allTools && !query.has('bank'),
   });
+  endWhenCached(session, () => left.abort());
+  return session;
 }
 
 async function start(root: HTMLElement): Promise<void> {
+  watchForUpdates();
   try {
     // Who wants everything gets it while the cluster starts.
     if (useViewer.getState().allTools) void import('./shell/full-screen.tsx');
@@ -51,12 +58,12 @@ async function start(root: HTMLElement): Promise<void> {
     const leadsOn = LEADS_ON.test(location.search + location.hash);
     if (leadsOn) await openAddress();
     createRoot(root).render(<App live={live} />);
+    keepPage();
     if (new URLSearchParams(location.search).has('bank'))
       void import('./bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
     if (!leadsOn) await openAddress();
     const { keepAddress } = await import('./scenes/scene-address.ts');
     keepAddress();
-    keepPage();
   } catch (error) {
     const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
     createRoot(root).render(<Failed reason={reason} />);

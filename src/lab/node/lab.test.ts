@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -160,14 +161,18 @@ test('T6: of a run with transactions alone, nothing is claimed', async () => {
   expect(out).toContain('nothing to check');
 });
 
-test('whoever reads only the first lines ends it quietly', () => {
+test('whoever reads only the first lines ends it quietly', async () => {
   writeFileSync(file('p.loom'), SCRIPT);
-  const entry = ['.ci/run-entry.mjs', 'src/lab/node/lab.ts', 'run', file('p.loom')].join(' ');
+  const entry = ['.ci/run-entry.mjs', 'src/lab/node/lab.ts', 'run', file('p.loom')];
   const root = new URL('../../..', import.meta.url);
-  const { stdout, stderr } = spawnSync('sh', ['-c', `node ${entry} | head -n 1`], {
-    cwd: root,
-    encoding: 'utf8',
+  const child = spawn(process.execPath, entry, { cwd: root });
+  let [stdout, stderr] = ['', ''];
+  child.stderr.on('data', (data) => (stderr += String(data)));
+  child.stdout.once('data', (data) => {
+    stdout = String(data);
+    child.stdout.destroy();
   });
+  await once(child, 'close');
   expect([stdout, stderr]).toEqual([expect.stringContaining('wait until'), '']);
 });
 

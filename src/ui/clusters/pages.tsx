@@ -8,6 +8,7 @@ import { Logo } from '../chart/icon.tsx';
 import { closeScene } from '../scenes/scene-player.ts';
 import { useInScene } from '../scenes/scene-store.ts';
 import { LiveContext, useSession, useSessionState } from '../session/live.ts';
+import { useUpdates } from '../session/updates.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { ClusterRows } from './cluster-list.tsx';
 import { NewClusterForm } from './new-cluster.tsx';
@@ -143,6 +144,8 @@ function SaveAll() {
 export function Failed({ reason }: { reason: string }) {
   const scene = useInScene();
   const hasSession = useContext(LiveContext) !== null;
+  const { updated, notLoaded } = useUpdates();
+  if (updated || notLoaded.includes(reason)) return <NotLoaded updated={updated} />;
   if (!hasSession)
     return (
       <Page title="Loom cannot start">
@@ -155,6 +158,20 @@ export function Failed({ reason }: { reason: string }) {
     );
   return scene ? <SceneFailed reason={reason} /> : <ClusterFailed reason={reason} />;
 }
+
+const NotLoaded = ({ updated }: { updated: boolean }) => (
+  <Page title={updated ? 'Loom was updated' : 'A part of Loom could not be loaded'}>
+    <p>
+      {updated
+        ? 'This tab still runs the earlier version, whose files are no longer on the server. Reload the page to get the new one.'
+        : 'Check your network, then reload the page.'}{' '}
+      Everything that is stored in this browser is safe.
+    </p>
+    <div className="page-actions">
+      <Reload look="primary" />
+    </div>
+  </Page>
+);
 
 function ClusterFailed({ reason }: { reason: string }) {
   const { storage } = useSessionState();

@@ -7,6 +7,7 @@ import { CloseButton } from '../chart/close-button.tsx';
 import { useSession, useSessionState } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { useOffline } from '../session/offline.ts';
+import { useUpdates } from '../session/updates.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { useState, type ReactNode } from 'react';
 import type { Micros } from '../../tikv/ids.ts';
@@ -18,6 +19,7 @@ export function Notices() {
   const { notices, storage, phase, linking } = useSessionState();
   const refused = useViewer((viewer) => viewer.refusedFile);
   const offline = useOffline();
+  const { updated } = useUpdates();
   return (
     <div className="notices" role="status">
       {phase.name === 'rerunning' && (
@@ -45,6 +47,13 @@ export function Notices() {
           text={refused.reason}
           onClose={() => setViewer({ refusedFile: null })}
         />
+      )}
+      {updated && (
+        <Box head="Loom was updated." text="Some parts will not open until you reload the page.">
+          <Button look="small" onClick={() => location.reload()}>
+            Reload the page
+          </Button>
+        </Box>
       )}
       {offline.gone && offline.works !== 'always' && (
         <Box

@@ -1,0 +1,158 @@
+// Loom in a folder of a teacher's site: beside other files, across a deployment, and without a secure context.
+
+import { existsSync, readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname, join } from 'node:path';
+import { expect, test as base, type Page } from 'playwright/test';
+import { root } from '../.ci/house.mjs';
+import { complete, waitForPhase } from './live-page.ts';
+
+const DIST = process.env['LOOM_DIST'] ?? join(root, 'dist');
+const TYPES: Record<string, string> = {
+  '.html': 'text/html',
+  '.js': 'text/javascript',
+  '.css': 'text/css',
+};
+/** Longer than the service worker waits for the network. */
+const SLOW_MS = 5000;
+
+interface Site {
+  port: number;
+  /** The next build: every script has another name, and the service worker has another cache. */
+  deployed: boolean;
+  refused: RegExp | null;
+}
+
+function fileOf({ deployed }: Site, path: string): string | Buffer | null {
+  const isScript = /^assets\/.*\.js$/.test(path);
+  if (deployed && isScript && !path.includes('/next-')) return null;
+  const file = join(DIST, path.replace('/next-', '/') || 'index.html');
+  if (!existsSync(file)) return null;
+  if (!deployed || !/\.(?:html|js|json)$/.test(file)) return readFileSync(file);
+  return readFileSync(file, 'utf8')
+    .replaceAll(/(?<=assets\/|\.\/|[`"])[\w.-]+-[\w-]{8}\.js\b/g, 'next-$&')
+    .replaceAll(readFileSync(join(DIST, '.sources'), 'utf8'), '0123456789abcdef');
+}
+
+const test = base.extend<{ site: Site }>({
+  site: async ({ browserName: _ }, provide) => {
+    const site: Site = { port: 0, deployed: false, refused: null };
+    const server = createServer(({ url = '' }, response) => {
+      const path = url.replace(/^\/course\/|\?.*/g, '');
+      response.setHeader('content-type', TYPES[extname(path) || '.html'] ?? 'text/plain');
+      response.setHeader('cache-control', 'no-store');
+      if (path === 'slides.bin') response.write('first half, ');
+      if (path === 'slides.bin' || path === 'grades.html')
+        return void setTimeout(() => response.end('the rest'), SLOW_MS);
+      const body = site.refused?.test(path) === true ? null : fileOf(site, path);
+      response.writeHead(body === null ? 404 : 200).end(body);
+    });
+    await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+    site.port = (server.address() as AddressInfo).port;
+    await provide(site);
+    server.closeAllConnections();
+    server.close();
+  },
+});
+
+test.use({
+  serviceWorkers: 'allow',
+  // This name leads to the loopback address, but is not a secure context.
+  launchOptions: async ({ launchOptions }, provide) => {
+    const args = ['--host-resolver-rules=MAP class.test 127.0.0.1', '--no-proxy-server'];
+    await provide({ ...launchOptions, args: [...(launchOptions.args ?? []), ...args] });
+  },
+});
+
+const folderOf = ({ port }: Site, host = '127.0.0.1'): string => `http://${host}:${port}/course/`;
+
+async function open(page: Page, address: string): Promise<void> {
+  await page.goto(address);
+  await waitForPhase(page, 'running');
+  await page.evaluate(() => window.lab.stop());
+}
+
+const controlled = (page: Page) =>
+  page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, {
+    timeout: 60_000,
+  });
+
+async function openLesson(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: /^What survives a power cut/ }).click({ timeout: 30_000 });
+  await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
+}
+
+test('slow files of the site arrive whole after a visit to Loom', async ({ page, site }) => {
+  await open(page, folderOf(site));
+  await controlled(page);
+  const slides = await page.evaluate(async () => (await fetch('slides.bin')).text());
+  expect(slides).toBe('first half, the rest');
+  await page.goto(`${folderOf(site)}grades.html`);
+  await expect(page.locator('body')).toHaveText('the rest');
+});
+
+for (const [host, refused, words] of [
+  ['refuses the bare folder', /^$/, /also when you load the page again/],
+  ['lacks a file', /^licenses/, /until you load the page again/],
+] as const)
+  test(`Loom gets ready for offline use on a host that ${host}`, async ({ page, site }) => {
+    site.refused = refused;
+    await open(page, `${folderOf(site)}index.html`);
+    await page.getByRole('button', { name: 'Help' }).click();
+    await expect(page.getByText(words)).toBeVisible({ timeout: 60_000 });
+  });
+
+test('a tab works on when the next service worker activates under it', async ({ page, site }) => {
+  await open(page, folderOf(site));
+  await controlled(page);
+  site.deployed = true;
+  await page.evaluate(async () => {
+    const changed = new Promise((resolve) =>
+      navigator.serviceWorker.addEventListener('controllerchange', resolve),
+    );
+    await (await navigator.serviceWorker.ready).update();
+    await changed;
+  });
+  await controlled(page);
+  await openLesson(page);
+  await page.reload();
+  await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(1);
+});
+
+test('a tab whose files are gone says that Loom was updated', async ({ page, site }) => {
+  // The deployment comes before the tab could fetch anything ahead.
+  site.refused = /^(?:service-worker\.js|assets\/lessons-.*)$/;
+  await page.goto(`${folderOf(site)}?scene=elect`, { waitUntil: 'load' });
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/could not be loaded/);
+  await page.route('**/assets/lessons-*', (route) => {
+    site.deployed = true;
+    return route.continue();
+  });
+  await page.reload();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Loom was updated');
+  await page.getByRole('button', { name: 'Reload the page' }).click();
+  await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
+});
+
+test('over plain http, one of two tabs that load together owns the cluster', async ({
+  page,
+  context,
+  site,
+}) => {
+  const address = folderOf(site, 'class.test');
+  await open(page, address);
+  expect(await page.evaluate(() => isSecureContext)).toBe(false);
+  await page.goto('about:blank');
+  const tabs = [page, await context.newPage()];
+  await Promise.all(tabs.map((tab) => tab.goto(address)));
+  const phases = () =>
+    Promise.all(tabs.map((tab) => tab.evaluate(() => window.lab?.status().phase.name)));
+  await expect.poll(phases).toEqual(expect.arrayContaining(['elsewhere', 'running']));
+  const owner = tabs[(await phases()).indexOf('running')] ?? page;
+  expect(await complete(owner, 'put a 1')).toMatchObject({ status: 'ok' });
+  await owner.reload();
+  await waitForPhase(owner, 'running');
+  expect(await complete(owner, 'get a')).toMatchObject({ result: { value: '1' } });
+});
