@@ -2,12 +2,14 @@
 //   npm test                       checks, unit tests, build, page tests
 //   npm test -- checks             one part of it: checks, unit or browser
 //   npm test -- unit raft          what follows a part goes to its runner: here, the test files with `raft` in their path
+//   npm test -- tour               a tour in Firefox and WebKit, which runs only when it is named
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureBuilt } from './build.mjs';
 import { checks } from './checks.mjs';
 import { ensureChromium } from './chromium.mjs';
 import { cache, ensureInstalled, ensureNode, runTool } from './house.mjs';
+import { ensureOtherBrowsers } from './other-browsers.mjs';
 
 /** @typedef {{ passed: number, failed: number }} Count */
 
@@ -15,9 +17,9 @@ ensureNode();
 await ensureInstalled();
 mkdirSync(cache, { recursive: true });
 
-const parts = { checks: runChecks, unit: runUnitTests, browser: runPageTests };
+const parts = { checks: runChecks, unit: runUnitTests, browser: runPageTests, tour: runTour };
 const [first = '', ...others] = process.argv.slice(2);
-const wanted = Object.keys(parts).includes(first) ? [first] : Object.keys(parts);
+const wanted = Object.keys(parts).includes(first) ? [first] : ['checks', 'unit', 'browser'];
 const passedOn = wanted.length === 1 ? others : process.argv.slice(2);
 /** @type {Count} */
 const total = { passed: 0, failed: 0 };
@@ -67,17 +69,29 @@ async function runUnitTests(args) {
 async function runPageTests(args) {
   const chromium = await ensureChromium();
   if (!chromium) return { passed: 0, failed: 1 };
+  return runPlaywright('page tests', args, { LOOM_CHROMIUM: chromium });
+}
+
+/** @param {string[]} args @returns {Promise<Count>} */
+async function runTour(args) {
+  if (!(await ensureOtherBrowsers())) return { passed: 0, failed: 1 };
+  return runPlaywright('tour', args, { LOOM_TOUR: '1' });
+}
+
+/** @param {string} name @param {string[]} args @param {Record<string, string>} variables @returns {Promise<Count>} */
+async function runPlaywright(name, args, variables) {
   if (!(await timed('build', ensureBuilt))) return { passed: 0, failed: 1 };
   const report = join(cache, 'page.json');
   rmSync(report, { force: true });
   const options = ['-c', 'e2e', '--pass-with-no-tests', '--reporter=list,json'];
-  const env = { LOOM_CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
-  const code = await timed('page tests', () =>
+  const env = { ...variables, PLAYWRIGHT_JSON_OUTPUT_NAME: report };
+  const code = await timed(name, () =>
     runTool('playwright', ['test', ...options, ...args], { env }),
   );
   const { stats, errors } = JSON.parse(readFileSync(report, 'utf8'));
-  const failed = stats.unexpected + stats.flaky + errors.length;
-  return settle({ passed: stats.expected + 1, failed }, code);
+  // Only the tour has retries. A test that needed one is listed as flaky above, and counts as passed.
+  const failed = stats.unexpected + errors.length;
+  return settle({ passed: stats.expected + stats.flaky + 1, failed }, code);
 }
 
 /** A runner that ends badly has failed, whatever it counted. @param {Count} count @param {number} code */

@@ -36,7 +36,8 @@ function fileOf({ deployed }: Site, path: string): string | Buffer | null {
 }
 
 const test = base.extend<{ site: Site }>({
-  site: async ({ browserName: _ }, provide) => {
+  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that one needs from this pattern.
+  site: async ({}, provide) => {
     const site: Site = { port: 0, deployed: false, refused: null };
     const server = createServer(({ url = '' }, response) => {
       const path = url.replace(/^\/course\/|\?.*/g, '');
