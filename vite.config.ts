@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rolldown } from 'vite';
@@ -7,24 +8,31 @@ import { pageFiles } from './.ci/page-files.mjs';
 import { fingerprint } from './.ci/sources.mjs';
 
 /** The page loads its own files and nothing else. Only the built page says so: hot reload needs inline scripts. */
-const CONTENT_SECURITY_POLICY = [
-  "default-src 'none'",
-  "script-src 'self'",
-  "worker-src 'self'",
-  // Components set widths and places in `style` attributes.
-  "style-src 'self' 'unsafe-inline'",
-  "font-src 'self'",
-  "img-src 'self' data: blob:",
-  "connect-src 'self'",
-].join('; ');
+const contentSecurityPolicy = (html: string): string =>
+  [
+    "default-src 'none'",
+    `script-src 'self' '${inlineScriptHash(html)}'`,
+    "worker-src 'self'",
+    // Components set widths and places in `style` attributes.
+    "style-src 'self' 'unsafe-inline'",
+    "font-src 'self'",
+    "img-src 'self' data: blob:",
+    "connect-src 'self'",
+  ].join('; ');
+
+/** index.html has one inline script. Browsers hash it after normalizing its line endings. */
+function inlineScriptHash(html: string): string {
+  const script = /<script>(.*?)<\/script>/s.exec(html)?.[1] ?? '';
+  return `sha256-${createHash('sha256').update(script.replaceAll('\r\n', '\n')).digest('base64')}`;
+}
 
 const ownFilesOnly: Plugin = {
   name: 'own-files-only',
   apply: 'build',
-  transformIndexHtml: () => [
+  transformIndexHtml: (html) => [
     {
       tag: 'meta',
-      attrs: { 'http-equiv': 'Content-Security-Policy', content: CONTENT_SECURITY_POLICY },
+      attrs: { 'http-equiv': 'Content-Security-Policy', content: contentSecurityPolicy(html) },
       injectTo: 'head-prepend',
     },
   ],

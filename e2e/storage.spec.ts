@@ -58,7 +58,7 @@ test('in memory everything works, and a reload starts anew', async ({ page }) =>
   expect(await complete(page, 'get ann')).toEqual(MISSING);
 });
 
-test('a frame that may neither store nor start workers runs in memory and says so', async ({
+test('a sandboxed frame runs in memory if its server sends CORS headers', async ({
   page,
   baseURL,
 }) => {

@@ -3,7 +3,8 @@
 import { useEffect } from 'react';
 import { Failed, PhasePage } from './clusters/pages.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
-import { Screen } from './shell/screen.tsx';
+import { PageOverlays } from './shell/page-overlays.tsx';
+import { Screen, ScreenWithoutCluster } from './shell/screen.tsx';
 import { LiveContext, useSessionState, type Live } from './session/live.ts';
 import { useScene } from './scenes/scene-store.ts';
 import { useViewer } from './session/viewer-store.ts';
@@ -13,7 +14,12 @@ export function App({ live }: { live: Live }) {
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme;
   }, [theme]);
-  return <Drawn live={live} />;
+  return (
+    <>
+      <Drawn live={live} />
+      <PageOverlays />
+    </>
+  );
 }
 
 /** The scene that is open, or else the visitor's cluster. */
@@ -32,9 +38,11 @@ function Phases() {
   const { phase } = useSessionState();
   const failure = useViewer((viewer) => viewer.failure);
   if (failure !== null) return <Failed reason={failure} />;
-  return phase.name === 'running' || phase.name === 'rerunning' ? (
-    <Screen />
-  ) : (
-    <PhasePage phase={phase} />
+  if (phase.name === 'running' || phase.name === 'rerunning') return <Screen />;
+  if (phase.name === 'starting') return <PhasePage phase={phase} />;
+  return (
+    <ScreenWithoutCluster>
+      <PhasePage phase={phase} />
+    </ScreenWithoutCluster>
   );
 }

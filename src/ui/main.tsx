@@ -8,6 +8,11 @@ import { App } from './app.tsx';
 import { keepPins } from './bank/pins.ts';
 import { enlargeType } from './chart/use-size.ts';
 import { Failed } from './clusters/pages.tsx';
+import { checkEmbedding } from './session/embedding.ts';
+import { showNote } from './session/page-notes.ts';
+import { persistOnUse } from './session/persistence.ts';
+import { followPublicAddress } from './session/public-address.ts';
+import { PageOverlays } from './shell/page-overlays.tsx';
 import { guardPast } from './session/past-guard.ts';
 import { keepPage } from './session/offline.ts';
 import { endWhenCached } from './session/page-cache.ts';
@@ -49,11 +54,13 @@ async function start(root: HTMLElement): Promise<void> {
     const session = await openPage();
     keepClock(session);
     const source = new WorldSource(session);
-    const live = { session: guardPast(session, source), source };
+    const live = { session: guardPast(persistOnUse(session), source), source };
     keepView(session);
     keepPins(session);
     drawHome(session, source);
     followLinks(session);
+    followPublicAddress();
+    checkEmbedding();
     const openAddress = async () => (await import('./scenes/open-address.ts')).openAddress();
     const leadsOn = LEADS_ON.test(location.search + location.hash);
     if (leadsOn) await openAddress();
@@ -66,10 +73,18 @@ async function start(root: HTMLElement): Promise<void> {
     keepAddress();
   } catch (error) {
     const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    createRoot(root).render(<Failed reason={reason} />);
+    createRoot(root).render(
+      <>
+        <Failed reason={reason} />
+        <PageOverlays />
+      </>,
+    );
   }
 }
 
 // Not awaited: the parts that it waits for import this script, and would wait for it in turn.
 const root = document.getElementById('root');
-if (root !== null) void start(root);
+// The check in index.html sets these in an old browser.
+const { outdated, unusable } = document.documentElement.dataset;
+if (outdated !== undefined) showNote({ topic: 'browser', text: outdated });
+if (root !== null && unusable === undefined) void start(root);

@@ -49,5 +49,6 @@ import './shell/help.css';
 import './raft/settings.css';
 import './shell/phone.css';
 import './shell/controls.css';
+import './shell/page-overlays.css';
 import './teach/handouts.css';
 import './teach/editor.css';

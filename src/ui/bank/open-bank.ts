@@ -52,7 +52,7 @@ export async function openBankAddress(live: Live): Promise<void> {
 const LED = "wait until {leader('r1')}";
 
 async function open({ session, source }: Live): Promise<void> {
-  if (heldKeys(source.live).size > 0) {
+  if (session.state().phase.name === 'elsewhere' || heldKeys(source.live).size > 0) {
     const made = await session.clusters.create(PLAN);
     if (!made.ok) return tell('', made.reason, true);
   }

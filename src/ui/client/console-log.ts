@@ -1,10 +1,8 @@
-// What was typed into the console and what came of it: a log of this page, and the lines of each cluster, which stay when
-// the page is loaded again.
+// What was typed into the console on this page, and the answers.
 
 import { create } from 'zustand';
 import type { RunAnswer } from '../../lab/page-api.ts';
 import type { Consequences } from '../../projections/consequences.ts';
-import { recall, remember } from '../session/memory.ts';
 import { setViewer } from '../session/viewer-store.ts';
 
 export interface LogEntry {
@@ -23,10 +21,7 @@ export interface LogEntry {
 /** The element that commands are typed into. */
 export const COMMAND_ID = 'console-command';
 
-/** Entries kept in the log, and lines kept for a cluster. */
 const ENTRIES_MAX = 200;
-const LINES_MAX = 100;
-const CLUSTERS_MAX = 12;
 
 interface Log {
   readonly entries: readonly LogEntry[];
@@ -65,22 +60,3 @@ export function openConsole(): void {
 
 export const clearLog = (): void => useLog.setState({ entries: [] });
 export const showLog = (shown: boolean): void => useLog.setState({ shown });
-
-/** Lines typed for each cluster, newest last. */
-const lines = new Map(
-  Object.entries(recall('localStorage', 'console') ?? {}).filter(
-    (each): each is [string, string[]] =>
-      Array.isArray(each[1]) && each[1].every((line) => typeof line === 'string'),
-  ),
-);
-
-export const linesOf = (cluster: string): readonly string[] => lines.get(cluster) ?? [];
-
-export function addLine(cluster: string, line: string): void {
-  const others = linesOf(cluster).filter((each) => each !== line);
-  // The cluster that was typed for last stands last, and the first one goes.
-  lines.delete(cluster);
-  lines.set(cluster, [...others, line].slice(-LINES_MAX));
-  for (const oldest of [...lines.keys()].slice(0, -CLUSTERS_MAX)) lines.delete(oldest);
-  remember('localStorage', 'console', Object.fromEntries(lines));
-}

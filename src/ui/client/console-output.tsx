@@ -8,8 +8,11 @@ import { exampleNow, GROUPS, verbOf, whatOf, type NamedVerb } from '../../lab/ve
 import { Consequences } from '../../projections/consequences.ts';
 import { clock } from '../../projections/words/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
+import { copy } from '../session/copy.ts';
 import { useLive, useModel } from '../session/live.ts';
 import { addressOf } from '../session/page-link.ts';
+import { usePublicAddress } from '../session/public-address.ts';
+import { copyMoment } from '../shell/share.tsx';
 import { clearLog, keepWith, openConsole, type LogEntry } from './console-log.ts';
 import { outcomeOf } from './operation-words.ts';
 
@@ -29,11 +32,12 @@ export function ConsoleOutput({ entries, onFill }: { entries: readonly LogEntry[
     const last = element.lastElementChild as HTMLElement | null;
     element.scrollTop = last === null ? 0 : last.offsetTop - element.offsetTop;
   }, [reached]);
-  const copy = () => void navigator.clipboard?.writeText(log.current?.innerText ?? '');
+  const copyAnswers = () =>
+    void copy({ text: log.current?.innerText ?? '', title: 'Console answers' });
   return (
     <section className="console-out" aria-label="Console answers">
       <div className="console-out-head">
-        <Button look="text" onClick={copy}>
+        <Button look="text" onClick={copyAnswers}>
           Copy
         </Button>
         <Button look="text" onClick={clearAnswers}>
@@ -153,11 +157,12 @@ function CausedLines({ entry, record }: { entry: LogEntry; record: number }) {
 }
 
 function LinkAnswer({ fragment, moment }: { fragment: string; moment: number }) {
+  usePublicAddress();
   const address = addressOf(fragment);
   return (
     <p className="console-words">
       This link opens the cluster at {clock(moment * 1000)}&nbsp;s, with time stopped.{' '}
-      <Button look="small" onClick={() => void navigator.clipboard?.writeText(address)}>
+      <Button look="small" onClick={() => void copyMoment(fragment, moment * 1000, 'note')}>
         Copy the link
       </Button>
       <code className="console-address">{address}</code>

@@ -9,7 +9,8 @@ import { useLive, useSessionState, type Live } from '../session/live.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import type { EditorWishes } from './console-editor.ts';
 import { runLogged } from './ask-why.tsx';
-import { addLine, linesOf, showLog, useLog } from './console-log.ts';
+import { addLine, linesOf } from './console-history.ts';
+import { showLog, useLog } from './console-log.ts';
 import { ConsoleOutput } from './console-output.tsx';
 
 const close = () => setViewer({ consoleOpen: false });

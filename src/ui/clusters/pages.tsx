@@ -7,6 +7,7 @@ import { Button } from '../chart/button.tsx';
 import { Logo } from '../chart/icon.tsx';
 import { closeScene } from '../scenes/scene-player.ts';
 import { useInScene } from '../scenes/scene-store.ts';
+import { copy } from '../session/copy.ts';
 import { LiveContext, useSession, useSessionState } from '../session/live.ts';
 import { useUpdates } from '../session/updates.ts';
 import { setViewer } from '../session/viewer-store.ts';
@@ -89,7 +90,14 @@ function WaysOn({ first }: { first: 'reload' | 'new' }) {
   ];
   return (
     <>
-      <div className="page-actions">{first === 'reload' ? ways : ways.toReversed()}</div>
+      <div className="page-actions">
+        {first === 'reload' ? ways : ways.toReversed()}
+        {first === 'new' && (
+          <Button icon="book" onClick={() => setViewer({ courseOpen: true })}>
+            Lessons
+          </Button>
+        )}
+      </div>
       <h2 className="page-heading">Or open one of these</h2>
       <ClusterRows onOpened={() => undefined} />
     </>
@@ -109,7 +117,7 @@ function Report({ text, children }: { text: string; children?: ReactNode }) {
       <summary>Details for a bug report</summary>
       <p className="page-code">{text}</p>
       <div className="page-actions">
-        <Button look="small" onClick={() => void navigator.clipboard?.writeText(text)}>
+        <Button look="small" onClick={() => void copy({ text, title: 'Bug report' })}>
           Copy the details
         </Button>
         {children}

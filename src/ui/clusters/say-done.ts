@@ -2,6 +2,8 @@
 
 import type { Done, Session } from '../../browser/session-types.ts';
 import { sizeProblem } from '../../lab/limits.ts';
+import { copy } from '../session/copy.ts';
+import { needs, noteBlocked, sandboxAllows } from '../session/embedding.ts';
 import { setViewer, tell } from '../session/viewer-store.ts';
 
 /** Says under the stage what came of it. */
@@ -24,6 +26,12 @@ export function offerFile(text: string, name: string): void {
   link.download = name;
   link.click();
   URL.revokeObjectURL(address);
+  const allowed = sandboxAllows('allow-downloads');
+  if (allowed === true) return;
+  const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
+  noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
+    actions: [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }],
+  });
 }
 
 export interface ChosenFile {

@@ -9,7 +9,8 @@ import { CHALLENGES } from '../../lessons/catalogue.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import { Icon } from '../chart/icon.tsx';
 import { offerFile } from '../clusters/say-done.ts';
-import { addressOf, copyText } from '../session/page-link.ts';
+import { copy } from '../session/copy.ts';
+import { addressOf } from '../session/page-link.ts';
 import { useSession } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { backTo, openSceneNamed } from '../scenes/scene-player.ts';
@@ -92,7 +93,7 @@ export function Goals({ goals, met }: GoalsProps) {
 
 /** A run does not outlast a reload; that it was solved does. */
 function SolvedBefore({ id }: { id: string }) {
-  const before = useProgress(({ challenges }) => id in challenges);
+  const before = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
   const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);
   if (!before || !fresh) return null;
   return (
@@ -175,12 +176,17 @@ function Result({ scene, challenge }: Props) {
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
   const handedIn = { challenge: scene.id, by: name, hints };
   const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
-  const copy = async () => {
+  const copyLink = async () => {
     const made = await session.link();
     if (!made.ok) return setSaid(made.reason);
     const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
-    const copied = await copyText(address);
-    return setSaid(copied ? `Copied. The link has ${address.length} characters.` : address);
+    const copied = await copy({
+      text: address,
+      title: 'Link to hand in',
+      link: { save: () => void save() },
+      feedback: 'caller',
+    });
+    return setSaid(copied ? `Copied. The link has ${address.length} characters.` : null);
   };
   const save = async () => {
     const read = readRecording(await session.exportRecording());
@@ -218,7 +224,7 @@ function Result({ scene, challenge }: Props) {
           onChange={({ target }) => setName(target.value)}
         />
       </label>
-      <button type="button" className="big-button big-primary" onClick={() => void copy()}>
+      <button type="button" className="big-button big-primary" onClick={() => void copyLink()}>
         <Icon name="link" />
         <strong>Copy the link to hand in</strong>
       </button>

@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import { answer, nextStep, previousStep } from '../scenes/scene-player.ts';
 import { setScene, useScene } from '../scenes/scene-store.ts';
+import { isEmbedded, needs, noteBlocked } from '../session/embedding.ts';
 import type { Live } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
 import { lookAtPrevious, runToNext } from '../tape/run-on.ts';
@@ -63,9 +64,10 @@ export function endTalk(): void {
   if (document.fullscreenElement !== null) void document.exitFullscreen();
 }
 
-/** Where the browser allows it: an iframe may not. */
 export function fullScreen(): void {
-  if (document.fullscreenElement === null)
+  if (isEmbedded() && !document.fullscreenEnabled)
+    noteBlocked(`Full screen is blocked here. ${needs('allow="fullscreen"')}`, { seconds: 12 });
+  else if (document.fullscreenElement === null)
     document.documentElement.requestFullscreen?.().catch(() => undefined);
 }
 

@@ -1,5 +1,6 @@
 // The scenes that this page can open by their names.
 
+import { useMemo, useState } from 'react';
 import type { Scene, SceneSource } from '../../lab/scene-format.ts';
 import { problemWords, readScene } from '../../lab/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording-format.ts';
@@ -32,14 +33,21 @@ interface Known {
   readonly scenes: readonly Scene[];
 }
 
-/** Everything that can be opened, as the list of lessons has it. */
-export function knownGroups(): Known[] {
+function builtInGroups(): Known[] {
   const read = (sources: readonly SceneSource[]) =>
     sources.map(sceneOf).flatMap((each) => (each.ok ? [each.scene] : []));
-  const groups = [
+  return [
     ...COURSE.map(({ title, lessons, more }) => ({ title, scenes: read([...lessons, ...more]) })),
     { title: 'Challenges', scenes: read(CHALLENGES) },
-    { title: 'Your own', scenes: useOwnScenes.getState().scenes },
   ];
-  return groups.filter(({ scenes }) => scenes.length > 0);
+}
+
+/** Everything that can be opened, grouped as in the list of lessons. It follows changes in other tabs. */
+export function useKnownGroups(): readonly Known[] {
+  const [builtIn] = useState(builtInGroups);
+  const scenes = useOwnScenes((own) => own.scenes);
+  return useMemo(
+    () => (scenes.length === 0 ? builtIn : [...builtIn, { title: 'Your own', scenes }]),
+    [builtIn, scenes],
+  );
 }

@@ -9,7 +9,7 @@ import { refuse } from '../../lab/recording-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../lab/scene-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { sceneNamed } from './known-scenes.ts';
-import { keepScene } from './own-scenes.ts';
+import { keepScene, wouldReplace } from './own-scenes.ts';
 import { openHandIn, openScene, openSceneNamed, openSceneText } from './scene-player.ts';
 import { placeOf, type Place } from './scene-places.ts';
 
@@ -19,12 +19,14 @@ import { placeOf, type Place } from './scene-places.ts';
  */
 export function openAddress(): Promise<void> {
   addEventListener('hashchange', () => {
-    if (isSceneLink(location.hash)) void follow();
+    if (isSceneLink(location.hash)) void follow(false);
   });
-  return follow();
+  const [visit] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  return follow(visit?.type === 'reload' || visit?.type === 'back_forward');
 }
 
-async function follow(): Promise<void> {
+/** `again`: this tab has shown the address before. */
+async function follow(again: boolean): Promise<void> {
   const query = new URLSearchParams(location.search);
   const name = query.get('scene') ?? query.get('challenge');
   const link = location.hash;
@@ -34,7 +36,7 @@ async function follow(): Promise<void> {
     isLink(link) && query.has('challenge')
       ? openRun(`?${query}${link}`)
       : isSceneLink(link)
-        ? openLinked(link, place)
+        ? openLinked(link, place, again)
         : await openNamed(name ?? '', place);
   if (done.ok) return;
   setViewer({ refusedFile: { name: 'this address', reason: done.reason } });
@@ -57,9 +59,12 @@ export function openRun(text: string): Done {
   return { ok: true };
 }
 
-function openLinked(link: string, place: Place): Done {
+function openLinked(link: string, place: Place, again: boolean): Done {
   const read = readSceneLink(link);
-  if (read.ok) void openScene(keepScene(read.scene), place);
+  if (!read.ok) return read;
+  // Reloading an old tab must not undo a change that another tab made to the lesson.
+  const outdated = again && wouldReplace(read.scene);
+  void openScene(outdated ? read.scene : keepScene(read.scene), place);
   return read;
 }
 

@@ -1,23 +1,107 @@
-// Plain data that is there again when the page is loaded again: in every tab (`local`), or in this one (`session`).
+// What survives a reload: in every tab (`localStorage`), or in this one (`sessionStorage`).
+//
+// Tabs share localStorage without a lock, and a tab may read a value that another has already replaced. So a key that
+// several tabs rewrite may hold only a preference, where the last choice wins. People's work gets a new key for each item.
 
 type Where = 'localStorage' | 'sessionStorage';
 
-/** Null where nothing is kept, or nothing that can be read. The caller checks its form. */
-export function recall(where: Where, key: string): Readonly<Record<string, unknown>> | null {
+const PREFIX = 'loom.';
+
+/** Null if nothing is stored, or the browser blocks storage. */
+export function readText(where: Where, key: string): string | null {
   try {
-    const kept: unknown = JSON.parse(globalThis[where].getItem(`loom.${key}`) ?? 'null');
-    return typeof kept === 'object' ? (kept as Readonly<Record<string, unknown>> | null) : null;
+    return globalThis[where].getItem(PREFIX + key);
   } catch {
     return null;
   }
 }
 
-/** False where there is no storage or no room: then it holds until the page is left. */
-export function remember(where: Where, key: string, data: object): boolean {
+/** False if the browser blocks storage or has no room. */
+export function writeText(where: Where, key: string, text: string): boolean {
   try {
-    globalThis[where].setItem(`loom.${key}`, JSON.stringify(data));
+    globalThis[where].setItem(PREFIX + key, text);
     return true;
   } catch {
     return false;
   }
 }
+
+/** Undefined if the text is not JSON. */
+export function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+export const isRecord = (data: unknown): data is Readonly<Record<string, unknown>> =>
+  typeof data === 'object' && data !== null && !Array.isArray(data);
+
+/** Null if nothing readable is stored. The caller checks the fields. */
+export function recall(where: Where, key: string): Readonly<Record<string, unknown>> | null {
+  const data = parseJson(readText(where, key) ?? '');
+  return isRecord(data) ? data : null;
+}
+
+export const remember = (where: Where, key: string, data: object): boolean =>
+  writeText(where, key, JSON.stringify(data));
+
+export function forget(key: string): void {
+  try {
+    localStorage.removeItem(PREFIX + key);
+  } catch {
+    // Blocked storage holds nothing to remove.
+  }
+}
+
+/** A key of localStorage and its value. */
+export interface Item {
+  readonly key: string;
+  readonly text: string;
+}
+
+/** The items whose keys start with `kind.`, last key first. For keys from `newKey`, that is newest first. */
+export function itemsOf(kind: string): Item[] {
+  return allKeys()
+    .filter((key) => key.startsWith(`${PREFIX}${kind}.`))
+    .toSorted()
+    .toReversed()
+    .flatMap((whole) => {
+      const key = whole.slice(PREFIX.length);
+      const text = readText('localStorage', key);
+      return text === null ? [] : [{ key, text }];
+    });
+}
+
+function allKeys(): string[] {
+  try {
+    return Object.keys(localStorage);
+  } catch {
+    return [];
+  }
+}
+
+let lastStamp = 0;
+
+/** A key that no other tab will choose. It sorts by time. */
+export function newKey(kind: string): string {
+  lastStamp = Math.max(lastStamp + 1, Date.now());
+  const [random = 0] = crypto.getRandomValues(new Uint32Array(1));
+  return `${kind}.${lastStamp.toString(36).padStart(9, '0')}-${random.toString(36).padStart(7, '0')}`;
+}
+
+/** Calls `changed` when another tab changes a key that starts with `start`, or clears the storage. */
+export function watchOtherTabs(start: string, changed: () => void): void {
+  addEventListener('storage', ({ key }) => {
+    if (key === null || key.startsWith(PREFIX + start)) changed();
+  });
+}
+
+/** Stored data that this version cannot read. It stays until the user removes it. */
+export interface Unreadable extends Item {
+  readonly name: string;
+  readonly reason: string;
+}
+
+export const NO_ROOM = 'The browser’s storage is full or blocked.';

@@ -3,20 +3,10 @@
 
 import type { Session } from '../../browser/session-types.ts';
 import { isLink } from '../../lab/is-link.ts';
+import { linkBase } from './public-address.ts';
 
-/** The whole address of a moment. */
-export const addressOf = (fragment: string): string =>
-  `${location.origin}${location.pathname}${fragment}`;
-
-/** False where the browser does not allow it. */
-export async function copyText(text: string): Promise<boolean> {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
+/** A whole link for other people, from its query and fragment. */
+export const addressOf = (rest: string): string => linkBase() + rest;
 
 /** A run that was handed in: its address keeps it, and it never becomes a cluster of the visitor's. */
 const isHandIn = (): boolean =>

@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { recall, remember } from './memory.ts';
+import { readText, recall, remember } from './memory.ts';
 
 export type Selection =
   | { readonly type: 'node'; readonly node: NodeId }
@@ -129,7 +129,8 @@ export interface ViewerState {
 }
 
 function firstTheme(): ViewerState['theme'] {
-  const kept = recall('localStorage', 'look')?.['theme'];
+  // The first release stored the bare word under `theme`.
+  const kept = recall('localStorage', 'look')?.['theme'] ?? readText('localStorage', 'theme');
   if (kept === 'light' || kept === 'dark') return kept;
   return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 }

@@ -4,6 +4,7 @@ import { Button } from '../chart/button.tsx';
 import type { NewHistory, Notice } from '../../browser/session-types.ts';
 import { clock, listed, longName, plural } from '../../projections/words/format.ts';
 import { CloseButton } from '../chart/close-button.tsx';
+import { copy } from '../session/copy.ts';
 import { useSession, useSessionState } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { useOffline } from '../session/offline.ts';
@@ -130,7 +131,7 @@ function NoticeRow({ notice, onClose }: { notice: Notice; onClose: () => void })
         </Button>
       )}
       {report !== null && (
-        <Button look="small" onClick={() => void navigator.clipboard?.writeText(report)}>
+        <Button look="small" onClick={() => void copy({ text: report, title: 'Bug report' })}>
           Copy report
         </Button>
       )}

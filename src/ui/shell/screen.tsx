@@ -1,7 +1,7 @@
 // The whole screen: the list of lessons; a lesson, or the plain cluster; or everything at once.
 
 import { Tooltip } from 'radix-ui';
-import { lazy, Suspense, useEffect } from 'react';
+import { lazy, Suspense, useEffect, type ReactNode } from 'react';
 import { later } from '../chart/later.ts';
 import { useScreenKind, type ScreenKind } from '../chart/use-size.ts';
 import { listenToMenus } from '../faults/open-menu.ts';
@@ -86,19 +86,44 @@ export function Screen() {
   );
 }
 
-function Frame(kind: ScreenKind) {
+/** The list of lessons or a page for teachers, if one is open. They need no cluster. */
+function useListPage(): ReactNode {
   const course = useViewer((viewer) => viewer.courseOpen);
   const teaching = useViewer((viewer) => viewer.teaching);
+  if (teaching === 'hand-ins') return <HandIns />;
+  if (teaching === 'class-links') return <ClassLinks />;
+  if (teaching === 'handouts') return <Handouts />;
+  return course ? <Course /> : null;
+}
+
+/** The screen while the visitor's cluster cannot run, as in a second tab. `children` says why. */
+export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
+  const page = useListPage();
+  const { phone } = useScreenKind();
+  const editing = useEditor(({ open }) => open) && !phone;
+  const withEditor = (
+    <div className="with-editor">
+      <LessonEditor />
+      {children}
+    </div>
+  );
+  return (
+    <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
+      <Suspense>{page ?? (editing ? withEditor : children)}</Suspense>
+      <Suspense>{(page !== null || editing) && <HelpDialog />}</Suspense>
+    </Tooltip.Provider>
+  );
+}
+
+function Frame(kind: ScreenKind) {
+  const page = useListPage();
   const allTools = useViewer((viewer) => viewer.allTools);
   const lessonTools = useViewer((viewer) => viewer.lessonTools);
   const scene = useInScene();
   const talk = useTalk(({ on }) => on);
   const editing = useEditor(({ open }) => open);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
-  if (teaching === 'hand-ins') return <HandIns />;
-  if (teaching === 'class-links') return <ClassLinks />;
-  if (teaching === 'handouts') return <Handouts />;
-  if (course) return <Course />;
+  if (page !== null) return page;
   if (talk && !challenge) return <Present />;
   if (editing && !kind.phone)
     return (

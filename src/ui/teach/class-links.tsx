@@ -4,34 +4,34 @@ import { useMemo, useState } from 'react';
 import type { Scene } from '../../lab/scene-format.ts';
 import { Button } from '../chart/button.tsx';
 import { LearnBar } from '../learn/learn-bar.tsx';
-import { knownGroups } from '../scenes/known-scenes.ts';
+import { useKnownGroups } from '../scenes/known-scenes.ts';
+import { saveScene } from '../scenes/scene-file.ts';
 import { openScene } from '../scenes/scene-player.ts';
 import { sceneAddress } from '../scenes/scene-address.ts';
 import { SAY_MAX, type Place } from '../scenes/scene-places.ts';
-import { copyText } from '../session/page-link.ts';
+import { copy } from '../session/copy.ts';
+import { usePublicAddress } from '../session/public-address.ts';
 import { setViewer } from '../session/viewer-store.ts';
+import { LinkAdvice } from '../shell/link-advice.tsx';
 import { useHandouts } from './use-handouts.ts';
 import './teach.css';
 
 export function ClassLinks() {
-  const [groups] = useState(knownGroups);
-  const [chosen, setChosen] = useState<Scene | null>(groups[0]?.scenes[0] ?? null);
+  const groups = useKnownGroups();
+  const [id, setId] = useState('');
+  const scenes = groups.flatMap((group) => group.scenes);
+  const chosen = scenes.find((scene) => scene.id === id) ?? scenes[0];
   const [question, setQuestion] = useState(0);
   const [say, setSay] = useState('');
-  const [copied, setCopied] = useState<string | null>(null);
-  if (chosen === null) return null;
+  if (chosen === undefined) return null;
   const place: Place = {
     ...(question > 0 && { question }),
     ...(say.trim() !== '' && { say: say.trim() }),
   };
-  const made = sceneAddress(chosen, place);
-  const address = made.ok ? made.address : '';
-  const choose = (id: string) => {
-    const scenes = groups.flatMap((group) => group.scenes);
-    setChosen(scenes.find((scene) => scene.id === id) ?? null);
+  const choose = (next: string) => {
+    setId(next);
     setQuestion(0);
   };
-  const copy = async () => setCopied((await copyText(address)) ? address : null);
   return (
     <div className="teach-page">
       <LearnBar
@@ -83,27 +83,45 @@ export function ClassLinks() {
             onChange={({ target }) => setSay(target.value)}
           />
         </label>
-        <label>
-          The link
-          <textarea
-            className="input"
-            readOnly
-            rows={3}
-            value={made.ok ? address : made.reason}
-            onFocus={({ target }) => target.select()}
-          />
-        </label>
-        <div className="teach-line">
-          <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copy()}>
-            Copy the link
-          </Button>
-          <Button icon="play" onClick={() => void openScene(chosen, place)}>
-            Try it
-          </Button>
-          <span role="status">{copied === address && 'Copied.'}</span>
-        </div>
+        <TheLink scene={chosen} place={place} />
       </main>
     </div>
+  );
+}
+
+function TheLink({ scene, place }: { scene: Scene; place: Place }) {
+  usePublicAddress();
+  const [copied, setCopied] = useState<string | null>(null);
+  const made = sceneAddress(scene, place);
+  const address = made.ok ? made.address : '';
+  const save = () => saveScene(scene);
+  const copyLink = async () => {
+    const link = { text: address, title: 'Class link', link: { save } };
+    setCopied((await copy({ ...link, feedback: 'caller-warns' })) ? address : null);
+  };
+  return (
+    <>
+      <label>
+        The link
+        <textarea
+          className="input"
+          readOnly
+          rows={3}
+          value={made.ok ? address : made.reason}
+          onFocus={({ target }) => target.select()}
+        />
+      </label>
+      <div className="teach-line">
+        <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
+          Copy the link
+        </Button>
+        <Button icon="play" onClick={() => void openScene(scene, place)}>
+          Try it
+        </Button>
+        <span role="status">{copied === address && 'Copied.'}</span>
+      </div>
+      {made.ok && <LinkAdvice link={address} save={save} />}
+    </>
   );
 }
 

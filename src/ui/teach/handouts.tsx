@@ -6,9 +6,12 @@ import type { HandoutQuestion } from '../../lab/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { Button } from '../chart/button.tsx';
 import { LearnBar } from '../learn/learn-bar.tsx';
-import { knownGroups } from '../scenes/known-scenes.ts';
+import { useKnownGroups } from '../scenes/known-scenes.ts';
 import { isOwn } from '../scenes/own-scenes.ts';
+import { printPage } from '../session/embedding.ts';
 import { addressOf } from '../session/page-link.ts';
+import { usePublicAddress } from '../session/public-address.ts';
+import { LinkAdvice } from '../shell/link-advice.tsx';
 import { setViewer } from '../session/viewer-store.ts';
 import { HandoutPicture } from './handout-picture.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
@@ -16,11 +19,15 @@ import './teach.css';
 import './handouts.css';
 
 export function Handouts() {
-  const [groups] = useState(() =>
-    knownGroups().map(({ title, scenes }) => ({
-      title,
-      scenes: scenes.filter(({ challenge }) => challenge === null),
-    })),
+  usePublicAddress();
+  const known = useKnownGroups();
+  const groups = useMemo(
+    () =>
+      known.map(({ title, scenes }) => ({
+        title,
+        scenes: scenes.filter(({ challenge }) => challenge === null),
+      })),
+    [known],
   );
   /** A lesson's id, or the title of a group. */
   const [chosen, setChosen] = useState(groups[0]?.scenes[0]?.id ?? '');
@@ -80,10 +87,11 @@ export function Handouts() {
             />{' '}
             One question per page
           </label>
-          <Button look="primary" icon="print" disabled={!ready} onClick={() => print()}>
+          <Button look="primary" icon="print" disabled={!ready} onClick={printPage}>
             Print
           </Button>
         </div>
+        <LinkAdvice link={addressOf('')} />
         {scenes.map((scene) => (
           <Sheet
             key={scene.id}

@@ -1,25 +1,30 @@
 // Lessons of one's own: from a file or a link, or made of what the visitor did. They are kept in this browser.
 
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { sceneOfRun } from '../../browser/replays.ts';
 import { isHandInFile } from '../../lab/hand-in.ts';
 import { readRecording } from '../../lab/recording-format.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { Button } from '../chart/button.tsx';
 import { useScreenKind } from '../chart/use-size.ts';
-import { askForFile, offerFile } from '../clusters/say-done.ts';
+import { askForFile } from '../clusters/say-done.ts';
 import { openRun } from '../scenes/open-address.ts';
-import { keepScene, removeScene, useOwnScenes } from '../scenes/own-scenes.ts';
+import { freeSceneId, keepScene, removeScene, useOwnScenes } from '../scenes/own-scenes.ts';
+import { saveScene, sceneText } from '../scenes/scene-file.ts';
 import { openSceneNamed, openSceneText } from '../scenes/scene-player.ts';
 import { sceneAddress } from '../scenes/scene-address.ts';
-import { useSession } from '../session/live.ts';
+import { useSession, useSessionState } from '../session/live.ts';
+import type { Item } from '../session/memory.ts';
+import { checkPersistence, usePersistence } from '../session/persistence.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { showLessonLink } from '../shell/share.tsx';
 import { openEditor } from './editor-store.ts';
+import { DraftRows, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
 import './teach.css';
 
 export function OwnLessons() {
-  const { scenes, stored } = useOwnScenes();
+  const { scenes, unstored } = useOwnScenes();
+  const hasCluster = useSessionState().phase.name === 'running';
   const session = useSession();
   const { phone } = useScreenKind();
   const [said, setSaid] = useState<{ words: string; undo?: () => void } | null>(null);
@@ -37,13 +42,12 @@ export function OwnLessons() {
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return say(read.reason);
     const name = session.state().cluster?.name ?? 'my cluster';
-    const id = freeId(scenes);
-    const made = await sceneOfRun(read.recording, {
-      id,
-      title: `What I did in ${name}`.slice(0, 80),
-    });
+    const title = `What I did in ${name}`.slice(0, 80);
+    const made = await sceneOfRun(read.recording, { id: 'my-run', title });
     if (!made.ok) return say(made.reason);
-    keepScene(made.scene);
+    // The id is chosen only now, because another tab may have taken one during the replay.
+    const kept = keepScene({ ...made.scene, id: freeSceneId('my-run') });
+    if (useOwnScenes.getState().unstored.includes(kept)) return setSaid(null);
     return say('Saved. Each thing that you did is a step. To change the sentences, save its file.');
   };
   return (
@@ -51,21 +55,20 @@ export function OwnLessons() {
       <h2>Your own lessons</h2>
       <ul>
         {scenes.map((scene) => (
-          <OwnLesson key={scene.id} scene={scene} say={say} />
+          <OwnLesson key={scene.id} scene={scene} stored={!unstored.includes(scene)} say={say} />
         ))}
+        <DraftRows edit={phone ? null : write} say={say} />
+        <UnreadableRows say={say} />
       </ul>
       {!phone && (
         <Button icon="console" onClick={() => write()}>
           Write a lesson
         </Button>
       )}
-      {!stored && (
-        <p>This browser has no room for them. Save their files: they are gone after a reload.</p>
-      )}
       <Button icon="upload" onClick={() => void openFile()}>
         Open a lesson from a file
       </Button>
-      <Button icon="add" onClick={() => void saveRun()}>
+      <Button icon="add" disabled={!hasCluster} onClick={() => void saveRun()}>
         Save what I did as a lesson
       </Button>
       {said !== null && (
@@ -85,30 +88,42 @@ export function OwnLessons() {
           )}
         </p>
       )}
+      <Persistence />
     </section>
   );
 }
 
-/** In the editor; `text`: of a lesson that there is. */
-function write(text?: string): void {
-  openEditor(text);
+function Persistence() {
+  const { granted } = usePersistence();
+  useEffect(checkPersistence, []);
+  return (
+    <p>
+      Your lessons, progress and clusters are stored only in this browser.{' '}
+      {granted
+        ? 'It has agreed to keep them until you clear this site’s data.'
+        : 'It may delete them when space runs low, and Safari does after seven days without a visit. Save what matters as a file.'}
+    </p>
+  );
+}
+
+function write(from?: Item | string): void {
+  openEditor(from);
   setViewer({ courseOpen: false });
 }
 
 interface OwnLessonProps {
   readonly scene: Scene;
-  readonly say: (words: string, undo?: () => void) => void;
+  readonly stored: boolean;
+  readonly say: Say;
 }
 
-function OwnLesson({ scene, say }: OwnLessonProps) {
+function OwnLesson({ scene, stored, say }: OwnLessonProps) {
   const { id, title } = scene;
   const copy = () => {
     const made = sceneAddress(scene, {});
-    return made.ok ? void showLessonLink(made.address) : say(made.reason);
+    return made.ok ? showLessonLink(scene, made.address) : say(made.reason);
   };
-  const textOf = async () => (await import('../../lab/scene-text.ts')).writeSceneText(scene);
-  const save = async () => offerFile(await textOf(), `${id}.yaml`);
-  const edit = async () => write(await textOf());
+  const edit = async () => write(await sceneText(scene));
   return (
     <li>
       <button type="button" className="lesson-link" onClick={() => void openSceneNamed(id)}>
@@ -116,23 +131,13 @@ function OwnLesson({ scene, say }: OwnLessonProps) {
       </button>
       <Button look="bare" icon="console" hint={`Edit ${title}`} onClick={() => void edit()} />
       <Button look="bare" icon="link" hint={`Copy a link to ${title}`} onClick={copy} />
-      <Button
-        look="bare"
-        icon="download"
-        hint={`Save ${title} as a file`}
-        onClick={() => void save()}
+      <SaveAndRemove
+        name={title}
+        save={() => saveScene(scene)}
+        remove={() => removeScene(id)}
+        say={say}
       />
-      <Button
-        look="bare"
-        icon="trash"
-        hint={`Remove ${title}`}
-        onClick={() => say(`Removed ${title}.`, removeScene(id))}
-      />
+      {!stored && <span className="own-text link-warning">Not stored</span>}
     </li>
   );
-}
-
-function freeId(scenes: readonly Scene[]): string {
-  for (let number = 1; ; number++)
-    if (scenes.every(({ id }) => id !== `my-run-${number}`)) return `my-run-${number}`;
 }

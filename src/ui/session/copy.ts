@@ -1,0 +1,74 @@
+// Every copy button goes through `copy`. Plain http and most iframes have no clipboard, so a dialog then shows the text,
+// selected.
+
+import { create } from 'zustand';
+import { commas } from '../../projections/words/format.ts';
+import { closeNote, showNote, type NoteAction } from './page-notes.ts';
+import { isLocalHost } from './public-address.ts';
+
+export interface Copy {
+  readonly text: string;
+  /** The dialog's title. */
+  readonly title: string;
+  /** The dialog's first sentence. */
+  readonly about?: string;
+  /** Set if the text is a link to Loom. `save` saves the same content as a file. */
+  readonly link?: { readonly save?: (() => void) | undefined };
+  /**
+   * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
+   * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
+   */
+  readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
+}
+
+interface Shown extends Copy {
+  readonly copied: boolean;
+}
+
+export const useCopyDialog = create<{ readonly shown: Shown | null }>()(() => ({ shown: null }));
+
+/** Mail programs have been seen to cut links at 1,024 characters. */
+const MAIL_SAFE = 1000;
+
+export function localWarning(link: string): string | null {
+  const { hostname } = new URL(link);
+  return isLocalHost(hostname)
+    ? `This link leads to ${hostname}, so it opens only on this computer.`
+    : null;
+}
+
+export const lengthWarning = (link: string): string | null =>
+  link.length > MAIL_SAFE
+    ? `This link has ${commas(link.length)} characters, and some mail programs cut off links longer than ${commas(MAIL_SAFE)}. A file is safer.`
+    : null;
+
+export async function writeClipboard(text: string): Promise<boolean> {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** True if the text is on the clipboard now. Otherwise the dialog is open. */
+export async function copy(what: Copy): Promise<boolean> {
+  const { text, link, feedback = 'note' } = what;
+  closeNote('copy');
+  const copied = await writeClipboard(text);
+  const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
+  if (!copied || feedback === 'dialog') {
+    openDialog();
+    return copied;
+  }
+  const warns = link !== undefined && feedback !== 'caller-warns';
+  const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
+  const actions: NoteAction[] = [
+    ...(local === null ? [] : [{ label: 'Change the address', run: openDialog }]),
+    ...(long === null || !link?.save ? [] : [{ label: 'Save as a file', run: link.save }]),
+  ];
+  const words = [feedback === 'note' ? 'Copied.' : null, local, long].filter(Boolean).join(' ');
+  const brief = local === null && long === null;
+  if (words !== '') showNote({ topic: 'copy', text: words, actions, ...(brief && { seconds: 3 }) });
+  return true;
+}

@@ -1,0 +1,61 @@
+// What a page that embeds Loom in an iframe may forbid. Browsers fail such calls silently, so Loom says which permission
+// is missing.
+
+import { showNote, type PageNote } from './page-notes.ts';
+
+export const isEmbedded = (): boolean => window.parent !== window;
+
+/** The sentence for a permission that the iframe lacks. */
+export const needs = (permission: string): string =>
+  `The page that embeds Loom must add ${permission} to its iframe.`;
+
+/** Null: unknown, because only a page of the same origin reveals its iframe's sandbox. */
+export function sandboxAllows(token: string): boolean | null {
+  if (!isEmbedded()) return true;
+  const frame = window.frameElement;
+  if (frame === null) return null;
+  return frame.getAttribute('sandbox')?.toLowerCase().split(/\s+/).includes(token) ?? true;
+}
+
+/** Shows a note that offers a way out of the iframe, where Loom is allowed to open a tab. */
+export function noteBlocked(text: string, more: Partial<PageNote> = {}): void {
+  const ownTab = { label: 'Open in a new tab', run: () => void open(location.href) };
+  const actions = sandboxAllows('allow-popups') === true ? [ownTab] : [];
+  showNote({ topic: 'frame', text, actions, ...more });
+}
+
+/** A sandbox without `allow-forms` suppresses the submit event, which Send and Create depend on. */
+function formsWork(): boolean {
+  const form = document.body.appendChild(document.createElement('form'));
+  let submitted = false;
+  form.addEventListener('submit', (event) => {
+    event.preventDefault();
+    submitted = true;
+  });
+  form.requestSubmit();
+  form.remove();
+  return submitted;
+}
+
+/** Reports what is missing from the start. Other permissions are reported when they are needed. */
+export function checkEmbedding(): void {
+  if (!isEmbedded()) return;
+  const missing = [
+    ...(window.origin === 'null' ? [['allow-same-origin', 'Nothing is stored here.']] : []),
+    ...(formsWork() ? [] : [['allow-forms', 'Buttons such as Send and Create do not work here.']]),
+  ];
+  if (missing.length === 0) return;
+  const effects = missing.map(([, effect]) => effect).join(' ');
+  noteBlocked(`${effects} ${needs(missing.map(([token]) => token).join(' and '))}`);
+}
+
+export function printPage(): void {
+  let began = false;
+  addEventListener('beforeprint', () => (began = true), { once: true });
+  print();
+  // Some browsers open the print dialog only after the call has returned.
+  setTimeout(() => {
+    if (!began && sandboxAllows('allow-modals') !== true)
+      noteBlocked(`Printing seems to be blocked here. ${needs('allow-modals')}`);
+  }, 1000);
+}

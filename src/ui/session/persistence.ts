@@ -1,0 +1,39 @@
+// Browsers may delete a site's data when space runs low, and Safari does after a week without a visit. Loom asks for
+// persistent storage only once the user has something to lose, because Firefox shows a prompt for it.
+
+import { create } from 'zustand';
+import type { Session } from '../../browser/session-types.ts';
+
+export const usePersistence = create<{ readonly granted: boolean }>()(() => ({ granted: false }));
+
+let asked = false;
+
+async function learn(question: 'persist' | 'persisted'): Promise<void> {
+  try {
+    if (await navigator.storage[question]()) usePersistence.setState({ granted: true });
+  } catch {
+    // Plain http and sandboxed frames have no storage manager.
+  }
+}
+
+/** Finds out whether an earlier visit was granted persistence. It never prompts. */
+export const checkPersistence = (): void => void learn('persisted');
+
+/** Call it after storing something that the user made. */
+export function askToPersist(): void {
+  if (asked) return;
+  asked = true;
+  void learn('persist');
+}
+
+/** The same session, which asks for persistence when the user first acts on a stored cluster. */
+export function persistOnUse(session: Session): Session {
+  const used = () => {
+    if (session.state().storage.kind !== 'memory') askToPersist();
+  };
+  return {
+    ...session,
+    give: (command) => session.give(command).finally(used),
+    run: (line) => session.run(line).finally(used),
+  };
+}
