@@ -168,4 +168,8 @@ export function foldPdDown(world: World): void {
     if ('id' in before) own(world, pd, 'stores')[before.id] = before;
     else Object.assign(pd, before);
   pd.unsynced = [];
+  // Liveness is not on the disk either: a member is disconnected until PD hears from it again.
+  for (const store of Object.values(pd.stores))
+    if (store.state === 'Up' || store.state === 'Down')
+      own(world, pd, 'stores')[store.id] = { ...store, state: 'Disconnected' };
 }

@@ -132,3 +132,9 @@ describe('a step that cannot succeed', () => {
     expect(await said('operator check r1')).toContain('ended: SUCCESS');
   });
 });
+
+test('a store that died while PD was down is not shown as up after PD restarts', async () => {
+  const lab = await labOf(1);
+  await runAll(lab, ['wait 3s', 'kill pd1', 'kill s3', 'restart pd1', 'wait 2s']);
+  expect(JSON.stringify(await lab.run('store'))).toMatch(/s1 Up.*s2 Up.*s3 Disconnected/);
+});
