@@ -9,6 +9,7 @@ const ADDED = {
   2: [
     'pd/liveness-by-heartbeat',
     'pd/step-makes-progress',
+    'pd/refit-replicas',
     'client/certain-outcome',
     'client/outwait-lock-wait',
     'client/release-unanswered-locks',

@@ -45,6 +45,8 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/liveness-by-heartbeat':
     'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',
+  'pd/refit-replicas':
+    'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
   'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',

@@ -50,6 +50,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),
   },
+  'pd/refit-replicas': {
+    rule: 'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',
+    found: (_, holds) => (holds ? 'PD plans all replicas together' : 'PD waits for a free store'),
+  },
   'pd/step-makes-progress': {
     rule: 'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
     found: (_, holds) => (holds ? 'the step makes progress' : 'the step is stuck'),

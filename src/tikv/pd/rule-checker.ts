@@ -8,8 +8,10 @@ import type { OperatorReason } from './operator-types.ts';
 import { rulesLetLead, storeToAdd, storeToRemove, takesLeaders } from './placement.ts';
 import { meetsLabels } from './placement-rules.ts';
 import { isProposal, presentPeers, propose, transferLeader, type Proposal } from './proposal.ts';
+import { hasFreeStore, refit, roleFor } from './refit.ts';
 import { isMet, neighborsOf, type RegionFit, type RuleFit } from './region-fit.ts';
 import type { KnownRegion } from './regions.ts';
+import { refitsReplicas } from './rules.ts';
 import { isMember, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
@@ -24,6 +26,8 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
     const made = wish.mend(rule);
     if (isProposal(made)) return made;
   }
+  const refitted = wish.refit();
+  if (isProposal(refitted)) return refitted;
   // PD spreads each rule's replicas at once. One that lacks a replica could then lose the only store for it again and again.
   for (const rule of fit.rules) {
     const made = wish.spread(rule);
@@ -109,19 +113,27 @@ class RuleChecker {
     if (fit.peers.length < fit.rule.count)
       return settings['schedule.enable-make-up-replica'] ? this.#add(fit) : null;
     for (const peer of fit.peers) {
-      const store = this.#storeOf(peer);
-      if (store === undefined) continue;
-      const isDead = this.#isDown(peer) && this.#view.stores.isDown(store, this.#view.now);
-      if (isDead && settings['schedule.enable-remove-down-replica'])
-        return this.#replace(fit, peer, ['down', this.#silence(peer)]);
-      if (!isMember(store) && settings['schedule.enable-replace-offline-replica'])
-        return this.#replace(fit, peer, ['offline', { type: 'store-offline', store: store.id }]);
+      const why = this.#whyReplaced(peer);
+      if (why !== null) return this.#replace(fit, peer, why);
     }
     for (const peer of fit.misfits) {
       const made = this.#fixRole(fit, peer);
       if (made !== null) return made;
     }
     return null;
+  }
+
+  /** The word for the operator's name, and the reason. Null if the replica may stay. */
+  #whyReplaced(peer: Peer): readonly [string, OperatorReason] | null {
+    const { settings, stores, now } = this.#view;
+    const store = this.#storeOf(peer);
+    if (store === undefined) return null;
+    const isDead = this.#isDown(peer) && stores.isDown(store, now);
+    if (isDead && settings['schedule.enable-remove-down-replica'])
+      return ['down', this.#silence(peer)];
+    return !isMember(store) && settings['schedule.enable-replace-offline-replica']
+      ? ['offline', { type: 'store-offline', store: store.id }]
+      : null;
   }
 
   #silence({ storeId: store }: Peer): OperatorReason {
@@ -133,14 +145,18 @@ class RuleChecker {
   #storesOf = ({ peers }: RuleFit, without = 0): KnownStore[] =>
     peers.flatMap((peer) => (peer.storeId === without ? [] : (this.#storeOf(peer) ?? [])));
 
+  #tooFew(): OperatorReason {
+    const have = this.#known.region.peers.length - this.#fit.orphans.length;
+    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
+    return { type: 'too-few', have, want };
+  }
+
   #add(fit: RuleFit): Made {
     const { region } = this.#known;
-    const have = region.peers.length - this.#fit.orphans.length;
-    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    const reason = { type: 'too-few', have, want } as const;
+    const reason = this.#tooFew();
     const store = storeToAdd(this.#view, this.#known, this.#storesOf(fit), fit);
     if (store === null) return this.#makeRoom(fit, reason);
-    const peer = { storeId: store.id, role: roleOf(fit) };
+    const peer = { storeId: store.id, role: roleFor(fit.rule) };
     return this.#propose([...presentPeers(region), peer], 'add-rule-peer', reason);
   }
 
@@ -162,8 +178,29 @@ class RuleChecker {
     if (store === null) return null;
     const others = presentPeers(region).filter(({ storeId }) => storeId !== peer.storeId);
     const leads = leader?.id === peer.id ? 'leader-' : '';
-    const peers = [...others, { storeId: store.id, role: roleOf(fit) }];
+    const peers = [...others, { storeId: store.id, role: roleFor(fit.rule) }];
     return this.#propose(peers, `replace-rule-${word}-${leads}peer`, reason);
+  }
+
+  /** A rule needs another store and no free one will do, so all replicas are planned together. */
+  refit(): Made {
+    const [view, known] = [this.#view, this.#known];
+    if (!refitsReplicas(view.broken)) return null;
+    for (const fit of this.#fit.rules) {
+      const reason = this.#lack(fit);
+      if (reason === null || hasFreeStore(view, known, fit.rule)) continue;
+      const peers = refit(view, known);
+      return peers === null ? null : this.#propose(peers, 'refit-rule-peers', reason);
+    }
+    return null;
+  }
+
+  /** Why the rule needs another store, or null if it needs none. */
+  #lack({ peers, rule }: RuleFit): OperatorReason | null {
+    const { settings } = this.#view;
+    if (peers.length < rule.count)
+      return settings['schedule.enable-make-up-replica'] ? this.#tooFew() : null;
+    return peers.map((peer) => this.#whyReplaced(peer)).find((why) => why !== null)?.[1] ?? null;
   }
 
   #fixRole({ rule: { role } }: RuleFit, peer: Peer): Made {
@@ -218,7 +255,7 @@ class RuleChecker {
     const toScore = distinctScore(labels, others, target);
     const reason = { type: 'location', from: old.id, to: target.id, fromScore, toScore } as const;
     const left = presentPeers(this.#known.region).filter(({ storeId }) => storeId !== old.id);
-    const peers = [...left, { storeId: target.id, role: roleOf(fit) }];
+    const peers = [...left, { storeId: target.id, role: roleFor(fit.rule) }];
     return this.#propose(peers, 'move-to-better-location', reason);
   }
 
@@ -227,6 +264,3 @@ class RuleChecker {
     return propose(this.#view, this.#known, { peers, leader: null }, what);
   }
 }
-
-const roleOf = ({ rule }: RuleFit): 'Voter' | 'Learner' =>
-  rule.role === 'learner' ? 'Learner' : 'Voter';

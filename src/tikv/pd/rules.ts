@@ -78,3 +78,7 @@ export const livenessByHeartbeat = (broken: readonly string[]): boolean =>
 /** Whether PD gives up an operator whose step cannot succeed. Without this rule it repeats the order until the timeout. */
 export const stepMakesProgress = (broken: readonly string[]): boolean =>
   inForce('pd/step-makes-progress', broken);
+
+/** Whether PD plans all replicas of a Region together when no free store can repair a rule. Without this rule it waits for one. */
+export const refitsReplicas = (broken: readonly string[]): boolean =>
+  inForce('pd/refit-replicas', broken);

@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../testing/lab-of.ts';
+
+const RULE = 'pd/refit-replicas';
+
+/** The roles on S1 to S4 after these lines, in a cluster whose first Region starts on S1 to S3. */
+async function rolesAfter(stores: number, lines: readonly string[], broken: readonly string[]) {
+  const settings = { 'replication.max-replicas': 3, 'pd.max-store-down-time': 4000 };
+  const lab = await labOf(1, { stores, settings, broken });
+  await lab.pass(3_000_000);
+  for (const line of lines) {
+    await runAll(lab, [line]);
+    await lab.pass(2_000_000);
+  }
+  await lab.pass(12_000_000);
+  const peers = lab.world.regions[1]?.region.peers ?? [];
+  return [1, 2, 3, 4]
+    .map((id) => peers.find(({ storeId }) => storeId === id)?.role[0] ?? '-')
+    .join('');
+}
+
+test('replicas trade roles when a rule needs a store that serves another rule', async () => {
+  const lines = [
+    'store label s1 zone=z1',
+    'config placement-rules set a voter=2',
+    'config placement-rules set b learner=1',
+    'config placement-rules set b learner=1 zone=z1',
+  ];
+  expect(await rolesAfter(3, lines, [])).toBe('LVV-');
+  expect(await rolesAfter(3, lines, [RULE])).toBe('VVL-');
+});
+
+test('a voter takes over the role of a dead learner, and a free store takes its vote', async () => {
+  const lines = [
+    'store label s1 zone=z1',
+    'store label s4 zone=z1',
+    'config placement-rules set a voter=2',
+    'config placement-rules set b learner=1 zone=z1',
+    'destroy s4',
+  ];
+  expect(await rolesAfter(4, lines, [])).toBe('LVV-');
+  expect(await rolesAfter(4, lines, [RULE])).toBe('VV-L');
+});

@@ -1,0 +1,84 @@
+// The last resort of the rule checker. Repairing one rule at a time needs a free store, and a small cluster may have none although its
+// stores could meet all rules if some replicas changed roles. This plans all replicas at once. (PD has nothing like it, and waits.)
+
+import type { StoreId } from '../ids.ts';
+import { peerOn } from '../raftstore/region.ts';
+import { sharesPlace } from './location.ts';
+import type { TargetPeer } from './operator-builder.ts';
+import { takesPeers } from './placement.ts';
+import { meetsLabels, type PlacementRule } from './placement-rules.ts';
+import type { KnownRegion } from './regions.ts';
+import { isMember, isUp, type KnownStore } from './stores.ts';
+import type { ClusterView } from './view.ts';
+
+export const roleFor = ({ role }: PlacementRule): TargetPeer['role'] =>
+  role === 'learner' ? 'Learner' : 'Voter';
+
+/** Whether a store without a replica could serve this rule, now or once it is less busy. */
+export const hasFreeStore = (
+  view: ClusterView,
+  { region }: KnownRegion,
+  rule: PlacementRule,
+): boolean =>
+  view.stores
+    .all()
+    .some(
+      (store) =>
+        peerOn(region, store.id) === undefined &&
+        isMember(store) &&
+        store.liveness !== 'Down' &&
+        meetsLabels(store.labels, rule.constraints),
+    );
+
+/** Replicas on healthy stores that meet every rule, or null if there are none. Replicas stay as they are where they can. */
+export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | null {
+  const { region, down } = known;
+  const { locationLabels, isolationLevel } = view.placement;
+  const usable = view.stores
+    .all()
+    .filter((store) =>
+      peerOn(region, store.id) === undefined
+        ? takesPeers(view, store)
+        : isUp(store) && !down.some(({ peer }) => peer.storeId === store.id),
+    );
+  const cost = (rule: PlacementRule, store: StoreId): number => {
+    const role = peerOn(region, store)?.role;
+    return role === undefined ? 2 : Number(role !== roleFor(rule));
+  };
+
+  /** Gives `rule` the stores that it still lacks from `choices`, and then goes on to the later rules. */
+  function place(
+    rules: readonly PlacementRule[],
+    free: readonly KnownStore[],
+    chosen: readonly KnownStore[] = [],
+    choices?: readonly KnownStore[],
+  ): TargetPeer[] | null {
+    const [rule, ...later] = rules;
+    if (rule === undefined) return [];
+    if (chosen.length === rule.count) {
+      const others = place(
+        later,
+        free.filter((store) => !chosen.includes(store)),
+      );
+      return (
+        others && [...chosen.map(({ id }) => ({ storeId: id, role: roleFor(rule) })), ...others]
+      );
+    }
+    const left =
+      choices ??
+      free
+        .filter(({ labels }) => meetsLabels(labels, rule.constraints))
+        .toSorted((a, b) => cost(rule, a.id) - cost(rule, b.id) || a.id - b.id);
+    for (const [i, store] of left.entries()) {
+      if (sharesPlace(locationLabels, isolationLevel, chosen, store)) continue;
+      const all = place(rules, free, [...chosen, store], left.slice(i + 1));
+      if (all !== null) return all;
+    }
+    return null;
+  }
+
+  const rules = view.rulesOf(known);
+  return rules.reduce((sum, { count }) => sum + count, 0) > usable.length
+    ? null
+    : place(rules, usable);
+}
