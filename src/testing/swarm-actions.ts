@@ -9,7 +9,14 @@ import { nextStore } from '../sim/commands/nodes.ts';
 import type { DiskFault } from '../sim/disk.ts';
 import { kindOf } from '../sim/network.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
-import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../tikv/ids.ts';
+import {
+  PD_NODE,
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../tikv/ids.ts';
 import type { PdCommand, RegionTarget } from '../tikv/pd/command.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { PlacementRule, RuleRole } from '../tikv/pd/placement-rules.ts';
@@ -35,8 +42,8 @@ export interface Scene {
   readonly region: RegionId;
 }
 
-/** The commands that begin an action, and those that end it a few seconds later. */
-export type Blow = readonly [begin: readonly Command[], end?: readonly Command[]];
+/** The commands that begin an action, and those that end it later: after `lasts`, or else after a random time. */
+export type Blow = readonly [begin: readonly Command[], end?: readonly Command[], lasts?: Micros];
 
 const NOTHING: Blow = [[]];
 
@@ -136,6 +143,11 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   transfers(scene) {
     const request = { type: 'transfer-leader', to: memberOf(scene) } as const;
     return [[{ type: 'admin', node: leaderIn(scene), region: scene.region, request }]];
+  },
+  // The leader gives a transfer up after one election timeout.
+  'stalled-transfers'(scene) {
+    const [begin, end] = hold('MsgTimeoutNow', leaderIn(scene));
+    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 20) * 100_000];
   },
   splits({ world, chance, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;

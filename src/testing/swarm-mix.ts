@@ -56,6 +56,7 @@ const ACTIONS = {
   'clock-jumps': { in: [G] },
   campaigns: { in: [R, P] },
   transfers: { in: [R, P, T] },
+  'stalled-transfers': { in: [R] },
   splits: { in: [T, G, P] },
   members: { in: [R, P] },
   operators: { in: [P] },

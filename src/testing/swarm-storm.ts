@@ -196,13 +196,14 @@ class SwarmStorm implements StormKind {
     this.#struckAt = conductor.now;
     this.#strikeAt = conductor.now + between(chance, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(chance, 1, 3); left > 0; left--) {
-      const [begin, end = []] = BLOWS[pick(chance, actions)](scene);
+      const [begin, end = [], lasts] = BLOWS[pick(chance, actions)](scene);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
           this.#tellers?.trapped.add(command.node);
-      const at = this.#later(storm);
+      const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
       for (const command of end) this.#strikes.endAt(at, null, command);
-      if (end.length > 0 && luck(chance, 400_000)) this.#encore ??= { at, scene };
+      if (lasts !== undefined) this.#encore = { at, scene };
+      else if (end.length > 0 && luck(chance, 400_000)) this.#encore ??= { at, scene };
     }
   }
 
