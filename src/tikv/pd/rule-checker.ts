@@ -200,7 +200,10 @@ class RuleChecker {
     const { settings } = this.#view;
     if (peers.length < rule.count)
       return settings['schedule.enable-make-up-replica'] ? this.#tooFew() : null;
-    return peers.map((peer) => this.#whyReplaced(peer)).find((why) => why !== null)?.[1] ?? null;
+    // A replica on a store that still answers can wait until `removeOrphan` has freed a store.
+    const canWait = this.#fit.orphans.length > 0 && this.#fit.rules.every(isMet);
+    const urgent = peers.filter((peer) => !canWait || this.#isSilent(peer));
+    return urgent.map((peer) => this.#whyReplaced(peer)).find((why) => why !== null)?.[1] ?? null;
   }
 
   #fixRole({ rule: { role } }: RuleFit, peer: Peer): Made {
