@@ -141,13 +141,15 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
       ? NOTHING
       : [[{ type: 'campaign', node: storeNode(memberOf(scene)), region: scene.region }]],
   transfers(scene) {
-    const request = { type: 'transfer-leader', to: memberOf(scene) } as const;
+    const others = membersOf(scene).filter((store) => storeNode(store) !== leaderIn(scene));
+    if (others.length === 0) return NOTHING;
+    const request = { type: 'transfer-leader', to: pick(scene.chance, others) } as const;
     return [[{ type: 'admin', node: leaderIn(scene), region: scene.region, request }]];
   },
   // The leader gives a transfer up after one election timeout.
   'stalled-transfers'(scene) {
     const [begin, end] = hold('MsgTimeoutNow', leaderIn(scene));
-    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 20) * 100_000];
+    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 30) * 100_000];
   },
   splits({ world, chance, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;

@@ -28,6 +28,7 @@ import {
   actionsOf,
   drawMix,
   settingsOf,
+  type Action,
   type Chapter,
   type IngredientName,
   type Mix,
@@ -60,6 +61,10 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
 
 /** The end of a fault is a delicate moment too, so some targets are struck again this long before it. */
 const ENCORE_BEFORE: Micros = 50_000;
+
+/** A message that was held for long does most harm when its sender cannot hear the answers. */
+const isCut = (action: Action): boolean =>
+  ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
@@ -97,7 +102,8 @@ class SwarmStorm implements StormKind {
   #endsAt: Micros | null = null;
   #strikeAt: Micros = 0;
   #struckAt: Micros = 0;
-  #encore: { readonly at: Micros; readonly scene: Scene } | null = null;
+  #encores: { readonly at: Micros; readonly scene: Scene; readonly actions: readonly Action[] }[] =
+    [];
   #calmSince: Micros = 0;
 
   constructor(seed: number, mix: Mix, broken: readonly string[]) {
@@ -156,11 +162,9 @@ class SwarmStorm implements StormKind {
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#sceneAt(world, reached));
-    else if (this.#encore !== null && conductor.now >= this.#encore.at - ENCORE_BEFORE) {
-      const { scene } = this.#encore;
-      this.#encore = null;
-      await this.#strike(storm, scene);
-    }
+    const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
+    this.#encores = this.#encores.filter((encore) => !due.includes(encore));
+    for (const { scene, actions } of due) await this.#strike(storm, scene, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
     strikes.wanted = [
       ...(conductor.now >= this.#strikeAt ? [pick(chance, frequent)] : []),
@@ -190,9 +194,13 @@ class SwarmStorm implements StormKind {
   }
 
   /** One to three actions at once, all at the same target. */
-  async #strike(storm: Storm, scene: Scene): Promise<void> {
+  async #strike(
+    storm: Storm,
+    scene: Scene,
+    actions: readonly Action[] = actionsOf(this.#mix),
+  ): Promise<void> {
     const { conductor } = storm;
-    const [chance, actions] = [this.#chance, actionsOf(this.#mix)];
+    const chance = this.#chance;
     this.#struckAt = conductor.now;
     this.#strikeAt = conductor.now + between(chance, 0, this.#mix.pace);
     for (let left = actions.length === 0 ? 0 : between(chance, 1, 3); left > 0; left--) {
@@ -202,8 +210,13 @@ class SwarmStorm implements StormKind {
           this.#tellers?.trapped.add(command.node);
       const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
       for (const command of end) this.#strikes.endAt(at, null, command);
-      if (lasts !== undefined) this.#encore = { at, scene };
-      else if (end.length > 0 && luck(chance, 400_000)) this.#encore ??= { at, scene };
+      if (lasts !== undefined) {
+        // Other faults would end the stall early, so the next strike is the one at its end.
+        this.#encores.push({ at, scene, actions: actions.filter(isCut) });
+        this.#strikeAt = this.#struckAt = at;
+        return;
+      }
+      if (end.length > 0 && luck(chance, 150_000)) this.#encores.push({ at, scene, actions });
     }
   }
 
