@@ -84,17 +84,12 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
       ] as const),
     );
   },
+  // Half of the time the leader is only deaf, and the others still hear it.
   'cut-off-leaders'(scene) {
-    const leader = leaderIn(scene);
-    return cut(
-      storesOf(scene.world).flatMap(
-        (store) =>
-          [
-            [store, leader],
-            [leader, store],
-          ] as const,
-      ),
-    );
+    const [leader, stores] = [leaderIn(scene), storesOf(scene.world)];
+    const inward = stores.map((store) => [store, leader] as const);
+    const outward = stores.map((store) => [leader, store] as const);
+    return cut(luck(scene.chance, 500_000) ? inward : [...inward, ...outward]);
   },
   'cut-off-pd': ({ world, chance, store }) =>
     cut(
@@ -148,7 +143,7 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   // The leader gives a transfer up after one election timeout.
   'stalled-transfers'(scene) {
-    const [begin, end] = hold('MsgTimeoutNow', leaderIn(scene));
+    const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(scene));
     return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 30) * 100_000];
   },
   splits({ world, chance, keys, spaces }) {
