@@ -5,7 +5,11 @@ const RULE = 'pd/refit-replicas';
 
 /** The roles on S1 to S4 after these lines, in a cluster whose first Region starts on S1 to S3. */
 async function rolesAfter(stores: number, lines: readonly string[], broken: readonly string[]) {
-  const settings = { 'replication.max-replicas': 3, 'pd.max-store-down-time': 4000 };
+  const settings = {
+    'replication.max-replicas': 3,
+    'pd.max-store-down-time': 4000,
+    'schedule.region-schedule-limit': 0,
+  };
   const lab = await labOf(1, { stores, settings, broken });
   await lab.pass(3_000_000);
   for (const line of lines) {
@@ -40,4 +44,17 @@ test('a voter takes over the role of a dead learner, and a free store takes its 
   ];
   expect(await rolesAfter(4, lines, [])).toBe('LVV-');
   expect(await rolesAfter(4, lines, [RULE])).toBe('VV-L');
+});
+
+test('a demotion that a dead voter blocks does not keep PD from replacing that voter', async () => {
+  const lines = [
+    'config set schedule.replica-schedule-limit 0',
+    'store label s3 zone=z1',
+    'destroy s1',
+    'config placement-rules set a learner=1 zone=z1',
+    'config placement-rules set b voter=2',
+    'config set schedule.replica-schedule-limit 2',
+  ];
+  expect(await rolesAfter(4, lines, [])).toBe('-VLV');
+  expect(await rolesAfter(4, lines, [RULE])).toBe('VVV-');
 });

@@ -22,6 +22,8 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   const wish = new RuleChecker(view, known, fit);
   const orphan = wish.removeOrphan();
   if (isProposal(orphan)) return orphan;
+  const unblocked = wish.refitBeforeDemotion();
+  if (isProposal(unblocked)) return unblocked;
   for (const rule of fit.rules) {
     const made = wish.mend(rule);
     if (isProposal(made)) return made;
@@ -188,11 +190,26 @@ class RuleChecker {
     if (!refitsReplicas(view.broken)) return null;
     for (const fit of this.#fit.rules) {
       const reason = this.#lack(fit);
-      if (reason === null || hasFreeStore(view, known, fit.rule)) continue;
-      const peers = refit(view, known);
-      return peers === null ? null : this.#propose(peers, 'refit-rule-peers', reason);
+      if (reason !== null && !hasFreeStore(view, known, fit.rule)) return this.#refit(reason);
     }
     return null;
+  }
+
+  /** The leader may refuse to demote a voter while another one is dead, so both changes are planned together. */
+  refitBeforeDemotion(): Made {
+    const { rules } = this.#fit;
+    const demotes = rules.some(
+      ({ rule, misfits }) => rule.role === 'learner' && misfits.length > 0,
+    );
+    if (!demotes || !refitsReplicas(this.#view.broken)) return null;
+    const silent = rules.flatMap(({ peers }) => peers).filter((peer) => this.#isSilent(peer));
+    const [why] = silent.flatMap((peer) => this.#whyReplaced(peer)?.[1] ?? []);
+    return why === undefined ? null : this.#refit(why);
+  }
+
+  #refit(reason: OperatorReason): Made {
+    const peers = refit(this.#view, this.#known);
+    return peers === null ? null : this.#propose(peers, 'refit-rule-peers', reason);
   }
 
   /** Why the rule needs another store, or null if it needs none. */
