@@ -20,6 +20,7 @@ import {
   type Counter,
   type Habits,
 } from './bank-counter.ts';
+import { isTombstone } from './progress.ts';
 import type { Breach, Storm } from './storm-run.ts';
 
 /** The outcome of a pause, in which the client asked for nothing. */
@@ -234,9 +235,12 @@ async function leftIn(
   }
 }
 
-/** The locks on all stores. */
+/** The locks on all stores that are still part of the cluster. */
 function locksIn(world: World): Standing[] {
-  return Object.values(world.transactions.versions).flatMap((versions) =>
+  const held = Object.entries(world.transactions.versions).filter(
+    ([store]) => !isTombstone(world, store),
+  );
+  return held.flatMap(([, versions]) =>
     versions.flatMap(({ key, lock }) => {
       if (lock === null) return [];
       const expiresMs = physicalOf(Number(lock.startTs)) + Number(lock.ttl) + 1;

@@ -4,7 +4,7 @@
 import { leaderOf, openOperations } from '../projections/questions.ts';
 import type { OperatorState } from '../projections/pd.ts';
 import type { World } from '../projections/world.ts';
-import { storeNode, type Micros, type StoreId } from '../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
 import { isJoint } from '../tikv/pd/operator.ts';
 import {
   meetsLabels,
@@ -77,6 +77,10 @@ function regionProblem(world: World, region: Region): string | null {
 
 const seatName = ({ role, constraints }: PlacementRule): string =>
   [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
+
+/** PD does not let such a store start again, so what its disk holds stays as it is. */
+export const isTombstone = ({ nodes, pd }: World, store: NodeId): boolean =>
+  pd.stores[nodes[store]?.number ?? 0]?.state === 'Tombstone';
 
 /** The stores that exist and that PD may put replicas on. */
 export const servingStores = ({ nodes, pd }: World): StoreId[] =>

@@ -15,7 +15,7 @@ import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import { labOf } from './lab-of.ts';
-import { operationsLeft } from './progress.ts';
+import { isTombstone, operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
 import { shortcutProblem } from './shortcuts.ts';
 
@@ -284,7 +284,9 @@ function isRegionLevel(world: World, region: RegionId): boolean {
   if (leader === null) return false;
   return replicasOf(world, region).every(
     (replica) =>
-      world.nodes[replica.store]?.status !== 'up' || replica.applied === leader.log.lastIndex,
+      world.nodes[replica.store]?.status !== 'up' ||
+      isTombstone(world, replica.store) ||
+      replica.applied === leader.log.lastIndex,
   );
 }
 
