@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/lab-of.ts';
+import { newFlow } from './flow.ts';
+import { fitRegion, isSatisfied } from './region-fit.ts';
+import { storeFromRow } from './stores.ts';
 
 const RULE = 'pd/refit-replicas';
 
@@ -57,4 +60,21 @@ test('a demotion that a dead voter blocks does not keep PD from replacing that v
   ];
   expect(await rolesAfter(4, lines, [])).toBe('-VLV');
   expect(await rolesAfter(4, lines, [RULE])).toBe('VVV-');
+});
+
+test('an earlier rule leaves a replica to a later rule that cannot do without it', () => {
+  // S4 and S7 are in z1, and S3 and S6 in z0. For isolation alone, the first rule would take a store in z1.
+  const ids = [3, 4, 5, 6, 7];
+  const zone = (id: number) => ({ key: 'zone', value: `z${id % 3}` });
+  const peers = ids.map((id) => ({ id, storeId: id, role: 'Voter' }) as const);
+  const region = { id: 1, startKey: '', endKey: '', epoch: { version: 1, confVer: 1 }, peers };
+  const known = { region, leader: null, term: 1, pending: [], down: [], flow: newFlow() };
+  const rules = [
+    { role: 'voter', count: 3, constraints: [] },
+    { role: 'voter', count: 2, constraints: [{ ...zone(1), op: 'in' }] },
+  ] as const;
+  const store = (id: number) => storeFromRow({ id, state: 'Up', labels: [zone(id)] }, 0);
+  const place = { store, locationLabels: ['zone'] };
+  expect(isSatisfied(fitRegion(known, rules, place, true))).toBe(true);
+  expect(isSatisfied(fitRegion(known, rules, place, false))).toBe(false);
 });

@@ -38,18 +38,28 @@ export function fitRegion(
   known: KnownRegion,
   rules: readonly PlacementRule[],
   place: FitPlace,
+  prefersComplete = false,
 ): RegionFit {
   const { region, pending, down } = known;
   // Healthy replicas are kept first, then old ones.
   const health = ({ id }: Peer): number =>
     down.some(({ peer }) => peer.id === id) ? 2 : Number(pending.some((peer) => peer.id === id));
   const peers = region.peers.toSorted((a, b) => health(a) - health(b) || a.id - b.id);
-  const fits = bestFits(rules, peers, { leader: known.leader?.id ?? 0, ...place });
+  const at = { leader: known.leader?.id ?? 0, ...place };
+  let fits = bestFits(rules, peers, at);
+  // An earlier rule may have taken a replica that a later one needs, and left an orphan that would have done as well. PD would add
+  // a replica for the later rule, and the next move to a better location would take it away again.
+  if (prefersComplete && !fits.every(isFull)) {
+    const complete = bestFits(rules, peers, { ...at, onlyFull: true });
+    if (complete.length === rules.length && complete.every(isMet)) fits = complete;
+  }
   const chosen = new Set(fits.flatMap((fit) => fit.peers));
   return { rules: fits, orphans: peers.filter((peer) => !chosen.has(peer)) };
 }
 
-type Place = FitPlace & { readonly leader: number };
+type Place = FitPlace & { readonly leader: number; readonly onlyFull?: true };
+
+const isFull = ({ rule, peers }: RuleFit): boolean => peers.length === rule.count;
 
 /** An earlier rule chooses first; later ones decide between its equals. */
 function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place: Place): RuleFit[] {
@@ -63,9 +73,11 @@ function bestFits(rules: readonly PlacementRule[], free: readonly Peer[], place:
   for (const peers of choices(candidates, Math.min(rule.count, candidates.length))) {
     const fit = fitOf(rule, peers, place);
     const [first] = best;
+    if (place.onlyFull && !isFull(fit)) break;
     if (first !== undefined && compareFits(fit, first) < 0) continue;
     const left = free.filter((peer) => !peers.includes(peer));
     const all = [fit, ...bestFits(others, left, place)];
+    if (all.length < rules.length) continue;
     if (best.length === 0 || compareAll(all, best) > 0) best = all;
   }
   return best;

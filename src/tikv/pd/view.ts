@@ -9,7 +9,7 @@ import type { Operator, OperatorKind } from './operator-types.ts';
 import { isPinned, rulesOf, type Placement, type PlacementRule } from './placement-rules.ts';
 import { fitRegion, isSatisfied, mayReplace, type FitPlace, type RegionFit } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
-import { livenessByHeartbeat, stepMakesProgress } from './rules.ts';
+import { livenessByHeartbeat, refitsReplicas, stepMakesProgress } from './rules.ts';
 import type { Setbacks } from './setbacks.ts';
 import type { StoreLimits } from './store-limit.ts';
 import { isMember, type KnownStore, type StoreList } from './stores.ts';
@@ -197,7 +197,9 @@ export class ClusterView {
 
   fitOf(known: KnownRegion): RegionFit {
     const { id } = known.region;
-    const fit = this.#fits.get(id) ?? fitRegion(known, this.rulesOf(known), this.#fitPlace);
+    const fit =
+      this.#fits.get(id) ??
+      fitRegion(known, this.rulesOf(known), this.#fitPlace, refitsReplicas(this.broken));
     this.#fits.set(id, fit);
     return fit;
   }
