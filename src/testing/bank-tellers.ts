@@ -87,13 +87,16 @@ export class Tellers {
     const accounts = this.#of.accounts;
     await conductor.advance(Math.max(conductor.now, ...locksIn(world).map(({ until }) => until)));
     for (const key of accounts) await storm.ask('c1', [BEGIN, { type: 'txn-get', key }, ROLLBACK]);
-    const read = await leftIn(storm, ({ isPessimistic }) => !isPessimistic);
+    const read = await leftIn(
+      storm,
+      ({ key, isPessimistic }) => accounts.includes(key) && !isPessimistic,
+    );
     const locking = { type: 'begin', name: null, pessimistic: true } as const;
     const all = { type: 'lock', keys: accounts, wait: null } as const;
     const locked = await storm.ask('c1', [locking, all]);
     const total = totalProblem(accounts, await storm.ask('c1', [ROLLBACK, BEGIN, SCAN]));
     await storm.ask('c1', [ROLLBACK]);
-    const written = await leftIn(storm, () => true);
+    const written = await leftIn(storm, ({ key }) => accounts.includes(key));
     return [
       ...this.wrong,
       ...(total === null ? [] : [total]),

@@ -27,6 +27,12 @@ import { usualLink } from './storm-run.ts';
 import { admin, faultOfKind, type Weather } from './storm-weather.ts';
 import type { Action, IngredientName } from './swarm-mix.ts';
 
+/** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
+export const forceRetry = ({ client, region }: Scene): readonly Command[] => [
+  { type: 'drop-kind', kind: null, from: null, to: client },
+  ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
+];
+
 /** What an action knows, and what it aims at. */
 export interface Scene {
   readonly world: World;
@@ -100,7 +106,7 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     ),
   'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
   'lost-answers': ({ world, chance, client }) =>
-    luck(chance, 500_000)
+    luck(chance, 700_000)
       ? cut(storesOf(world).map((store) => [store, client]))
       : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
   'bad-links'(scene) {
@@ -160,9 +166,15 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   ],
   joins: ({ world, chance }) =>
     storesOf(world).length < STORES_MAX && luck(chance, 300_000) ? [[joining(world)]] : NOTHING,
-  'deleted-stores'({ world, chance, lost, store }) {
-    const type = luck(chance, 150_000) ? 'cancel-delete-store' : 'delete-store';
-    return pd({ type, store: world.nodes[pick(chance, [...lost, ...lost, store])]?.number ?? 0 });
+  // Half of the time the administrator has begun to replace the store's replica by hand.
+  'deleted-stores'(scene) {
+    const { world, chance, lost, region } = scene;
+    const store = world.nodes[pick(chance, [...lost, ...lost, scene.store])]?.number ?? 0;
+    if (luck(chance, 150_000)) return pd({ type: 'cancel-delete-store', store });
+    const [learner] = luck(chance, 500_000)
+      ? pd({ type: 'add-learner', region, store: freeStore(scene) })
+      : NOTHING;
+    return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
   },
   'lost-stores'({ lost, store: node }) {
     if (lost.length > 0) return NOTHING;
@@ -258,13 +270,18 @@ export function joining(world: World): Command {
   };
 }
 
+/** A store without a replica of the Region, if there is one. */
+function freeStore(scene: Scene): StoreId {
+  const members = membersOf(scene);
+  const all = Object.values(scene.world.pd.stores).map(({ id }) => id);
+  const free = all.filter((id) => !members.includes(id));
+  return pick(scene.chance, free.length > 0 ? free : members);
+}
+
 function operator(scene: Scene): PdCommand {
   const { world, chance, region } = scene;
   const members = membersOf(scene);
-  const free = Object.values(world.pd.stores)
-    .map(({ id }) => id)
-    .filter((id) => !members.includes(id));
-  const [member, other] = [memberOf(scene), pick(chance, free.length > 0 ? free : members)];
+  const [member, other] = [memberOf(scene), freeStore(scene)];
   switch (below(chance, 10)) {
     case 0:
       return { type: 'transfer-leader', region, store: member };

@@ -63,13 +63,19 @@ const ACTIONS = {
   schedulers: { in: [P] },
   'placement-rules': { in: [P] },
   'replica-counts': { in: [] },
-  joins: { in: [P] },
+  // A spare store hides most mistakes in a repair.
+  joins: { in: [] },
   'deleted-stores': { in: [P] },
   'lost-stores': { in: [P] },
 } as const satisfies Record<string, Ingredient>;
 
+/** How the storm aims. */
+const TACTICS = {
+  'hounded-retries': { in: [T] },
+} as const satisfies Record<string, Ingredient>;
+
 const SETTINGS = {
-  'short-backoff': { in: [T], settings: { 'client.max-backoff': 1500 } },
+  'short-backoff': { in: [T], settings: { 'client.max-backoff': 1000 } },
   'short-timeout': { in: [T], settings: { 'client.rpc-timeout': 700 } },
   hibernation: { in: [], percent: 60, settings: { 'raftstore.hibernate-regions': true } },
   'lease-reads': { in: [R], settings: { 'client.lease-reads': true } },
@@ -93,9 +99,16 @@ const SETTINGS = {
 } as const satisfies Record<string, Ingredient>;
 
 export type Action = keyof typeof ACTIONS;
-export type IngredientName = keyof typeof WORK | Action | keyof typeof SETTINGS;
+export type IngredientName =
+  | keyof typeof WORK
+  | Action
+  | keyof typeof TACTICS
+  | keyof typeof SETTINGS;
 
-const INGREDIENTS = { ...WORK, ...ACTIONS, ...SETTINGS } as Record<IngredientName, Ingredient>;
+const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
+  IngredientName,
+  Ingredient
+>;
 export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
 
 /** Percent of storms that draw an ingredient of their own chapter, and one of another chapter. */
@@ -127,7 +140,7 @@ export function drawMix(seed: number): Mix {
   );
   return {
     chapter,
-    stores: pick(chance, chapter === P ? [4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    stores: pick(chance, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
     clients: between(chance, chapter === P ? 2 : 3, 4),
     // Garbage has to be 20 s old.
     seconds: chapter === G ? 36 : 12,

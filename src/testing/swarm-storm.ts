@@ -22,7 +22,7 @@ import {
 } from './storm-run.ts';
 import { Strikes, type Step } from './storm-strikes.ts';
 import { newWeather, OPEN_MAX, request, unreadable, type Weather } from './storm-weather.ts';
-import { BLOWS, zoneOf, type Scene } from './swarm-actions.ts';
+import { BLOWS, forceRetry, zoneOf, type Scene } from './swarm-actions.ts';
 import { comeToRest, makeProgressPossible } from './swarm-calm.ts';
 import {
   actionsOf,
@@ -66,6 +66,11 @@ const ENCORE_BEFORE: Micros = 50_000;
 const isCut = (action: Action): boolean =>
   ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
 
+const stopsClient = (action: Action): boolean => ['cut-off-clients', 'pd-crashes'].includes(action);
+
+/** Longer than a client's timeout. */
+const RETRY_WITHIN: Micros = 2_500_000;
+
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
 /** Several times what the busiest storm needs, and a few seconds of real time. */
@@ -104,6 +109,9 @@ class SwarmStorm implements StormKind {
   #struckAt: Micros = 0;
   #encores: { readonly at: Micros; readonly scene: Scene; readonly actions: readonly Action[] }[] =
     [];
+  #hounded: { readonly scene: Scene; readonly until: Micros } | null = null;
+  /** The faults against a hounded client may outlast its patience. */
+  #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
 
   constructor(seed: number, mix: Mix, broken: readonly string[]) {
@@ -159,6 +167,19 @@ class SwarmStorm implements StormKind {
     )
       await conductor.give(request(this.#raw, world, this.#rawClients));
     const reached = await strikes.advance(conductor, conductor.now + between(chance, 1, 40_000));
+    if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
+    for (const { id: node, status } of Object.values(world.nodes))
+      if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
+        strikes.endAt(this.#later(storm), node, { type: 'restart', node });
+    await strikes.endDue(conductor);
+    for (const node of this.#lost)
+      if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
+    storm.breaches.push(...this.#misrouted.splice(0), ...(this.#tellers?.wrong.splice(0) ?? []));
+  }
+
+  async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
+    const { conductor, world } = storm;
+    const [chance, strikes] = [this.#chance, this.#strikes];
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#sceneAt(world, reached));
@@ -170,13 +191,27 @@ class SwarmStorm implements StormKind {
       ...(conductor.now >= this.#strikeAt ? [pick(chance, frequent)] : []),
       ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(chance, 300_000)) : []),
     ];
-    for (const { id: node, status } of Object.values(world.nodes))
-      if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
-        strikes.endAt(this.#later(storm), node, { type: 'restart', node });
-    await strikes.endDue(conductor);
-    for (const node of this.#lost)
-      if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
-    storm.breaches.push(...this.#misrouted.splice(0), ...(this.#tellers?.wrong.splice(0) ?? []));
+  }
+
+  /** Forces a prewrite to be retried, and strikes its client again in the middle of that. True while it is doing so. */
+  async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
+    const { conductor, world } = storm;
+    const hounded = this.#hounded;
+    if (hounded === null) {
+      if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
+      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#chance, 300_000))
+        return false;
+      const scene = this.#sceneAt(world, reached);
+      for (const command of forceRetry(scene)) await conductor.give(command);
+      this.#hounded = { scene, until: conductor.now + RETRY_WITHIN };
+    } else if (reached?.id.node === hounded.scene.client) {
+      this.#hounded = null;
+      this.#noEndBefore = conductor.now + between(this.#chance, 1, 5) * 1_000_000;
+      await this.#strike(storm, hounded.scene, actionsOf(this.#mix).filter(stopsClient));
+    } else if (conductor.now >= hounded.until) this.#hounded = null;
+    this.#strikes.wanted =
+      this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
+    return true;
   }
 
   async #begin(storm: Storm): Promise<void> {
@@ -223,7 +258,7 @@ class SwarmStorm implements StormKind {
   /** Most faults are over before a timeout notices them. Some last longer than any timeout. */
   #later({ conductor }: Storm): Micros {
     const most = pick(this.#chance, [500_000, 2_000_000, 2_000_000, 6_000_000]);
-    return conductor.now + between(this.#chance, 1000, most);
+    return Math.max(this.#noEndBefore, conductor.now + between(this.#chance, 1000, most));
   }
 
   /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
