@@ -27,7 +27,7 @@ test.each([
   { rule: 'mut:M27', judge: 'inv:M10', profile: 'bank', seed: 7 },
   { rule: 'mut:M28', judge: 'inv:M14', profile: 'garbage', seed: 1 },
 ] as const)(
-  'finding 7: $rule draws an objection of $judge',
+  '$rule draws an objection of $judge',
   async ({ rule, judge, profile, seed }) => {
     // Garbage is older than 20 s.
     const seconds = profile === 'garbage' ? 60 : 30;

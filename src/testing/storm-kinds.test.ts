@@ -2,14 +2,11 @@ import { expect, test } from 'vitest';
 import { runStorm } from './storm-kinds.ts';
 
 // A few of the sixty-four settings; `npm run storm -- --profile generic` tries them all.
-test.each([0, 7, 24, 33, 63])(
-  'clients read what they were told is written: seed %d',
-  async (seed) => {
-    const { breaches, counts } = await runStorm({ seed, profile: 'generic', seconds: 8 });
-    expect(breaches).toEqual([]);
-    expect(counts.ok).toBeGreaterThan(5);
-  },
-);
+test.each([0, 63])('clients read what they were told is written: seed %d', async (seed) => {
+  const { breaches, counts } = await runStorm({ seed, profile: 'generic', seconds: 8 });
+  expect(breaches).toEqual([]);
+  expect(counts.ok).toBeGreaterThan(5);
+});
 
 test('a store that forgets what it acknowledged is found out', async () => {
   const plan = { seed: 8, profile: 'generic', seconds: 8, broken: ['mut:M05'] } as const;

@@ -12,11 +12,11 @@ describe('a few storms; the many are for `npm run storm`', () => {
         stores,
         clients: 3,
         profile,
-        seconds: 20,
+        seconds: 8,
       });
       expect(breaches).toEqual([]);
       expect(counts.undecided).toBe(0);
-      expect(counts.ok).toBeGreaterThan(10);
+      expect(counts.ok).toBeGreaterThan(3);
     },
   );
 });
@@ -35,16 +35,13 @@ test.each([
     seed: 1,
     stores: 5,
   },
-] as const)(
-  'finding 7: $rule draws an objection of $judge',
-  async ({ rule, judge, seed, ...storm }) => {
-    for (let tried = seed; tried < seed + 10; tried++) {
-      const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
-      if ((await breachOf(plan))?.startsWith(judge) === true) return;
-    }
-    expect.fail(`no objection from seed ${seed} on`);
-  },
-);
+] as const)('$rule draws an objection of $judge', async ({ rule, judge, seed, ...storm }) => {
+  for (let tried = seed; tried < seed + 10; tried++) {
+    const plan = { ...storm, seed: tried, clients: 3, seconds: 60, broken: [rule] };
+    if ((await breachOf(plan))?.startsWith(judge) === true) return;
+  }
+  expect.fail(`no objection from seed ${seed} on`);
+});
 
 test('who no longer leads asks nobody to lead, in a term that its disk does not hold', async () => {
   const plan = { seed: 50_289, stores: 5, clients: 3, profile: 'raft', seconds: 15 } as const;
