@@ -45,13 +45,15 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/liveness-by-heartbeat':
     'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',
+  'raftstore/last-voter-stores-first':
+    'After a power loss, the leader would otherwise wait forever for the vote of a peer that has destroyed itself.',
   'pd/refit-replicas':
     'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
   'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',
   'client/certain-outcome':
-    'A request whose answer was lost may have committed the transaction, and a rollback would then undo half of it.',
+    'A request whose answer was lost may have committed the transaction, and a rollback would then undo only some of its writes.',
   'client/options-in-transactions':
     'Otherwise the leader would serve a read that you sent to a follower.',
   'client/outwait-lock-wait':

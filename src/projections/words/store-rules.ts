@@ -50,6 +50,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),
   },
+  'raftstore/last-voter-stores-first': {
+    rule: 'A leader that removes the only other voter stores the change before that voter hears of the commit.',
+    found: (_, holds) => (holds ? 'the change is on disk' : 'the change is not on disk yet'),
+  },
   'pd/refit-replicas': {
     rule: 'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',
     found: (_, holds) => (holds ? 'PD plans all replicas together' : 'PD waits for a free store'),

@@ -15,6 +15,7 @@ import { Applier, type DataStats } from './apply.ts';
 import { CmdEpochChecker } from './cmd-epoch-checker.ts';
 import { Hibernation } from './hibernation.ts';
 import type { RaftstoreEvent } from './event.ts';
+import { revealsRemovalEarly } from './last-voter.ts';
 import type { RaftMessage, RegionError, WriteDoubt } from './message.ts';
 import { unknownRegion } from './bootstrap.ts';
 import { PeerStorage } from './peer-storage.ts';
@@ -420,11 +421,12 @@ export abstract class PeerState {
     if (messages.length === 0) return NONE;
     const { region, me } = this;
     const { usage } = this.options.disk;
+    const [sender, { broken }] = [{ raft: this.raw.raft, region }, this.options];
     let envelopes: readonly RaftMessage[] = NONE;
     for (let i = 0; i < messages.length; i++) {
       const message = messages[i]!;
       const toPeer = peerById(region, message.to) ?? this.others.get(message.to);
-      if (toPeer === undefined) continue;
+      if (toPeer === undefined || revealsRemovalEarly(message, sender, broken.rules)) continue;
       const envelope: Draft<RaftMessage> = {
         type: 'raft',
         regionId: this.regionId,

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { leaderOf } from '../../projections/questions.ts';
+import { labOf, runAll } from '../../testing/lab-of.ts';
+
+test.each([
+  { broken: [], leader: 's1' },
+  { broken: ['raftstore/last-voter-stores-first'], leader: undefined },
+])(
+  'a leader loses power as it removes the only other voter: $leader leads',
+  async ({ broken, leader }) => {
+    const settings = { 'schedule.replica-schedule-limit': 0, 'schedule.leader-schedule-limit': 0 };
+    const lab = await labOf(1, { stores: 2, settings, broken });
+    const { conductor, world } = lab;
+    await lab.pass(3_000_000);
+    if (leaderOf(world, 1)?.store !== 's1') await runAll(lab, ['transfer-leader r1 s1']);
+    await lab.pass(1_000_000);
+    const before = world.replicas.s1?.[1]?.commit;
+    await runAll(lab, ['remove-peer r1 s2']);
+    await conductor.advance(
+      conductor.now + 1_000_000,
+      () => world.replicas.s1?.[1]?.commit !== before,
+    );
+    await runAll(lab, ['kill s1', 'restart s1']);
+    await lab.pass(15_000_000);
+    expect(leaderOf(world, 1)?.store).toBe(leader);
+    expect(world.replicas.s2?.[1]).toBeUndefined();
+  },
+);
