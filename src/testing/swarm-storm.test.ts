@@ -44,17 +44,17 @@ test.each<[rule: string, judge: string, known: number, needs: IngredientName[]]>
     42,
     ['hounded-retries', '1pc', 'short-backoff', 'pd-crashes'],
   ],
-  ['client/certain-outcome', 'inv:true-commit', 59, ['hounded-retries', '1pc']],
+  ['client/certain-outcome', 'inv:true-commit', 5, ['hounded-retries', '1pc']],
   ['client/options-in-transactions', 'replica-reads', 2, ['2pc', 'follower-reads']],
-  ['client/outwait-lock-wait', 'no lock', 7, ['pessimistic', 'short-timeout', 'client-crashes']],
+  ['client/outwait-lock-wait', 'no lock', 13, ['pessimistic', 'short-timeout', 'client-crashes']],
   ['pd/liveness-by-heartbeat', 'progress:', 56, ['lost-stores', 'deleted-stores']],
   [
     'pd/step-makes-progress',
     'progress:operators',
-    109,
+    1,
     ['lost-stores', 'operators', 'placement-rules'],
   ],
-  ['pd/refit-replicas', 'progress:replicas', 97, ['lost-stores', 'placement-rules']],
+  ['pd/refit-replicas', 'progress:replicas', 54, ['lost-stores', 'placement-rules']],
 ])(
   'without %s, a storm ends with "%s"',
   async (rule, judge, known, needs) => {
@@ -66,7 +66,7 @@ test.each<[rule: string, judge: string, known: number, needs: IngredientName[]]>
 );
 
 test.each<['lateTimeoutNow' | 'missingLock', number, IngredientName[]]>([
-  ['lateTimeoutNow', 317, ['stalled-transfers', 'lease-reads', 'cut-off-leaders']],
+  ['lateTimeoutNow', 3, ['stalled-transfers', 'lease-reads', 'cut-off-leaders']],
   ['missingLock', 21, ['pessimistic', 'unlocked-keys']],
 ])(
   'storms produce %s, and count it apart',
