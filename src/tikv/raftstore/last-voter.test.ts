@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/questions.ts';
 import { labOf, runAll } from '../../testing/lab-of.ts';
 
 test.each([
@@ -11,8 +10,10 @@ test.each([
     const settings = { 'schedule.replica-schedule-limit': 0, 'schedule.leader-schedule-limit': 0 };
     const lab = await labOf(1, { stores: 2, settings, broken });
     const { conductor, world } = lab;
+    const leading = () =>
+      ['s1', 's2'].find((store) => world.replicas[store]?.[1]?.role === 'leader');
     await lab.pass(3_000_000);
-    if (leaderOf(world, 1)?.store !== 's1') await runAll(lab, ['transfer-leader r1 s1']);
+    if (leading() !== 's1') await runAll(lab, ['transfer-leader r1 s1']);
     await lab.pass(1_000_000);
     const before = world.replicas.s1?.[1]?.commit;
     await runAll(lab, ['remove-peer r1 s2']);
@@ -22,7 +23,7 @@ test.each([
     );
     await runAll(lab, ['kill s1', 'restart s1']);
     await lab.pass(15_000_000);
-    expect(leaderOf(world, 1)?.store).toBe(leader);
+    expect(leading()).toBe(leader);
     expect(world.replicas.s2?.[1]).toBeUndefined();
   },
 );
