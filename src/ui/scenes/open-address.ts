@@ -4,12 +4,13 @@
 import type { Done } from '../../browser/session-types.ts';
 import { findHandIns } from '../../lab/hand-in.ts';
 import { isLink } from '../../lab/is-link.ts';
-import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/limits.ts';
+import { SCENE_BYTES_MAX } from '../../lab/limits.ts';
 import { refuse } from '../../lab/recording-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../lab/scene-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { sceneNamed } from './known-scenes.ts';
 import { keepScene, wouldReplace } from './own-scenes.ts';
+import { readBody } from './read-body.ts';
 import { openHandIn, openScene, openSceneNamed, openSceneText } from './scene-player.ts';
 import { placeOf, type Place } from './scene-places.ts';
 
@@ -81,16 +82,16 @@ async function openFileAt(path: string, place: Place): Promise<Done> {
     );
   try {
     const response = await fetch(address);
-    const problem = sizeProblem(Number(response.headers.get('content-length')), SCENE_BYTES_MAX);
-    if (response.ok && problem !== null) {
+    const missing = refuse(`There is no lesson at ${shown} on this server.`);
+    if (!response.ok) {
       await response.body?.cancel();
-      return refuse(`${shown}: ${problem}`);
+      return missing;
     }
-    const text = await response.text();
+    const read = await readBody(response, SCENE_BYTES_MAX);
+    if (!read.ok) return refuse(`${shown}: ${read.reason}`);
     // Some servers answer with the page itself where there is no such file.
-    if (!response.ok || /^\s*</.test(text))
-      return refuse(`There is no lesson at ${shown} on this server.`);
-    const done = await openSceneText(text, place);
+    if (/^\s*</.test(read.text)) return missing;
+    const done = await openSceneText(read.text, place);
     return done.ok ? done : refuse(`${shown}: ${done.reason}`);
   } catch {
     return refuse(`${shown} cannot be loaded. Check the network, then load the page again.`);
