@@ -19,23 +19,23 @@ export const lease = defineScene({
       bind: { $old: "leader('r1')", $term: "region('r1').term" },
       expect: ["$old == 's1'"],
       highlight: ['store:{{$old}}', 'client:c1'],
-      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, the shortest election timeout. So each confirmed write gives {{$old}} a lease: 0.9 s in which only it can lead.',
+      say: 'x is 1. A follower that hears from its leader votes for nobody else for at least 1 s, unless the leader hands over. So each confirmed write gives {{$old}} a lease: 0.9 s of answering reads alone.',
     },
     {
       id: 'cut',
       ask: {
         question: 'Next we cut {{$old}} off from the other stores. Can c1 still read x from it?',
         options: [
-          { id: 'yes', text: 'Yes', note: 'No other store can be leader yet' },
+          { id: 'yes', text: 'Yes', note: 'The others are still waiting for {{$old}}' },
           {
             id: 'no',
             text: 'No',
             note: '{{$old}} has lost its majority',
-            why: '{{$old}} does not need a majority yet. Until its lease ends, no other store can be elected, so its answer is right.',
+            why: '{{$old}} does not need a majority yet. It has not tried to transfer its leadership, so the others elect nobody until its lease has ended.',
           },
         ],
         answer: "op(2).ok ? 'yes' : 'no'",
-        rule: 'While a leader’s lease is valid, no other store can become the leader.',
+        rule: 'During a leader’s lease, followers elect nobody else, unless that leader has started a leadership transfer.',
       },
       do: ['partition s1,c1|s2,s3,c2,pd1', 'set-timer s2 1200ms s3 1900ms', 'c1: get x'],
       until: 'op(2).ended',
@@ -43,7 +43,7 @@ export const lease = defineScene({
       expect: ["op(2).value == '1'", "leaders('r1').length == 1"],
       highlight: ['store:{{$old}}', 'client:c1'],
       title: 'Yes, x is 1.',
-      say: '{{$old}} and c1 are cut off. c1 reads x and gets 1 at once: during its lease {{$old}} may answer alone, because there can be no other leader yet.',
+      say: '{{$old}} and c1 are cut off. c1 reads x and gets 1 at once: during its lease {{$old}} may answer alone, because the others are still waiting for their election timeouts.',
     },
     {
       id: 'expired',
@@ -99,7 +99,7 @@ export const lease = defineScene({
       within: '20s',
       expect: ["op(5).value == '2'", "!op(3).ok || op(3).value == '2'"],
       highlight: ['client:c1'],
-      say: 'The network is whole again. c1 finds {{$new}} and reads 2.',
+      say: 'The network is whole again. c1 finds {{$new}} and reads 2. Leases have a known gap, in TiKV too: a late message from an abandoned leadership transfer can elect another store during one.',
     },
   ],
 });

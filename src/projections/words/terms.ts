@@ -95,8 +95,8 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'A store that was away for long needs entries that the others have already deleted.',
   ),
   lease: term(
-    'A short time in which no other store can become leader.',
-    'During it, the leader answers reads alone, without asking the others. It ends before they may elect another leader.',
+    'A short time in which a leader may answer reads alone.',
+    'It ends before the followers’ election timeouts do. A late leadership transfer or a clock jump can still make such a read stale.',
   ),
   'read index': term(
     'The leader asks a majority whether it still leads, then reads.',

@@ -132,7 +132,7 @@ function behind(asked: Asked, found: Operation): Reason[] {
 }
 
 const PATHS = {
-  local: 'from its lease: no other store can be elected while the lease is valid',
+  local: 'from its lease, which ends before its followers’ election timeouts do',
   'read-index': 'after a majority had confirmed that it is still the leader',
   replica: 'as a follower, after its leader had told it how far to apply',
 } as const;
