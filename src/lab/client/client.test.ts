@@ -165,3 +165,27 @@ test('a write whose answer is lost may have happened; without a cluster it has n
   await lab.run('isolate c1');
   expect(await errorOf(client.raw.put('a', '3'))).toBe('unavailable');
 });
+
+test('an option that a method does not have is refused, and nothing is sent', async () => {
+  const txn = await got(client.begin({ pessimistic: true }));
+  const given = lab.conductor.commands.length;
+  const calls: readonly (readonly [object, string, ...unknown[]])[] = [
+    [client, 'begin', { pesimistic: true }],
+    [client, 'begin', { type: 'rollback' }],
+    [client, 'begin', 'pessimistic'],
+    [txn, 'lockKeys', ['a'], { nowait: true }],
+    [txn, 'lockKeys', ['a'], 0],
+    [txn, 'lockKeys', ['a'], { onlyIfExists: 'no' }],
+    [txn, 'get', 'a', { store: 's2' }],
+    [txn, 'commit', { onePc: true }],
+    [client.raw, 'put', 'a', '1', { ttl: 5 }],
+    [client.raw, 'scan', 'a', 'z', 5, { reverse: true }],
+    [client.snapshot(txn.startTs), 'get', 'a', { store: 's2' }],
+  ];
+  for (const [on, method, ...args] of calls)
+    expect.soft(await Reflect.apply(Reflect.get(on, method), on, args), method).toMatchObject({
+      error: { type: 'misuse', message: expect.stringContaining(method) },
+    });
+  expect(lab.conductor.commands).toHaveLength(given);
+  await got(txn.commit());
+});

@@ -4,11 +4,20 @@ import { bytesOf } from '../../base/bytes.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
+import { refusal } from './options.ts';
 import { RawClient } from './raw-client.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
 /** Asks this client of the cluster, or (null) one that has no transaction open. */
 type Ask = (request: ClientRequest, client: NodeId | null) => Promise<Asked>;
+
+const BEGIN_OPTIONS = {
+  pessimistic: 'boolean',
+  asyncCommit: 'boolean',
+  onePc: 'boolean',
+  at: 'number',
+  name: 'string',
+} as const;
 
 export class Client {
   readonly #ask: Ask;
@@ -20,8 +29,8 @@ export class Client {
   }
 
   /** Each transaction has a client of the cluster to itself until it ends, so only four can be open at a time. */
-  begin(mode: Omit<TxnMode, 'at'> = {}): Promise<Answer<Transaction>> {
-    return this.#begin(mode);
+  async begin(mode: Omit<TxnMode, 'at'> = {}): Promise<Answer<Transaction>> {
+    return refusal('begin', mode ?? {}, BEGIN_OPTIONS) ?? this.#begin(mode);
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {

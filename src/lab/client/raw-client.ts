@@ -3,6 +3,7 @@
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
+import { refuseExtraOptions } from './options.ts';
 
 export type Pair = readonly [key: string, value: string];
 
@@ -35,6 +36,10 @@ function allWritten(answers: readonly Answer<void>[]): Answer<void> {
 }
 
 export class RawClient {
+  static {
+    refuseExtraOptions(this.prototype);
+  }
+
   readonly #ask: (request: RawClientRequest) => Promise<Asked>;
 
   constructor(ask: (request: RawClientRequest) => Promise<Asked>) {

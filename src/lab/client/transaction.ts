@@ -3,6 +3,7 @@
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import type { ClientRequest, CommitPath } from '../../tikv/client/request.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
+import { refusal, refuseExtraOptions } from './options.ts';
 import { pairsOf, valueOf, type Pair } from './raw-client.ts';
 
 export interface Committed {
@@ -18,6 +19,10 @@ export interface LockOptions {
 }
 
 export class Transaction {
+  static {
+    refuseExtraOptions(this.prototype, ['lockKeys']);
+  }
+
   readonly #client: (request: ClientRequest) => Promise<Asked>;
   /** Its client may have begun another one since. */
   #isOver = false;
@@ -85,8 +90,11 @@ export class Transaction {
   /** Of a pessimistic transaction: locks the keys now. Their newest values; null: the key does not exist. */
   async lockKeys(
     keys: readonly string[],
-    { wait, onlyIfExists = false }: LockOptions = {},
+    options: LockOptions = {},
   ): Promise<Answer<(readonly [key: string, value: string | null])[]>> {
+    const problem = refusal('lockKeys', options, { wait: 'number', onlyIfExists: 'boolean' });
+    if (problem !== null) return problem;
+    const { wait, onlyIfExists = false } = options;
     const asked = await this.#ask({
       type: 'lock',
       keys: keys.map(bytesOf),
@@ -111,6 +119,10 @@ export class Transaction {
 
 /** Reads as of one timestamp; nothing has to be ended. */
 export class Snapshot {
+  static {
+    refuseExtraOptions(this.prototype);
+  }
+
   readonly #read: (keys: readonly string[]) => Promise<Asked>;
   readonly #begin: () => Promise<Answer<Transaction>>;
 
