@@ -214,6 +214,16 @@ export class Args {
     return this.take(what, { type: 'key' });
   }
 
+  /** A key that the line could do without. A word such as `--reverse` is far more likely to be meant as an option there. */
+  optionalKey(what = 'a key'): Token {
+    const token = this.key(what);
+    if (token.type !== 'word' || !/^--[a-z]/i.test(token.text)) return token;
+    throw new LineProblem(
+      `Unexpected \`${token.text}\`: ${this.#usage}. If you mean a key, put it in quotes.`,
+      token,
+    );
+  }
+
   node(kinds: readonly NodeKind[], what = 'a node'): NodeId {
     const token = this.take(what, { type: 'node', kinds });
     const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
@@ -313,7 +323,7 @@ export class Args {
     const isOver = () =>
       this.done || keys.length === KEYS_MAX || (end !== undefined && this.isWord(end));
     do {
-      const token = this.key(keys.length === 0 ? 'a key' : 'another key');
+      const token = keys.length === 0 ? this.key() : this.optionalKey('another key');
       if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
       keys.push(token.bytes);
     } while (!isOver());

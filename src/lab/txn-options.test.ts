@@ -35,10 +35,11 @@ async function cluster() {
 test('get and scan take the path that they name, even for a key that was read before', async () => {
   const { run, said, served } = await cluster();
   const before = served().length;
-  await run('set client.lease-reads true', 'begin', 'get a --store s3', 'get a --path read-index');
+  await run('config set client.lease-reads true');
+  await run('begin', 'get a --store s3', 'get a --path read-index');
   await run('txn-scan a --path replica --store s2', 'wait 2s');
   expect(served().slice(before)).toEqual(['s3 replica', 's1 read-index', 's2 replica']);
-  for (const op of [7, 8, 9]) expect(said(op)).toContain('a = 1');
+  for (const op of [6, 7, 8]) expect(said(op)).toContain('a = 1');
   await run('rollback', 'mutate client/options-in-transactions on', 'begin', 'get a --store s3');
   await run('wait 1s');
   expect(served().at(-1)).toMatch(/^s1/);
@@ -79,4 +80,58 @@ test('an unlocked write in a pessimistic transaction draws a warning, and the ju
   expect(said(8)).toContain('a is not locked');
   await run('c2: begin', 'c2: put a 3', 'c2: commit', 'wait 1s', 'commit', 'wait 1s');
   expect(violations()).toMatchObject([{ judge: 'inv:M8', facts: { key: 'a', missingLock: true } }]);
+});
+
+test('a flag that would be ignored, or taken for one more key, is refused at its place', async () => {
+  const { lab, run } = await cluster();
+  for (const [line, word] of [
+    ['split r1 --txn', 'r1'],
+    ['split --txn', ''],
+    ['operator add split-region r1 --keys m --policy scan', 'scan'],
+    ['operator add split-region r1 --policy approximate --keys m', 'approximate'],
+    ['operator add split-region r1 --txn', ''],
+    ['config placement-rules set all voter=3 --txn', 'voter=3'],
+    ['split-at-leader r1 --space txn', 'txn'],
+    ['split-at-leader r1 m --txn', '--txn'],
+    ['get a --path lease --store s2', 's2'],
+    ['scan a --path read-index --store s2', 's2'],
+    ['scan a --reverse', '--reverse'],
+    ['lock a --no-wait', '--no-wait'],
+    ['lock a --wait 1s --wait 2s', '--wait'],
+    ['read a --nowait', '--nowait'],
+    ['locks --all', '--all'],
+    ['history --txn', '--txn'],
+    ['region keys a --raw', '--raw'],
+  ] as const) {
+    const answer = await lab.run(line);
+    expect.soft(answer.ok || line.slice(answer.from ?? 0, answer.to ?? 0), line).toBe(word);
+  }
+  await run('put --a --b', 'get --a', "scan a '--z'", 'region key --txn a', 'split --txn m');
+});
+
+test('a read that could not take its path says who served it, and why', async () => {
+  const { run, said } = await cluster();
+  await run('config set schedule.region-schedule-limit 0', 'join s4', 'wait 1s');
+  await run('get b --store s4', 'get b --store s3', 'get b --store s1', 'wait 1s');
+  expect(said(5)).toContain('S1 served this read, because S4 has no replica of Region 1');
+  for (const op of [6, 7]) expect(said(op)).not.toContain('served');
+  await run('kill s2', 'begin', 'scan a --store s2', 'wait until {op(9).ended}');
+  expect(said(9)).toContain('S1 served this read, because the replica on S2 was not available');
+  await run('rollback', 'wait 1s', 'skew s1 950ms', 'get b --path lease', 'wait 1s');
+  expect(said(11)).toContain('S1 used a read index, because it could not use its lease');
+});
+
+test('a lock that the leader resolves does not count as a read at the leader', async () => {
+  const { run, said } = await cluster();
+  await run('kill c1 at before-primary-commit', 'begin', 'put a 2', 'commit', 'wait 1s');
+  await run('c2: begin', 'c2: get a --store s3', 'wait until {op(9).ended}');
+  expect(said(9)).toBe('c2 read a = 1');
+});
+
+test('an optimistic transaction says that it does not wait for locks', async () => {
+  const { run, said } = await cluster();
+  await run('begin', 'lock a --nowait', 'rollback', 'begin pessimistic', 'lock b --nowait');
+  await run('wait 1s');
+  expect(said(6)).toContain('--nowait has no effect');
+  expect(said(9)).toBe('c1 locked b');
 });

@@ -32,6 +32,13 @@ export interface CachedRegion {
 /** A key and its value in the other key space. */
 export type UnseenPair = readonly [key: Bytes, value: Bytes];
 
+/** A store has served a read, or a part of it, by another path than the one that the request named. */
+export interface Fallback {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly why: 'no-lease' | 'no-replica' | 'unavailable';
+}
+
 export interface Operation {
   /** Its number in the recording. */
   readonly op: number;
@@ -49,6 +56,9 @@ export interface Operation {
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
   readonly served: { store: NodeId; path: 'local' | 'read-index' | 'replica' } | null;
+  /** Of a read that names its path: its newest call that reads. Its other calls resolve locks, always at a leader. */
+  readonly readCall?: number;
+  readonly fallback?: Fallback;
   /** It waits before it asks again: why, since when, and until when. */
   readonly waiting: {
     kind: BackoffKind;

@@ -5,6 +5,7 @@ import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { microsOf } from '../tikv/config.ts';
 import type { ClientEvent } from '../tikv/client/event.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
+import { isRead } from '../tikv/client/wait.ts';
 import type { RaftstoreEvent } from '../tikv/raftstore/event.ts';
 import type { Peer } from '../tikv/raftstore/region.ts';
 import { CALLS_KEPT, ENDED_KEPT, type ClientState, type Operation } from './clients.ts';
@@ -150,15 +151,30 @@ export function foldCall(
   if (operation === undefined) return;
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
+  if ('read' in operation.request && isRead(message.request)) operation.readCall = message.id;
 }
 
 /** A store has read for a call. */
 export function foldServed(
   world: World,
   store: NodeId,
-  { client, request: call, path }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
+  {
+    client,
+    request: call,
+    path,
+    region,
+  }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
 ): void {
   const asked = ownEntry(world, own(world, world, 'clients'), client);
   const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
-  if (operation !== undefined) operation.served = { store, path };
+  if (operation === undefined) return;
+  operation.served = { store, path };
+  const read = 'read' in operation.request ? operation.request.read : undefined;
+  if (operation.readCall !== call) return;
+  if (read?.type === 'lease' && path !== 'local')
+    operation.fallback = { store, region, why: 'no-lease' };
+  if (read?.type === 'replica' && storeNode(read.store) !== store) {
+    const hasReplica = world.replicas[storeNode(read.store)]?.[region] !== undefined;
+    operation.fallback = { store, region, why: hasReplica ? 'unavailable' : 'no-replica' };
+  }
 }

@@ -380,7 +380,7 @@ function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
   let to = '';
   let limit: number | null = null;
   if (args.has('limit')) limit = args.count('a limit', SCAN_LIMIT_MAX);
-  else if (!args.done) to = args.key('the last key').bytes;
+  else if (!args.done) to = args.optionalKey('the last key').bytes;
   if (limit === null && args.has('limit')) limit = args.count('a limit', SCAN_LIMIT_MAX);
   return { from, to, limit: limit ?? SCAN_LIMIT };
 }

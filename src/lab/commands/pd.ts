@@ -157,7 +157,8 @@ function printRules({ group, rules, ...of }: Omit<SetRules, 'type'>): string {
 function printRange({ from, to, space }: Pick<SetRules, 'from' | 'to' | 'space'>): string {
   const option = (name: string, key: string | null) =>
     key === null ? '' : ` --${name} ${wordOf(key)}`;
-  return `${option('from', from)}${option('to', to)}${space === 'txn' ? ' --txn' : ''}`;
+  const keys = `${option('from', from)}${option('to', to)}`;
+  return space === 'txn' && keys !== '' ? `${keys} --txn` : keys;
 }
 
 type Split = Omit<Extract<PdCommand, { type: 'split-region' }>, 'type'>;

@@ -248,7 +248,9 @@ function split(args: Args): Action {
   if (named !== 'raw' && named !== 'txn')
     throw new LineProblem(`The key space must be raw or txn, not ${named}.`, space ?? args.place());
   const keys: Bytes[] = [];
-  while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.key('a key').bytes));
+  while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.optionalKey().bytes));
+  if (named === 'txn' && keys.length === 0)
+    throw new LineProblem('--space applies to keys. Leave it out, or name a key.', space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';
   return asked(args, region, { type: 'split', policy, keys });
 }

@@ -89,6 +89,11 @@ function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
   const [from, to] = [key('from'), key('to')];
   if (from !== null && to !== null && from >= to)
     throw new LineProblem('--from must name a key before the one of --to.', place);
+  if (space === 'txn' && from === null && to === null)
+    throw new LineProblem(
+      '--txn applies to the keys of --from and --to. Add one of them, or leave out --txn to cover all keys.',
+      place,
+    );
   return { from, to, space };
 }
 

@@ -132,8 +132,9 @@ const limit = (args: Args, usual: number): number =>
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
 function regionOf(args: Args): Action {
+  const isTxn = args.flag('txn');
   const token = args.key();
-  const key = encoded(token.bytes, args.flag('txn'));
+  const key = encoded(token.bytes, isTxn);
   return knows((world) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
     if (id === undefined) return `PD does not know which Region holds ${token.text}.`;
@@ -145,7 +146,7 @@ function between(args: Args): Select {
   const isTxn = args.flag('txn');
   const from = encoded(args.key().bytes, isTxn);
   const isLimit = /^\d+$/.test(args.peek() ?? '');
-  const to = args.done || isLimit ? '' : encoded(args.key('another key').bytes, isTxn);
+  const to = args.done || isLimit ? '' : encoded(args.optionalKey('another key').bytes, isTxn);
   return regionsBetween(from, to, limit(args, 16));
 }
 
@@ -220,16 +221,21 @@ function join(args: Args): Action {
 }
 
 function split(args: Args): Action {
-  const token = args.take('a Region or a key', { type: 'key' });
   const space = args.flag('txn') ? 'txn' : 'raw';
+  const token = args.take('a Region or a key', { type: 'key' });
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
   if (region === null) {
     if (token.bytes === '') throw new LineProblem('A key has at least one byte.', token);
     return asks({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
+  if (space === 'txn')
+    throw new LineProblem(
+      `--txn applies to a key, and \`${token.text}\` names a Region. Leave out --txn, or put the key in quotes.`,
+      token,
+    );
   if (args.names.regions.includes(region))
-    return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space: 'raw' });
+    return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space });
   throw new LineProblem(
     `There is no Region ${token.text}. Regions: ${listedRegions(args.names)}. If you mean a key, put it in quotes.`,
     token,

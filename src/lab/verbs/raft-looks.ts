@@ -45,5 +45,5 @@ export const HISTORY: Verb = {
   usage: 'history [KEY]',
   what: 'Lists all operations of clients and how they ended, or those on one key.',
   example: 'history ann',
-  read: (args) => looks(historyText, args.done ? null : args.key().bytes),
+  read: (args) => looks(historyText, args.done ? null : args.optionalKey().bytes),
 };

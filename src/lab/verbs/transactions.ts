@@ -26,8 +26,8 @@ export const LOOK_VERBS: readonly Verb[] = [
     what: 'Lists locks, from one key up to another, which is not included.',
     example: 'locks a z',
     read: (args) => {
-      const from = args.done ? '' : args.key('the first key').bytes;
-      const to = args.done ? '' : args.key('the last key').bytes;
+      const from = args.done ? '' : args.optionalKey('the first key').bytes;
+      const to = args.done ? '' : args.optionalKey('the last key').bytes;
       return looks((world) => locksText(world, from, to), null);
     },
   },

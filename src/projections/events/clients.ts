@@ -41,8 +41,8 @@ export const clients = {
     // The transaction's own event has told it, with its timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
-    const { unseen = [], isUnlocked = false } = operation(world, op) ?? {};
-    const { head, why } = endedParts(nodeName(node), { request, outcome, unseen, isUnlocked });
+    const ended = { unseen: [], ...operation(world, op), request, outcome };
+    const { head, why } = endedParts(nodeName(node), ended);
     return line(node, op, GLYPHS[outcome.status], strong(head), why);
   },
   'client/trap-met': ({ op, step }, { node }) => ({

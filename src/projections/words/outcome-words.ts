@@ -4,8 +4,9 @@ import { assertNever } from '../../base/assert.ts';
 import type { BackoffKind } from '../../tikv/client/backoff.ts';
 import type { CallError, Doubt, Failure } from '../../tikv/client/failure.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
+import { storeNode } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
-import type { UnseenPair } from '../clients.ts';
+import type { Fallback, UnseenPair } from '../clients.ts';
 import { commas, duration, listed, nodeName, plural, shown } from './format.ts';
 import { wordOf } from './line-word.ts';
 import { doubtWords as lostWriteWords } from './region-error-words.ts';
@@ -19,6 +20,7 @@ export interface Ended {
   readonly outcome: ClientOutcome;
   readonly unseen: readonly UnseenPair[];
   readonly isUnlocked?: boolean;
+  readonly fallback?: Fallback;
 }
 
 /** An operation that has ended, in a sentence or two without the last full stop: `c1 wrote a = 3`, `c1 read a: not found`. */
@@ -30,12 +32,16 @@ export function endedWords(who: string, ended: Ended): string {
 /** The same in two parts: what happened, and what there is to know about it. */
 export function endedParts(
   who: string,
-  { request, outcome, unseen, isUnlocked = false }: Ended,
+  { request, outcome, unseen, isUnlocked = false, fallback }: Ended,
 ): { readonly head: string; readonly why: string } {
   if (outcome.status === 'ok')
     return {
       head: `${who} ${doneWords(request, outcome)}`,
-      why: isUnlocked ? unlockedWords(request) : unseenWords(request, unseen),
+      why: [
+        fallbackWords(request, fallback),
+        waitWords(request, outcome),
+        isUnlocked ? unlockedWords(request) : unseenWords(request, unseen),
+      ].join(''),
     };
   const what = requestWords(request);
   if (outcome.status === 'undetermined')
@@ -45,6 +51,26 @@ export function endedParts(
     };
   const more = outcome.why.type === 'no-account' ? unseenWords(request, unseen) : '';
   return { head: `${who} could not ${what}`, why: `: ${failureWords(outcome.why)}${more}` };
+}
+
+function fallbackWords(request: ClientRequest, fallback: Fallback | undefined): string {
+  if (fallback === undefined || !('read' in request)) return '';
+  const server = nodeName(fallback.store);
+  if (request.read?.type !== 'replica')
+    return `. ${server} used a read index, because it could not use its lease`;
+  const named = nodeName(storeNode(request.read.store));
+  const why =
+    fallback.why === 'no-replica'
+      ? `${named} has no replica of Region ${fallback.region}`
+      : `the replica on ${named} was not available`;
+  return `. ${server} served this read, because ${why}`;
+}
+
+/** Only an optimistic transaction locks keys without learning their values. */
+function waitWords(request: ClientRequest, { result }: Ok): string {
+  if (request.type !== 'lock' || request.wait === null) return '';
+  if (result.type !== 'lock' || result.values.length > 0) return '';
+  return `. Warning: ${request.wait === 0 ? '--nowait' : '--wait'} has no effect in an optimistic transaction, which takes its locks when it commits`;
 }
 
 function unlockedWords(request: ClientRequest): string {
