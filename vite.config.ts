@@ -5,7 +5,7 @@ import type { Plugin, Rolldown } from 'vite';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { root } from './.ci/house.mjs';
 import { pageFiles } from './.ci/page-files.mjs';
-import { fingerprint } from './.ci/sources.mjs';
+import { engineFingerprint, fingerprint } from './.ci/sources.mjs';
 
 /** The page loads its own files and nothing else. Only the built page says so: hot reload needs inline scripts. */
 const contentSecurityPolicy = (html: string): string =>
@@ -42,7 +42,7 @@ const ownFilesOnly: Plugin = {
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|projections|lab|testing)\/(?!fresh-|room-of).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
-  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,scene-session,strangers,two-tabs}.test.ts',
+  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,strangers,two-tabs}.test.ts',
   'lab/node/**/*.test.ts',
   'ui/session/*.test.ts',
 ];
@@ -65,7 +65,10 @@ export default defineConfig(({ isSsrBuild }) => ({
   // Relative, so that the built page runs under any path of any host.
   base: './',
   plugins: [react(), ownFilesOnly, pageFiles()],
-  define: { __BUILD_ID__: JSON.stringify(fingerprint()) },
+  define: {
+    __BUILD_ID__: JSON.stringify(fingerprint()),
+    __ENGINE_ID__: JSON.stringify(engineFingerprint()),
+  },
   worker: { format: 'es' },
   // Packages that only a worker imports are found too late otherwise, and the page reloads.
   optimizeDeps: { include: ['idb', 'sorted-btree'] },

@@ -1,7 +1,7 @@
 // A fingerprint of what a build is made from: equal sources, equal fingerprint, on any machine.
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { root } from './house.mjs';
 
 const ingredients = ['package-lock.json', 'public', 'src', 'vite.config.ts'];
@@ -10,9 +10,44 @@ const ingredients = ['package-lock.json', 'public', 'src', 'vite.config.ts'];
 const matters = (path) => !/\.test\.tsx?$|\.md$|(^|\/)testdata\//.test(path);
 
 /** @returns {string} 16 hexadecimal digits */
-export function fingerprint() {
+export const fingerprint = () => digestOf(ingredients.flatMap(filesUnder).filter(matters));
+
+/** A checkpoint holds the state of these modules, and of all that they run. */
+const CHECKPOINTED = [
+  'src/sim/conductor.ts',
+  'src/sim/memory-hosts.ts',
+  'src/projections/fold.ts',
+  'src/projections/world-on-disks.ts',
+  'src/lab/journal-tail.ts',
+  'src/browser/judging.ts',
+  'src/browser/activity.ts',
+];
+/** These put a checkpoint together. What else they import has no state in it. */
+const ASSEMBLING = [
+  'src/lab/lab.ts',
+  'src/browser/checkpoints.ts',
+  'src/browser/running-cluster.ts',
+];
+
+/** The sources that decide what a checkpoint holds and means. @returns {string[]} */
+export function engineSources() {
+  const found = new Set(CHECKPOINTED);
+  // A set visits what is added to it during the loop.
+  for (const path of found) {
+    const source = readFileSync(join(root, path), 'utf8');
+    for (const [, name = ''] of source.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
+      found.add(posix.join(posix.dirname(path), name));
+  }
+  return [...found, ...ASSEMBLING].toSorted();
+}
+
+/** Stamps checkpoints, so that a change to the page, a lesson or the console does not cost a replay. */
+export const engineFingerprint = () => digestOf(engineSources());
+
+/** @param {string[]} paths @returns {string} */
+function digestOf(paths) {
   const hash = createHash('sha256');
-  for (const path of ingredients.flatMap(filesUnder).filter(matters)) {
+  for (const path of paths) {
     const text = readFileSync(join(root, path));
     hash.update(`${path} ${text.length}\n`).update(text);
   }

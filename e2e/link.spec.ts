@@ -164,7 +164,10 @@ test('a link whose history is another one here says so', async ({ page }) => {
   if (!made.ok) throw new Error(made.reason);
   await page.evaluate((to) => (location.hash = to), made.fragment);
   await waitForNotice(page, 'link-differs');
-  await expect(page.locator('.notices')).toContainText('made with another version');
+  await expect(page.locator('.notices')).toContainText('may show a different history');
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save the original' }).click();
+  expect((await saved).suggestedFilename()).toBe('history-original.loom.json');
 });
 
 test('Share copies the link; where the clipboard is closed it stands in a dialog', async ({

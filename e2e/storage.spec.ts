@@ -125,7 +125,8 @@ test('a history that cannot be run again is left behind, and every write stays',
 }) => {
   const id = await written(page);
   expect(await complete(page, 'put bob 1')).toMatchObject({ status: 'ok' });
-  const recording = { seed: 21, cluster: { stores: 3, clients: 1, settings: {} } };
+  // With another seed the commands no longer fit, as after an engine from before editions.
+  const recording = { seed: 22, cluster: { stores: 3, clients: 1, settings: {} } };
   const head = { recording: { format: 'loom-recording/1', ...recording }, build: 'of yesterday' };
   await tamper(page, `loom/${id}/session`, { store: 'heads', key: 1, value: head });
   const { notices } = await openLoom(page);

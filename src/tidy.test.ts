@@ -4,6 +4,7 @@ import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { licenses } from '../.ci/page-files.mjs';
+import { engineSources } from '../.ci/sources.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -295,4 +296,18 @@ describe('texts', () => {
     );
     expect(read('package-lock.json')).not.toMatch(/"resolved"|localhost/);
   });
+});
+
+test('checkpoints are stamped with the engine and its readers, not with the page or the lessons', () => {
+  const stamped = engineSources();
+  for (const path of [
+    'tikv/raft/vote.ts',
+    'tikv/client/commit.ts',
+    'sim/judges/logs.ts',
+    'projections/fold-raft.ts',
+  ])
+    expect(stamped).toContain(`src/${path}`);
+  expect(stamped.filter((path) => /^src\/(ui|lessons|lab\/(verbs|commands))\//.test(path))).toEqual(
+    [],
+  );
 });

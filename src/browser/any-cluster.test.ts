@@ -15,7 +15,8 @@ import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
 import { labOf } from '../testing/lab-of.ts';
-import { roomOf } from '../testing/room-of.ts';
+import { standingFaults } from '../sim/standing-faults.ts';
+import { roomOf, skippingRoom } from '../testing/room-of.ts';
 import type { ClusterEntry, Home } from './cluster-list.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { startFromRecording } from './live-cluster.ts';
@@ -216,7 +217,11 @@ async function expectRuns({ running }: RunningCluster, commands: number): Promis
   if (lab === undefined) expect.fail('nothing runs');
   await lab.pass(100_000);
   expect(lab.conductor.commands).toHaveLength(commands);
-  expect(readRecording(lab.export())).toEqual({ ok: true, recording: lab.conductor.recording() });
+  expect(readRecording(lab.export())).toEqual({
+    ok: true,
+    recording: lab.conductor.recording(),
+    hash: lab.hash(),
+  });
 }
 
 /** The recording becomes a cluster of its own, as a file and a link do, and comes back after a reload and after an update. */
@@ -238,7 +243,7 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
   await expectRuns(reloaded, commands.length + 1);
   await reloaded.end();
 
-  const updated = roomOf({ build: 'another' }).room;
+  const updated = skippingRoom().room;
   const next: Home = { ...home, entry: { ...entry, generation: 2 } };
   await updated.reopen(entry, home, {
     prepare: () => Promise.resolve(next),
@@ -247,7 +252,7 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
   const destroyed = Object.values(updated.running?.lab.world.nodes ?? {}).filter(
     ({ status }) => status === 'destroyed',
   );
-  await expectRuns(updated, destroyed.length);
+  await expectRuns(updated, destroyed.length + (await standingFaults(recording)).length);
   await updated.end();
   home.session.close();
   await deleteUnder(`loom/${id}/`);

@@ -5,10 +5,9 @@ import { Lab } from '../lab/lab.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
-import { roomOf } from '../testing/room-of.ts';
+import { roomOf, skippingRoom } from '../testing/room-of.ts';
 import { checkpointBefore } from './checkpoints.ts';
-import type { ClusterEntry, Home } from './cluster-list.ts';
-import { planOf } from './running-cluster.ts';
+import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
 import { Judging } from './judging.ts';
 import { startNew } from './live-cluster.ts';
 import { SessionDb } from './session-db.ts';
@@ -23,12 +22,12 @@ const EVERY = 4000;
 
 const never = () => expect.fail('the history goes on');
 
-test('finding 5: a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
+test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
   const home: Home = { entry, session: await SessionDb.open(entry.id) };
   // A slow machine: checkpoints come as seldom as they may.
   let ms = 0;
   const first = roomOf({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
-  await first.run((around) => startNew(home, planOf(entry), around));
+  await first.run((around) => startNew(home, freshPlan(entry), around));
   const { lab } = must(first.running, 'a cluster');
   for (const line of [
     'wait until {leader("r1")}',
@@ -40,13 +39,13 @@ test('finding 5: a reload runs only what came after a checkpoint, and everybody 
     expect(await lab.run(line)).toMatchObject({ ok: true });
   const { at, records } = lab.world;
   // In the middle of a long wait, checkpoints are rarer.
-  const behind = records - ((await checkpointBefore(entry, at))?.records ?? 0);
+  const behind = records - ((await checkpointBefore(entry, at, 'same'))?.records ?? 0);
   expect(behind).toBeGreaterThan(EVERY);
   expect(behind).toBeLessThan(4 * EVERY);
   await first.afterCall();
   await lab.run('wait 200ms');
   await first.end();
-  const checkpoint = must(await checkpointBefore(entry, at), 'a checkpoint');
+  const checkpoint = must(await checkpointBefore(entry, at, 'same'), 'a checkpoint');
   // What is run again is bounded, whatever the history.
   expect(checkpoint.records).toBeGreaterThan(records - EVERY);
 
@@ -75,25 +74,33 @@ test('finding 5: a reload runs only what came after a checkpoint, and everybody 
   expect(await here.lab.run('wait 3s')).toMatchObject({ ok: true });
   expect(here.judging.violations).toEqual([]);
   await quick.room.end();
+
+  // An update of anything else uses the checkpoint. An update of the engine replays the history, and loses none of it.
+  for (const [engine, isCached] of [
+    ['same', true],
+    ['updated', false],
+  ] as const) {
+    const { room, news } = roomOf({ build: 'updated', engine, checkpointEvery: EVERY });
+    await room.reopen(entry, home, { prepare: never, flip: never });
+    const [first] = news.flatMap((each) => (each.news === 'records' ? each.batch : []));
+    expect(first?.n !== 0).toBe(isCached);
+    expect(room.running?.lab.conductor.commands.slice(0, 2)).toEqual(
+      recording.commands.slice(0, 2),
+    );
+    await room.end();
+  }
 });
 
-test('finding 5: a person who skips the replay goes on from the disks at once', async () => {
+test('a person who skips the replay goes on from the disks at once', async () => {
   const long = { ...entry, id: 'skipped' };
   const home: Home = { entry: long, session: await SessionDb.open(long.id) };
   const first = roomOf().room;
-  await first.run((around) => startNew(home, planOf(long), around));
+  await first.run((around) => startNew(home, freshPlan(long), around));
   for (const line of ['wait until {leader("r1")}', 'put a 1', 'wait 20s'])
     expect(await must(first.running, 'a cluster').lab.run(line)).toMatchObject({ ok: true });
   await first.end();
 
-  let ms = 0;
-  const { room, news } = roomOf({
-    wallMs: () => (ms += 100),
-    post: (each) => {
-      news.push(each);
-      if (each.news === 'state' && each.state.phase.name === 'rerunning') room.endRerun('disks');
-    },
-  });
+  const { room } = skippingRoom();
   const next = { ...long, generation: 2, last: 2 };
   const prepare = () => Promise.resolve({ ...home, entry: next });
   await room.reopen(long, home, { prepare, flip: () => Promise.resolve() });

@@ -1,6 +1,6 @@
 // Checkpoints: now and then the whole cluster is stored as it is, so that a reload runs only what came after and takes
-// seconds however long the history is. They are an aid and never the truth: one that is missing or cannot be read costs a
-// longer reload and nothing else. (determinism: rule 15)
+// seconds however long the history is. They are a cache: one that is missing, cannot be read, or was taken by another
+// engine costs a longer reload and nothing else.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import type { Plain } from '../base/plain.ts';
@@ -21,6 +21,8 @@ export interface Followers<Saved = unknown> {
 
 /** The cluster between two windows. */
 export interface Checkpoint {
+  /** The fingerprint of the engine's sources. Only the same code can go on from this state. */
+  readonly engine: string;
   /** How many records, and how many commands of the recording, came before it. */
   readonly records: number;
   readonly commands: number;
@@ -51,6 +53,7 @@ const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPD
   });
 
 export interface CheckpointOptions {
+  readonly engine: string;
   /** Records up to the newest one that there is, and the most between two. */
   readonly last: number;
   readonly every: number;
@@ -115,6 +118,7 @@ export class Checkpoints {
     if (database === null) return;
     try {
       const checkpoint: Checkpoint = {
+        engine: this.#options.engine,
         records: conductor.records,
         commands: commands.length,
         conductor: saved,
@@ -137,6 +141,7 @@ export class Checkpoints {
 export async function checkpointBefore(
   entry: Home['entry'],
   at: Micros,
+  engine: string,
 ): Promise<Checkpoint | null> {
   const database = await open(entry, false).catch(() => null);
   if (database === null) return null;
@@ -148,7 +153,10 @@ export async function checkpointBefore(
     );
     if (place === null) return null;
     const checkpoint = (await database.get(STORE, [...place])) as Checkpoint | undefined;
-    return checkpoint ?? null;
+    if (checkpoint?.engine === engine) return checkpoint;
+    // Otherwise a stale one could be chosen again over the next one that is taken.
+    await database.clear(STORE);
+    return null;
   } catch {
     return null;
   } finally {

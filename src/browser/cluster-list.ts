@@ -4,6 +4,8 @@
 
 import { deleteDB, type IDBPDatabase } from 'idb';
 import { must } from '../base/assert.ts';
+import type { Plan } from '../sim/recording.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo } from './session-types.ts';
 import { databasesUnder } from './stored-rows.ts';
@@ -23,6 +25,24 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
 export interface Home {
   readonly entry: Pick<ClusterEntry, 'id' | 'generation'>;
   readonly session: SessionDb;
+}
+
+/** What the cluster begins from when it is made, or starts over. */
+export const freshPlan = ({ seed, stores, clients, settings }: ClusterEntry): Plan => ({
+  edition: NEWEST_EDITION,
+  seed,
+  cluster: { stores, clients, settings },
+});
+
+export function infoOf(entry: ClusterEntry): ClusterInfo {
+  const { id, name, created, seed, stores, clients, settings, aside } = entry;
+  return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
+}
+
+/** Eight letters and digits. */
+export function newId(): string {
+  const words = crypto.getRandomValues(new Uint32Array(2));
+  return [...words].map((word) => word.toString(36).padStart(7, '0').slice(-4)).join('');
 }
 
 export const LIST_NAME = 'loom/clusters';
@@ -182,7 +202,9 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   });
   const heads = await headsOf(id);
   const generations = [...new Set(disks.map((disk) => disk.generation))].toSorted((a, b) => b - a);
-  const generation = generations.find((number) => heads.has(number)) ?? generations[0];
+  // A recording alone is enough: replaying it writes the disks again.
+  const generation =
+    generations.find((number) => heads.has(number)) ?? generations[0] ?? [...heads.keys()].at(-1);
   if (generation === undefined) return null;
   const recording = heads.get(generation)?.recording;
   const count = (kind: RegExp) =>

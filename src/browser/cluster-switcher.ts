@@ -1,18 +1,29 @@
 // The clusters of this page: which one is open, and opening, making, deleting and starting over, with all that can go
 // wrong. In the conductor's thread; calls are made one at a time. (determinism: rules 15, 16)
 
+import type { Divergence } from '../lab/divergence.ts';
 import type { Moment } from '../lab/moment-link.ts';
+import type { ImportAnswer } from '../lab/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../lab/recording-format.ts';
-import type { Recording } from '../sim/recording.ts';
 import { ReplayRefused } from '../sim/replay.ts';
-import { openWholeList, type ClusterEntry, type ClusterList, type Home } from './cluster-list.ts';
-import { planOf, RerunEnded, type RunningCluster } from './running-cluster.ts';
-import { startAtBeginning, startFromRecording, startNew, whole } from './live-cluster.ts';
+import {
+  freshPlan,
+  infoOf,
+  newId,
+  openWholeList,
+  type ClusterEntry,
+  type ClusterList,
+  type Home,
+} from './cluster-list.ts';
+import { clearGeneration, openSession, retireGenerations } from './generations.ts';
+import { memoryShelf, storedShelf } from './kept-histories.ts';
+import { RerunEnded, type RunningCluster } from './running-cluster.ts';
+import { startFromRecording, startNew, whole } from './live-cluster.ts';
 import { claim, type Locks, type Release } from './locks.ts';
-import { Playback } from './playback.ts';
 import type { OpenRequest } from './protocol.ts';
-import { SessionDb } from './session-db.ts';
-import type { ClusterInfo, ClusterPlan, ClusterRow, Clusters, Done } from './session-types.ts';
+import type { SessionDb } from './session-db.ts';
+import { type ClusterPlan, type ClusterRow, type Clusters, type Done } from './session-types.ts';
+import { startRecording, type Opened } from './start-recording.ts';
 import { deleteUnder, dumpUnder, sizeUnder } from './stored-rows.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from './stored.ts';
 
@@ -32,6 +43,7 @@ export class ClusterSwitcher {
   readonly #locks: Locks;
   /** Null: nothing is stored. */
   #list: ClusterList | null = null;
+  #shelf = storedShelf;
   /** The cluster that this page is about, open or not. */
   #entry: ClusterEntry | null = null;
   #held: Held | null = null;
@@ -134,7 +146,7 @@ export class ClusterSwitcher {
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
     try {
-      this.#held.session = await SessionDb.openOrReplace(entry.id);
+      this.#held.session = await openSession(entry.id);
       await work({ entry, session: this.#held.session });
       // A full storage does not remember it, and that is all.
       await this.#list?.setRecent(entry.id).catch(() => undefined);
@@ -156,10 +168,10 @@ export class ClusterSwitcher {
       await this.#hold(entry, (home) =>
         this.#cluster.reopen(entry, home, {
           prepare: async () => {
-            await this.#forgetAllBut(home, entry);
+            await retireGenerations(home.session, entry);
             return { ...home, entry: next };
           },
-          flip: () => this.#keep(next),
+          flip: () => this.#flip(home, next),
         }),
       );
     } catch (error) {
@@ -168,10 +180,11 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Nothing is left of a generation that is about to begin. */
-  async #clear({ id, generation }: Home['entry']): Promise<void> {
-    await deleteUnder(`loom/${id}/${generation}/`);
-    await deleteUnder(`loom/${id}/${generation}.`);
+  /** The cluster goes on as `next`, which is complete. */
+  async #flip({ session }: Home, next: ClusterEntry): Promise<void> {
+    await this.#keep(next);
+    // If the old history cannot be moved now, it stays where it is until the next try.
+    await retireGenerations(session, next).catch(() => undefined);
   }
 
   async #newEntry(plan: ClusterPlan): Promise<ClusterEntry> {
@@ -202,7 +215,7 @@ export class ClusterSwitcher {
 
   #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
     return this.#begin(entry, (home) =>
-      this.#cluster.run((around) => startNew(home, planOf(entry), around, filled)),
+      this.#cluster.run((around) => startNew(home, freshPlan(entry), around, filled)),
     );
   }
 
@@ -210,6 +223,7 @@ export class ClusterSwitcher {
   #inMemory(reason: string): void {
     this.#list?.close();
     this.#list = null;
+    this.#shelf = memoryShelf();
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one' });
   }
 
@@ -232,6 +246,7 @@ export class ClusterSwitcher {
       ...infoOf(entry),
       bytes: this.#list === null ? null : await sizeUnder(`loom/${entry.id}/`),
       open: this.#isHere(entry.id) ? 'here' : isElsewhere(entry.id) ? 'elsewhere' : 'no',
+      histories: await this.#shelf.list(entry.id),
     });
     const entries = (await this.#list?.all()) ?? (this.#entry === null ? [] : [this.#entry]);
     const clusters: ClusterRow[] = [];
@@ -265,7 +280,10 @@ export class ClusterSwitcher {
       else if (this.#list !== null) await this.#open(before);
       else if (recording === undefined) await this.#beginNew(before);
       // Its recording is all that is left of a cluster in memory.
-      else await this.#begin(before, (home) => this.#fromRecording(home, recording));
+      else
+        await this.#begin(before, (home) =>
+          this.#cluster.run((around) => startFromRecording(home, recording, around)),
+        );
     };
     await this.#leave();
     try {
@@ -364,23 +382,13 @@ export class ClusterSwitcher {
     }
     const begin = () =>
       this.#hold(entry, async (home) => {
-        await this.#forgetAllBut(home, { ...entry, aside: null });
+        await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         await this.#cluster.run((around) =>
-          whole(startNew(empty, planOf(entry), around), () => this.#keep(next)),
+          whole(startNew(empty, freshPlan(entry), around), () => this.#flip(home, next)),
         );
       });
-    return this.#instead(begin, () => this.#clear(next));
-  }
-
-  /** Takes out every generation but the one that the cluster is now, and the one that was put aside. */
-  async #forgetAllBut({ session }: Home, entry: ClusterEntry): Promise<void> {
-    const { id, last, aside } = entry;
-    for (let generation = 1; generation <= last + 1; generation++) {
-      if (generation === entry.generation || generation === aside) continue;
-      await this.#clear({ id, generation });
-      await session.forget(generation);
-    }
+    return this.#instead(begin, () => clearGeneration(next));
   }
 
   async undoStartOver(): Promise<Done> {
@@ -394,43 +402,41 @@ export class ClusterSwitcher {
     return DONE;
   }
 
-  #fromRecording(home: Home | null, recording: Recording): Promise<void> {
-    return this.#cluster.run((around) => startFromRecording(home, recording, around));
-  }
-
   /** Opens a new cluster with this recording: at its end, or at its beginning, to be watched. */
-  async openRecording(
-    recording: Recording,
-    from: 'end' | 'beginning',
-    name = 'Opened recording',
-  ): Promise<Done> {
-    const { stores, clients, settings } = recording.cluster;
-    const plan = { stores, clients, settings, seed: recording.seed, name };
-    const entry = await this.#newEntry(plan);
+  async openRecording(opened: Opened, from: 'end' | 'beginning'): Promise<ImportAnswer> {
+    const { seed, cluster } = opened.recording;
+    const name = opened.build === undefined ? 'Opened recording' : 'From a link';
+    const entry = await this.#newEntry({ ...cluster, seed, name });
+    const found: { differs?: Divergence } = {};
+    const start = async (home: Home | null): Promise<void> => {
+      const place = { cluster: this.#cluster, shelf: this.#shelf, id: entry.id, home };
+      const differs = await startRecording(opened, from, place);
+      if (differs !== null) found.differs = differs;
+    };
     const begin = () =>
-      this.#begin(entry, (home) =>
-        from === 'end'
-          ? this.#fromRecording(home, recording)
-          : this.#cluster.run(
-              (around) => startAtBeginning(home, recording, around),
-              (live) => new Playback(live.conductor, recording),
-            ),
-      ).catch((error: unknown) => {
-        // Where the engine stumbles over what a stranger sent, that is refused. What was open is sound, and goes on.
+      this.#begin(entry, start).catch((error: unknown) => {
+        // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
         if (refusalOf(error) !== null) throw error;
         throw new ReplayRefused(cannotReplay(error));
       });
-    return this.#instead(begin, () => this.#discard(entry.id));
+    const done = await this.#instead(begin, () => this.#discard(entry.id));
+    return done.ok ? { ok: true, ...found } : done;
   }
 
-  /** Opens a new cluster at the moment of a link. That it led elsewhere here is a notice, not a refusal. */
-  async openMoment({ recording, hash, build }: Moment): Promise<Done> {
-    const done = await this.openRecording(recording, 'end', 'From a link');
-    if (!done.ok) return refuse(`This version of Loom cannot replay it. ${done.reason}`);
-    const lab = this.#cluster.running?.lab;
-    if (lab !== undefined && lab.hash() !== hash)
-      this.#cluster.notice({ kind: 'link-differs', otherBuild: lab.version.build !== build });
-    return done;
+  /** Opens a new cluster at the moment of a link. */
+  async openMoment(moment: Moment): Promise<Done> {
+    const done = await this.openRecording(moment, 'end');
+    return done.ok ? done : refuse(`This version of Loom cannot replay it. ${done.reason}`);
+  }
+
+  async history(id: string, key: string): ReturnType<Clusters['history']> {
+    const text = await this.#shelf.text(id, key);
+    return text === null ? refuse('This history is gone.') : { ok: true, text };
+  }
+
+  async removeHistory(id: string, key: string): Promise<Done> {
+    await this.#shelf.remove(id, key);
+    return DONE;
   }
 
   dump(): Promise<string> {
@@ -448,17 +454,6 @@ const cannotReplay = (error: unknown): string =>
 function refusalOf(error: unknown): string | null {
   if (error instanceof ReplayRefused || error instanceof RerunEnded) return error.message;
   return isQuotaExceeded(error) ? "The browser's storage is full. Delete a cluster first." : null;
-}
-
-function infoOf(entry: ClusterEntry): ClusterInfo {
-  const { id, name, created, seed, stores, clients, settings, aside } = entry;
-  return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
-}
-
-/** Eight letters and digits. */
-function newId(): string {
-  const words = crypto.getRandomValues(new Uint32Array(2));
-  return [...words].map((word) => word.toString(36).padStart(7, '0').slice(-4)).join('');
 }
 
 async function estimateOf(): Promise<StorageEstimate> {

@@ -10,7 +10,7 @@ import { CHECKPOINT_EVERY } from './checkpoints.ts';
 import { packRecords } from './packed-records.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { LogRefused } from './disk-log.ts';
-import { RunningCluster, type Running } from './running-cluster.ts';
+import { goLive, RunningCluster, type Running } from './running-cluster.ts';
 import type { NodeThread } from './hosts.ts';
 import { keepWorld } from '../projections/own.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -33,6 +33,7 @@ import { isQuotaExceeded, reasonOf } from './stored.ts';
 export interface ServiceOptions {
   readonly loom: string;
   readonly build: string;
+  readonly engine: string;
   /** Makes a worker for a node; null: this thread cannot. */
   readonly spawn: (() => NodeThread) | null;
 }
@@ -60,7 +61,7 @@ class ConductorService {
   /** The calls whose answers tell what has happened in the cluster. */
   readonly #lab = this.#labCalls();
 
-  constructor(port: Port, { loom, build, spawn }: ServiceOptions) {
+  constructor(port: Port, { loom, build, engine, spawn }: ServiceOptions) {
     const locks = browserLocks();
     this.#spawn = spawn;
     this.#cluster = new RunningCluster({
@@ -71,6 +72,7 @@ class ConductorService {
       locks,
       loom,
       build,
+      engine,
       wallMs: () => performance.now(),
       checkpointEvery: CHECKPOINT_EVERY,
     });
@@ -125,6 +127,8 @@ class ConductorService {
       forgetDeleted: () => this.#inTurn(() => switcher.forgetDeleted()),
       startOver: () => this.#inTurn(() => switcher.startOver()),
       undoStartOver: () => this.#inTurn(() => switcher.undoStartOver()),
+      history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
+      removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
@@ -201,7 +205,7 @@ class ConductorService {
     await this.#turn;
     const { running } = this.#cluster;
     if (running === null) return otherwise;
-    running.playback = null;
+    goLive(running);
     this.#waiting += 1;
     running.live.moves(true);
     try {
@@ -229,7 +233,7 @@ class ConductorService {
     const { lab } = running;
     const goal = lab.goal(expression, within);
     if (typeof goal === 'string') return { met: false, at: lab.now(), why: goal };
-    running.playback = null;
+    goLive(running);
     running.shown?.end();
     const shown = new WatchedCondition(lab, goal);
     running.shown = shown.settle() ? null : shown;
@@ -269,7 +273,7 @@ class ConductorService {
           ? pumpMax(pumped, () => performance.now())
           : pumpStretch(pumped, stretch);
       });
-      if (ended) running.playback = null;
+      if (ended) goLive(running);
       this.#flush(running);
       if (running.shown?.settle() === true) running.shown = null;
       // The page has to hear of a broken promise before it asks for another frame.
@@ -291,7 +295,7 @@ class ConductorService {
         playback === null
           ? (await lab.step()).moved
           : await lab.serve(async () => !(await playback.step()));
-      if (playback !== null && !moved) running.playback = null;
+      if (playback !== null && !moved) goLive(running);
       this.#flush(running);
       return { moved, at: lab.now() };
     } catch (error) {
@@ -327,7 +331,7 @@ class ConductorService {
   async #import(recording: unknown, from: 'end' | 'beginning'): Promise<ImportAnswer> {
     const read = readRecording(recording);
     if (!read.ok) return read;
-    return this.#inPlace(() => this.#switcher.openRecording(read.recording, from));
+    return this.#inPlace(() => this.#switcher.openRecording(read, from));
   }
 
   /** Where nodes run together, they get their workers first. */

@@ -32,7 +32,12 @@ export async function startConductor(): Promise<ConductorThread> {
   } catch {
     const { serveConductor } = await import('./conductor-service.ts');
     const { port1, port2 } = new MessageChannel();
-    serveConductor(port1, { loom: LOOM_VERSION, build: __BUILD_ID__, spawn: null });
+    serveConductor(port1, {
+      loom: LOOM_VERSION,
+      build: __BUILD_ID__,
+      engine: __ENGINE_ID__,
+      spawn: null,
+    });
     return { port: port2, ended: new Promise(() => undefined), end: () => port2.close() };
   }
 }

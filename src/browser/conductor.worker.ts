@@ -19,5 +19,6 @@ self.postMessage(up);
 serveConductor(self, {
   loom: LOOM_VERSION,
   build: __BUILD_ID__,
+  engine: __ENGINE_ID__,
   spawn: typeof Worker === 'function' ? spawnNode : null,
 });

@@ -3,16 +3,16 @@
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
 import { expect, test } from 'vitest';
-import { roomOf } from '../testing/room-of.ts';
-import type { ClusterEntry, Home } from './cluster-list.ts';
-import { planOf, type RunningCluster } from './running-cluster.ts';
+import { roomOf, skippingRoom } from '../testing/room-of.ts';
+import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
+import type { RunningCluster } from './running-cluster.ts';
 import { deleteDisk, diskName } from './idb-disk.ts';
 import { startNew } from './live-cluster.ts';
 import { deleteSession, SessionDb, sessionName } from './session-db.ts';
 
 let clusters = 0;
 
-/** A stored cluster, closed and opened again by one version of Loom or another. */
+/** A stored cluster, closed and opened again, with or without its history. */
 class Stored {
   entry: ClusterEntry = {
     ...{ id: `disks${clusters++}`, name: 'Disks', created: 0, seed: 21, stores: 3, clients: 1 },
@@ -21,13 +21,13 @@ class Stored {
   #room: RunningCluster | null = null;
   #home: Home | null = null;
 
-  async open(build = 'today'): Promise<RunningCluster> {
+  async open(history: 'replayed' | 'skipped' = 'replayed'): Promise<RunningCluster> {
     const session = await SessionDb.open(this.entry.id);
     const home = (entry: ClusterEntry): Home => ({ entry, session });
-    const { room } = roomOf({ build });
+    const { room } = history === 'skipped' ? skippingRoom() : roomOf();
     const { entry } = this;
     if (this.#room === null)
-      await room.run((around) => startNew(home(entry), planOf(entry), around));
+      await room.run((around) => startNew(home(entry), freshPlan(entry), around));
     else {
       const next = { ...entry, generation: entry.last + 1, last: entry.last + 1 };
       await room.reopen(entry, home(entry), {
@@ -92,7 +92,7 @@ const noticesOf = (room: RunningCluster) =>
 test('finding 4: PD and a store destroyed, then an update of Loom: both stay destroyed, and no empty store votes', async () => {
   const stored = new Stored();
   await run(
-    await stored.open('yesterday'),
+    await stored.open(),
     "wait until {leader('r1')}",
     'transfer-leader r1 s1',
     'wait 1s',
@@ -103,9 +103,9 @@ test('finding 4: PD and a store destroyed, then an update of Loom: both stay des
     'destroy pd1',
   );
   await stored.close();
-  // Whatever was begun from the disks is itself run again after a reload, and left behind by the next update.
-  for (const build of ['today', 'today', 'tomorrow', 'tomorrow']) {
-    const room = await stored.open(build);
+  // Whatever was begun from the disks is itself run again after a reload, and left behind by the next skip.
+  for (const history of ['replayed', 'skipped', 'replayed', 'skipped'] as const) {
+    const room = await stored.open(history);
     const nodes = room.running?.lab.conductor.nodes;
     expect([nodes?.get('s3'), nodes?.get('pd1')]).toEqual(['destroyed', 'destroyed']);
     // S2 has never heard of the write. With an empty S3 beside it, it would be a majority.
@@ -145,8 +145,8 @@ test.each<[string, (stored: Stored) => Promise<unknown>, unknown]>([
 
 test('what has begun from the disks reloads again and again, with all that is written since', async () => {
   const stored = await Stored.written();
-  for (const [i, build] of ['b2', 'b2', 'b3', 'b3'].entries()) {
-    const room = await stored.open(build);
+  for (const [i, history] of (['skipped', 'replayed', 'skipped', 'replayed'] as const).entries()) {
+    const room = await stored.open(history);
     expect(noticesOf(room)).toHaveLength(i === 0 || i === 2 ? 1 : 0);
     expect(await run(room, ...READ)).toMatch(/precious = gold/);
     for (let key = 0; key < i; key++)
@@ -158,22 +158,30 @@ test('what has begun from the disks reloads again and again, with all that is wr
   }
 });
 
-test('a key that a dead client left locked can be written soon after an update of Loom', async () => {
+test('a key that a dead client left locked can be written soon after a skipped replay', async () => {
   const stored = new Stored();
-  const before = await stored.open('yesterday');
+  const before = await stored.open();
   await run(before, "wait until {leader('r1')}", 'wait 20s', 'begin', 'put a 1', 'commit');
   await run(before, "wait until {seen('txn/prewritten')}", 'kill c1');
   await stored.close();
-  const after = await stored.open('today');
-  await run(after, "wait until {leader('r1')}", 'begin', 'put a 2', 'commit', 'wait 5s');
+  const after = await stored.open('skipped');
+  await run(
+    after,
+    'restart c1',
+    "wait until {leader('r1')}",
+    'begin',
+    'put a 2',
+    'commit',
+    'wait 5s',
+  );
   expect(await run(after, 'history')).toMatch('committed its transaction');
   await stored.close();
 });
 
-test('a changed value on one disk before an update of Loom stops that store, not the cluster', async () => {
+test('a changed value on one disk before a skipped replay stops that store, not the cluster', async () => {
   const stored = await Stored.written();
   await stored.put('region_state', 1, null, stored.disk('s2'));
-  const room = await stored.open('tomorrow');
+  const room = await stored.open('skipped');
   expect(await run(room, ...READ)).toMatch(/precious = gold/);
   expect(room.running?.lab.conductor.nodes.get('s2')).toBe('down');
   await stored.close();
@@ -190,8 +198,8 @@ test('what the disks held before the new history is seen, too', async () => {
     'wait 1s',
   );
   await stored.close();
-  for (const build of ['tomorrow', 'tomorrow']) {
-    const room = await stored.open(build);
+  for (const history of ['skipped', 'replayed'] as const) {
+    const room = await stored.open(history);
     await run(room, "wait until {leader('r1')}", 'put later 1', 'wait 1s');
     const data = room.running?.lab.world.regions[1]?.data;
     expect(data).toEqual([
@@ -237,13 +245,13 @@ test('one store’s database deleted: the store counts as destroyed, the others 
   await stored.close();
 });
 
-test('one store’s database deleted before an update of Loom: the same, from the disks', async () => {
+test('one store’s database deleted before a skipped replay: the same, from the disks', async () => {
   const stored = await Stored.written();
   await lose(stored, 's3');
-  const room = await stored.open('tomorrow');
+  const room = await stored.open('skipped');
   expect(noticesOf(room)).toEqual([
     { kind: 'disks-lost', nodes: ['s3'], data: 'all' },
-    { kind: 'history-begins-anew', why: 'other-build' },
+    { kind: 'history-begins-anew', why: 'skipped' },
   ]);
   expect(room.running?.lab.conductor.nodes.get('s3')).toBe('destroyed');
   expect(await run(room, ...READ)).toMatch(/precious = gold/);
@@ -301,10 +309,10 @@ test('PD’s disk gone with the history: a new one is made from what the stores 
   await stored.close();
 });
 
-test('too many disks gone before an update of Loom: the old history gives the data back', async () => {
+test('too many disks gone before a skipped replay: the old history gives the data back', async () => {
   const stored = await Stored.written();
   await lose(stored, 's1', 's2');
-  const room = await stored.open('tomorrow');
+  const room = await stored.open('skipped');
   expect(noticesOf(room)).toEqual([{ kind: 'disks-restored', nodes: ['s1', 's2'] }]);
   expect(await run(room, ...READ)).toMatch(/precious = gold/);
   await stored.close();

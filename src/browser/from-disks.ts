@@ -1,9 +1,11 @@
-// Going on from the disks where their history cannot be run again: another version of Loom wrote it, it cannot be read, or
-// it leads elsewhere. A new history begins, with everything that is on the disks.
+// Going on from the disks when their history is not replayed: it was skipped, cannot be read, or leads to other data. A
+// new history begins, with everything that is on the disks and with the faults that the old one left.
 
 import type { Plain } from '../base/plain.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
-import { RECORDING_FORMAT } from '../sim/recording.ts';
+import { RECORDING_FORMAT, type Plan } from '../sim/recording.ts';
+import { standingFaults } from '../sim/standing-faults.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import {
   nodeRank,
   parseNodeId,
@@ -20,7 +22,6 @@ import {
   whole,
   type Found,
   type LiveCluster,
-  type Plan,
   type Surroundings,
 } from './live-cluster.ts';
 import { imagesOf, lostAmong, type Images } from './lost-disks.ts';
@@ -37,7 +38,7 @@ export async function withoutRecording({ entry }: Home, plan: Plan): Promise<Sto
   const isStore = (node: NodeId) => parseNodeId(node)?.kind === 'store';
   const clients = plan.cluster.clients + joined.filter((node) => !isStore(node)).length;
   const cluster = { ...withStores(plan, joined.filter(isStore)), clients };
-  const recording = { format: RECORDING_FORMAT, seed: plan.seed, cluster } as const;
+  const recording = { format: RECORDING_FORMAT, ...plan, cluster } as const;
   return { head: { recording, build: '' }, commands: [], clock: { at: 0, after: null } };
 }
 
@@ -55,7 +56,7 @@ function withStores(
  * Begins a new history from what is on the disks. `home` is of a new generation. Nodes without a disk are destroyed in it
  * before anybody hears of them: an empty store that came back under its old ids would vote again.
  */
-export function startFromDisks(
+export async function startFromDisks(
   home: Home,
   { stored, disks }: Omit<Found, 'checkpoint'>,
   surroundings: Surroundings,
@@ -70,11 +71,17 @@ export function startFromDisks(
     settings: takenSettings(now.settings),
     begins: boundOfPd(base),
   };
-  const { seed } = stored.head.recording;
-  const starting = startAtBeginning(home, { seed, cluster, base }, surroundings);
-  return whole(starting, async ({ conductor }) => {
+  const { seed, cluster: first } = stored.head.recording;
+  const faults = await standingFaults({
+    seed,
+    cluster: { ...first, settings: takenSettings(first.settings) },
+    commands: stored.commands,
+  });
+  const plan = { edition: NEWEST_EDITION, seed, cluster, base };
+  return whole(startAtBeginning(home, plan, surroundings), async ({ conductor }) => {
     for (const node of [...destroyed, ...lostAmong(disks), ...forgotten])
       await conductor.give({ type: 'destroy', node });
+    for (const fault of faults) await conductor.give(fault);
   });
 }
 

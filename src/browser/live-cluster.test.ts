@@ -6,6 +6,7 @@ import { imageDigest } from '../sim/memory-disk.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { checkpointBefore } from './checkpoints.ts';
 import type { Home } from './cluster-list.ts';
 import { redoLog } from './disk-log.ts';
@@ -41,6 +42,7 @@ function surroundings(records: JournalRecord[] = []): Surroundings {
     spawn: null,
     mayGather: false,
     build: 'b1',
+    engine: 'e1',
     onRecords: (batch) => void records.push(...batch),
     onBase: () => undefined,
     followers: { save: () => null, load: () => undefined },
@@ -157,7 +159,7 @@ async function reopen(home: Home, around: Surroundings): Promise<LiveCluster> {
   if (known === null) return expect.fail('the session is stored');
   const stored = { ...known, clock: await redoLog(at.entry, known.clock) };
   const disks = await disksOf(at, stored, around.locks);
-  const checkpoint = await checkpointBefore(at.entry, stored.clock.at);
+  const checkpoint = await checkpointBefore(at.entry, stored.clock.at, 'e1');
   return startAgain(at, { stored, disks, checkpoint }, around);
 }
 
@@ -186,7 +188,7 @@ test.each(Array.from({ length: 30 }, (_, i) => i + 1))(
     const at = await home();
     // Each node for itself, or together over one log, whose nodes run ahead of it.
     const around = (): Surroundings => ({ ...surroundings(), mayGather: seed % 3 > 0 });
-    let live = await startNew(at, { seed, cluster }, around());
+    let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
     for (let reload = 0; reload < 6; reload++) {
       const { died, end } = dieAfter(below(chance, 25), below(chance, 2) === 0);
       await Promise.race([use(live, chance), died]);
@@ -207,7 +209,7 @@ test('after a reload the records start anew from the first, and end with the pow
   const at = await home();
   const before: JournalRecord[] = [];
   const around = { ...surroundings(before), checkpointEvery: Infinity };
-  const live = await startNew(at, { seed: 3, cluster }, around);
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 3, cluster }, around);
   await live.conductor.advance(live.conductor.now + 300_000);
   live.noteClock(true);
   const after: JournalRecord[] = [];
@@ -220,7 +222,7 @@ test('after a reload the records start anew from the first, and end with the pow
 
 test('disks that contradict the history are noticed, and a new history begins from them', async () => {
   const at = await home();
-  const live = await startNew(at, { seed: 5, cluster }, surroundings());
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, surroundings());
   const labels = [{ key: 'zone', value: 'z1' }];
   await live.conductor.give({ type: 'join', node: 's9', labels });
   await live.conductor.advance(live.conductor.now + 600_000);
@@ -256,7 +258,11 @@ test('disks that contradict the history are noticed, and a new history begins fr
 
 test('a recording that is opened goes on over databases with the same journal', async () => {
   const model = memoryHosts();
-  const recorded = await startNew(await home(), { seed: 8, cluster }, surroundings());
+  const recorded = await startNew(
+    await home(),
+    { edition: NEWEST_EDITION, seed: 8, cluster },
+    surroundings(),
+  );
   await use(recorded, newChance(8, 'use'));
   const recording = recorded.conductor.recording();
   const at = await home();
@@ -275,7 +281,11 @@ test('a store whose database is gone does not come back with an empty one', asyn
   const at = await home();
   const deaths: string[] = [];
   const onDeath = (_node: string, reason: string) => void deaths.push(reason);
-  const { conductor } = await startNew(at, { seed: 9, cluster }, { ...surroundings(), onDeath });
+  const { conductor } = await startNew(
+    at,
+    { edition: NEWEST_EDITION, seed: 9, cluster },
+    { ...surroundings(), onDeath },
+  );
   await conductor.advance(conductor.now + 300_000);
   await conductor.give({ type: 'kill', node: 's1' });
   await deleteDisk(diskName(at.entry.id, 1, 's1'));

@@ -9,8 +9,15 @@ import { Conductor, type ConductorOptions } from '../sim/conductor.ts';
 import type { Hosts } from '../sim/host.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../sim/recording.ts';
-import { replay, replayOn } from '../sim/replay.ts';
+import { rebase, type Rebased } from '../sim/rebase.ts';
+import {
+  planOf,
+  RECORDING_FORMAT,
+  type Plan,
+  type Recording,
+  type TimedCommand,
+} from '../sim/recording.ts';
+import { replayOn } from '../sim/replay.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
 import { Checkpoints, type Checkpoint, type Followers } from './checkpoints.ts';
@@ -32,8 +39,9 @@ export interface Surroundings {
   readonly spawn: (() => NodeThread) | null;
   /** Nodes may run together in this thread (whereabouts.ts). */
   readonly mayGather: boolean;
-  /** The fingerprint of the engine's sources. */
+  /** Fingerprints of all sources, and of those whose state a checkpoint holds. */
   readonly build: string;
+  readonly engine: string;
   readonly onRecords: (records: readonly JournalRecord[]) => void;
   /** Resolves once the page can take more records; null: it can. */
   readonly room: () => Promise<void> | null;
@@ -92,7 +100,7 @@ function live(
   records = 0,
 ) {
   const { entry, session } = home;
-  const { followers, checkpointEvery: every, wallMs } = surroundings;
+  const { followers, checkpointEvery: every, wallMs, engine } = surroundings;
   const commands = [...stored];
   let opening = true;
   let again = stored.length > 0;
@@ -116,7 +124,7 @@ function live(
   const whereabouts = new Whereabouts({ hosts, log, mayGather, mayPart, wallMs });
   const fillDisks = () => log.fillDisks();
   const timing = { last: records, every, wallMs };
-  const checkpoints = new Checkpoints(home, followers, { ...timing, fillDisks });
+  const checkpoints = new Checkpoints(home, followers, { ...timing, engine, fillDisks });
   const ahead = new WriteAhead({
     session,
     generation: entry.generation,
@@ -196,16 +204,13 @@ export async function whole(
   }
 }
 
-/** What a cluster begins from. */
-export type Plan = Pick<Recording, 'seed' | 'cluster' | 'base'>;
-
 /** A cluster at its first instant, over empty disks or the ones that its recording begins with; stored, or in memory. */
 export async function startAtBeginning(
   home: Home | null,
-  { seed, cluster, base }: Plan,
+  plan: Plan,
   surroundings: Surroundings,
 ): Promise<LiveCluster> {
-  const plan = { seed, cluster, ...(base === undefined ? {} : { base }) };
+  const { base } = plan;
   if (base !== undefined) surroundings.onBase(base);
   if (home === null) {
     const { onRecords } = surroundings;
@@ -291,21 +296,28 @@ async function firstWrites({ seed, cluster }: Plan): Promise<Recording> {
 const isCampaign = (type: string): boolean =>
   type === 'raft/became-pre-candidate' || type === 'raft/became-candidate';
 
-/** Runs a recording to its end in memory; then the cluster goes on over databases that hold what its disks held. */
+/**
+ * Runs a recording to its end in memory; then the cluster goes on over databases that hold what its disks held. `onRun`
+ * hears how the recording fitted before anything is stored, and may refuse it by throwing.
+ */
 export async function startFromRecording(
   home: Home | null,
   recording: Recording,
   surroundings: Surroundings,
+  onRun: (rebased: Rebased) => void = () => undefined,
 ): Promise<LiveCluster> {
-  const { seed, cluster, base, commands } = recording;
-  const plan = { seed, cluster, ...(base === undefined ? {} : { base }) };
+  const plan = planOf(recording);
+  const { base } = plan;
   const memory = memoryHosts({ images: base ?? [] });
   if (base !== undefined) surroundings.onBase(base);
   const { onRecords } = surroundings;
   const of = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
     surroundings.onProgress('opened', Math.min(at, of), of);
-  const conductor = await replay(recording, { hosts: memory, onRecords, onProgress });
+  const rebased = await rebase(recording, null, { hosts: memory, onRecords, onProgress });
+  onRun(rebased);
+  const { conductor } = rebased;
+  const { commands } = rebased.recording;
   if (home === null) return inMemory(conductor);
   const { id, generation } = home.entry;
   const head = { format: RECORDING_FORMAT, ...plan } as const;

@@ -19,7 +19,7 @@ export function newPageLab(
   const { until, now, step, state, events, hash } = call;
   // The session's own `clusters` is a proxy that would accept any name.
   const { list, create, open, rename, remove, undoRemove, forgetDeleted } = call;
-  const { startOver, undoStartOver, dump } = call;
+  const { startOver, undoStartOver, history, removeHistory, dump } = call;
   return {
     ...{ version, until, now, step, state, events, hash, export: call.export },
     run: session.run,
@@ -39,7 +39,7 @@ export function newPageLab(
     /** The clusters of this browser: see `Clusters`. */
     clusters: {
       ...{ list, create, open, rename, remove, undoRemove, forgetDeleted },
-      ...{ startOver, undoStartOver, dump },
+      ...{ startOver, undoStartOver, history, removeHistory, dump },
       /** If the cluster cannot be opened, goes on with an empty one of the same shape. The stored one stays. */
       async freshStart(): Promise<Done> {
         const { phase, cluster } = session.state();

@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { below, between, newChance, pick } from '../base/chance.ts';
 import type { Command } from '../sim/command.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
+import { rebase } from '../sim/rebase.ts';
 import { createToyNode } from '../testing/toy-node.ts';
 import { Playback } from './playback.ts';
 
@@ -61,14 +62,19 @@ test('step by step, each step is one input or one command', async () => {
   expect(conductor.hash()).toBe(original.hash());
 });
 
-test('an edited recording ends where something else happens before its next command', async () => {
+test('an edited recording is followed by time, to the journal that a rebase gives', async () => {
   const original = (await recorded(3)).recording();
-  const commands = original.commands.map((timed, i) => (i < 9 ? timed : { ...timed, after: null }));
+  const edited = { ...original, commands: original.commands.slice(1) };
+  const rebased = await rebase(edited, null, { hosts: memoryHosts({ create: createToyNode }) });
+  expect(rebased.fits).toBe(false);
   for (const play of ['step', 'advance'] as const) {
     const conductor = await start(3);
-    const playback = new Playback(conductor, { ...original, commands });
+    const onEnd = vi.fn(() => Promise.resolve());
+    const playback = new Playback(conductor, edited, onEnd);
     while (!(await (play === 'step' ? playback.step() : playback.advance(conductor.now + 20_000))));
-    expect(conductor.recording().commands).toHaveLength(9);
+    expect(onEnd.mock.calls).toEqual([
+      [{ hash: rebased.hash, dropped: rebased.dropped, fits: false }],
+    ]);
     expect(await playback.step()).toBe(true);
   }
 });

@@ -4,7 +4,7 @@
 import type { Value } from '../base/expression.ts';
 import type { Evaluation } from '../lab/evaluation.ts';
 import type { World } from '../projections/world.ts';
-import type { PageLab } from '../lab/page-api.ts';
+import type { ImportAnswer, PageLab } from '../lab/page-api.ts';
 import type { Asked } from '../lab/client/answer.ts';
 import type { LinkMade } from '../lab/moment-link.ts';
 import type { Command } from '../sim/command.ts';
@@ -98,7 +98,7 @@ export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'cl
   /** Ends every waiting condition. */
   cancel(): void;
   /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
-  import(recording: unknown, from: 'end' | 'beginning'): Done;
+  import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
   nodes(): readonly NodePlace[];
   /** Ends a node's worker without a word to anybody; false where it has none. */
   terminate(node: NodeId): boolean;
@@ -117,6 +117,7 @@ export function answersOfEnded(reason: string) {
     ...{ give: refused, ask: refused, evaluate: refused, import: refused, openLink: refused },
     ...{ create: refused, open: refused, rename: refused, remove: refused },
     ...{ undoRemove: refused, forgetDeleted: refused, startOver: refused, undoStartOver: refused },
+    ...{ history: refused, removeHistory: refused },
   } satisfies Answers<ConductorCalls>;
 }
 

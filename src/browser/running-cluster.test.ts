@@ -1,8 +1,7 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { roomOf } from '../testing/room-of.ts';
-import type { ClusterEntry, Home } from './cluster-list.ts';
-import { planOf } from './running-cluster.ts';
+import { roomOf, skippingRoom } from '../testing/room-of.ts';
+import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
 import { startNew } from './live-cluster.ts';
 import { SessionDb } from './session-db.ts';
 import { databasesUnder } from './stored-rows.ts';
@@ -15,22 +14,22 @@ const entry: ClusterEntry = {
 const disksUnder = async (prefix: string): Promise<string[]> =>
   (await databasesUnder(prefix)).filter((name) => !name.endsWith('/log'));
 
-test('another build leaves the old generation as it is until the new one is complete', async () => {
+test('skipping the history leaves the old generation as it is until the new one is complete', async () => {
   const home: Home = { entry, session: await SessionDb.open(entry.id) };
   const first = roomOf({ build: 'yesterday' });
-  await first.room.run((around) => startNew(home, planOf(entry), around));
+  await first.room.run((around) => startNew(home, freshPlan(entry), around));
   await first.room.running?.live.conductor.advance(3_000_000);
   await first.room.end();
 
   const next = { ...entry, generation: 2, last: 2 };
-  const { room, news } = roomOf({ build: 'today' });
+  const { room, news } = skippingRoom();
   let flipped = false;
   await room.reopen(entry, home, {
     prepare: async () => ({ ...home, entry: next }),
     flip: async () => {
       flipped = true;
       // Everything of the new generation is stored, nothing of the old one is gone, and no time has passed.
-      expect((await home.session.read(2))?.head.build).toBe('today');
+      expect((await home.session.read(2))?.head.build).toBe('same');
       expect((await home.session.read(1))?.head.build).toBe('yesterday');
       expect(await disksUnder('loom/room/1/')).toHaveLength(5);
       expect(await disksUnder('loom/room/2/')).toHaveLength(5);
@@ -40,7 +39,7 @@ test('another build leaves the old generation as it is until the new one is comp
   expect(flipped).toBe(true);
   expect(room.state).toMatchObject({
     phase: { name: 'running' },
-    notices: [{ kind: 'history-begins-anew', why: 'other-build' }],
+    notices: [{ kind: 'history-begins-anew', why: 'skipped' }],
   });
   const [firstRecords] = news.filter((each) => each.news === 'records');
   expect(firstRecords?.batch[0]?.event.type).toBe('world/started');

@@ -2,12 +2,15 @@
 // as closing the tab would end it. What the page shows of it is said here. (determinism: rules 13 to 16)
 
 import { Lab, type Linking } from '../lab/lab.ts';
-import { readRecording, refuse, type Read } from '../lab/recording-format.ts';
+import { divergenceOf } from '../lab/divergence.ts';
+import type { Rebased } from '../sim/rebase.ts';
+import { ReplayRefused } from '../sim/replay.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { checkpointBefore, type Followers } from './checkpoints.ts';
-import type { ClusterEntry, Home } from './cluster-list.ts';
+import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
 import { LogRefused, redoLog } from './disk-log.ts';
 import { startFromDisks, withoutRecording } from './from-disks.ts';
+import { readStored, recordingOf } from './generations.ts';
 import { CannotStart, type NodeThread } from './hosts.ts';
 import {
   disksOf,
@@ -17,7 +20,6 @@ import {
   whole,
   type Found,
   type LiveCluster,
-  type Plan,
   type Surroundings,
 } from './live-cluster.ts';
 import { Judging } from './judging.ts';
@@ -43,11 +45,19 @@ export interface Running {
   shown: WatchedCondition | null;
 }
 
+/** From here on the history is the visitor's own: no recording is followed any more. */
+export function goLive(running: Running): void {
+  running.playback = null;
+  running.live.conductor.goLive();
+}
+
 export interface EngineOptions {
   readonly post: (news: News) => void;
   readonly locks: Locks;
   readonly loom: string;
   readonly build: string;
+  /** The fingerprint that checkpoints are stamped with. */
+  readonly engine: string;
   readonly wallMs: () => number;
   /** Records between two checkpoints. */
   readonly checkpointEvery: number;
@@ -120,6 +130,12 @@ export class RunningCluster {
     if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
   }
 
+  /** A notice that replaces any earlier one of its kind. */
+  noticeAgain(facts: NoticeFacts): void {
+    for (const { id, kind } of this.#state.notices) if (kind === facts.kind) this.dismiss(id);
+    this.notice(facts);
+  }
+
   /** A notice of the same kind about the same node is told once. */
   notice(facts: NoticeFacts): void {
     const same = (notice: Notice) =>
@@ -171,17 +187,19 @@ export class RunningCluster {
     const live = await start(this.#surroundings({ lab, underWay, judging }));
     lab.attach(live.conductor);
     this.running = { lab, live, underWay, judging, playback: follow(live), shown: null };
+    if (this.running.playback === null) goLive(this.running);
     this.outbox.flush(live.conductor.now);
     this.set({ phase: { name: 'running' } });
   }
 
   #surroundings(hearers: Pick<Running, 'lab' | 'underWay' | 'judging'>): Surroundings {
     const { lab, underWay, judging } = hearers;
-    const { locks, build, wallMs, checkpointEvery } = this.#options;
+    const { locks, build, engine, wallMs, checkpointEvery } = this.#options;
     const toldSeldom = this.#seldom();
     return {
       locks,
       build,
+      engine,
       wallMs,
       spawn: this.spawn,
       mayGather: this.mayGather,
@@ -312,13 +330,15 @@ export class RunningCluster {
    */
   async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
     const read = await readStored(home);
-    const known = read.ok ? read.stored : await withoutRecording(home, planOf(entry));
+    const known = read.ok ? read.stored : await withoutRecording(home, freshPlan(entry));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
     const found = { stored, disks: await disksOf(home, stored, this.#options.locks) };
     const ended = read.ok
       ? await this.#again(home, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
     if (ended === null) return;
+    // The old history is kept, and should reach as far as its log did.
+    if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
     const disks = withPd(found.disks);
     const lost = lostAmong(disks);
     const data = dataOn(disks);
@@ -327,7 +347,7 @@ export class RunningCluster {
       return this.notice({ kind: 'disks-restored', nodes: gone });
     await this.#anew(anew, (next, around) =>
       data === 'none'
-        ? startNew(next, planOf(entry), around)
+        ? startNew(next, freshPlan(entry), around)
         : startFromDisks(next, { stored, disks }, around),
     );
     const restored = gone.filter((node) => !lost.includes(node));
@@ -344,14 +364,16 @@ export class RunningCluster {
     await this.run((around) => whole(start(next, around), flip));
   }
 
-  /** The disks alone cannot give the data back. The whole history may, though another version of Loom wrote it. */
-  async #fromHistory(
-    { head, commands, clock }: StoredSession,
-    anew: NextGeneration,
-  ): Promise<boolean> {
-    const recording = { ...head.recording, commands, end: clock };
+  /** The disks alone cannot give the data back. Replaying the whole history may. */
+  async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
+    const recording = recordingOf(stored);
+    const mustFit = (rebased: Rebased): void => {
+      if (divergenceOf(rebased, null) !== null) throw new ReplayRefused('It leads to other data.');
+    };
     try {
-      await this.#anew(anew, (next, around) => startFromRecording(next, recording, around));
+      await this.#anew(anew, (next, around) =>
+        startFromRecording(next, recording, around, mustFit),
+      );
       return true;
     } catch (error) {
       if (error instanceof RerunEnded && error.instead === 'other') throw error;
@@ -364,9 +386,9 @@ export class RunningCluster {
     home: Home,
     found: Omit<Found, 'checkpoint'>,
   ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
-    if (found.stored.head.build !== this.#options.build)
-      return { why: 'other-build', reason: null };
-    const checkpoint = await checkpointBefore(home.entry, found.stored.clock.at);
+    const { head, clock } = found.stored;
+    const { build, engine } = this.#options;
+    const checkpoint = await checkpointBefore(home.entry, clock.at, engine);
     let reason = '';
     // Where a checkpoint does not lead to what the disks hold, the whole history may.
     for (const from of checkpoint === null ? [null] : [checkpoint, null])
@@ -382,26 +404,6 @@ export class RunningCluster {
         if (isFinal) throw error;
         reason = reasonOf(error);
       }
-    return { why: 'disks-differ', reason };
-  }
-}
-
-/** What a cluster begins from. */
-export const planOf = ({ seed, stores, clients, settings }: ClusterEntry): Plan => ({
-  seed,
-  cluster: { stores, clients, settings },
-});
-
-/** The stored recording, checked as one from outside is; or why it cannot be read. Throws where a newer Loom wrote it. */
-async function readStored({ entry, session }: Home): Promise<Read<{ stored: StoredSession }>> {
-  try {
-    const stored = await session.read(entry.generation);
-    if (stored === null) return refuse(`${session.name}: There is no recording.`);
-    const { head, commands, clock } = stored;
-    const read = readRecording({ ...head.recording, commands, end: clock });
-    return read.ok ? { ok: true, stored } : read;
-  } catch (error) {
-    if (!(error instanceof DamagedData) || error.later) throw error;
-    return refuse(error.message);
+    return { why: head.build === build ? 'disks-differ' : 'other-build', reason };
   }
 }

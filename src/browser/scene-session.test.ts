@@ -27,7 +27,7 @@ async function pageWith(framesLate: number) {
   const queue: { heard: () => void; after: number }[] = [];
   let frames = 0;
   const port = lateEar(port2, (heard) => queue.push({ heard, after: frames + framesLate }));
-  serveConductor(port1, { loom: '0', build: '0', spawn: null });
+  serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port);
   const session = new PageSession(caller);
   session.hear(port);

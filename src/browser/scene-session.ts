@@ -4,6 +4,7 @@
 import type { Scene } from '../lab/scene-format.ts';
 import { clusterOf, type SceneLab } from '../lab/scene-run.ts';
 import { RECORDING_FORMAT, type Recording } from '../sim/recording.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { PageSession } from './page-session.ts';
 import type { ConductorCalls } from './protocol.ts';
 import type { Caller } from './rpc.ts';
@@ -87,6 +88,7 @@ export function newSceneSession(
 
 const beginningOf = (scene: Scene): Recording => ({
   format: RECORDING_FORMAT,
+  edition: NEWEST_EDITION,
   seed: scene.seed,
   cluster: clusterOf(scene),
   commands: [],

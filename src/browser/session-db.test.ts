@@ -11,6 +11,7 @@ const head: Head = {
   build: 'b1',
   recording: {
     format: RECORDING_FORMAT,
+    edition: 1,
     seed: 7,
     cluster: { stores: 3, clients: 1, settings: {} },
   },

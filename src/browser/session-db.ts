@@ -5,12 +5,13 @@ import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../base/assert.ts';
 import type { InputKey } from '../sim/key.ts';
 import type { Recording, TimedCommand } from '../sim/recording.ts';
+import { FIRST_EDITION } from '../tikv/editions.ts';
 import { isInputKey } from './idb-disk.ts';
-import { DamagedData, openWithFormat, unlessDamaged } from './stored.ts';
+import { DamagedData, openWithFormat } from './stored.ts';
 
-/** How a recording begins; `build` is the engine that has run it so far. */
+/** How a recording begins. `build` is the version of Loom that began it; any version may go on with it. */
 export interface Head {
-  readonly recording: Pick<Recording, 'format' | 'seed' | 'cluster' | 'base'>;
+  readonly recording: Omit<Recording, 'commands' | 'end'>;
   readonly build: string;
 }
 
@@ -47,14 +48,6 @@ export class SessionDb {
     return new SessionDb(must(await openWithFormat(name, STORES), name));
   }
 
-  /** Opens it; one that cannot be read is made again, without its recordings. The disks tell what they hold. */
-  static async openOrReplace(cluster: string): Promise<SessionDb> {
-    const session = await unlessDamaged(SessionDb.open(cluster));
-    if (session !== null) return session;
-    await deleteSession(cluster);
-    return SessionDb.open(cluster);
-  }
-
   /** A generation begins, with nothing in it. */
   async begin(generation: number, head: Head): Promise<void> {
     const transaction = this.#database.transaction(STORES, 'readwrite', relaxed);
@@ -85,7 +78,15 @@ export class SessionDb {
       if (!isTimedCommand(commands[n]))
         throw this.#damage('commands', n, `Command ${n + 1} cannot be read.`);
     }
-    return { head, commands: commands as TimedCommand[], clock };
+    // A head from before editions names none.
+    const recording = { ...{ edition: FIRST_EDITION }, ...head.recording };
+    return { head: { ...head, recording }, commands: commands as TimedCommand[], clock };
+  }
+
+  /** Whether anything of a generation's recording is stored, readable or not. */
+  async has(generation: number): Promise<boolean> {
+    const heads = await this.#database.count('heads', generation);
+    return heads + (await this.#database.count('commands', commandsOf(generation))) > 0;
   }
 
   /** How the recording of each generation begins, as far as that can be read. */

@@ -4,6 +4,7 @@
 import type { SettingChanges } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { UntilAnswer } from '../lab/page-api.ts';
+import type { Divergence } from '../lab/divergence.ts';
 import type { Linking } from '../lab/lab.ts';
 import type { Read } from '../lab/recording-format.ts';
 import type { LinkMade } from '../lab/moment-link.ts';
@@ -34,7 +35,7 @@ export type Phase =
   /** A bug in Loom, or no room to open the cluster. `clusters` works. */
   | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
 
-/** Why a cluster goes on from its disks with a history of its own: an update of Loom, damage, or a person's wish. */
+/** Why a cluster goes on from its disks with a new history. `other-build`: another version's history does not replay. */
 export type NewHistory = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
 
 /** Things that the person should learn once. They stay until `dismiss`. */
@@ -65,8 +66,13 @@ export type Notice = { readonly id: number } & (
   | { readonly kind: 'thread-replaced'; readonly inMemory: boolean }
   /** A link to a moment leads nowhere, with the reason and what can be done. Nothing else is touched. */
   | { readonly kind: 'link-refused'; readonly reason: string }
-  /** The link's commands were run again, and led to another journal than where it was made. */
-  | { readonly kind: 'link-differs'; readonly otherBuild: boolean }
+  /** A link or a recording led to another journal than its maker's. `cluster` keeps the original. */
+  | {
+      readonly kind: 'link-differs' | 'recording-differs';
+      readonly otherBuild: boolean;
+      readonly divergence: Divergence;
+      readonly cluster: string;
+    }
   /** The session database refuses to store the recording; a reload may lose what came since. */
   | { readonly kind: 'recording-not-stored'; readonly reason: string }
 );
@@ -145,7 +151,19 @@ export interface ClusterRow extends ClusterInfo {
   /** What its databases hold, by our own count; null where it could not be counted. */
   readonly bytes: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
+  readonly histories: readonly KeptHistory[];
 }
+
+/** A history that its cluster no longer runs. `kept` is since when, in milliseconds since 1970. */
+export type KeptHistory = { readonly key: string; readonly kept: number } &
+  /** `original`: the file or link that the cluster was opened from, which replays differently here. */
+  (
+    | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
+    | { readonly kind: 'unreadable'; readonly problem: string }
+  );
+
+/** The key of a cluster's `original` history. */
+export const ORIGINAL = 'original';
 
 export interface Clusters {
   list(): Promise<{
@@ -167,10 +185,14 @@ export interface Clusters {
   undoRemove(): Promise<Done>;
   /** The cluster that was deleted last goes for good. */
   forgetDeleted(): Promise<Done>;
-  /** The open cluster from its first instant, same seed, empty disks. What was is kept until the next start over. */
+  /** The open cluster from its first instant, same seed, empty disks. Until the next start over this can be undone; after that the old history is among the kept ones. */
   startOver(): Promise<Done>;
   /** Back to what the last start over put aside. */
   undoStartOver(): Promise<Done>;
+  /** One of a cluster's kept histories as the text of a file: a recording, or a dump if it is unreadable. */
+  history(id: string, key: string): Promise<Read<{ readonly text: string }>>;
+  /** Deletes one of a cluster's kept histories for good. */
+  removeHistory(id: string, key: string): Promise<Done>;
   /** Everything that the open cluster's databases hold, as JSON text, readable or not to Loom. */
   dump(): Promise<string>;
 }

@@ -4,10 +4,10 @@
 import { deleteDB, openDB } from 'idb';
 import { reasonOf } from './stored.ts';
 
-/** The databases whose names begin so, in the order of their names. */
-export async function databasesUnder(prefix: string): Promise<string[]> {
-  const all = await indexedDB.databases();
-  return all.flatMap(({ name }) => (name?.startsWith(prefix) === true ? [name] : [])).toSorted();
+/** The databases whose names begin with one of these prefixes, in the order of their names. */
+export async function databasesUnder(...prefixes: readonly string[]): Promise<string[]> {
+  const names = (await indexedDB.databases()).flatMap(({ name }) => name ?? []);
+  return names.filter((name) => prefixes.some((prefix) => name.startsWith(prefix))).toSorted();
 }
 
 export async function deleteUnder(prefix: string): Promise<void> {
@@ -47,9 +47,9 @@ export async function sizeUnder(prefix: string): Promise<number | null> {
 }
 
 /** Everything in these databases, as JSON text. A database that cannot be read says why in its place. */
-export async function dumpUnder(prefix: string): Promise<string> {
+export async function dumpUnder(...prefixes: readonly string[]): Promise<string> {
   const databases: unknown[] = [];
-  for (const name of await databasesUnder(prefix)) {
+  for (const name of await databasesUnder(...prefixes)) {
     try {
       const stores = Object.fromEntries(
         (await rowsOf(name)).map(([store, rows]) => [store, rows.map(readable)]),

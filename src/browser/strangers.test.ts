@@ -3,6 +3,7 @@
 
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { Conductor } from '../sim/conductor.ts';
 import { newChance } from '../base/chance.ts';
 import { writeLink } from '../lab/moment-link.ts';
 import { failureWords, SceneRun } from '../lab/scene-run.ts';
@@ -35,7 +36,7 @@ async function openPage(memory: string | null): Promise<Page> {
   port2.addEventListener('message', ({ data }: MessageEvent<News>) => {
     if (data.news === 'state') heard[0] = data.state;
   });
-  serveConductor(port1, { loom: '0', build: '0', spawn: null });
+  serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
   const caller = connect<ConductorCalls>(port2);
   const { call } = caller;
   const first = { stores: 3, clients: 1, seed: 1, settings: {} };
@@ -136,15 +137,12 @@ test('a recording over which the engine stumbles while it is followed leads back
   expect(page.state().notices).toMatchObject([{ kind: 'link-refused', reason }]);
 });
 
-test('a cluster in memory is there after a recording that does not fit', async () => {
+test('a cluster in memory is there after a recording that cannot be replayed', async () => {
   const other = await openPage('A test.');
   const before = await other.call.hash();
-  const end = { at: 5_000_000, after: null };
-  const refused = {
-    ok: false,
-    reason: expect.stringMatching(/does not match what happens before /),
-  };
-  expect(await other.call.import({ ...empty, commands: [], end }, 'end')).toMatchObject(refused);
+  vi.spyOn(Conductor, 'start').mockRejectedValueOnce(new TypeError('no such peer'));
+  const refused = { ok: false, reason: expect.stringContaining('no such peer') };
+  expect(await other.call.import(empty, 'end')).toMatchObject(refused);
   expect(await other.call.hash()).toBe(before);
 });
 

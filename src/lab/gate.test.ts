@@ -20,6 +20,7 @@ test('finding 2: a full recording refuses the next command, and all that it has 
   expect(gate.problem(large.command, commands)).toMatch(/full.* new cluster/);
   const recording: Recording = {
     format: RECORDING_FORMAT,
+    edition: 1,
     seed: 1,
     cluster: { stores: 3, clients: 1, settings: {} },
     commands,

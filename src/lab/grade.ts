@@ -4,9 +4,11 @@
 import { must } from '../base/assert.ts';
 import { commas, listed } from '../projections/words/format.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
+import { rebase, type Fitted } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
-import { replay } from '../sim/replay.ts';
+import { FIRST_EDITION } from '../tikv/editions.ts';
+import { revisionOf } from './challenge-revision.ts';
+import { divergenceOf } from './divergence.ts';
 import type { HandIn, FoundHandIn } from './hand-in.ts';
 import { Lab } from './lab.ts';
 import { playScene } from './play-scene.ts';
@@ -17,9 +19,9 @@ import type { Challenge, Scene } from './scene-format.ts';
 export type Result =
   | 'solved'
   | 'not-solved'
-  /** Another build of Loom made it, and this one replays it differently. That is nobody's failure. */
+  /** A build from before editions made it, and this one replays it differently. That is nobody's failure. */
   | 'other-version'
-  /** This same build made it, and it leads elsewhere than it says. */
+  /** It does not lead where it says, although every release replays it the same way. */
   | 'edited'
   /** It does not begin as the challenge does. */
   | 'other-challenge'
@@ -41,14 +43,15 @@ export interface Grade {
   readonly hints: number | null;
   /** The same for runs with the same actions at the same instants; null: nothing was done. */
   readonly run: string | null;
+  /** Whether it was judged by an earlier revision of its challenge. */
+  readonly isOfRetired?: boolean;
 }
 
 /** Virtual time that a run may go on after the challenge has begun. */
 const LONGEST = 1_800_000_000;
 
-interface Replayed {
+interface Replayed extends Fitted {
   readonly attempt: Attempt;
-  readonly hash: string;
 }
 
 interface Start {
@@ -60,20 +63,24 @@ type Breathe = () => void | Promise<void>;
 
 /** Grades runs of one challenge, one after the other. */
 export class Grader {
+  readonly id: string;
+  readonly revision: string;
   readonly #scene: Scene;
   readonly #build: string;
-  #start: Start | null = null;
+  readonly #starts = new Map<number, Start>();
   readonly #known = new Map<string, Replayed>();
 
   constructor(scene: Scene, build: string) {
+    this.id = scene.id;
+    this.revision = revisionOf(scene);
     this.#scene = scene;
     this.#build = build;
   }
 
   /** `breathe` is called between stretches of a replay, and may give the thread away. */
   async grade(handIn: HandIn, breathe: Breathe = () => undefined): Promise<Grade> {
-    const start = await this.#begin();
     const { recording } = handIn.moment;
+    const start = await this.#begin(recording.edition);
     const blank = (result: Result, reason: string) => ({
       ...ungraded(handIn, result, reason),
       goals: start.challenge.goals.map(() => false),
@@ -87,8 +94,7 @@ export class Grader {
     if ((recording.end?.at ?? 0) > (start.recording.end?.at ?? 0) + LONGEST)
       return blank('unreadable', 'This run takes longer than 30 minutes of virtual time.');
     try {
-      const { attempt, hash } = await this.#replayed(recording, breathe);
-      return this.#judged(start, handIn, { attempt, hash });
+      return this.#judged(start, handIn, await this.#replayed(recording, breathe));
     } catch {
       return this.#isOther(handIn)
         ? blank('other-version', OTHER_VERSION)
@@ -102,14 +108,20 @@ export class Grader {
     return challenge === null ? moment.recording.seed === seed : challenge === id;
   }
 
-  readonly #isOther = ({ moment }: HandIn): boolean => moment.build !== this.#build;
+  /** Whether it may come from a build whose journals no edition promises to repeat. */
+  #isOther({ moment: { recording, build } }: HandIn): boolean {
+    return recording.edition === FIRST_EDITION && build !== FIRST_RELEASE && build !== this.#build;
+  }
 
-  async #begin(): Promise<Start> {
-    if (this.#start !== null) return this.#start;
-    const { lab } = await playScene(this.#scene);
+  /** The challenge's script, as the engine of this edition plays it. */
+  async #begin(edition: number): Promise<Start> {
+    const known = this.#starts.get(edition);
+    if (known !== undefined) return known;
+    const { lab } = await playScene(this.#scene, { edition });
     const challenge = must(this.#scene.challenge, 'a challenge');
-    this.#start = { recording: lab.conductor.recording(), challenge };
-    return this.#start;
+    const start = { recording: lab.conductor.recording(), challenge };
+    this.#starts.set(edition, start);
+    return start;
   }
 
   /** A run that was copied is replayed once. */
@@ -123,19 +135,15 @@ export class Grader {
   async #replay(recording: Recording, breathe: Breathe): Promise<Replayed> {
     const lab = new Lab({ loom: 'grade', build: this.#build });
     const referee = must(lab.referee(this.#scene), 'a referee');
-    const conductor = await replay(recording, {
-      hosts: memoryHosts(),
+    const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),
       onProgress: breathe,
     });
-    return { attempt: referee.attempt, hash: conductor.hash() };
+    return { attempt: referee.attempt, hash, dropped, fits };
   }
 
-  #judged(
-    { challenge, recording: start }: Start,
-    handIn: HandIn,
-    { attempt, hash }: Replayed,
-  ): Grade {
+  #judged({ challenge, recording: start }: Start, handIn: HandIn, replayed: Replayed): Grade {
+    const { attempt } = replayed;
     const { by, hints, moment } = handIn;
     const own = moment.recording.commands.slice(start.commands.length);
     const judged = {
@@ -144,18 +152,22 @@ export class Grader {
       rule: challenge.rules.find(({ rule }) => ruleIdOf(rule) === attempt.rule)?.text ?? null,
       run: own.length === 0 ? null : canonicalJson(own),
     };
-    // A plain recording does not say where it leads.
-    if (moment.hash !== '' && moment.hash !== hash)
-      return this.#isOther(handIn)
-        ? { ...judged, result: 'other-version', reason: OTHER_VERSION }
-        : { ...judged, result: 'edited', reason: EDITED };
-    return attempt.solvedAt === null
-      ? { ...judged, result: 'not-solved', reason: whyNot(challenge, attempt) }
-      : { ...judged, result: 'solved', reason: null };
+    const verdict =
+      attempt.solvedAt === null
+        ? ({ result: 'not-solved', reason: whyNot(challenge, attempt) } as const)
+        : ({ result: 'solved', reason: null } as const);
+    if (divergenceOf(replayed, moment.hash === '' ? null : moment.hash) === null)
+      return { ...judged, ...verdict };
+    if (!this.#isOther(handIn)) return { ...judged, result: 'edited', reason: EDITED };
+    const reason = `${OTHER_VERSION} ${verdict.reason ?? 'Given again at their times, its commands solve the challenge.'}`;
+    return { ...judged, result: 'other-version', reason };
   }
 }
 
-const OTHER_VERSION = 'This version replays it differently. Open it with the version that made it.';
+/** The build of the first release with hand-ins. It is edition 1, although its files do not say so. */
+const FIRST_RELEASE = '7ea694736c38cae6';
+
+const OTHER_VERSION = 'This version replays it differently.';
 const EDITED = 'It was edited: replayed, it does not lead where it says.';
 
 function whyNot({ goals }: Challenge, attempt: Attempt): string {
@@ -164,7 +176,22 @@ function whyNot({ goals }: Challenge, attempt: Attempt): string {
   return `Not reached: ${left.join('; ')}.`;
 }
 
-/** Grades a run by the challenge that it is of. A plain link does not say which, but begins as its challenge does. */
+/**
+ * The revision that a hand-in names, if it is known. A run of the first edition that names none was made before hand-ins
+ * did, so the oldest revision is tried first. For any other the newest is.
+ */
+function inOrderOfTrial(graders: readonly Grader[], handIn: HandIn): readonly Grader[] {
+  const { revision = null, moment } = handIn;
+  const named = graders.findLast((grader) => grader.revision === revision);
+  if (named !== undefined) return [named];
+  const isEarly = revision === null && moment.recording.edition === FIRST_EDITION;
+  return isEarly ? graders : graders.toReversed();
+}
+
+/**
+ * Grades a run by its challenge. A plain link does not name one, but begins as its challenge does. Of several graders with
+ * one id, the last has the present revision.
+ */
 export async function gradeAny(
   found: FoundHandIn,
   graders: readonly Grader[],
@@ -172,10 +199,16 @@ export async function gradeAny(
 ): Promise<Grade> {
   if (!found.ok) return ungraded(found, 'unreadable', found.reason);
   const { handIn } = found;
-  for (const grader of graders.filter((each) => each.mayBe(handIn))) {
+  const candidates = graders.filter((each) => each.mayBe(handIn));
+  const isRetired = (grader: Grader) =>
+    candidates.findLast(({ id }) => id === grader.id) !== grader;
+  let first: Grade | null = null;
+  for (const grader of inOrderOfTrial(candidates, handIn)) {
     const grade = await grader.grade(handIn, breathe);
-    if (handIn.challenge !== null || grade.result !== 'other-challenge') return grade;
+    if (grade.result !== 'other-challenge') return { ...grade, isOfRetired: isRetired(grader) };
+    first ??= grade;
   }
+  if (first !== null && handIn.challenge !== null) return first;
   const reason =
     handIn.challenge === null
       ? 'This run does not begin as a challenge does.'
@@ -241,6 +274,12 @@ const RESULT_WORDS: Readonly<Record<Result, string>> = {
 
 export const resultWords = ({ result }: Grade): string => RESULT_WORDS[result];
 
+/** What a teacher should know about a grade; empty if there is nothing. */
+export const noteWords = ({ reason, isOfRetired }: Grade): string =>
+  [reason, isOfRetired === true ? 'It was made with an earlier revision of the challenge.' : null]
+    .filter((sentence) => sentence !== null)
+    .join(' ');
+
 /** `2 of 3`; empty where nothing was judged. */
 export const goalWords = ({ goals }: Grade): string =>
   goals.length === 0 ? '' : `${goals.filter(Boolean).length} of ${goals.length}`;
@@ -258,7 +297,7 @@ export function gradesAsCsv(grades: readonly Grade[], sources: readonly string[]
     `${grade.actions}`,
     grade.hints === null ? '' : `${grade.hints}`,
     listed(equal[i] ?? []),
-    grade.reason ?? '',
+    noteWords(grade),
     sources[i] ?? '',
   ]);
   return [[...COLUMNS, 'file'], ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('');

@@ -1,7 +1,7 @@
 // What a learner hands in after a challenge: a link or a file with the run, a name and the hints that were read. Nothing in it
 // says that the challenge is solved. Who opens it replays the run, and the referee judges it again (grade.ts).
 //
-//   https://…/?challenge=two-leaders&by=Mia+Park&hints=1#m=1.…
+//   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 
 import { LINK_LENGTH_MAX } from './link-body.ts';
 import { readLink, type Moment } from './moment-link.ts';
@@ -10,10 +10,12 @@ import { canonicalJson, readRecording, refuse, type Read } from './recording-for
 export interface HandIn {
   /** The challenge's id; null: a plain link or recording, which does not say. */
   readonly challenge: string | null;
+  /** Of the challenge, when it was played (challenge-revision.ts). Hand-ins of early versions name none. */
+  readonly revision?: string | null;
   readonly by: string;
   /** Hints that were read, as the learner's page counted them; null: not said. */
   readonly hints: number | null;
-  /** `hash` and `build` are empty for a plain recording. */
+  /** `build` is empty for a plain recording, and `hash` for any file of an early version. */
   readonly moment: Moment;
 }
 
@@ -21,16 +23,22 @@ const FORMAT = 'loom-hand-in/1';
 const NAME_MAX = 60;
 
 /** The query of an address; the link to the run follows it. */
-export const handInQuery = ({ challenge, by, hints }: Omit<HandIn, 'moment'>): string =>
+export const handInQuery = ({
+  challenge,
+  revision = null,
+  by,
+  hints,
+}: Omit<HandIn, 'moment'>): string =>
   `?${[
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
+    ...(revision === null ? [] : [`rev=${revision}`]),
     `by=${encodeURIComponent(nameOf(by))}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
   ].join('&')}`;
 
 /** The same as a file, for runs that are too long for a link. */
-export function writeHandIn({ challenge, by, hints, moment }: HandIn): string {
-  return canonicalJson({ format: FORMAT, challenge, by: nameOf(by), hints, ...moment });
+export function writeHandIn({ challenge, revision = null, by, hints, moment }: HandIn): string {
+  return canonicalJson({ format: FORMAT, challenge, revision, by: nameOf(by), hints, ...moment });
 }
 
 export const isHandInFile = (text: string): boolean => text.includes(`"format":"${FORMAT}"`);
@@ -43,7 +51,7 @@ function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }>
   } catch {
     return refuse('This file is damaged. Ask for it again.');
   }
-  const { format, challenge, by, hints, hash, build } = data;
+  const { format, challenge, revision, by, hints, hash, build } = data;
   const isOurs = format === FORMAT;
   if (!isOurs && typeof format === 'string' && format.startsWith('loom-hand-in/'))
     return refuse('A newer version of Loom made this file. Open it with that version.');
@@ -54,11 +62,12 @@ function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }>
     ok: true,
     handIn: {
       challenge: textOf(challenge),
+      revision: textOf(revision),
       by: nameOf(textOf(by) ?? '') || nameOf(name),
       hints: isOurs && isCount(hints) ? hints : null,
       moment: {
         recording: read.recording,
-        hash: textOf(hash) ?? '',
+        hash: textOf(hash) ?? read.hash ?? '',
         build: textOf(build) ?? '',
       },
     },
@@ -102,6 +111,7 @@ function readAddress(query: string, payload: string, name: string): FoundHandIn 
   if (!read.ok) return { ...read, by };
   const handIn = {
     challenge: fields['challenge'] ?? fields['scene'] ?? null,
+    revision: fields['rev'] ?? null,
     by,
     hints: isCount(hints) ? hints : null,
     moment: read.moment,

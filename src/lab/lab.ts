@@ -300,7 +300,10 @@ export class Lab {
       if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
         return this.#refuse(pd.refused.reason);
       if (!given.ok) return this.#refuse(given.reason);
-      const told = this.journal.since(before).find(({ event }) => event.type === 'command/given');
+      // An upgrade may have come first.
+      const told = this.journal
+        .since(before)
+        .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
       const record = must(told, 'the record of a command').n;
       const line = printCommand(command);
       return { ok: true, kind: 'command', line, command, record, op: given.op, at };
@@ -374,9 +377,9 @@ export class Lab {
     };
   }
 
-  /** The recording as canonical JSON text. */
+  /** The recording with its hash, as canonical JSON text. */
   export(): string {
-    return writeRecording(this.conductor.recording());
+    return writeRecording(this.conductor.recording(), this.hash());
   }
 
   /** The fragment of an address that leads to this moment. */

@@ -145,7 +145,11 @@ describe('a link to a moment', () => {
     });
     // The file says the same.
     const file = made.ok ? '' : made.recording;
-    expect(readRecording(file)).toEqual({ ok: true, recording: lab.conductor.recording() });
+    expect(readRecording(file)).toEqual({
+      ok: true,
+      recording: lab.conductor.recording(),
+      hash: lab.hash(),
+    });
   });
 });
 

@@ -8,6 +8,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { copyAgain, JSON_MAX, readBody, writeBody } from './link-body.ts';
 import {
   canonicalJson,
+  HASH,
   readRecording,
   refuse,
   writeRecording,
@@ -40,12 +41,12 @@ export function writeLink({ recording, hash, build }: Moment): LinkMade {
   if (json.length > JSON_MAX) {
     const reason =
       'This history is too long for a link. Save the recording as a file and send that.';
-    return { ok: false, reason, recording: writeRecording(recording) };
+    return { ok: false, reason, recording: writeRecording(recording, hash) };
   }
   const fragment = `${MARK}${writeBody(json)}`;
   if (fragment.length > MADE_MAX) {
     const reason = `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Save the recording as a file and send that.`;
-    return { ok: false, reason, recording: writeRecording(recording) };
+    return { ok: false, reason, recording: writeRecording(recording, hash) };
   }
   return { ok: true, fragment, at: recording.end?.at ?? 0 };
 }
@@ -68,7 +69,7 @@ export function readLink(link: string): LinkRead {
 
 function momentOf(content: unknown): LinkRead {
   const { recording, hash, build } = (content ?? {}) as Record<string, unknown>;
-  if (typeof hash !== 'string' || !/^[0-9a-f]{16}$/.test(hash) || typeof build !== 'string')
+  if (typeof hash !== 'string' || !HASH.test(hash) || typeof build !== 'string')
     return refuse(`This link is damaged: its hash cannot be read. ${copyAgain('the recording')}`);
   const read = readRecording(recording);
   return read.ok

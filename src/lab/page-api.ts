@@ -9,6 +9,7 @@
 // microseconds. Nothing here throws for bad input: an answer says what is wrong and what to do. A live session goes on
 // while you look; in a stopped one, time stands still between awaited calls.
 
+import type { Divergence } from './divergence.ts';
 import type { Client } from './client/client.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -119,4 +120,7 @@ export interface EventsAnswer {
 
 export type IdleAnswer = { readonly idle: true } | { readonly idle: false; readonly why: string };
 
-export type ImportAnswer = { readonly ok: true } | { readonly ok: false; readonly reason: string };
+/** `differs` is there if the recording replayed to another history than its maker's. */
+export type ImportAnswer =
+  | { readonly ok: true; readonly differs?: Divergence }
+  | { readonly ok: false; readonly reason: string };

@@ -3,6 +3,7 @@
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Scene } from './scene-format.ts';
 import { Lab } from './lab.ts';
 import type { Referee } from './referee.ts';
@@ -26,16 +27,24 @@ export interface PlayOptions {
   readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
   /** So many steps in place of all. */
   readonly steps?: number;
+  /** The edition of the engine, if not the newest: a hand-in begins as the scene played when it was made. */
+  readonly edition?: number;
 }
 
 export async function playScene(
   scene: Scene,
-  { told = () => undefined, onRecord, steps: most = scene.script.length }: PlayOptions = {},
+  {
+    told = () => undefined,
+    onRecord,
+    steps: most = scene.script.length,
+    edition = NEWEST_EDITION,
+  }: PlayOptions = {},
 ): Promise<Played> {
   const lab = new Lab({ loom: 'scene', build: '' });
   const referee = lab.referee(scene);
   lab.attach(
     await Conductor.start({
+      edition,
       seed: scene.seed,
       cluster: clusterOf(scene),
       hosts: memoryHosts(),

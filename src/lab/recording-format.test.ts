@@ -74,14 +74,14 @@ const commands = (draft: Draft) =>
 describe('reading', () => {
   test('what was written is read as it was, as text and as data', () => {
     const text = writeRecording(real);
-    expect(readRecording(text)).toEqual({ ok: true, recording: real });
-    expect(readRecording(JSON.parse(text))).toEqual({ ok: true, recording: real });
+    expect(readRecording(text)).toEqual({ ok: true, recording: real, hash: null });
+    expect(readRecording(JSON.parse(text))).toEqual({ ok: true, recording: real, hash: null });
     expect(real.commands.length).toBeGreaterThan(18);
   });
 
   test('equal recordings are equal texts, whatever the order of their fields', () => {
-    const { seed, format, cluster, commands: all, end } = real;
-    expect(writeRecording({ end, commands: all, cluster, format, seed })).toBe(
+    const { seed, format, edition, cluster, commands: all, end } = real;
+    expect(writeRecording({ end, commands: all, cluster, format, seed, edition })).toBe(
       writeRecording(real),
     );
     expect(canonicalJson({ b: 1, a: [{ d: null, c: 'ä' }] })).toBe(
@@ -97,12 +97,16 @@ describe('reading', () => {
       { ...told, command: { type: 'power-cut', kept: [], missed: ['s1', 'pd1'] } },
     ] as const;
     const recording = { ...real, commands, end: { at: 0, after: null } };
-    expect(readRecording(writeRecording(recording))).toEqual({ ok: true, recording });
+    expect(readRecording(writeRecording(recording))).toEqual({ ok: true, recording, hash: null });
   });
 
   // When this fails, a change of the format has made recordings unreadable that people have. Add to the file, change nothing.
   test('a recording of the first format, with every command that it knew, is read for ever', () => {
-    expect(readRecording(first)).toEqual({ ok: true, recording: first });
+    expect(readRecording(first)).toEqual({
+      ok: true,
+      recording: { ...first, edition: 1 },
+      hash: null,
+    });
   });
 
   test('an empty session is a recording', () => {
@@ -113,7 +117,11 @@ describe('reading', () => {
       commands: [],
       end: null,
     };
-    expect(readRecording(empty)).toEqual({ ok: true, recording: empty });
+    expect(readRecording(empty)).toEqual({
+      ok: true,
+      recording: { ...empty, edition: 1 },
+      hash: null,
+    });
   });
 });
 

@@ -15,10 +15,11 @@ import { nodesOf } from '../sim/commands/all.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { settingsProblem, type SettingChanges } from '../tikv/config.ts';
 import type { DiskImage } from '../tikv/disk.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import { COMMANDS } from './commands/all.ts';
 import { bytes, count, inputKey, labels, listOf, node, time, whole } from './commands/atoms.ts';
-import { rule } from './commands/settings.ts';
+import { edition, rule } from './commands/settings.ts';
 
 /** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
 const LONGEST = 256 * 1024 * 1024;
@@ -29,8 +30,14 @@ export type Read<T> = ({ readonly ok: true } & T) | { readonly ok: false; readon
 
 export const refuse = (reason: string) => ({ ok: false, reason }) as const;
 
+/** A recording, and the hash of its journal that its file states. Files of early versions state none. */
+export interface RecordingFile {
+  readonly recording: Recording;
+  readonly hash: string | null;
+}
+
 /** A recording from JSON text or from data. */
-export function readRecording(given: unknown): Read<{ readonly recording: Recording }> {
+export function readRecording(given: unknown): Read<RecordingFile> {
   if (typeof given === 'string' && given.length > LONGEST)
     return refuse(
       `The recording has ${given.length} characters, and Loom reads at most ${LONGEST}.`,
@@ -45,11 +52,13 @@ export function readRecording(given: unknown): Read<{ readonly recording: Record
       ? (value as { format?: unknown }).format
       : undefined;
   if (format !== RECORDING_FORMAT) return refuse(formatProblem(format));
+  const newer = newerEditionProblem(value);
+  if (newer !== null) return refuse(newer);
   const checked = v.safeParse(RecordingSchema, value, { abortEarly: true });
   if (!checked.success) return refuse(placedWords(checked.issues[0]));
-  const recording = checked.output;
+  const { hash = null, ...recording } = checked.output;
   const reason = meaningProblem(recording);
-  return reason === null ? { ok: true, recording } : refuse(reason);
+  return reason === null ? { ok: true, recording, hash } : refuse(reason);
 }
 
 /** Data goes through text, so that both doors let in the same. */
@@ -80,6 +89,19 @@ function formatProblem(format: unknown): string {
   if (version > ours)
     return `This recording has format ${format}, and this version of Loom reads only ${RECORDING_FORMAT}. Open it with a newer version.`;
   return `format: ${JSON.stringify(format).slice(0, 60)} is not ${RECORDING_FORMAT}, the only format that this version of Loom reads.`;
+}
+
+/** Why this version is too old for a recording that is not checked yet; null if its editions are all known. */
+export function newerEditionProblem(recording: unknown): string | null {
+  const { edition: first, commands } = recording as { edition?: unknown; commands?: unknown };
+  type Loose = { readonly command?: { readonly edition?: unknown } } | null;
+  const upgrades = Array.isArray(commands) ? (commands as Loose[]) : [];
+  const newer = [first, ...upgrades.map((timed) => timed?.command?.edition)].find(
+    (each) => typeof each === 'number' && each > NEWEST_EDITION,
+  );
+  return typeof newer === 'number'
+    ? `This recording needs edition ${newer} of the engine, and this version of Loom has editions up to ${NEWEST_EDITION}. Open it with a newer version.`
+    : null;
 }
 
 // ---- shape ---------------------------------------------------------------------------------------------------
@@ -128,8 +150,15 @@ const image = v.strictObject({
 
 const place = { at: time, after: v.nullable(inputKey) };
 
-const RecordingSchema: v.GenericSchema<unknown, Recording> = v.strictObject({
+export const HASH = /^[0-9a-f]{16}$/;
+const NO_HASH = 'must be 16 hexadecimal digits';
+
+type WithHash = Recording & { readonly hash?: string };
+
+const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   format: v.literal(RECORDING_FORMAT),
+  edition: v.optional(edition, FIRST_EDITION),
+  hash: v.exactOptional(v.pipe(v.string(NO_HASH), v.regex(HASH, NO_HASH))),
   seed: whole(0, SEED_MAX),
   cluster,
   base: v.exactOptional(v.array(v.strictTuple([node, image]))),
@@ -137,7 +166,7 @@ const RecordingSchema: v.GenericSchema<unknown, Recording> = v.strictObject({
     v.strictObject({ ...place, command: COMMANDS.schema } satisfies FieldsOf<TimedCommand>),
   ),
   end: v.nullable(v.strictObject(place)),
-} satisfies FieldsOf<Recording>);
+} satisfies FieldsOf<WithHash>);
 
 /** What is wrong with a field; its name stands before it. */
 export function issueWords({ kind, type, received, message }: v.BaseIssue<unknown>): string {
@@ -218,8 +247,12 @@ const isBefore = (a: Place, b: Place): boolean =>
 
 // ---- writing -------------------------------------------------------------------------------------------------
 
-/** Canonical: fields in code-unit order, no spaces, so that equal recordings are equal texts. */
-export const writeRecording = (recording: Recording): string => canonicalJson(recording);
+/**
+ * A recording as a file, with the hash of its journal if that is known. The text is canonical (fields in code-unit order,
+ * no spaces), so that equal recordings are equal texts.
+ */
+export const writeRecording = (recording: Recording, hash: string | null = null): string =>
+  canonicalJson(hash === null ? recording : { ...recording, hash });
 
 /** JSON with the fields of every record in code-unit order. */
 export function canonicalJson(value: unknown): string {

@@ -131,7 +131,9 @@ export class Referee {
       return;
     }
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
-    if (event.type === 'command/given') this.#count(event.command);
+    // An upgrade is Loom's doing, not the visitor's.
+    if (event.type === 'command/given' && event.command.type !== 'upgrade')
+      this.#count(event.command);
     if (found.length > 0) {
       const broken = this.#bench.verdicts().filter(({ holds }) => !holds);
       this.#change({ broken: broken.map(({ name }) => name) });

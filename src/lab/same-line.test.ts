@@ -47,6 +47,7 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
   expect(readRecording(typed.lab.export())).toEqual({
     ok: true,
     recording: typed.lab.conductor.recording(),
+    hash: typed.lab.hash(),
   });
   // What a button gives is the command itself: the same line, and the same recording.
   const pressed = await given(row);
@@ -55,7 +56,7 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
 });
 
 /** Hosts alone give these. */
-const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash'];
+const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade'];
 
 test('every command that people can give has a row', async () => {
   const lab = await stand();
@@ -88,6 +89,7 @@ test('every command that people can give has a row', async () => {
     },
     ...{ lag: true, pd: true, join: true, load: true, 'load-stop': true },
     ...{ 'set-timer': true, mutate: true, 'config-set': true, 'power-cut': true, crash: true },
+    upgrade: true,
   };
   const missing = (Object.keys(all) as Command['type'][]).filter(
     (type) => !types.has(type) && !NEVER_TYPED.includes(type),

@@ -30,7 +30,7 @@ export async function sceneFromRun(
     return refuse(
       'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
     );
-  const instants = instantsOf(recording.commands);
+  const instants = instantsOf(recording.commands.filter(({ command }) => isAction(command)));
   if (instants.length === 0) return refuse('You have done nothing in this cluster yet.');
   if (instants.length >= STEPS_MAX)
     return refuse(
@@ -64,6 +64,9 @@ export async function sceneFromRun(
   };
   return proved(source);
 }
+
+/** A scene runs the newest edition from its start, so it needs no upgrade. */
+const isAction = ({ type }: Command): boolean => type !== 'upgrade';
 
 /** Large cards show it whole: few stores, and plain reads and writes. */
 const isPlain = ({ cluster, commands }: Recording): boolean =>
@@ -108,7 +111,7 @@ async function sentencesOf(recording: Recording): Promise<string[]> {
     onRecords: (records) => {
       for (const record of records) {
         listRecord(list, world, record);
-        if (record.event.type === 'command/given') {
+        if (record.event.type === 'command/given' && isAction(record.event.command)) {
           const line = list.lines.at(-1);
           told.push(line?.n === record.n ? lineText(line) : askedWords(record.event.command));
         }

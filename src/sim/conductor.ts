@@ -7,6 +7,7 @@
 import { assert } from '../base/assert.ts';
 import type { Plain } from '../base/plain.ts';
 import type { Settings } from '../tikv/config.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
 import { giveCommand, refusal, type Given } from './carry-out-command.ts';
@@ -40,11 +41,13 @@ interface SavedConductor {
   readonly worldRecords: number;
   readonly settings: Settings;
   readonly broken: readonly string[];
+  readonly edition: number;
 }
 
 export class Conductor {
   readonly #options: ConductorOptions;
   readonly #sim: Simulation<Command>;
+  #isLive = false;
 
   private constructor(options: ConductorOptions) {
     this.#options = options;
@@ -83,9 +86,31 @@ export class Conductor {
     return this.#sim.journal.digits();
   }
 
+  /** The key of the next input anywhere; null if nothing will happen any more. */
+  nextKey(): InputKey | null {
+    return this.#sim.nextKey();
+  }
+
   /** The instant of the next input anywhere; null: nothing will happen any more. */
   nextAt(): Micros | null {
     return this.#sim.nextKey()?.[0] ?? null;
+  }
+
+  /**
+   * What follows is new history, not a replay. A cluster of an earlier edition is upgraded before its next command or
+   * input, so until then its hash stays that of its recording.
+   */
+  goLive(): void {
+    this.#isLive = true;
+  }
+
+  get #needsUpgrade(): boolean {
+    return this.#isLive && this.#sim.edition < NEWEST_EDITION;
+  }
+
+  async #upgrade(): Promise<void> {
+    await giveCommand(this.#sim, { type: 'upgrade', edition: NEWEST_EDITION });
+    this.#flush();
   }
 
   /**
@@ -100,6 +125,7 @@ export class Conductor {
   ): Promise<boolean> {
     const sim = this.#sim;
     const end = Math.min(to, TIME_MAX);
+    if (this.#needsUpgrade && end > sim.now) await this.#upgrade();
     for (;;) {
       const next = sim.nextKey();
       if (next === null || next[0] > end) break;
@@ -134,6 +160,7 @@ export class Conductor {
 
   /** Exactly one input; false where there is none. */
   async step(): Promise<boolean> {
+    if (this.#needsUpgrade) await this.#upgrade();
     const next = this.#sim.nextKey();
     if (next === null) return false;
     await this.#window(next, justAfter(next));
@@ -142,6 +169,7 @@ export class Conductor {
 
   /** Carries a command out now, and records it; refuses with the reason, and records nothing, where it cannot be done. */
   async give(command: Command, options: GiveOptions = {}): Promise<Given> {
+    if (this.#needsUpgrade && this.check(command) === null) await this.#upgrade();
     const given = await giveCommand(this.#sim, command, options);
     this.#flush();
     return given;
@@ -159,9 +187,10 @@ export class Conductor {
 
   /** What has been done so far, to be done again. */
   recording(): Recording {
-    const { seed, cluster, base } = this.#options;
+    const { edition = NEWEST_EDITION, seed, cluster, base } = this.#options;
     return {
       format: RECORDING_FORMAT,
+      edition,
       seed,
       cluster,
       ...(base === undefined ? {} : { base }),
@@ -202,7 +231,7 @@ export class Conductor {
       const result = host === null ? null : await host.run({ type: 'save' });
       nodes.push({ ...node, waiting: [...node.waiting], saved: result?.saved ?? null });
     }
-    const { now, lastKey, ops, worldRecords, settings, broken } = sim;
+    const { now, lastKey, ops, worldRecords, settings, broken, edition } = sim;
     const parts = { network: sim.network.save(), journal: sim.journal.save() };
     return {
       nodes,
@@ -213,6 +242,7 @@ export class Conductor {
       worldRecords,
       settings,
       broken,
+      edition,
     } as unknown as Plain;
   }
 
@@ -257,6 +287,7 @@ export class Conductor {
     sim.worldRecords = state.worldRecords;
     sim.settings = state.settings;
     sim.broken = state.broken;
+    sim.edition = state.edition;
     for (const { saved: loop, ...rest } of state.nodes) {
       const node: WorldNode = { ...rest, waiting: [...rest.waiting], host: null };
       sim.addNode(node);

@@ -16,6 +16,8 @@ export const RECORDING_FORMAT = 'loom-recording/1';
 
 export interface Recording {
   readonly format: typeof RECORDING_FORMAT;
+  /** The edition of the engine that it begins with (tikv/editions.ts). The journal does not contain it. */
+  readonly edition: number;
   /** A whole number from 0 to 2^32 − 1. */
   readonly seed: number;
   readonly cluster: ClusterConfig;
@@ -25,3 +27,14 @@ export interface Recording {
   /** Where it ends: the hash is over the records up to here. Null: an empty session. */
   readonly end: { readonly at: Micros; readonly after: InputKey | null } | null;
 }
+
+/** What a cluster begins from. */
+export type Plan = Pick<Recording, 'edition' | 'seed' | 'cluster' | 'base'>;
+
+/** Only the beginning of a recording. */
+export const planOf = ({ edition, seed, cluster, base }: Plan): Plan => ({
+  edition,
+  seed,
+  cluster,
+  ...(base === undefined ? {} : { base }),
+});

@@ -4,12 +4,12 @@
 import type { Micros } from '../tikv/ids.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
-import type { Recording, TimedCommand } from './recording.ts';
+import { planOf, type Plan, type Recording, type TimedCommand } from './recording.ts';
 
-export interface ReplayOptions extends Omit<ConductorOptions, 'seed' | 'cluster' | 'base'> {
-  /** Stop before this key in place of the recording's end; commands that stand later are left out. */
+export interface ReplayOptions extends Omit<ConductorOptions, keyof Plan> {
+  /** Stop before this key instead of at the recording's end. Later commands are left out. */
   readonly until?: InputKey;
-  /** Called between stretches with what share of the commands and the time is done; may give the thread away. */
+  /** Called between stretches with the commands and the time that are done. It may yield the thread. */
   readonly onProgress?: (done: { commands: number; at: number }) => void | Promise<void>;
 }
 
@@ -26,13 +26,7 @@ export class ReplayRefused extends Error {
  * @throws ReplayRefused with the number of the command that cannot be done where it stands.
  */
 export async function replay(recording: Recording, options: ReplayOptions): Promise<Conductor> {
-  const { seed, cluster, base } = recording;
-  const conductor = await Conductor.start({
-    ...options,
-    seed,
-    cluster,
-    ...(base === undefined ? {} : { base }),
-  });
+  const conductor = await Conductor.start({ ...options, ...planOf(recording) });
   await replayOn(conductor, recording, options);
   return conductor;
 }
@@ -44,17 +38,8 @@ export async function replayOn(
   { until, onProgress }: Pick<ReplayOptions, 'until' | 'onProgress'>,
 ): Promise<void> {
   const done = conductor.recording().commands.length;
-  const run = async (to: InputKey, commands: number): Promise<void> => {
-    for (
-      let stop = startOf(conductor.now + STRETCH);
-      compareKeys(stop, to) < 0;
-      stop = startOf(stop[0] + STRETCH)
-    ) {
-      await conductor.advanceBefore(stop);
-      await onProgress?.({ commands, at: stop[0] });
-    }
-    await conductor.advanceBefore(to);
-  };
+  const run = (to: InputKey, commands: number): Promise<void> =>
+    runBefore(conductor, to, (at) => onProgress?.({ commands, at }));
   for (const [i, timed] of recording.commands.entries()) {
     if (i < done) continue;
     const stand = timed.after === null ? startOf(timed.at) : justAfter(timed.after);
@@ -71,6 +56,20 @@ export async function replayOn(
       recording.commands.length,
     );
     moveOn(conductor, recording.end.at, 'its end');
+  }
+}
+
+/** Runs every input before `to`, and reports each stretch of time that is done. Stretches without inputs are skipped. */
+export async function runBefore(
+  conductor: Conductor,
+  to: InputKey,
+  onStretch: (at: Micros) => void | Promise<void>,
+): Promise<void> {
+  for (;;) {
+    const stop = startOf((conductor.nextAt() ?? to[0]) + STRETCH);
+    if (compareKeys(stop, to) >= 0) return conductor.advanceBefore(to);
+    await conductor.advanceBefore(stop);
+    await onStretch(stop[0]);
   }
 }
 

@@ -5,6 +5,7 @@ import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
 import { interned } from '../base/remember.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
+import { lackedBy, NEWEST_EDITION } from '../tikv/editions.ts';
 import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
@@ -52,6 +53,8 @@ export interface Timed<C> {
 }
 
 export interface SimulationOptions<C> {
+  /** The edition of the engine to begin with. The default is the newest. */
+  readonly edition?: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
   readonly hosts: Hosts;
@@ -68,6 +71,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** As commands have left them. */
   settings: Settings;
   broken: readonly string[];
+  edition: number;
   journal = new Journal<C>();
   now: Micros;
   /** The last input that ran. */
@@ -84,6 +88,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     const settings = settingsFrom(options.cluster.settings);
     this.settings = settings;
     this.broken = options.cluster.broken ?? [];
+    this.edition = options.edition ?? NEWEST_EDITION;
     this.now = options.cluster.begins ?? 0;
     this.network = new Network(options.seed, {
       latency: microsOf(settings['network.latency']),
@@ -148,6 +153,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       statuses: this.statuses(),
       settings: this.settings,
       broken: this.broken,
+      edition: this.edition,
       anyHeld: network.held.length + network.holds.length > 0,
       holds: network.holds,
       message(id) {
@@ -160,6 +166,11 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     };
   }
 
+  /** The rules that nodes do not follow: those that are broken on purpose, and those that the edition lacks. */
+  rulesOff(): readonly string[] {
+    return [...this.broken, ...lackedBy(this.edition)];
+  }
+
   bootOf(node: WorldNode): Boot {
     const { seed, cluster } = this.options;
     return {
@@ -170,7 +181,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       settings: this.settings,
       stores: cluster.stores,
       labels: node.labels,
-      broken: this.broken,
+      broken: this.rulesOff(),
       clock: node.clock,
       diskFault: node.diskFault,
       at: this.now,

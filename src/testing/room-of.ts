@@ -18,9 +18,25 @@ export function roomOf(options: Partial<EngineOptions> = {}): {
     },
     loom: '0',
     build: 'same',
+    engine: 'same',
     wallMs: () => 0,
     checkpointEvery: Infinity,
     ...options,
+  });
+  return { room, news };
+}
+
+/** A room whose visitor skips the replay of a stored history as soon as that is offered. */
+export function skippingRoom(): ReturnType<typeof roomOf> {
+  let ms = 0;
+  const news: News[] = [];
+  const { room } = roomOf({
+    wallMs: () => (ms += 100),
+    post: (each) => {
+      news.push(structuredClone(each));
+      const phase = each.news === 'state' ? each.state.phase : null;
+      if (phase?.name === 'rerunning' && phase.whose === 'own') room.endRerun('disks');
+    },
   });
   return { room, news };
 }

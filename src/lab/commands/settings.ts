@@ -7,6 +7,7 @@ import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { changeableKnobs } from '../../tikv/changeable-settings.ts';
 import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { durationOf, type Args } from '../line-args.ts';
 import { LineProblem } from '../line-tokens.ts';
 import { configJson } from '../pd-config-json.ts';
@@ -15,13 +16,15 @@ import { pdConfig, placementRules, regionLabel } from '../verbs/pd-config.ts';
 import { wholeName } from '../verbs/pd.ts';
 import { ruleNamed } from '../verbs/raft-looks.ts';
 import { does, looks, type Action, type Verb } from '../verbs/verb.ts';
-import { missed } from './atoms.ts';
+import { missed, whole } from './atoms.ts';
 import { entry, type Table } from './table.ts';
 
 export const rule = v.pipe(
   v.string('must name a rule'),
   v.check((name) => ruleIdOf(name) === name, 'is not a rule that this version of Loom knows'),
 );
+
+export const edition = whole(FIRST_EDITION, NEWEST_EDITION);
 
 export const settings: Table<Command, SettingsCommand['type']> = {
   mutate: entry(
@@ -37,6 +40,8 @@ export const settings: Table<Command, SettingsCommand['type']> = {
     },
     ({ name, value }) => `config set ${name} ${value}`,
   ),
+  // Nobody types this one, so its line is a comment.
+  upgrade: entry({ edition, missed }, (command) => `# upgrade to edition ${command.edition}`),
 };
 
 // ---- console words ------------------------------------------------------------------------------------------

@@ -2,9 +2,10 @@
 
 import { writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
 import { twoLeaders } from '../../lessons/challenges/two-leaders.ts';
 import { loseAWrite } from '../../lessons/challenges/lose-a-write.ts';
-import { equalRuns, gradeAny, Grader, gradesAsCsv } from '../grade.ts';
+import { equalRuns, gradeAny, Grader, gradesAsCsv, noteWords } from '../grade.ts';
 import { findHandIns, handInQuery, writeHandIn, type HandIn } from '../hand-in.ts';
 import { writeLink, type Moment } from '../moment-link.ts';
 import { playScene } from '../play-scene.ts';
@@ -98,14 +99,39 @@ test('a result cannot be edited', async () => {
   expect(await grades(solved, { challenge: 'lose-a-write' })).toBe('other-challenge');
 });
 
-test('a run that another version replays differently is not a failure', async () => {
+test('an edited run is found whichever release made it; a build from before editions gets the benefit of the doubt', async () => {
+  const resultOf = async (moment: Moment) => (await gradeText(addressOf(handIn('Ann', moment))))[0];
   const other = { ...solved, build: 'older' };
-  const [same] = await gradeText(addressOf(handIn('Ann', other)));
-  expect(same?.result).toBe('solved');
-  const [differs] = await gradeText(addressOf(handIn('Ann', { ...other, hash: '0'.repeat(16) })));
-  expect(differs?.result).toBe('other-version');
-  const seed = { ...other, recording: { ...other.recording, seed: 9 } };
-  expect((await gradeText(addressOf(handIn('Ann', seed))))[0]?.result).toBe('other-version');
+  const forged = { ...other, hash: '0'.repeat(16) };
+  expect(await resultOf(other)).toMatchObject({ result: 'solved' });
+  expect(await resultOf(forged)).toMatchObject({ result: 'edited' });
+  const early = { ...forged, recording: { ...forged.recording, edition: 1 } };
+  expect(await resultOf(early)).toMatchObject({
+    result: 'other-version',
+    goals: [true],
+    reason: expect.stringContaining('its commands solve the challenge'),
+  });
+});
+
+test('a changed challenge grades each run by the revision that it was made with', async () => {
+  const challenge = { ...must(scene.challenge, 'a challenge'), allow: ['put'] };
+  const stricter = new Grader({ ...scene, challenge }, BUILD);
+  const reseeded = new Grader({ ...scene, seed: scene.seed + 1 }, BUILD);
+  const gradeOf = async (present: Grader, moment: Moment, revision: string | null) => {
+    const text = addressOf(handIn('Ann', moment, { revision }));
+    return gradeAny(must(findHandIns(text, '')[0], 'a hand-in'), [grader, present]);
+  };
+  const byOld = await gradeOf(stricter, solved, grader.revision);
+  expect(byOld.result).toBe('solved');
+  expect(noteWords(byOld)).toBe('It was made with an earlier revision of the challenge.');
+  expect(await gradeOf(stricter, solved, stricter.revision)).toMatchObject({
+    result: 'not-solved',
+    isOfRetired: false,
+  });
+  // Hand-ins of the first release name no revision.
+  const early = { ...solved, recording: { ...solved.recording, edition: 1 } };
+  expect(await gradeOf(stricter, early, null)).toMatchObject({ result: 'solved' });
+  expect(await gradeOf(reseeded, solved, null)).toMatchObject({ result: 'solved' });
 });
 
 test('a damaged link says so, and does not stop the others', async () => {

@@ -6,8 +6,9 @@ import { plural } from '../../projections/words/format.ts';
 import { equalRuns, gradeAny, Grader, gradesAsCsv, type Grade } from '../grade.ts';
 import { findHandIns, type FoundHandIn } from '../hand-in.ts';
 import { Ended } from './ended.ts';
+import { Progress } from './progress.ts';
 import { readLimited } from './read-file.ts';
-import { sceneNamed } from './scenes.ts';
+import { retiredOf, sceneNamed } from './scenes.ts';
 
 const USAGE =
   'Write: grade CHALLENGE FOLDER. The folder has the links and files that learners handed in.';
@@ -24,14 +25,19 @@ export async function gradeFolder(args: readonly string[]): Promise<void> {
       2,
       `${scene.id} is a lesson without a challenge, so there is nothing to grade.`,
     );
-  const grader = new Grader(scene, __BUILD_ID__);
+  const graders = [...retiredOf(name), scene].map((each) => new Grader(each, __BUILD_ID__));
+  const progress = new Progress();
   const grades: Grade[] = [];
   const sources: string[] = [];
-  for (const file of filesUnder(place))
+  const files = filesUnder(place);
+  for (const [i, file] of files.entries())
     for (const found of handInsIn(file)) {
-      grades.push(await gradeAny(found, [grader]));
+      const words = () => `Grading run ${grades.length + 1}, in file ${i + 1} of ${files.length}`;
+      progress.show(words);
+      grades.push(await gradeAny(found, graders, () => progress.show(words)));
       sources.push(relative(place, file) || basename(file));
     }
+  progress.clear();
   if (grades.length === 0) throw new Ended(2, `${place} is empty.`);
   process.stdout.write(gradesAsCsv(grades, sources));
   process.stderr.write(`${summaryOf(grades)}\n`);

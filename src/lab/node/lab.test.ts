@@ -197,6 +197,14 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   vi.resetModules();
   expect(await lab('run', link.slice(0, -3))).toBe(2);
   expect(err).toContain('The end of this link is missing.');
+
+  // A file states its hash, so an edit is noticed even where every command still fits.
+  writeFileSync(file('e.json'), JSON.stringify(recording).replace('"43"', '"44"'));
+  vi.resetModules();
+  expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
+  expect(out).toContain(
+    'This history may differ from the recorded one. It does not replay to the hash',
+  );
 });
 
 test('a folder of hand-ins becomes a table', async () => {

@@ -13,18 +13,26 @@ import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import type { Recording } from '../../sim/recording.ts';
-import { replay, ReplayRefused } from '../../sim/replay.ts';
+import { rebase } from '../../sim/rebase.ts';
+import type { Micros } from '../../tikv/ids.ts';
 import { clock, commas, nodeName } from '../../projections/words/format.ts';
 import { momentOf } from '../../projections/words/moment.ts';
-import { Lab } from '../lab.ts';
+import { divergenceOf, divergenceWords, droppedWords } from '../divergence.ts';
+import { Lab, type Linking } from '../lab.ts';
 import { readLink, type Moment } from '../moment-link.ts';
 import { printCommand } from '../print-command.ts';
-import { canonicalJson, clusterProblem, readRecording, seedProblem } from '../recording-format.ts';
+import {
+  canonicalJson,
+  clusterProblem,
+  readRecording,
+  seedProblem,
+  type RecordingFile,
+} from '../recording-format.ts';
 import { helpText } from '../verbs/all.ts';
 import { RULES } from '../verbs/raft-looks.ts';
 import { Judged } from './judged.ts';
 import { OperationLog } from './operations.ts';
+import { Progress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../script.ts';
 import { Ended, readOptions } from './ended.ts';
 import { gradeFolder } from './grade.ts';
@@ -122,7 +130,17 @@ function readText(file: string): string {
   }
 }
 
-const say = (text: string): void => void process.stdout.write(`${text}\n`);
+const progress = new Progress();
+
+function say(text: string): void {
+  progress.clear();
+  process.stdout.write(`${text}\n`);
+}
+
+const showReplayed = (done: Micros, of: Micros): void =>
+  progress.show(
+    () => `Replaying: ${Math.floor((100 * done) / of)}% (${clock(done)} of ${clock(of)} s)`,
+  );
 
 const operations = new OperationLog();
 
@@ -160,11 +178,17 @@ type Running = {
 };
 
 async function runScript(script: Script, plan: Plan, running: Running): Promise<void> {
-  const { lab, telling, onRecords } = running;
+  const { lab, telling } = running;
+  let line = 0;
+  const onRecords: Running['onRecords'] = (records) => {
+    running.onRecords(records);
+    progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
+  };
   const cluster = changedCluster(script.cluster, plan);
   const seed = plan.seed ?? script.seed;
   lab.attach(await Conductor.start({ seed, cluster, hosts: memoryHosts(), onRecords }));
   for (const { number, text } of script.lines) {
+    line = number;
     const at = lab.conductor.now;
     const answer = await lab.run(text);
     if (!answer.ok) {
@@ -188,25 +212,31 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
   }
 }
 
+/** Returns what there is to say about how the recording fitted. */
 async function runRecording(
-  recording: Recording,
+  { recording, hash }: RecordingFile,
   plan: Plan,
   { lab, onRecords }: Running,
-): Promise<void> {
+): Promise<readonly string[]> {
   const cluster = changedCluster(recording.cluster, plan);
-  const seed = plan.seed ?? recording.seed;
+  const changed = { ...recording, cluster, seed: plan.seed ?? recording.seed };
   if (plan.quiet !== true)
     for (const { at, command } of recording.commands)
       say(`${clock(at).padStart(9)}  ${printCommand(command)}`);
-  const images = recording.base;
-  if (images !== undefined) lab.begin(images);
-  const hosts = memoryHosts(images === undefined ? {} : { images });
-  try {
-    lab.attach(await replay({ ...recording, cluster, seed }, { hosts, onRecords }));
-  } catch (error) {
-    if (error instanceof ReplayRefused) throw new Ended(1, error.message);
-    throw error;
-  }
+  if (recording.base !== undefined) lab.begin(recording.base);
+  const onProgress = ({ at }: { at: Micros }) => showReplayed(at, recording.end?.at ?? 0);
+  const rebased = await rebase(changed, null, { onRecords, onProgress });
+  lab.attach(rebased.conductor);
+  // With another seed, setting or rule, another history is what was asked for.
+  if (
+    changed.seed !== recording.seed ||
+    canonicalJson(cluster) !== canonicalJson(recording.cluster)
+  )
+    return droppedWords(rebased.dropped).map((line) => `Left out: ${line}`);
+  const divergence = divergenceOf(rebased, hash);
+  if (divergence === null) return [];
+  const notice = `This history may differ from the recorded one. ${divergenceWords(divergence)}`;
+  return [notice, ...divergence.dropped.map((line) => `  ${line}`)];
 }
 
 /** Whether nothing was broken. */
@@ -239,15 +269,6 @@ function linkOf(name: string): Moment | null {
   return read.moment;
 }
 
-function sayWhetherSame({ hash, build }: Moment, lab: Lab): void {
-  if (hash === lab.hash()) return;
-  say(
-    build === lab.version.build
-      ? 'This run was edited: the link says that it leads elsewhere.'
-      : 'Another version of Loom made this link, and this version replays it differently.',
-  );
-}
-
 function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
   let isMet = true;
   for (const text of expressions) {
@@ -266,17 +287,21 @@ async function run(args: readonly string[]): Promise<void> {
   const link = linkOf(plan.name);
   const text = link === null ? readText(plan.name) : '';
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
-  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
+  const onLinking = async (place: Linking | null) => {
+    if (place !== null) showReplayed(place.done, place.of);
+  };
+  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
   const judged = new Judged();
   const telling = plan.quiet === true ? null : new Telling();
   const running = { lab, telling, onRecords: reader(lab, judged, trace, telling) };
   try {
+    let notices: readonly string[] = [];
     if (link !== null) {
-      await runRecording(link.recording, plan, running);
+      notices = await runRecording(link, plan, running);
     } else if (/^\s*\{/.test(text)) {
       const read = readRecording(text);
       if (!read.ok) throw new Ended(2, `${plan.name}: ${read.reason}`);
-      await runRecording(read.recording, plan, running);
+      notices = await runRecording(read, plan, running);
     } else {
       const read = readScript(text);
       if (!read.ok) throw new Ended(2, `${plan.name}: ${read.reason}`);
@@ -285,7 +310,7 @@ async function run(args: readonly string[]): Promise<void> {
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
     if (plan.history !== undefined) writeOut(plan.history, judged.history());
     const isFine = printResult(lab, judged);
-    if (link !== null && plan.seed === null) sayWhetherSame(link, lab);
+    for (const line of notices) say(line);
     const isMet = checkExpectations(lab, plan.expect ?? []);
     if (!isFine || !isMet) throw new Ended(1, '');
   } finally {
@@ -324,6 +349,7 @@ async function main(): Promise<number> {
     else throw new Ended(2, `\`${verb}\` is not a command.\n\n${USAGE}`);
     return 0;
   } catch (error) {
+    progress.clear();
     if (!(error instanceof Ended)) throw error;
     if (error.message !== '') process.stderr.write(`${error.message}\n`);
     return error.code;

@@ -2,6 +2,7 @@
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
+import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { clock } from '../../projections/words/format.ts';
 import { checkScene } from '../check-scene.ts';
 import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../golden.ts';
@@ -77,6 +78,10 @@ export function sceneNamed(name: string): Scene {
   if (!read.ok) throw new Ended(2, `${name}: ${read.reason}`);
   return read.scene;
 }
+
+/** The earlier revisions of a built-in challenge, oldest first. */
+export const retiredOf = (name: string): Scene[] =>
+  RETIRED.filter(({ id }) => id === name).map(sceneOf);
 
 function sceneOf(source: SceneSource): Scene {
   const read = readScene(source);

@@ -4,7 +4,7 @@ import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { fault, mending } from '../words/event-line.ts';
 import { strong } from '../words/line.ts';
 import { brokenName } from '../words/mutation-words.ts';
-import { asks, breaks, mends, type WordsTable } from './table.ts';
+import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
 
 export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
@@ -25,5 +25,16 @@ export const settings: WordsTable<SettingsCommand['type']> = {
     line: ({ name, value }) => mending('start', [], strong(`You set ${name} to ${value}`)),
     mark: () => asks('setting'),
     back: ({ type, name }, world) => [{ type, name, value: world.settings[name] }],
+  },
+  upgrade: {
+    line: ({ edition }) =>
+      mending(
+        'start',
+        [],
+        strong(`Loom upgraded every node to edition ${edition}`),
+        ': an earlier version recorded the history up to here',
+      ),
+    mark: () => asks('upgrade'),
+    back: notTakenBack,
   },
 };

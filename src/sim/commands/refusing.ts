@@ -21,6 +21,7 @@ export interface Refusing {
   /** As commands have left them. */
   readonly settings: Settings;
   readonly broken: readonly string[];
+  readonly edition: number;
 }
 
 export const nameOf = (node: NodeId): string => node.toUpperCase();

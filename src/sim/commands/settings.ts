@@ -1,4 +1,5 @@
-// Settings, and rules that are broken on purpose. What later lives begin with is noted in the simulation.
+// Settings, rules that are broken on purpose, and the engine's edition. The simulation remembers each, for nodes that
+// start later.
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
@@ -26,7 +27,9 @@ export type SettingsCommand =
       readonly name: KnobName;
       readonly value: number | boolean;
       readonly missed?: Missed;
-    };
+    }
+  /** Every node follows the rules of this edition from now on. The conductor gives this command by itself. */
+  | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: Missed };
 
 /** Settings that PD keeps. */
 const OF_PD = /^(replication|schedule)\./;
@@ -42,10 +45,17 @@ export const settings: CommandTable<SettingsCommand> = {
     },
     async carryOut(sim, command) {
       const others = sim.broken.filter((rule) => rule !== command.rule);
-      const rules = command.on ? [...others, command.rule] : others;
-      sim.broken = rules;
-      await tellNodes(sim, command, toAll(sim, { type: 'break-rules', rules }));
-      return null;
+      sim.broken = command.on ? [...others, command.rule] : others;
+      return tellRules(sim, command);
+    },
+  },
+  upgrade: {
+    nodes: () => [],
+    refusal: (command, { edition }) =>
+      command.edition > edition ? null : `The cluster already runs edition ${edition}.`,
+    carryOut(sim, command) {
+      sim.edition = command.edition;
+      return tellRules(sim, command);
     },
   },
   'config-set': {
@@ -67,6 +77,11 @@ export const settings: CommandTable<SettingsCommand> = {
     },
   },
 };
+
+async function tellRules(sim: Simulation, command: SettingsCommand): Promise<null> {
+  await tellNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));
+  return null;
+}
 
 const toAll = (sim: Simulation, input: NodeCommand): [NodeId, NodeCommand][] =>
   [...sim.nodes.keys()].map((node) => [node, input]);

@@ -7,6 +7,7 @@ import { Button } from '../chart/button.tsx';
 import { Window } from '../chart/window.tsx';
 import { useSession, useSessionState } from '../session/live.ts';
 import { offerUndo } from '../shell/undo-toast.tsx';
+import { KeptHistories } from './kept-histories.tsx';
 import { say } from './say-done.ts';
 import { bytesWords } from './size-words.ts';
 import './clusters.css';
@@ -50,7 +51,10 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
     <>
       <ul className="cluster-rows">
         {listed.clusters.map((row) => (
-          <Row key={row.id} row={row} onChanged={refresh} onOpened={onOpened} />
+          <li key={row.id}>
+            <Row row={row} onChanged={refresh} onOpened={onOpened} />
+            <KeptHistories row={row} onChanged={refresh} onOpened={onOpened} />
+          </li>
         ))}
       </ul>
       <Deleted onChanged={refresh} />
@@ -135,7 +139,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       else setProblem(done.reason);
     });
   return (
-    <li className="cluster-row">
+    <div className="cluster-row">
       <div className="cluster-about">
         <strong>{row.name}</strong>
         <span className="cluster-facts">
@@ -168,6 +172,6 @@ function Row({ row, onChanged, onOpened }: RowProps) {
           />
         </>
       )}
-    </li>
+    </div>
   );
 }

@@ -18,6 +18,13 @@ export async function undoStartOver(session: Session): Promise<void> {
   say('undo', done, 'The cluster is back as it was before you started over.');
 }
 
+/** Saves one of a cluster's kept histories as a file. */
+export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
+  const read = await session.clusters.history(cluster, key);
+  if (read.ok) offerFile(read.text, `history-${key}.loom.json`);
+  else tell('save the history', read.reason, true);
+}
+
 /** Lets the browser save a text as a file. */
 export function offerFile(text: string, name: string): void {
   const address = URL.createObjectURL(new Blob([text], { type: 'application/json' }));

@@ -1,6 +1,7 @@
 // The words of a challenge: its goals, the rule that may be broken, hints, and in the end the result to hand in.
 
 import { useEffect, useState } from 'react';
+import { revisionOf } from '../../lab/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../lab/hand-in.ts';
 import { readRecording } from '../../lab/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../lab/scene-format.ts';
@@ -174,7 +175,7 @@ function Result({ scene, challenge }: Props) {
   const [said, setSaid] = useState<string | null>(null);
   if (attempt === null) return null;
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
-  const handedIn = { challenge: scene.id, by: name, hints };
+  const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
   const copyLink = async () => {
     const made = await session.link();
@@ -191,7 +192,7 @@ function Result({ scene, challenge }: Props) {
   const save = async () => {
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return setSaid(read.reason);
-    const moment = { recording: read.recording, hash: '', build: __BUILD_ID__ };
+    const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
     const file = `${name.trim() || 'run'}-${scene.id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
     return offerFile(writeHandIn({ ...handedIn, moment }), `${file}.loom.json`);
   };

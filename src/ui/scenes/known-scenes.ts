@@ -5,6 +5,7 @@ import type { Scene, SceneSource } from '../../lab/scene-format.ts';
 import { problemWords, readScene } from '../../lab/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording-format.ts';
 import { CHALLENGES, COURSE, SCENES } from '../../lessons/catalogue.ts';
+import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
 /** A scene by its id, read; or which ones there are. */
@@ -22,10 +23,19 @@ function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
   return read.ok ? read : refuse(problemWords(read.problem, source));
 }
 
-/** All challenges, as a referee takes them. */
+const readAll = (sources: readonly SceneSource[]): Scene[] =>
+  sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
+
+/** All challenges that runs may be graded by, earlier revisions first. */
 export const knownChallenges = (): Scene[] => [
-  ...CHALLENGES.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : [])),
+  ...readAll([...RETIRED, ...CHALLENGES]),
   ...useOwnScenes.getState().scenes.filter(({ challenge }) => challenge !== null),
+];
+
+/** The revisions of a challenge, oldest first. Only a built-in one has earlier ones. */
+export const revisionsOf = (scene: Scene): Scene[] => [
+  ...readAll(RETIRED.filter(({ id }) => id === scene.id)),
+  scene,
 ];
 
 interface Known {
@@ -34,11 +44,12 @@ interface Known {
 }
 
 function builtInGroups(): Known[] {
-  const read = (sources: readonly SceneSource[]) =>
-    sources.map(sceneOf).flatMap((each) => (each.ok ? [each.scene] : []));
   return [
-    ...COURSE.map(({ title, lessons, more }) => ({ title, scenes: read([...lessons, ...more]) })),
-    { title: 'Challenges', scenes: read(CHALLENGES) },
+    ...COURSE.map(({ title, lessons, more }) => ({
+      title,
+      scenes: readAll([...lessons, ...more]),
+    })),
+    { title: 'Challenges', scenes: readAll(CHALLENGES) },
   ];
 }
 

@@ -1,10 +1,12 @@
 // Things that should be learnt once: they stand over the stage until they are closed.
 
 import { Button } from '../chart/button.tsx';
-import type { NewHistory, Notice } from '../../browser/session-types.ts';
+import { ORIGINAL, type NewHistory, type Notice } from '../../browser/session-types.ts';
+import { divergenceWords } from '../../lab/divergence.ts';
 import { clock, listed, longName, plural } from '../../projections/words/format.ts';
 import { CloseButton } from '../chart/close-button.tsx';
 import { copy } from '../session/copy.ts';
+import { saveHistory } from '../clusters/say-done.ts';
 import { useSession, useSessionState } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { useOffline } from '../session/offline.ts';
@@ -13,7 +15,8 @@ import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { useState, type ReactNode } from 'react';
 import type { Micros } from '../../tikv/ids.ts';
 
-const SKIPPED = 'Your data is safe on the disks. The event history starts over.';
+const SKIPPED =
+  'The cluster goes on from its disks. You can replay the history later, under All clusters.';
 
 export function Notices() {
   const session = useSession();
@@ -73,6 +76,8 @@ export function Notices() {
 interface BoxProps {
   readonly head: string;
   readonly text?: string;
+  /** Lines under the text. */
+  readonly list?: readonly string[];
   readonly title?: string;
   /** Something long is under way, `done` of `of`; `label` names its bar. */
   readonly progress?: { readonly done: Micros; readonly of: Micros };
@@ -81,12 +86,19 @@ interface BoxProps {
   readonly children?: ReactNode;
 }
 
-const Box = ({ head, text, title, progress, label, onClose, children }: BoxProps) => (
+const Box = ({ head, text, list = [], title, progress, label, onClose, children }: BoxProps) => (
   <div className="notice" title={title}>
     <p>
       <strong>{head}</strong>{' '}
       {progress === undefined ? text : `${clock(progress.done)} of ${clock(progress.of)} s.`}
     </p>
+    {list.length > 0 && (
+      <ul className="notice-list" tabIndex={0}>
+        {list.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    )}
     {progress && (
       <progress
         className="notice-progress"
@@ -116,9 +128,15 @@ function MemoryOnly({ reason }: { reason: string }) {
 function NoticeRow({ notice, onClose }: { notice: Notice; onClose: () => void }) {
   const session = useSession();
   const reports = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
+  const dropped = 'divergence' in notice ? notice.divergence.dropped : [];
   const report = reports ? notice.reason : null;
   return (
-    <Box {...noticeWords(notice)} onClose={onClose}>
+    <Box {...noticeWords(notice)} list={dropped} onClose={onClose}>
+      {'divergence' in notice && (
+        <Button look="small" onClick={() => void saveHistory(session, notice.cluster, ORIGINAL)}>
+          Save the original
+        </Button>
+      )}
       {notice.kind === 'node-died' && (
         <Button
           look="small"
@@ -140,7 +158,8 @@ function NoticeRow({ notice, onClose }: { notice: Notice; onClose: () => void })
 }
 
 const NEW_HISTORY: Record<NewHistory, string> = {
-  'other-build': 'Loom was updated, and the new version could replay the old history differently.',
+  'other-build':
+    'Another version of Loom recorded the old history, and this one replays it differently.',
   'disks-differ': 'Replaying the old history did not give the data that is on the disks.',
   unreadable: 'The recording of this cluster is damaged.',
   skipped: 'You skipped the replay.',
@@ -190,7 +209,7 @@ function noticeWords(notice: Notice): { head: string; text: string } {
     case 'history-begins-anew':
       return {
         head: 'Your data is intact. The event history starts over.',
-        text: NEW_HISTORY[notice.why],
+        text: `${NEW_HISTORY[notice.why]} The old history is kept under All clusters.`,
       };
     case 'disks-lost':
       return lostWords(notice);
@@ -219,11 +238,10 @@ function noticeWords(notice: Notice): { head: string; text: string } {
         text: `${notice.reason} Your own clusters have not changed.`,
       };
     case 'link-differs':
+    case 'recording-differs':
       return {
-        head: 'This link leads to a different history here.',
-        text: notice.otherBuild
-          ? 'It was made with another version of Loom, and the same commands now have other effects. You can explore them here, or ask its author which version to use.'
-          : 'The same commands had other effects this time. That is a bug in Loom.',
+        head: `This ${notice.kind === 'link-differs' ? 'link' : 'recording'} may show a different history here.`,
+        text: divergenceWords(notice.divergence),
       };
     case 'recording-not-stored':
       return {

@@ -46,7 +46,7 @@ export function copyMoment(
       import('../../lab/recording-format.ts'),
     ]);
     const read = readLink(fragment);
-    if (read.ok) offerFile(writeRecording(read.moment.recording), RECORDING_FILE);
+    if (read.ok) offerFile(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
     else tell('share', read.reason, true);
   };
   return copy({

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { gradeAll } from '../../browser/replays.ts';
-import { resultWords, type Grade } from '../../lab/grade.ts';
+import { noteWords, resultWords, type Grade } from '../../lab/grade.ts';
 import type { HandIn } from '../../lab/hand-in.ts';
 import { printCommand } from '../../lab/print-command.ts';
 import type { Scene } from '../../lab/scene-format.ts';
@@ -10,7 +10,7 @@ import { clock, plural } from '../../projections/words/format.ts';
 import { Icon } from '../chart/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';
 import { CloseTools } from '../learn/close-tools.tsx';
-import { sceneNamed } from '../scenes/known-scenes.ts';
+import { revisionsOf, sceneNamed } from '../scenes/known-scenes.ts';
 import { keepScene } from '../scenes/own-scenes.ts';
 import { openScene } from '../scenes/scene-player.ts';
 import { reportFailure } from '../session/viewer-store.ts';
@@ -24,7 +24,7 @@ interface Props {
 export function HandInColumn({ scene, handIn }: Props) {
   const grade = useGrade(scene, handIn);
   const { challenge } = scene;
-  const reason = grade?.reason ?? null;
+  const note = grade === null ? '' : noteWords(grade);
   if (challenge === null) return null;
   const own = handIn.moment.recording.commands.slice(commandsOfScript(scene));
   return (
@@ -32,7 +32,7 @@ export function HandInColumn({ scene, handIn }: Props) {
       <p className="lesson-premise">{handIn.by === '' ? 'No name' : handIn.by}</p>
       <h2 className="lesson-head">{grade === null ? 'Replaying the run.' : headOf(grade)}</h2>
       <Goals goals={challenge.goals} met={grade?.goals ?? []} />
-      {reason !== null && <p className="lesson-say">{reason}</p>}
+      {note !== '' && <p className="lesson-say">{note}</p>}
       {!sceneNamed(scene.id).ok && (
         <p className="lesson-rule">
           The challenge came with this link. To grade the run against your own file, add both to
@@ -100,7 +100,7 @@ function useGrade(scene: Scene, handIn: HandIn): Grade | null {
     const stop = new AbortController();
     const told = (_: number, judged: Grade) => setGrade(judged);
     const found = { ok: true, handIn, by: handIn.by } as const;
-    gradeAll([found], [scene], { told, signal: stop.signal }).catch(reportFailure);
+    gradeAll([found], revisionsOf(scene), { told, signal: stop.signal }).catch(reportFailure);
     return () => stop.abort();
   }, [isKnown, scene, handIn]);
   return known?.grade ?? grade;

@@ -1,7 +1,14 @@
 // Hand-ins: a teacher drops links and files, and sees who has solved which challenge, and how.
 
 import { useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
-import { equalRuns, goalWords, gradesAsCsv, resultWords, type Grade } from '../../lab/grade.ts';
+import {
+  equalRuns,
+  goalWords,
+  gradesAsCsv,
+  noteWords,
+  resultWords,
+  type Grade,
+} from '../../lab/grade.ts';
 import { sizeProblem } from '../../lab/limits.ts';
 import { listed, plural } from '../../projections/words/format.ts';
 import { Button } from '../chart/button.tsx';
@@ -214,7 +221,7 @@ function Judged({ grade, equal }: { grade: Grade; equal: readonly string[] }) {
     <>
       <td>
         <strong>{resultWords(grade)}</strong>
-        {grade.reason !== null && <small>{grade.reason}</small>}
+        {noteWords(grade) !== '' && <small>{noteWords(grade)}</small>}
       </td>
       <td>{goalWords(grade)}</td>
       <td>{grade.rule}</td>

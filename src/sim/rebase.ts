@@ -1,0 +1,109 @@
+// Giving a recording's commands again by their times, with or without a change to them. A replay insists that each
+// command meets the input that it was recorded after. A rebase does not, so it also works once the history has taken
+// another course: because of an edit, another seed, or an engine from before editions.
+
+import { must } from '../base/assert.ts';
+import type { Micros } from '../tikv/ids.ts';
+import type { Command } from './command.ts';
+import { Conductor } from './conductor.ts';
+import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
+import { memoryHosts } from './memory-hosts.ts';
+import { planOf, type Recording, type TimedCommand } from './recording.ts';
+import { runBefore, type ReplayOptions } from './replay.ts';
+
+/** One change. `index` counts from 0. A command that is moved or added comes after the others of its instant. */
+export type Edit =
+  | { readonly type: 'remove'; readonly index: number }
+  | { readonly type: 'move'; readonly index: number; readonly at: Micros }
+  | { readonly type: 'add'; readonly command: Command; readonly at: Micros };
+
+/** A command that the cluster refused when its time came. */
+export interface Dropped {
+  /** Its position in the recording that was given; null for the command that the edit adds. */
+  readonly index: number | null;
+  readonly at: Micros;
+  readonly command: Command;
+  readonly reason: string;
+}
+
+export interface Rebased {
+  /** The commands that applied, anchored to the inputs of the new history. It replays to `hash`. */
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly dropped: readonly Dropped[];
+  /** Whether every command, and the end, met the input that it was recorded after. */
+  readonly fits: boolean;
+  /** The cluster at the end of the new history. */
+  readonly conductor: Conductor;
+}
+
+/** What shows whether a history is the one that was recorded. */
+export type Fitted = Pick<Rebased, 'hash' | 'dropped' | 'fits'>;
+
+/** Where a command, or the end, is in a history. */
+export type Place = Pick<TimedCommand, 'at' | 'after'>;
+type Numbered = TimedCommand & Pick<Dropped, 'index'>;
+
+/**
+ * Runs the recording, changed by `edit`, to its end. The journal before the edit is the original's, and without an edit
+ * all of it is, if the recording fits this engine. The result depends only on `recording` and `edit`: the options say
+ * where nodes run and who listens.
+ */
+export async function rebase(
+  recording: Recording,
+  edit: Edit | null = null,
+  options: Partial<Omit<ReplayOptions, 'until'>> = {},
+): Promise<Rebased> {
+  const { hosts = memoryHosts({ images: recording.base ?? [] }), onProgress } = options;
+  const conductor = await Conductor.start({ ...options, hosts, ...planOf(recording) });
+  const commands = edited(recording.commands, edit);
+  const dropped: Dropped[] = [];
+  let fits = true;
+  const goTo = async (place: Place, done: number): Promise<void> => {
+    await runBefore(conductor, keyAt(place), (at) => onProgress?.({ commands: done, at }));
+    if (!arriveAt(conductor, place)) fits = false;
+  };
+  for (const [done, { index, at, after, command }] of commands.entries()) {
+    await goTo({ at, after }, done);
+    const given = await conductor.give(command);
+    if (!given.ok) dropped.push({ index, at, command, reason: given.reason });
+    await onProgress?.({ commands: done + 1, at });
+  }
+  if (recording.end !== null) await goTo(recording.end, commands.length);
+  return { recording: conductor.recording(), hash: conductor.hash(), dropped, fits, conductor };
+}
+
+/**
+ * Everything before a command's instant runs first. Its anchor only decides which inputs of that same instant do, too.
+ * In the original history no input lies between the anchor and the instant, so there this is exactly the anchor.
+ */
+export const keyAt = ({ at, after }: Place): InputKey =>
+  after?.[0] === at ? justAfter(after) : startOf(at);
+
+/** Moves the clock to a place whose inputs have run. True if the last of them is its anchor, or if it has none. */
+export function arriveAt(conductor: Conductor, { at, after }: Place): boolean {
+  conductor.moveTo(at);
+  const last = conductor.stand.after;
+  return after === null || (last !== null && compareKeys(last, after) === 0);
+}
+
+function edited(original: readonly TimedCommand[], edit: Edit | null): Numbered[] {
+  const commands = original.map((timed, index): Numbered => ({ ...timed, index }));
+  if (edit === null) return commands;
+  if (edit.type === 'add') return inserted(commands, { ...edit, after: null, index: null });
+  const { command, index } = must(commands[edit.index], `command ${edit.index + 1}`);
+  const others = commands.filter((each) => each.index !== index);
+  if (edit.type === 'remove') return others;
+  return inserted(others, { at: edit.at, after: null, command: withoutKeys(command), index });
+}
+
+function inserted(commands: readonly Numbered[], added: Numbered): Numbered[] {
+  const before = commands.filter(({ at }) => at <= added.at);
+  return [...before, added, ...commands.slice(before.length)];
+}
+
+/** What a disk kept of the last window before a crash only makes sense at the instant of that window. */
+function withoutKeys(command: Command): Command {
+  if (command.type === 'power-cut') return { ...command, kept: [] };
+  return command.type === 'crash' ? { ...command, kept: null } : command;
+}

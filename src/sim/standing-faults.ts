@@ -1,0 +1,75 @@
+// The faults that a list of commands leaves behind. A cluster that goes on from its disks gets them again, so that
+// losing its history does not also start its dead stores and mend its links.
+
+import type { NodeId } from '../tikv/ids.ts';
+import { giveCommand } from './carry-out-command.ts';
+import type { Command } from './command.ts';
+import { memoryHosts } from './memory-hosts.ts';
+import type { Link } from './network.ts';
+import { bootNode } from './node-lifecycle.ts';
+import type { Recording } from './recording.ts';
+import { Simulation, type WorldNode } from './simulation.ts';
+
+/** Commands whose effect outlasts a power cut. Pauses and held messages do not. */
+const LASTING: ReadonlySet<Command['type']> = new Set([
+  ...(['kill', 'crash', 'restart', 'destroy', 'join', 'disk', 'skew', 'mutate'] as const),
+  ...(['partition', 'isolate', 'heal', 'cut', 'mend', 'latency', 'lag', 'loss', 'link'] as const),
+]);
+
+/**
+ * Commands that put a sound cluster into the state that the recording's faults have left. The recording's own commands
+ * are given to an empty cluster in which no time passes, so this is quick however long the history is.
+ */
+export async function standingFaults({
+  seed,
+  cluster,
+  commands,
+}: Pick<Recording, 'seed' | 'cluster' | 'commands'>): Promise<Command[]> {
+  const start = { seed, cluster: { ...cluster, begins: 0 }, hosts: memoryHosts() };
+  const [sim, sound] = [new Simulation<Command>(start), new Simulation<Command>(start)];
+  for (const node of sim.nodes.values()) await bootNode(sim, node, sim.nextWorldRecord());
+  for (const { command } of commands) {
+    if (!LASTING.has(command.type)) continue;
+    await giveCommand(sim, command.type === 'crash' ? { ...command, kept: null } : command);
+    sim.journal.take();
+  }
+  const nodes = [...sim.nodes.values()];
+  const pairs = nodes.flatMap(({ id: from }) => nodes.map(({ id: to }) => ({ from, to })));
+  const rules = new Set([...sound.broken, ...sim.broken]);
+  return [
+    ...[...rules]
+      .filter((rule) => sim.broken.includes(rule) !== sound.broken.includes(rule))
+      .map((rule): Command => ({ type: 'mutate', rule, on: sim.broken.includes(rule) })),
+    ...pairs.flatMap((ends) =>
+      linkFaults(
+        ends,
+        sim.network.link(ends.from, ends.to),
+        sound.network.link(ends.from, ends.to),
+      ),
+    ),
+    ...nodes.flatMap(nodeFaults),
+  ];
+}
+
+const qualityOf = (link: Link) => {
+  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
+  return { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
+};
+
+function linkFaults(ends: { from: NodeId; to: NodeId }, link: Link, sound: Link): Command[] {
+  const faults: Command[] = [];
+  if (JSON.stringify(qualityOf(link)) !== JSON.stringify(qualityOf(sound)))
+    faults.push({ type: 'link', ...ends, ...qualityOf(link) });
+  if (link.cut) faults.push({ type: 'cut', ...ends });
+  return faults;
+}
+
+function nodeFaults({ id: node, status, diskFault: fault, clock }: WorldNode): Command[] {
+  const faults: Command[] = [];
+  // No time has passed, so the clock's base is its offset.
+  const { base: offset, ppm } = clock;
+  if (fault.type !== 'none') faults.push({ type: 'disk', node, fault });
+  if (offset !== 0 || ppm !== 0) faults.push({ type: 'skew', node, offset, ppm });
+  if (status === 'down') faults.push({ type: 'kill', node });
+  return faults;
+}
