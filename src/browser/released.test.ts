@@ -10,6 +10,8 @@ import { gradeAny } from '../lab/grade.ts';
 import { findHandIns } from '../lab/hand-in.ts';
 import { readLink } from '../lab/moment-link.ts';
 import { readRecording, type Read } from '../lab/recording-format.ts';
+import { rebase } from '../sim/rebase.ts';
+import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { challengeGraders } from '../testing/challenge-graders.ts';
 import { replayProblem } from '../testing/replays.ts';
@@ -107,6 +109,20 @@ test('recordings and a link replay to their hashes, and are upgraded only when t
   expect(await replayProblem(lab().conductor.recording(), lab().hash())).toBeNull();
   expect(room.state.notices).toEqual([]);
   await room.end();
+});
+
+test('a recording keeps the mistake of its edition, which the newest edition does not make', async () => {
+  const { recording } = read(readRecording(file('lost-answer.json')));
+  const statusIn = async (edition: number) => {
+    let status = '';
+    const onRecords = (records: readonly JournalRecord[]) => {
+      for (const { event } of records)
+        if (event.type === 'client/op-ended') status = event.outcome.status;
+    };
+    await rebase({ ...recording, edition }, null, { onRecords });
+    return status;
+  };
+  expect([await statusIn(1), await statusIn(NEWEST_EDITION)]).toEqual(['failed', 'undetermined']);
 });
 
 test('hand-ins keep their grade, and one that was edited is still found', async () => {
