@@ -215,5 +215,7 @@ test('a recording that no longer fits opens with a notice, and its original is k
   expect(room.state.notices).toMatchObject([{ kind: 'recording-differs', divergence: differs }]);
   const { text } = read(await desk.history((await row()).id, ORIGINAL));
   expect(read(readRecording(text)).recording).toEqual(twice);
+  await desk.startOver();
+  expect(room.state.notices).toEqual([]);
   await room.end();
 });

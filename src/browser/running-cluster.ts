@@ -130,12 +130,6 @@ export class RunningCluster {
     if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
   }
 
-  /** A notice that replaces any earlier one of its kind. */
-  noticeAgain(facts: NoticeFacts): void {
-    for (const { id, kind } of this.#state.notices) if (kind === facts.kind) this.dismiss(id);
-    this.notice(facts);
-  }
-
   /** A notice of the same kind about the same node is told once. */
   notice(facts: NoticeFacts): void {
     const same = (notice: Notice) =>
@@ -184,6 +178,8 @@ export class RunningCluster {
     const judging = new Judging();
     this.outbox.reset();
     if (this.#state.violations.length > 0) this.set({ violations: [] });
+    // Such a notice is about the history that is on the screen.
+    for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
     const live = await start(this.#surroundings({ lab, underWay, judging }));
     lab.attach(live.conductor);
     this.running = { lab, live, underWay, judging, playback: follow(live), shown: null };

@@ -58,7 +58,7 @@ async function compare(
   const divergence = divergenceOf(fitted, hash);
   if (divergence === null) return null;
   await shelf.put(id, summaryOf(ORIGINAL, 'original', recording), writeRecording(recording, hash));
-  cluster.noticeAgain({
+  cluster.notice({
     kind: build === undefined ? 'recording-differs' : 'link-differs',
     otherBuild: build !== cluster.running?.lab.version.build,
     divergence,

@@ -32,10 +32,8 @@ export const droppedWords = (dropped: readonly Dropped[]): string[] =>
 /** Why the history differs and what Loom did about it. The dropped commands are listed after this. */
 export function divergenceWords({ stated, dropped }: Divergence): string {
   const finding =
-    stated === null
-      ? 'Its commands no longer meet the events that they followed'
-      : 'It does not replay to the hash that it states';
+    stated === null ? 'Its commands no longer fit its events' : 'Its hash does not match';
   const count = plural(dropped.length, 'command');
-  const rest = dropped.length === 0 ? '.' : `, except ${count} that could not apply:`;
-  return `${finding}, so it was edited, or made by an early version of Loom. Loom gave its commands again at their recorded times${rest}`;
+  const rest = dropped.length === 0 ? '.' : `, except ${count}:`;
+  return `${finding}: it was edited, or made by an early version of Loom. Loom ran its commands at their recorded times${rest}`;
 }

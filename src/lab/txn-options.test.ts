@@ -11,7 +11,7 @@ async function cluster() {
   const records: JournalRecord[] = [];
   const lab = await labOf(1, {}, (more) => void records.push(...more));
   await runAll(lab, [
-    'set schedule.leader-schedule-limit 0',
+    'config set schedule.leader-schedule-limit 0',
     'wait 200ms',
     'set-timer r1 s1 1100ms s2 1900ms s3 1900ms',
     "wait until {leader('r1') == 's1' && quiet()}",

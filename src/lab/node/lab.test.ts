@@ -202,9 +202,7 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   writeFileSync(file('e.json'), JSON.stringify(recording).replace('"43"', '"44"'));
   vi.resetModules();
   expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
-  expect(out).toContain(
-    'This history may differ from the recorded one. It does not replay to the hash',
-  );
+  expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
 });
 
 test('a folder of hand-ins becomes a table', async () => {
