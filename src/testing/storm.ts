@@ -1,7 +1,7 @@
 // `npm run storm`: random faults under load, seed after seed; a failing seed is the bug report. Prints what each mixed storm
 // drew, what broke, and figures at the end. The exit code is 1 if something broke.
 
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording-format.ts';
@@ -102,13 +102,15 @@ await runProgram(USAGE, async (args) => {
   let failed = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const profile = wanted === 'each' ? inTurn(PROFILES_IN_TURN, seed) : wanted;
-    const { breaches, recording, counts } = await play(seed, profile, given, broken);
+    const { breaches, recording, hash, counts } = await play(seed, profile, given, broken);
     for (const name of Object.keys(totals) as (keyof StormCounts)[]) totals[name] += counts[name];
     for (const cause of KNOWN_CAUSES) if (counts[cause] > 0) say(`  known cause: ${cause}`);
     const name = `${profile}-${recording.cluster.stores}-${seed}`;
     const file = join(options.save, `storm-${name}.json`);
-    if (breaches.length > 0 || options['save-all'])
-      writeFileSync(file, `${writeRecording(recording)}\n`);
+    if (breaches.length > 0 || options['save-all']) {
+      mkdirSync(options.save, { recursive: true });
+      writeFileSync(file, `${writeRecording(recording, hash)}\n`);
+    }
     if (breaches.length === 0) continue;
     failed += 1;
     say(`${name}: ${breaches.length} broken promises; recording in ${file}`);
