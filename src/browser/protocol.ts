@@ -11,6 +11,7 @@ import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Cut } from '../sim/replay.ts';
 import type { ClientRequest } from '../tikv/client/request.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { Stretch } from './pace.ts';
 import type { Answers } from './rpc.ts';
@@ -19,7 +20,15 @@ import type { ClusterPlan, Clusters, Done, Given, SessionState } from './session
 /** What the conductor's side knows of `SessionState`; the page adds what is its own. */
 export type EngineState = Pick<
   SessionState,
-  'phase' | 'cluster' | 'deleted' | 'storage' | 'host' | 'notices' | 'linking' | 'violations'
+  | 'phase'
+  | 'cluster'
+  | 'deleted'
+  | 'storage'
+  | 'host'
+  | 'notices'
+  | 'linking'
+  | 'violations'
+  | 'edition'
 >;
 
 export const STARTING: EngineState = {
@@ -31,6 +40,7 @@ export const STARTING: EngineState = {
   notices: [],
   linking: null,
   violations: [],
+  edition: NEWEST_EDITION,
 };
 
 export interface OpenRequest {

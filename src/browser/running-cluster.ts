@@ -185,7 +185,7 @@ export class RunningCluster {
     this.running = { lab, live, underWay, judging, playback: follow(live), shown: null };
     if (this.running.playback === null) goLive(this.running);
     this.outbox.flush(live.conductor.now);
-    this.set({ phase: { name: 'running' } });
+    this.set({ phase: { name: 'running' }, edition: live.conductor.recording().edition });
   }
 
   #surroundings(hearers: Pick<Running, 'lab' | 'underWay' | 'judging'>): Surroundings {

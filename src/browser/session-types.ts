@@ -113,6 +113,8 @@ export interface SessionState {
   readonly linking: Linking | null;
   /** Promises of the database that are broken in this history, oldest first; time has stopped at each. */
   readonly violations: readonly Objection[];
+  /** The edition of the engine that this history began with. */
+  readonly edition: number;
 }
 
 /** A judge's objection, with the records that prove it, the breaking one first, as far as they are kept. */

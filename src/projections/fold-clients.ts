@@ -111,7 +111,10 @@ function start(
   markWrite(world, { op, client: client.node, startedAt: at, endedAt: null, outcome: null });
 }
 
-function writesUnlocked({ transactions }: World, { client, request }: Operation): boolean {
+export function writesUnlocked(
+  { transactions }: World,
+  { client, request }: Pick<Operation, 'client' | 'request'>,
+): boolean {
   if (request.type !== 'txn-put' && request.type !== 'txn-delete') return false;
   const txn = transactions.list.findLast((each) => each.client === client && each.endedAt === null);
   if (txn?.pessimistic !== true) return false;

@@ -199,9 +199,13 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(err).toContain('The end of this link is missing.');
 
   // A file states its hash, so an edit is noticed even where every command still fits.
-  writeFileSync(file('e.json'), JSON.stringify(recording).replace('"43"', '"44"'));
+  writeFileSync(
+    file('e.json'),
+    JSON.stringify({ ...recording, edition: 1 }).replace('"43"', '"44"'),
+  );
   vi.resetModules();
   expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
+  expect(out).toMatch(/began with edition 1 .* client\/certain-outcome/);
   expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
 });
 

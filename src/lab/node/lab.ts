@@ -15,6 +15,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { editionWords } from '../../projections/words/edition-words.ts';
 import { clock, commas, nodeName } from '../../projections/words/format.ts';
 import { momentOf } from '../../projections/words/moment.ts';
 import { divergenceOf, divergenceWords, droppedWords } from '../divergence.ts';
@@ -310,6 +311,9 @@ async function run(args: readonly string[]): Promise<void> {
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
     if (plan.history !== undefined) writeOut(plan.history, judged.history());
     const isFine = printResult(lab, judged);
+    const { edition } = lab.conductor.recording();
+    const lacks = editionWords(edition);
+    if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
     for (const line of notices) say(line);
     const isMet = checkExpectations(lab, plan.expect ?? []);
     if (!isFine || !isMet) throw new Ended(1, '');

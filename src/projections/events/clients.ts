@@ -1,6 +1,7 @@
 // Clients and their operations.
 
 import type { NodeId } from '../../tikv/ids.ts';
+import { writesUnlocked } from '../fold-clients.ts';
 import { operation } from '../questions.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { fault, type EventLine } from '../words/event-line.ts';
@@ -41,7 +42,8 @@ export const clients = {
     // The transaction's own event has told it, with its timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
-    const ended = { unseen: [], ...operation(world, op), request, outcome };
+    const isUnlocked = writesUnlocked(world, { client: node, request });
+    const ended = { unseen: [], ...operation(world, op), request, outcome, isUnlocked };
     const { head, why } = endedParts(nodeName(node), ended);
     return line(node, op, GLYPHS[outcome.status], strong(head), why);
   },

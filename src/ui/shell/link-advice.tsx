@@ -58,7 +58,7 @@ function AddressField({ warning }: { warning: string | null }) {
         {problem ?? (
           <>
             Loom remembers it for all links. To serve a class from this computer, run{' '}
-            <code>npm start -- --host 0.0.0.0</code> and enter the network address that it prints.
+            <code>npm start 0.0.0.0</code> and enter the network address that it prints.
           </>
         )}
       </p>

@@ -3,6 +3,7 @@
 import { Button } from '../chart/button.tsx';
 import { ORIGINAL, type NewHistory, type Notice } from '../../browser/session-types.ts';
 import { divergenceWords } from '../../lab/divergence.ts';
+import { editionWords } from '../../projections/words/edition-words.ts';
 import { clock, listed, longName, plural } from '../../projections/words/format.ts';
 import { CloseButton } from '../chart/close-button.tsx';
 import { copy } from '../session/copy.ts';
@@ -20,7 +21,7 @@ const SKIPPED =
 
 export function Notices() {
   const session = useSession();
-  const { notices, storage, phase, linking } = useSessionState();
+  const { notices, storage, phase, linking, violations, edition, cluster } = useSessionState();
   const refused = useViewer((viewer) => viewer.refusedFile);
   const offline = useOffline();
   const { updated } = useUpdates();
@@ -65,6 +66,7 @@ export function Notices() {
           text="Loom goes on without it, but do not load this page again until the network is back."
         />
       )}
+      {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
       {storage.kind === 'memory' && <MemoryOnly reason={storage.reason} />}
       {notices.map((notice) => (
         <NoticeRow key={notice.id} notice={notice} onClose={() => session.dismiss(notice.id)} />
@@ -120,6 +122,20 @@ function MemoryOnly({ reason }: { reason: string }) {
       head="This cluster is only in memory."
       text="Everything works, but a reload starts over."
       title={reason}
+      onClose={() => setClosed(true)}
+    />
+  );
+}
+
+/** A broken rule in an old history may be a mistake that Loom no longer makes. */
+function EarlierEdition({ edition }: { edition: number }) {
+  const [closed, setClosed] = useState(false);
+  const lacks = editionWords(edition);
+  if (closed || lacks === null) return null;
+  return (
+    <Box
+      head={`This history began with edition ${edition} of the engine, which may be why a rule broke.`}
+      text={lacks}
       onClose={() => setClosed(true)}
     />
   );
