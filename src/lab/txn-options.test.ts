@@ -12,6 +12,7 @@ async function cluster() {
   const lab = await labOf(1, {}, (more) => void records.push(...more));
   await runAll(lab, [
     'config set schedule.leader-schedule-limit 0',
+    'put raw 0',
     'wait 200ms',
     'set-timer r1 s1 1100ms s2 1900ms s3 1900ms',
     "wait until {leader('r1') == 's1' && quiet()}",

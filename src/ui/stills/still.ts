@@ -2,6 +2,7 @@
 // one that runs over them at its speed, from that instant on: for measuring what a frame costs. It is the page's own session,
 // with nobody at the other end.
 
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { PageSession } from '../../browser/page-session.ts';
 import { answersOfEnded, type ConductorCalls, type News } from '../../browser/protocol.ts';
 import { connect, type Port } from '../../browser/rpc.ts';
@@ -28,7 +29,7 @@ const QUIET: SessionState = {
   storage: { kind: 'indexeddb' },
   host: 'workers',
   ...{ playing: false, speed: 40_000, autoPace: true, behind: 1 },
-  ...{ notices: [], linking: null, violations: [] },
+  ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION },
 };
 
 export function stillSession({ records, at, state, runs = false }: Still): Session {
