@@ -8,6 +8,7 @@ import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { breachOf } from './storm-kinds.ts';
+import type { Breach } from './storm-run.ts';
 import { swarmBreach } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
@@ -44,6 +45,12 @@ const isTried = (rule: string): boolean => !rule.startsWith('mut:D') && !TWINS.h
 const MIXED_SEEDS = 200;
 const isCorrection = (rule: string): boolean => CORRECTIONS.some((each) => each === rule);
 
+/** What breaks in a mixed storm because the rule is off. A storm that also fails with the rule on says nothing about it. */
+async function breachWithout(rule: string, seed: number): Promise<Breach | null> {
+  const breach = await swarmBreach(seed, [rule]);
+  return breach !== null && (await swarmBreach(seed, [])) === null ? breach : null;
+}
+
 /** One line for each rule: in which weather, at which seed, and what was broken first. */
 export async function* rulesAtWork(
   from: number,
@@ -66,7 +73,7 @@ export async function* rulesAtWork(
       const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
       const plan = { seed, stores, clients: 3, seconds, broken: [rule] };
       const breach = await (profile === 'swarm'
-        ? swarmBreach(seed, [rule])
+        ? breachWithout(rule, seed)
         : breachOf({ ...plan, profile }));
       found = breach !== null;
       if (breach !== null) told = `seed ${seed}: ${breach}`;

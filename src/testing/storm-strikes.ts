@@ -19,9 +19,13 @@ export class Strikes {
   }
 
   /** Moves time, and stops early at a wanted step. Returns that step's record, or null if no node took it. */
-  async advance(conductor: Conductor, to: Micros): Promise<JournalRecord | null> {
-    const isReached = () => this.#reached !== null;
-    if (!(await conductor.advance(to, this.wanted.length === 0 ? undefined : isReached)))
+  async advance(
+    conductor: Conductor,
+    to: Micros,
+    alsoStopsIf?: () => boolean,
+  ): Promise<JournalRecord | null> {
+    const isReached = () => this.#reached !== null || alsoStopsIf?.() === true;
+    if (!(await conductor.advance(to, this.wanted.length === 0 ? alsoStopsIf : isReached)))
       return null;
     const reached = this.#reached;
     this.wanted = [];

@@ -72,6 +72,8 @@ const ACTIONS = {
 /** How the storm aims. */
 const TACTICS = {
   'hounded-retries': { in: [T] },
+  // Its Regions are often without a leader, which leaves little time for anything else.
+  'shrinking-regions': { in: [], percent: 12 },
 } as const satisfies Record<string, Ingredient>;
 
 const SETTINGS = {

@@ -33,6 +33,7 @@ import {
   type IngredientName,
   type Mix,
 } from './swarm-mix.ts';
+import { Shrinks } from './swarm-shrinks.ts';
 
 /** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
 const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
@@ -98,6 +99,8 @@ class SwarmStorm implements StormKind {
   readonly #strikes = new Strikes();
   /** Null in a storm without transactions. */
   readonly #tellers: Tellers | null;
+  /** Null unless the storm drew `shrinking-regions`. */
+  readonly #shrinks: Shrinks | null;
   readonly #raw: Weather;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -119,6 +122,7 @@ class SwarmStorm implements StormKind {
     this.#mix = mix;
     this.#chance = newChance(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
+    this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
       ...newWeather(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
@@ -157,7 +161,7 @@ class SwarmStorm implements StormKind {
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    const [chance, strikes] = [this.#chance, this.#strikes];
+    const [chance, strikes, shrinks] = [this.#chance, this.#strikes, this.#shrinks];
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
     if (
@@ -166,7 +170,12 @@ class SwarmStorm implements StormKind {
       openOperations(world).length < OPEN_MAX
     )
       await conductor.give(request(this.#raw, world, this.#rawClients));
-    const reached = await strikes.advance(conductor, conductor.now + between(chance, 1, 40_000));
+    const reached = await strikes.advance(
+      conductor,
+      conductor.now + between(chance, 1, 40_000),
+      shrinks === null ? undefined : () => shrinks.isDue(world),
+    );
+    await shrinks?.act(storm);
     if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
