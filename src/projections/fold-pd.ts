@@ -134,7 +134,7 @@ export function foldLateRefusal(
 function noteConfig(world: World, pd: Own<PdState>): void {
   const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;
   const before = { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits };
-  own(world, pd, 'unsynced').push({ write: null, before });
+  own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
 /** PD stores labels and membership, but not whether a member is heard from. */
@@ -146,7 +146,7 @@ function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
     labels,
   ];
   if (before !== undefined && !equalPlain(stored(before), stored(store)))
-    own(world, pd, 'unsynced').push({ write: null, before });
+    own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
 }
 
 /** A change is stored by the first write that PD starts after it. */
@@ -155,9 +155,19 @@ export function foldPdDisk(world: World, event: SimEvent): void {
   if (unsynced.length === 0) return;
   const pd = own(world, world, 'pd');
   if (event.type === 'disk/write-started')
-    pd.unsynced = unsynced.map(({ write, before }) => ({ write: write ?? event.write, before }));
+    pd.unsynced = unsynced.map((change) =>
+      change.write === null
+        ? { ...change, write: event.write, durableAt: event.durableAt }
+        : change,
+    );
   if (event.type === 'disk/durable')
     pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
+}
+
+/** A paused PD does not hear that its writes have finished, but a power loss keeps them all the same. */
+export function foldPdKilled(world: World, at: Micros): void {
+  const pd = own(world, world, 'pd');
+  pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);
 }
 
 /** PD starts from its disk, which holds no operators and none of the unsynced changes. */

@@ -16,7 +16,14 @@ import {
 } from './fold-mvcc.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
-import { foldLateRefusal, foldOrder, foldPd, foldPdDisk, foldPdDown } from './fold-pd.ts';
+import {
+  foldLateRefusal,
+  foldOrder,
+  foldPd,
+  foldPdDisk,
+  foldPdDown,
+  foldPdKilled,
+} from './fold-pd.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { markFault } from './fold-timeline.ts';
@@ -74,6 +81,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     foldNode(world, at, event);
     if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
     if (LOSSES.includes(event.type)) foldAbandoned(world, at, event.node);
+    if (event.node === PD_NODE && event.type === 'node/killed') foldPdKilled(world, at);
     if (event.node === PD_NODE && event.type === 'node/booted') foldPdDown(world);
   },
   pd(world, at, _id, event) {

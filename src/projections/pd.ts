@@ -53,6 +53,8 @@ export interface PdState {
 interface UnsyncedChange {
   /** The number of the write that stores it; null until that write has started. */
   readonly write: number | null;
+  /** When that write ends, if the disk is not stuck. */
+  readonly durableAt: Micros | null;
   /** The settings, or the store, as they were before it. */
   readonly before: Partial<PdState> | StoreInfo;
 }
