@@ -179,10 +179,11 @@ export class Lab {
   async run(line: string): Promise<RunAnswer> {
     const read = readLine(line, this.names());
     if (!read.ok) return { ...read, at: this.now() };
-    const answer = await this.#act(read.action);
-    return read.background && answer.ok && answer.kind === 'command'
-      ? { ...answer, background: true }
-      : answer;
+    const { action, background } = read;
+    const answer = await this.#act(action);
+    if (!answer.ok || answer.kind !== 'command') return answer;
+    const note = action.type === 'command' && action.note;
+    return { ...answer, ...(background && { background }), ...(note && { note }) };
   }
 
   async #act(action: Action): Promise<RunAnswer> {

@@ -68,6 +68,8 @@ export type RunAnswer =
       readonly op: number | null;
       /** The line ended in `&`: who typed it does not want to wait for the operation's end. */
       readonly background?: boolean;
+      /** How the command differs from what the line seems to ask for. */
+      readonly note?: string;
       readonly at: number;
     }
   /** Time runs, stands, or has another speed from now on. */

@@ -190,6 +190,12 @@ describe('asking PD', () => {
     expect(await said(lab, 'scheduler remove evict-leader s3')).toBe(
       'evict-leader-scheduler does not run for S3, only for S1, S2.',
     );
+    for (const line of ['pause evict-leader-scheduler-1 10', 'resume evict-leader-scheduler-1'])
+      expect(await lab.run(`scheduler ${line}`)).toMatchObject({
+        ok: true,
+        note: expect.stringContaining('for all of its stores'),
+      });
+    expect(await lab.run('scheduler pause evict-leader 1')).not.toHaveProperty('note');
     expect(await said(lab, 'scheduler remove evict-leader-scheduler-1')).toBe('command');
     expect(await said(lab, 'scheduler show')).toMatch(/evict-leader-scheduler s2$/);
   });

@@ -208,6 +208,7 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
     say(
       `${clock(at).padStart(9)}  ${shown}${answer.kind === 'command' && answer.op !== null ? `  (operation ${answer.op})` : ''}`,
     );
+    if (answer.kind === 'command' && answer.note) say(`${''.padStart(9)}  ${answer.note}`);
     if (answer.kind === 'command') telling.follow(answer);
     for (const news of telling.news(lab)) say(news);
   }

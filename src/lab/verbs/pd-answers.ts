@@ -4,9 +4,9 @@ import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { World } from '../../projections/world.ts';
 import type { Args } from '../line-args.ts';
-import { does, looks, type Action } from './verb.ts';
+import { does, looks, type Action, type CommandAction } from './verb.ts';
 
-export const asks = (request: PdCommand): Action => does({ type: 'pd', request });
+export const asks = (request: PdCommand): CommandAction => does({ type: 'pd', request });
 
 /** A PD that is down answers no one, so this is the last thing that it knew. */
 export const knows = <T>(tell: (world: World, of: T) => string, of: T): Action =>

@@ -126,8 +126,15 @@ export function scheduler(args: Args): Action {
       token,
     );
   if (word === 'config') return schedulerConfig(args, name, token);
-  if (word === 'resume') return asks({ type: 'resume-scheduler', name });
-  if (word === 'pause') return asks({ type: 'pause-scheduler', name, duration: pauseTime(args) });
+  if (word === 'pause' || word === 'resume') {
+    const action = asks(
+      word === 'pause'
+        ? { type: 'pause-scheduler', name, duration: pauseTime(args) }
+        : { type: 'resume-scheduler', name },
+    );
+    const note = `This ${word}s ${name} for all of its stores. To change one store, use scheduler add or scheduler remove.`;
+    return number === undefined ? action : { ...action, note };
+  }
   const named =
     number === undefined ? null : nodeOf({ ...token, text: number }, ['store'], args.names);
   const id =

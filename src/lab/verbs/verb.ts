@@ -26,7 +26,8 @@ export type Pace =
 
 /** What a line asks for. */
 export type Action =
-  | { readonly type: 'command'; readonly command: Command }
+  /** `note` goes into the answer, not into the recording. */
+  | { readonly type: 'command'; readonly command: Command; readonly note?: string }
   | { readonly type: 'wait'; readonly for: Micros }
   /** `from` is where the expression begins in the line. */
   | {
@@ -50,6 +51,8 @@ export type Action =
   | { readonly type: 'link'; readonly at: Micros | null }
   | { readonly type: 'nothing' };
 
+export type CommandAction = Extract<Action, { type: 'command' }>;
+
 export interface Verb {
   /** Its own word comes first. */
   readonly usage: string;
@@ -65,7 +68,7 @@ export interface Verb {
 }
 
 /** An action that is a command. */
-export const does = (command: Command): Action => ({ type: 'command', command });
+export const does = (command: Command): CommandAction => ({ type: 'command', command });
 
 /** An action that looks: what the world says of a thing. */
 export const looks = <T>(

@@ -108,6 +108,7 @@ function Answer({ answer, entry, onFill }: AnswerProps) {
       {waits && <Outcome entry={entry} op={answer.op} />}
       {!waits && own === null && <p className="console-words">{words}</p>}
       {!waits && own !== null && <Moment line={own} />}
+      {answer.note !== undefined && <p className="console-words">{answer.note}</p>}
       <CausedLines entry={entry} record={answer.record} />
     </>
   );

@@ -81,7 +81,8 @@ function saidOf(line: string, answer: RunAnswer): SaidLine {
         line: answer.line,
         refused: false,
         op: answer.op,
-        answer: `${answer.op === null ? 'Done' : 'Started'} at ${clock(answer.at * 1000)}.`,
+        answer:
+          `${answer.op === null ? 'Done' : 'Started'} at ${clock(answer.at * 1000)}. ${answer.note ?? ''}`.trim(),
       };
     case 'time':
       return { ...plain, answer: `The time is ${clock(answer.at * 1000)}\u00a0s.` };
