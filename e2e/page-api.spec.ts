@@ -93,6 +93,17 @@ test('looking, moving time and refused commands are not recorded', async ({ page
     await window.lab.run('restart s1');
     await window.lab.run('kil s1');
   });
+  // Programs rely on these shapes, and a mistyped method must not seem to exist.
+  const offered = await page.evaluate(async () => ({
+    freshStart: await window.lab.clusters.freshStart(),
+    mistyped: typeof Reflect.get(window.lab.clusters, 'freshStrat'),
+    flightsAreList: Array.isArray((await window.lab.state()).flights),
+  }));
+  expect(offered).toEqual({
+    freshStart: { ok: false, reason: 'Nothing is damaged.' },
+    mistyped: 'undefined',
+    flightsAreList: true,
+  });
   expect(await commands()).toBe(0);
   await run(page, 'kill s1');
   expect(await commands()).toBe(1);

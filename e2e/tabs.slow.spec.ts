@@ -11,6 +11,10 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
   await page.evaluate(() => window.lab.stop());
   const second = await context.newPage();
   await second.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, 'clipboard'));
+  await second.goto('/?host=one&scene=who-can-win');
+  await second.getByText('Step 1 of').waitFor();
+  await second.getByRole('button', { name: 'Lessons' }).click();
+  await expect(second.getByRole('button', { name: /^Class links/ })).toBeVisible();
   await openLoom(second, '?host=one', 'elsewhere');
   await second.getByRole('button', { name: 'Lessons' }).click();
   await second.getByRole('button', { name: /^Class links/ }).click();
@@ -20,6 +24,34 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
   await expect(second.getByRole('dialog').getByLabel('The link')).toHaveValue(
     'https://example.org/loom/?scene=elect',
   );
+});
+
+test('two tabs that each store a lesson and finish it keep both', async ({ page, context }) => {
+  const tabs = Object.entries({ first: page, second: await context.newPage() });
+  // Both tabs have read the storage before either writes to it.
+  for (const [, tab] of tabs) {
+    await openLoom(tab, '?host=one&storage=memory');
+    await tab.getByRole('button', { name: 'Lessons' }).click();
+    await tab.getByRole('button', { name: 'Open a lesson from a file' }).waitFor();
+  }
+  for (const [id, tab] of tabs) {
+    const lesson = {
+      ...{ format: 'loom/1', id, title: `From the ${id} tab`, seed: 1, cluster: { stores: 1 } },
+      script: [{ id: 'one', say: 'Hello.' }],
+    };
+    const chooser = tab.waitForEvent('filechooser');
+    await tab.getByRole('button', { name: 'Open a lesson from a file' }).click();
+    const buffer = Buffer.from(JSON.stringify(lesson));
+    await (await chooser).setFiles({ name: 'own.json', mimeType: 'application/json', buffer });
+    await tab.waitForFunction((own) => localStorage.getItem('loom.progress')?.includes(own), id);
+  }
+  await openLoom(page, '?host=one&storage=memory');
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect.soft(page.getByText(/^From the \w+ tab$/)).toHaveCount(2);
+  const progress = await page.evaluate(() => localStorage.getItem('loom.progress'));
+  expect(JSON.parse(progress ?? '')).toMatchObject({
+    lessons: { first: { done: true }, second: { done: true } },
+  });
 });
 
 test('a sandbox without allow-same-origin gets the right advice from a plain server', async ({
@@ -41,6 +73,10 @@ test('an old browser is told which versions Loom needs', async ({ page }) => {
 test('the bank fits 1024 by 730', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 730 });
   await openLoom(page, '?bank&host=one&storage=memory');
-  await page.locator('.bank-head button').click({ trial: true });
+  const menu = page.locator('.bank-head button');
+  const drawer = page.getByRole('button', { name: 'Events and legend' });
+  // A trial click would scroll until it hits, so the boxes are measured.
+  const [left, right] = [await menu.boundingBox(), await drawer.boundingBox()];
+  expect.soft(left && left.x + left.width).toBeLessThanOrEqual(right?.x ?? 0);
   await expect(page.getByTestId('clock')).toBeInViewport({ ratio: 0.99 });
 });

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -209,6 +209,18 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
 });
 
+/** A sparse file that is larger than any string, so reading it would throw. */
+function writeOversized(name: string): void {
+  writeFileSync(file(name), '');
+  truncateSync(file(name), 600 * 2 ** 20);
+}
+
+test('an oversized file is refused', async () => {
+  writeOversized('film.json');
+  expect(await lab('run', file('film.json'))).toBe(2);
+  expect(err).toContain('larger than 256 MiB');
+});
+
 test('a folder of hand-ins becomes a table', async () => {
   const read = readScene(stopWrites);
   if (!read.ok) throw new Error(read.problem.message);
@@ -221,12 +233,14 @@ test('a folder of hand-ins becomes a table', async () => {
   writeFileSync(file('class/Mia Park_123_onlinetext/text.html'), JSON.stringify(recording));
   writeFileSync(file('class/ben.json'), writeHandIn(handedIn));
   writeFileSync(file('class/carl.txt'), 'I forgot the link.');
+  writeOversized('class/dora.json');
   expect(await lab('grade', 'stop-writes', file('class'))).toBe(0);
   const rows = out.split('\r\n');
   expect(rows[1]).toMatch(/^Mia Park,Solved,\d of \d,,\d,,Ben Kim,/);
   expect(rows[2]).toMatch(/^Ben Kim,Solved,\d of \d,,\d,2,Mia Park,/);
   expect(rows[3]).toMatch(/^carl,Cannot be read,/);
-  expect(err).toContain('3 runs: 2 solved');
+  expect(rows[4]).toMatch(/^dora,Cannot be read,.*larger than 256 MiB/);
+  expect(err).toContain('4 runs: 2 solved');
 });
 
 test.each([

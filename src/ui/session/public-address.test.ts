@@ -1,4 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { copy } from './copy.ts';
+import { usePageNotes } from './page-notes.ts';
 import { isLocalHost, readPublicAddress } from './public-address.ts';
 
 const page = new URL('http://localhost:5173/loom/');
@@ -28,4 +30,22 @@ test('only loopback names are local', () => {
   const local = ['localhost', 'app.localhost', '127.0.0.2', '0.0.0.0', '[::1]'];
   const others = ['localhost.example.org', '127.example.org', '10.0.0.1'];
   expect([...local, ...others].filter(isLocalHost)).toEqual(local);
+});
+
+test('copying a link of more than 1,000 characters warns and offers a file', async () => {
+  vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const save = vi.fn();
+  const notesFor = async (length: number) => {
+    const text = 'https://example.org/#'.padEnd(length, 'a');
+    await copy({ text, title: 'Link', link: { save }, feedback: 'caller' });
+    return usePageNotes.getState().notes.filter(({ topic }) => topic === 'copy');
+  };
+  expect(await notesFor(1001)).toMatchObject([
+    {
+      text: expect.stringContaining('This link has 1,001 characters'),
+      actions: [{ label: 'Save as a file', run: save }],
+    },
+  ]);
+  expect(await notesFor(1000)).toEqual([]);
 });

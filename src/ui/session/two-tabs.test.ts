@@ -224,9 +224,9 @@ test('the limit and the quota refuse the new lesson, and push out none', () => {
   reset({ 'loom.scenes': JSON.stringify({ scenes }) });
   a.act((page) => page.keepScene(lesson('more')));
   settle();
+  expect(titles(a).toSorted()).toEqual([...scenes.map(({ title }) => title), 'more'].toSorted());
   expect(titles(b)).toEqual(scenes.map(({ title }) => title));
   expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
-  expect(titles(a)).toContain('more');
   quota = 0;
   a.act((page) => page.keepScene(lesson('l0', 'Changed')));
   a.act((page) => page.noteDone('elect'));
