@@ -41,7 +41,7 @@ test.each<[rule: string, judge: string, seed: number]>([
   ['pd/liveness-by-heartbeat', 'progress:', 56],
   ['pd/step-makes-progress', 'progress:operators', 1],
   ['pd/refit-replicas', 'progress:replicas', 54],
-  ['raftstore/last-voter-stores-first', 'progress:leaders', 34],
+  ['raftstore/safe-removal', 'progress:leaders', 34],
 ])(
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {

@@ -10,7 +10,7 @@ const ADDED = {
     'pd/liveness-by-heartbeat',
     'pd/step-makes-progress',
     'pd/refit-replicas',
-    'raftstore/last-voter-stores-first',
+    'raftstore/safe-removal',
     'client/certain-outcome',
     'client/outwait-lock-wait',
     'client/release-unanswered-locks',

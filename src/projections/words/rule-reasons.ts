@@ -45,8 +45,8 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/liveness-by-heartbeat':
     'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',
-  'raftstore/last-voter-stores-first':
-    'After a power loss, the leader would otherwise wait forever for the vote of a peer that has destroyed itself.',
+  'raftstore/safe-removal':
+    'The Region would otherwise wait forever for the vote or the data of a peer that has destroyed itself.',
   'pd/refit-replicas':
     'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
   'pd/step-makes-progress':

@@ -50,8 +50,8 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),
   },
-  'raftstore/last-voter-stores-first': {
-    rule: 'A leader that removes the only other voter stores the change before that voter hears of the commit.',
+  'raftstore/safe-removal': {
+    rule: 'A peer is destroyed only on proof of its removal, and the last voter of a Region never forgets or misses that proof.',
     found: (_, holds) => (holds ? 'the change is on disk' : 'the change is not on disk yet'),
   },
   'pd/refit-replicas': {

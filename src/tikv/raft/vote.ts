@@ -61,7 +61,10 @@ function judge(raft: Raft, message: Message, pre: boolean): Verdict[] {
 }
 
 /** Both sides of a vote say what they know committed; who is behind and has the entry catches up. */
-export function maybeCommitByVote(raft: Raft, { commit, commitTerm }: Message): void {
+export function maybeCommitByVote(
+  raft: Raft,
+  { commit, commitTerm }: Pick<Message, 'commit' | 'commitTerm'>,
+): void {
   if (commit === 0 || !commitTerm || raft.role === 'Leader') return;
   const before = raft.log.committed;
   if (!maybeCommitAt(raft, { index: commit, term: commitTerm, by: 'vote' })) return;

@@ -15,7 +15,7 @@ import { Applier, type DataStats } from './apply.ts';
 import { CmdEpochChecker } from './cmd-epoch-checker.ts';
 import { Hibernation } from './hibernation.ts';
 import type { RaftstoreEvent } from './event.ts';
-import { revealsRemovalEarly } from './last-voter.ts';
+import { learnRemoval, revealsRemovalEarly } from './safe-removal.ts';
 import type { RaftMessage, RegionError, WriteDoubt } from './message.ts';
 import { unknownRegion } from './bootstrap.ts';
 import { PeerStorage } from './peer-storage.ts';
@@ -327,6 +327,13 @@ export abstract class PeerState {
       message: newMessage('MsgHup', toPeer.id),
       extra,
     });
+  }
+
+  /** A peer that is gone names the members that it knew last. That may prove its removal committed. */
+  protected learnFromTombstone(answer: RaftMessage): void {
+    const { raw, region, options } = this;
+    this.stale.told(answer.regionEpoch.confVer, answer.checkPeers ?? []);
+    if (learnRemoval(answer, { raft: raw.raft, region }, options.broken.rules)) this.handleReady();
   }
 
   /** Where it has heard of no leader for long, it asks the others whether it is still a member. True: PD has to be asked too.

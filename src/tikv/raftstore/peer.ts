@@ -85,12 +85,12 @@ export class PeerFsm extends PeerState {
     this.sayBeside('wake-up');
   }
 
-  #onBeside({ extra, fromPeer, regionEpoch, checkPeers = [] }: RaftMessage): void {
+  #onBeside(envelope: RaftMessage): void {
+    const { extra, fromPeer } = envelope;
     if (extra === 'hibernate-request') {
       if (this.hibernation.onRequest(fromPeer.id)) this.tellBeside(fromPeer, 'hibernate-response');
     } else if (extra === 'hibernate-response') this.hibernation.onResponse(fromPeer.id);
-    else if (extra === 'check-stale-peer-response')
-      this.stale.told(regionEpoch.confVer, checkPeers);
+    else if (extra === 'check-stale-peer-response') this.learnFromTombstone(envelope);
     else if (extra === 'snapshot-precheck') {
       const passed = this.options.snapshots.reserve(this.regionId);
       this.tellBeside(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
@@ -110,6 +110,7 @@ export class PeerFsm extends PeerState {
     this.options.disk.hear(envelope);
     if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
     if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
+    this.stale.addressed(envelope.regionEpoch.confVer);
     if (envelope.extra !== undefined) return this.#onBeside(envelope);
     const { msgType } = message;
     if (isOfALeader(msgType)) this.stale.heard();

@@ -16,15 +16,27 @@ export class StaleCheck {
   /** The newest members that it has been told of, and in which version of theirs. */
   #confVer: number;
   #peers: readonly Peer[];
+  /** The `conf_ver` of the first message to this peer, in which it was a member. 0 before any. */
+  #memberIn: number;
 
   constructor(saved?: SavedStaleState) {
     this.#silentSince = saved?.silentSince ?? null;
     this.#confVer = saved?.confVer ?? 0;
     this.#peers = saved?.peers ?? [];
+    this.#memberIn = saved?.memberIn ?? 0;
   }
 
   get silentSince(): Micros | null {
     return this.#silentSince;
+  }
+
+  addressed(confVer: number): void {
+    if (this.#memberIn === 0) this.#memberIn = confVer;
+  }
+
+  /** Whether a description of the Region may be from before this peer was added, so that its absence proves nothing. */
+  mayPredate({ epoch }: Region): boolean {
+    return epoch.confVer < this.#memberIn;
   }
 
   /** A leader spoke, or this is one. */
@@ -63,6 +75,11 @@ export class StaleCheck {
   }
 
   save() {
-    return { silentSince: this.#silentSince, confVer: this.#confVer, peers: this.#peers };
+    return {
+      silentSince: this.#silentSince,
+      confVer: this.#confVer,
+      peers: this.#peers,
+      memberIn: this.#memberIn,
+    };
   }
 }

@@ -18,6 +18,7 @@ import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
+import { isForgotten } from './safe-removal.ts';
 import { Burials } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { Engines } from './engines.ts';
@@ -35,7 +36,7 @@ import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
 import { proposeWrite, type Proposed } from './propose-write.ts';
 import type { Region } from './region.ts';
-import { epochStale, snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
+import { snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
 import { StoreAdmin } from './store-admin.ts';
@@ -370,8 +371,7 @@ export class Store {
   /** PD's answer to a doubt. A newer description without this peer means that it is gone. */
   onRegionOfPd(region: Region): void {
     const peer = this.#peers.get(region.id);
-    if (peer === undefined || epochStale(region.epoch, peer.region.epoch)) return;
-    if (region.peers.some(({ id }) => id === peer.peerId)) return;
+    if (peer === undefined || !isForgotten(peer, region, this.#options.broken.rules)) return;
     if (!peer.condemn('forgotten')) this.#destroy(peer, 'forgotten');
   }
 
