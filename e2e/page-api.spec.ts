@@ -154,7 +154,7 @@ test('bad input is refused in words, and nothing is lost', async ({ page }) => {
     { ...recording, seed: -1 },
     { ...recording, cluster: { ...recording.cluster, stores: 40 } },
     { ...recording, commands: [{ ...firstCommand, command: { type: 'kill', node: 's9' } }] },
-    { ...recording, commands: [{ ...firstCommand, command: { type: 'restart', node: 's1' } }] },
+    { ...recording, edition: 99 },
   ];
   for (const [i, bad] of recordings.entries()) {
     const answer = await page.evaluate((data) => window.lab.import(data), bad);

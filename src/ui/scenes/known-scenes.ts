@@ -27,10 +27,10 @@ const readAll = (sources: readonly SceneSource[]): Scene[] =>
   sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
 
 /** All challenges that runs may be graded by, earlier revisions first. */
-export const knownChallenges = (): Scene[] => [
-  ...readAll([...RETIRED, ...CHALLENGES]),
-  ...useOwnScenes.getState().scenes.filter(({ challenge }) => challenge !== null),
-];
+export const knownChallenges = (): Scene[] =>
+  [...readAll([...RETIRED, ...CHALLENGES]), ...useOwnScenes.getState().scenes].filter(
+    ({ challenge }) => challenge !== null,
+  );
 
 /** The revisions of a challenge, oldest first. Only a built-in one has earlier ones. */
 export const revisionsOf = (scene: Scene): Scene[] => [

@@ -34,7 +34,8 @@ const QUIET: SessionState = {
 
 export function stillSession({ records, at, state, runs = false }: Still): Session {
   const shown = { ...QUIET, ...state };
-  const rows = shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no' }];
+  const rows =
+    shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
   const answers: Readonly<Record<string, unknown>> = {
     ...answersOfEnded('This is a still picture: nothing moves here.'),
     ...{ list: { clusters: rows, usage: null, quota: null }, dump: '{}', export: '{}' },
