@@ -2,7 +2,7 @@
 
 import { Button } from '../chart/button.tsx';
 import { ORIGINAL, type NewHistory, type Notice } from '../../browser/session-types.ts';
-import { divergenceWords } from '../../lab/divergence.ts';
+import { divergenceWords } from '../../lab/divergence-words.ts';
 import { editionWords } from '../../projections/words/edition-words.ts';
 import { clock, listed, longName, plural } from '../../projections/words/format.ts';
 import { CloseButton } from '../chart/close-button.tsx';
