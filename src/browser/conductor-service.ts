@@ -3,7 +3,8 @@
 
 import { ask } from '../lab/client/ask.ts';
 import { readRecording } from '../lab/recording-format.ts';
-import type { ImportAnswer, RunAnswer, UntilAnswer } from '../lab/page-api.ts';
+import type { ImportAnswer } from '../lab/page-api.ts';
+import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { assert } from '../base/assert.ts';
 import { readLink } from '../lab/moment-link.ts';
 import { CHECKPOINT_EVERY } from './checkpoints.ts';

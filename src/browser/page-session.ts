@@ -1,7 +1,7 @@
 // The page's own part of its session: its clock of animation frames, its copy of what the conductor says, and the calls
 // that go through to it. Functions, not methods: views hand them on by themselves.
 
-import type { RunAnswer } from '../lab/page-api.ts';
+import type { RunAnswer } from '../lab/verbs/answers.ts';
 import { FrameClock } from './frame-clock.ts';
 import { unpackRecords } from './packed-records.ts';
 import type { Packed } from './packing.ts';

@@ -3,7 +3,7 @@
 
 import type { SettingChanges } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
-import type { UntilAnswer } from '../lab/page-api.ts';
+import type { UntilAnswer } from '../lab/verbs/answers.ts';
 import type { Divergence } from '../lab/divergence.ts';
 import type { Linking } from '../lab/lab.ts';
 import type { Read } from '../lab/recording-format.ts';

@@ -4,7 +4,7 @@
 import { must } from '../base/assert.ts';
 import type { Goal } from '../lab/goal.ts';
 import type { Lab } from '../lab/lab.ts';
-import type { UntilAnswer } from '../lab/page-api.ts';
+import type { UntilAnswer } from '../lab/verbs/answers.ts';
 
 export class WatchedCondition {
   readonly goal: Goal;

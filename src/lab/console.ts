@@ -5,7 +5,7 @@
 import type { NodeId } from '../tikv/ids.ts';
 import { Args, nodeOf, type Names } from './line-args.ts';
 import { LineProblem, readWords, type Token } from './line-tokens.ts';
-import type { RunAnswer } from './page-api.ts';
+import type { RunAnswer } from './verbs/answers.ts';
 import { unknownWord, verbOf } from './verbs/all.ts';
 import type { Action } from './verbs/verb.ts';
 

@@ -6,13 +6,11 @@ import { parseExpression } from '../base/expression-parser.ts';
 import type { Expression, Vocabulary } from '../base/expression.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { duration } from '../projections/words/format.ts';
-import { durationOf } from './line-args.ts';
-import type { UntilAnswer } from './page-api.ts';
+import { durationOf, WITHIN_MAX } from './line-args.ts';
+import type { UntilAnswer } from './verbs/answers.ts';
 
 /** How long a condition may wait where nothing is said. */
 export const WITHIN: Micros = 30_000_000;
-/** So much time may pass at a time: a day. */
-export const WITHIN_MAX: Micros = 86_400_000_000;
 
 interface GoalOptions {
   readonly vocabulary: Vocabulary;

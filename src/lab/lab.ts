@@ -32,7 +32,13 @@ import { Gate } from './gate.ts';
 import { Goal, readGoal, WITHIN } from './goal.ts';
 import { JournalTail } from './journal-tail.ts';
 import type { Names } from './line-args.ts';
-import type { EventsAnswer, IdleAnswer, LabVersion, RunAnswer, UntilAnswer } from './page-api.ts';
+import type {
+  EventsAnswer,
+  IdleAnswer,
+  LabVersion,
+  RunAnswer,
+  UntilAnswer,
+} from './verbs/answers.ts';
 import { writeLink, type LinkMade } from './moment-link.ts';
 import { printCommand } from './print-command.ts';
 import { writeRecording } from './recording-format.ts';

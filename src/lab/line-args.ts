@@ -468,3 +468,6 @@ export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, r
     kinds.length === 1 || kind === named ? `${many}: ${range}` : `Nodes: ${names.nodes.join(', ')}`;
   throw new LineProblem(`There is no ${noun} ${typed}. ${all}.`, token);
 }
+
+/** The longest that one wait may last: a day. */
+export const WITHIN_MAX: Micros = 86_400_000_000;

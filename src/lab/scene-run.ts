@@ -10,7 +10,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Evaluation, PartValue } from './evaluation.ts';
 import { durationOf } from './line-args.ts';
-import type { RunAnswer, UntilAnswer } from './page-api.ts';
+import type { RunAnswer, UntilAnswer } from './verbs/answers.ts';
 import type { Ask, OtherWorld, Scene, Step } from './scene-format.ts';
 import { steerLines } from './scene-meaning.ts';
 import { plainText, sayText } from './scene-words.ts';

@@ -15,7 +15,7 @@ import {
 import { parseNodeId, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Operation } from '../projections/clients.ts';
 import { votersFor } from '../projections/facts/vote.ts';
-import { dataAt } from '../projections/fold-data.ts';
+import { dataAt } from '../projections/region-data.ts';
 import { entryAt } from '../projections/log-window.ts';
 import {
   candidatesOf,

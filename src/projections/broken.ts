@@ -5,7 +5,7 @@ import type { Hold, LinkProperties } from '../sim/network.ts';
 import { nodeRank, type NodeId } from '../tikv/ids.ts';
 import type { LinkState, NodeState } from './cluster.ts';
 import { flightCount } from './flights.ts';
-import { newLink } from './fold-network.ts';
+import { newLink } from './world.ts';
 import { duration, nodeName, percent, plural } from './words/format.ts';
 import { linkKey, type World } from './world.ts';
 

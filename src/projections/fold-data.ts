@@ -1,6 +1,5 @@
 // The data of a Region, carried forward by the first replica that applies an entry.
 
-import { countWhile } from '../base/sorted.ts';
 import { RAFT_INIT_LOG_INDEX } from '../tikv/raftstore/bootstrap.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import type { EntryContent, RaftstoreEvent } from '../tikv/raftstore/event.ts';
@@ -11,6 +10,7 @@ import { entryAt } from './log-window.ts';
 import { own, ownEntry, type Own } from './own.ts';
 import type { Replica } from './raft.ts';
 import type { World } from './world.ts';
+import { dataAt, placeOf } from './region-data.ts';
 
 /** `replica` has applied an entry. */
 export function foldRegionData(
@@ -55,13 +55,6 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
   }
 }
 
-/** The value of a key; null where it has none. */
-export function dataAt(region: RegionState, key: string): string | null {
-  const place = placeOf(region, key);
-  const found = region.data[place];
-  return found?.[0] === key ? found[1] : null;
-}
-
 function setData(world: World, region: Own<RegionState>, key: string, value: string | null): void {
   const place = placeOf(region, key);
   const known = region.data[place]?.[0] === key ? 1 : 0;
@@ -69,7 +62,3 @@ function setData(world: World, region: Own<RegionState>, key: string, value: str
   if (value === null) data.splice(place, known);
   else data.splice(place, known, [key, value]);
 }
-
-/** The place of the first key that is not below `key`. */
-const placeOf = ({ data }: RegionState, key: string): number =>
-  countWhile(data, ([each]) => each < key);

@@ -2,7 +2,6 @@
 
 import type { LossReason, SimEvent } from '../sim/event.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
-import { microsOf } from '../tikv/config.ts';
 import type { Command } from '../sim/command.ts';
 import { sameHold } from '../sim/network.ts';
 import type { RecordId } from '../sim/record.ts';
@@ -12,7 +11,7 @@ import { isHeartbeat, traitsOf } from './message-kind.ts';
 import { LOSSES_KEPT, type Flight } from './messages.ts';
 import { own, ownNode, ownReplica, owns, type Own } from './own.ts';
 import { isAlive } from './questions.ts';
-import { linkKey, type World } from './world.ts';
+import { linkKey, newLink, type World } from './world.ts';
 
 type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
 type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
@@ -47,28 +46,6 @@ export function foldNetwork(world: World, at: Micros, id: RecordId, event: Netwo
       markChanged(world, Object.assign(linkOf(world, event.from, event.to), qualities));
     }
   }
-}
-
-/** A link as the cluster's settings make it. */
-export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
-  return {
-    from,
-    to,
-    cut: false,
-    cutSince: null,
-    latency: microsOf(world.settings['network.latency']),
-    jitter: microsOf(world.settings['network.jitter']),
-    lossPerMillion: 0,
-    duplicatePerMillion: 0,
-    reorderPerMillion: 0,
-    changed: false,
-    sent: 0,
-    delivered: 0,
-    lost: 0,
-    rateSecond: 0,
-    rateNow: 0,
-    rateBefore: 0,
-  };
 }
 
 function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {

@@ -4,7 +4,7 @@ import { must } from '../base/assert.ts';
 import { equalPlain } from '../base/plain.ts';
 import { HandJournal } from '../testing/hand-journal.ts';
 import { ringStory } from '../testing/ring-story.ts';
-import { dataAt } from './fold-data.ts';
+import { dataAt } from './region-data.ts';
 import { foldRecord } from './fold.ts';
 import type { Replica } from './raft.ts';
 import { keepWorld } from './own.ts';

@@ -5,7 +5,7 @@ import { below, newChance, pick } from '../base/chance.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { dataAt } from './fold-data.ts';
+import { dataAt } from './region-data.ts';
 import { foldRecord } from './fold.ts';
 import { heartbeatDue, leaderOf } from './questions.ts';
 import { listRecord, newEventList } from './words/event-list.ts';

@@ -13,6 +13,7 @@ import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
 import type { Replica } from './raft.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
+import { microsOf } from '../tikv/config.ts';
 
 export interface World {
   /** The instant of the newest folded record. The screen may show a later one: selectors take the instant shown. */
@@ -76,5 +77,27 @@ export function newWorld(): World {
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [] },
     undo: [],
+  };
+}
+
+/** A link as the cluster's settings make it. */
+export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
+  return {
+    from,
+    to,
+    cut: false,
+    cutSince: null,
+    latency: microsOf(world.settings['network.latency']),
+    jitter: microsOf(world.settings['network.jitter']),
+    lossPerMillion: 0,
+    duplicatePerMillion: 0,
+    reorderPerMillion: 0,
+    changed: false,
+    sent: 0,
+    delivered: 0,
+    lost: 0,
+    rateSecond: 0,
+    rateNow: 0,
+    rateBefore: 0,
   };
 }

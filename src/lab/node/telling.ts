@@ -7,7 +7,7 @@ import { clock } from '../../projections/words/format.ts';
 import { lineText, type Line } from '../../projections/words/line.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Lab } from '../lab.ts';
-import type { RunAnswer } from '../page-api.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
 
 interface Open {
   readonly record: number;

@@ -1,7 +1,7 @@
 // Commands that move time, undo, or only look. They are not recorded, but the commands that undo gives are.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { WITHIN_MAX } from '../goal.ts';
+import { WITHIN_MAX } from '../line-args.ts';
 import type { Args } from '../line-args.ts';
 import { LineProblem } from '../line-tokens.ts';
 import type { Action, Verb } from './verb.ts';

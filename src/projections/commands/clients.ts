@@ -1,10 +1,10 @@
 // What clients are asked for: reads, writes, transactions, loads.
 
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
-import type { Load } from '../../tikv/client/load.ts';
 import { mending } from '../words/event-line.ts';
-import { duration, nodeName } from '../words/format.ts';
+import { nodeName } from '../words/format.ts';
 import { strong } from '../words/line.ts';
+import { loadWords } from '../words/request-words.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
@@ -32,14 +32,3 @@ export const clients: WordsTable<ClientsCommand['type']> = {
     back: notTakenBack,
   },
 };
-
-const LOADS: Readonly<Record<Load['kind'], string>> = {
-  uniform: 'puts and gets on all keys alike',
-  hot: 'puts, most of them on a few keys',
-  append: 'puts, each key after the last',
-};
-
-/** `puts and gets on all keys alike, 10 a second, for 5 s`. */
-export function loadWords({ kind, rate, duration: time }: Load): string {
-  return `${LOADS[kind]}, ${rate} a second${time === null ? '' : `, for ${duration(time)}`}`;
-}

@@ -3,7 +3,7 @@
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { linkWords } from '../broken.ts';
 import type { LinkState } from '../cluster.ts';
-import { newLink } from '../fold-network.ts';
+import { newLink } from '../world.ts';
 import { isAlive } from '../questions.ts';
 import { nodeName, plural } from '../words/format.ts';
 import { linkKey, type World } from '../world.ts';

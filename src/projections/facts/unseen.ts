@@ -6,7 +6,7 @@ import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
 import type { UnseenPair } from '../clients.ts';
-import { dataAt } from '../fold-data.ts';
+import { dataAt } from '../region-data.ts';
 import { versionsNow } from '../key-home.ts';
 import { newestValue, type KeyVersions } from '../mvcc.ts';
 import { mapRegions } from '../region-map.ts';

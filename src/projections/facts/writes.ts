@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { dataAt } from '../fold-data.ts';
+import { dataAt } from '../region-data.ts';
 import { entryAt } from '../log-window.ts';
 import { replicasOf } from '../questions.ts';
 import type { LogEntry, Replica } from '../raft.ts';

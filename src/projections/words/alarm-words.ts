@@ -5,7 +5,7 @@ import { transactionsSentence } from './txn-sentence.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { Alarm, AlarmKind } from '../alarms.ts';
-import { loadWords } from '../commands/clients.ts';
+import { loadWords } from './request-words.ts';
 import { majoritiesOf } from '../membership.ts';
 import { withoutRoom } from '../pd.ts';
 import { membersIn, storesOf } from '../questions.ts';

@@ -2,7 +2,8 @@
 
 import { assertNever } from '../../base/assert.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { listed, shown } from './format.ts';
+import type { Load } from '../../tikv/client/load.ts';
+import { duration, listed, shown } from './format.ts';
 
 /** After `c1 asked to`: `write a = 3`. */
 export function requestWords(request: ClientRequest): string {
@@ -50,3 +51,14 @@ const modeWords = ({ pessimistic }: Extract<ClientRequest, { type: 'begin' }>): 
 
 const transaction = (name: string | null): string =>
   name === null ? 'its transaction' : `transaction ${name}`;
+
+const LOADS: Readonly<Record<Load['kind'], string>> = {
+  uniform: 'puts and gets on all keys alike',
+  hot: 'puts, most of them on a few keys',
+  append: 'puts, each key after the last',
+};
+
+/** `puts and gets on all keys alike, 10 a second, for 5 s`. */
+export function loadWords({ kind, rate, duration: time }: Load): string {
+  return `${LOADS[kind]}, ${rate} a second${time === null ? '' : `, for ${duration(time)}`}`;
+}

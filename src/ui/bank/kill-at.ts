@@ -1,7 +1,7 @@
 // A click on a place where a client can die. Loom runs a transfer and kills the client there.
 // What an earlier death has left is cleaned up first.
 
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { bankOf } from '../../projections/facts/bank.ts';

@@ -3,7 +3,7 @@
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/session-types.ts';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { heldKeys, leaderOfKey, regionOfKey } from '../../projections/key-home.ts';
 import { storesOf } from '../../projections/questions.ts';
 import type { World } from '../../projections/world.ts';

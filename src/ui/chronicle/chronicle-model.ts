@@ -18,12 +18,7 @@ import { tsWord } from '../../projections/words/txn-words.ts';
 import type { World } from '../../projections/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { tsOf, type PlainTs } from '../../tikv/mvcc/timestamp.ts';
-
-/** Timestamps by their places: the n-th that PD has issued. */
-export interface Range {
-  readonly from: number;
-  readonly to: number;
-}
+import type { Range } from './chronicle-store.ts';
 
 export interface ChronicleShape {
   /** In their order. */

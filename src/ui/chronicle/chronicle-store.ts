@@ -3,7 +3,12 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
 import { setViewer } from '../session/viewer-store.ts';
-import type { Range } from './chronicle-model.ts';
+
+/** Timestamps by their places: the n-th that PD has issued. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
 
 /** What was asked for: the place of a timestamp with a key, or a timestamp to read at. */
 export type Sought =

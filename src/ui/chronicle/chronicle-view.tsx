@@ -23,7 +23,8 @@ import {
   type Reading,
 } from './chronicle-layout.ts';
 import { Anomalies, Collected, Ties } from './chronicle-marks.tsx';
-import { chronicleShape, type ChronicleShape, type Range } from './chronicle-model.ts';
+import { chronicleShape, type ChronicleShape } from './chronicle-model.ts';
+import type { Range } from './chronicle-store.ts';
 import { ChronicleRow } from './chronicle-row.tsx';
 import { setChronicle, useChronicle } from './chronicle-store.ts';
 import { KeyMenu } from './key-menu.tsx';

@@ -1,7 +1,7 @@
 // Changes the timestamp at which the Chronicle reads.
 
 import { showing, type Reading } from './chronicle-layout.ts';
-import type { Range } from './chronicle-model.ts';
+import type { Range } from './chronicle-store.ts';
 import { setChronicle } from './chronicle-store.ts';
 
 /** Moves the line; what is in sight follows it. `range`: what is in sight now. */

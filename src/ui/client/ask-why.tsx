@@ -3,7 +3,7 @@
 import { Button } from '../chart/button.tsx';
 import { regionNow } from '../session/use-view.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { useLive, type Live } from '../session/live.ts';
 import { runLine } from '../session/tools.ts';

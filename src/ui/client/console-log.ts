@@ -1,7 +1,7 @@
 // What was typed into the console on this page, and the answers.
 
 import { create } from 'zustand';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Consequences } from '../../projections/consequences.ts';
 import { setViewer } from '../session/viewer-store.ts';
 

@@ -3,7 +3,7 @@
 
 import { useEffect, useRef } from 'react';
 import { Button } from '../chart/button.tsx';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { exampleNow, GROUPS, verbOf, whatOf, type NamedVerb } from '../../lab/verbs/all.ts';
 import { Consequences } from '../../projections/consequences.ts';
 import { clock } from '../../projections/words/format.ts';

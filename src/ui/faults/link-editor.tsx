@@ -7,7 +7,7 @@ import { useState } from 'react';
 import { Button } from '../chart/button.tsx';
 import { printCommand } from '../../lab/print-command.ts';
 import { linkWords } from '../../projections/broken.ts';
-import { newLink } from '../../projections/fold-network.ts';
+import { newLink } from '../../projections/world.ts';
 import { nodeName } from '../../projections/words/format.ts';
 import { linkKey } from '../../projections/world.ts';
 import type { LinkProperties } from '../../sim/network.ts';

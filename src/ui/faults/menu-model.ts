@@ -2,7 +2,7 @@
 
 import { flightById } from '../../projections/flights.ts';
 import { keyMenu, tellerEntries } from '../bank/bank-entries.ts';
-import { newLink } from '../../projections/fold-network.ts';
+import { newLink } from '../../projections/world.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
 import { isAlive, storesOf } from '../../projections/questions.ts';
 import { duration, longName, nodeName, percent } from '../../projections/words/format.ts';

@@ -3,7 +3,7 @@
 
 import { flightById } from '../../projections/flights.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
-import { newLink } from '../../projections/fold-network.ts';
+import { newLink } from '../../projections/world.ts';
 import { linkKey, type World } from '../../projections/world.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';

@@ -5,7 +5,7 @@ import { must } from '../../base/assert.ts';
 import { openSceneSession } from '../../browser/session.ts';
 import type { SceneSession, Standing } from '../../browser/scene-session.ts';
 import type { Done, Session } from '../../browser/session-types.ts';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { HandIn } from '../../lab/hand-in.ts';
 import type { Scene, Step } from '../../lab/scene-format.ts';
 import type { SceneRun, StepDone, StepFailed } from '../../lab/scene-run.ts';

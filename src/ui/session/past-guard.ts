@@ -2,7 +2,7 @@
 // moment on the screen.
 
 import type { Session } from '../../browser/session-types.ts';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Action } from '../../lab/verbs/verb.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { setViewer, tell } from './viewer-store.ts';

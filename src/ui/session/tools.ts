@@ -2,7 +2,7 @@
 // stage.
 
 import type { Session } from '../../browser/session-types.ts';
-import type { RunAnswer } from '../../lab/page-api.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
 import { commandWords } from '../../projections/commands/all.ts';

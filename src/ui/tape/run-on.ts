@@ -1,7 +1,7 @@
 // Running on to something, and looking back for it: what the viewer looks for, and whether time is on its way there.
 
 import { create } from 'zustand';
-import type { UntilAnswer } from '../../lab/page-api.ts';
+import type { UntilAnswer } from '../../lab/verbs/answers.ts';
 import { expressionFor, interestOf, INTERESTS, type Interest } from '../../projections/interest.ts';
 import { listed, duration } from '../../projections/words/format.ts';
 import type { Live } from '../session/live.ts';

@@ -1,0 +1,79 @@
+// What the lab returns for a console line and for its other calls, in the page and in Node.
+
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Look, Pace } from './verb.ts';
+
+export interface LabVersion {
+  readonly loom: string;
+  /** The fingerprint of the sources that this build was made from. */
+  readonly build: string;
+  /** The format of the recordings that it writes and reads. */
+  readonly recording: string;
+}
+
+export type RunAnswer =
+  /** It was taken and recorded as `line`. */
+  | {
+      readonly ok: true;
+      readonly kind: 'command';
+      readonly line: string;
+      readonly command: Command;
+      /** The number of the journal's record that tells of it: what it causes follows from that. */
+      readonly record: number;
+      readonly op: number | null;
+      /** The line ended in `&`: who typed it does not want to wait for the operation's end. */
+      readonly background?: boolean;
+      /** How the command differs from what the line seems to ask for. */
+      readonly note?: string;
+      readonly at: number;
+    }
+  /** Time runs, stands, or has another speed from now on. */
+  | { readonly ok: true; readonly kind: 'pace'; readonly pace: Pace; readonly at: number }
+  /** `fragment` is `#m=…`: behind the address of the page it leads to the moment, milliseconds. */
+  | {
+      readonly ok: true;
+      readonly kind: 'link';
+      readonly fragment: string;
+      readonly moment: number;
+      readonly at: number;
+    }
+  /** Time went on. */
+  | { readonly ok: true; readonly kind: 'time'; readonly at: number }
+  /** Something was looked up; nothing was recorded. */
+  /** `look`: what was looked at, for callers that can show it better than as text. */
+  | {
+      readonly ok: true;
+      readonly kind: 'text';
+      readonly text: string;
+      readonly look?: Look;
+      readonly at: number;
+    }
+  /** An empty line or a remark. */
+  | { readonly ok: true; readonly kind: 'nothing'; readonly at: number }
+  /** Nothing was done. `from` and `to` mark the characters of the line that are meant; null: the line as a whole. */
+  | {
+      readonly ok: false;
+      readonly reason: string;
+      readonly from: number | null;
+      readonly to: number | null;
+      readonly at: number;
+    };
+
+export type UntilAnswer =
+  | { readonly met: true; readonly at: number }
+  | {
+      readonly met: false;
+      readonly at: number;
+      readonly why: string;
+      /** Milliseconds; only if its time ran out. */
+      readonly timedOutAfter?: number;
+    };
+
+export interface EventsAnswer {
+  readonly first: number;
+  readonly next: number;
+  readonly records: readonly JournalRecord[];
+}
+
+export type IdleAnswer = { readonly idle: true } | { readonly idle: false; readonly why: string };
