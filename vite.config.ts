@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rolldown } from 'vite';
 import { configDefaults, defineConfig } from 'vitest/config';
-import { root } from './.ci/house.mjs';
-import { pageFiles } from './.ci/page-files.mjs';
-import { engineFingerprint, fingerprint } from './.ci/sources.mjs';
+import { root } from './src/scripts/house.mjs';
+import { pageFiles } from './src/scripts/page-files.mjs';
+import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 
 /** The page loads its own files and nothing else. Only the built page says so: hot reload needs inline scripts. */
 const contentSecurityPolicy = (html: string): string =>
@@ -38,13 +38,14 @@ const ownFilesOnly: Plugin = {
   ],
 };
 
-/** Node loads these by itself (.ci/strip-types.mjs), except what must run for each file, or imports `browser`. */
+/** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser`. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|projections|lab|testing)\/(?!fresh-|room-of).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|projections|lab|scenes|storm|testing)\/(?!harness\/(?:fresh-|room-of)).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
-  'browser/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,strangers,two-tabs}.test.ts',
-  'lab/node/**/*.test.ts',
+  'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}.test.ts',
+  'cli/**/*.test.ts',
   'ui/session/*.test.ts',
+  'ui/two-tabs.test.ts',
 ];
 
 const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
@@ -55,7 +56,10 @@ const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   // Each with all that it imports, so that a click waits for one or two requests.
   { name: 'second', test: /(?:open-address|scene-address|story-list)\.tsx?$/ },
   { name: 'tools', test: /(?:full-screen|target-menu|link-editor|chosen-thing)\.tsx$/ },
-  { name: 'lessons', test: /ui[\\/](?:learn|scenes)[\\/]|scene-(?:session|run)\.ts$/ },
+  {
+    name: 'lessons',
+    test: /ui[\\/](?:lessons[\\/](?:learn|course)|views[\\/]cards|player[\\/](?:known|open|own|page|read|scene|stored|referee))|scene-(?:session|run)\.ts$/,
+  },
 ];
 
 export default defineConfig(({ isSsrBuild }) => ({
@@ -98,10 +102,10 @@ export default defineConfig(({ isSsrBuild }) => ({
           include: ['**/*.test.{ts,tsx}'],
           exclude: [...configDefaults.exclude, ...OWN_WORLD],
           isolate: false,
-          setupFiles: [join(root, 'src/testing/fresh-databases.ts')],
+          setupFiles: [join(root, 'src/testing/harness/fresh-databases.ts')],
           execArgv: [
             '--import',
-            new URL('.ci/strip-types.mjs', import.meta.url).href,
+            new URL('src/scripts/strip-types.mjs', import.meta.url).href,
             '--min-semi-space-size=32',
           ],
           server: { deps: { external: [PURE_FLOORS] } },

@@ -1,11 +1,11 @@
 // No serious finding of axe, in both themes, on every part of the screen that opens.
 
 import { expect, test, type Page } from 'playwright/test';
-import { ringStory } from '../src/testing/ring-story.ts';
-import { openStand } from './deeds.ts';
-import { card, press } from './hands.ts';
-import { run } from './live-page.ts';
-import { axeFindings, showStill } from './screen-page.ts';
+import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { openStand } from './support/action-table.ts';
+import { card, press } from './support/gestures.ts';
+import { run } from './support/live-page.ts';
+import { axeFindings, showStill } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 

@@ -2,10 +2,10 @@
 // What the panel foretells is what comes.
 
 import { expect, test, type Page } from 'playwright/test';
-import { frames, openLoom, run } from './live-page.ts';
-import { axeFindings, scrolls, showStill, smallTexts } from './screen-page.ts';
-import { shoot } from './shots.ts';
-import { recorded } from '../src/testing/lab-of.ts';
+import { frames, openLoom, run } from './support/live-page.ts';
+import { axeFindings, scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { shoot } from './support/shots.ts';
+import { recorded } from '../src/storm/lab-of.ts';
 
 const headline = (page: Page) => page.locator('.bank-headline');
 const account = (page: Page, key: string) => page.locator(`[data-account="${key}"]`);

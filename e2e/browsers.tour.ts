@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test as base } from 'playwright/test';
-import { firefox, webkit, type Driver, type Launch } from './drivers.ts';
-import { eventfulRecording } from './recordings.ts';
+import { firefox, webkit, type Driver, type Launch } from './support/drivers.ts';
+import { eventfulRecording } from './support/recordings.ts';
 
 const test = base.extend<{ launch: (browser: Launch) => Promise<Driver> }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright reads the fixtures that one needs from this pattern.

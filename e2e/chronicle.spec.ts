@@ -6,11 +6,11 @@ import {
   CHRONICLE_CLUSTER,
   CHRONICLE_SEED,
   CHRONICLE_STORY,
-} from '../src/testing/chronicle-story.ts';
-import { recorded } from '../src/testing/lab-of.ts';
-import { openLoom } from './live-page.ts';
-import { axeFindings, scrolls, showStill, smallTexts } from './screen-page.ts';
-import { shootThemes } from './shots.ts';
+} from '../src/testing/fixtures/chronicle-story.ts';
+import { recorded } from '../src/storm/lab-of.ts';
+import { openLoom } from './support/live-page.ts';
+import { axeFindings, scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
 
 test('one line reads every key at one timestamp', async ({ page }) => {
   const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_STORY);

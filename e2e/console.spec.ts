@@ -3,11 +3,11 @@
 
 import fc from 'fast-check';
 import { expect, test, type Page } from 'playwright/test';
-import { mutated } from '../src/testing/mutated.ts';
-import { SAME_LINES } from '../src/testing/same-line.ts';
-import { openLoom, reload } from './live-page.ts';
-import { axeFindings, scrolls, smallTexts } from './screen-page.ts';
-import { shoot, shootThemes } from './shots.ts';
+import { mutated } from '../src/testing/fixtures/mutated.ts';
+import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
+import { openLoom, reload } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { shoot, shootThemes } from './support/shots.ts';
 
 const command = (page: Page) => page.getByRole('textbox', { name: 'Command' });
 const answers = (page: Page) => page.getByRole('log', { name: 'Answers' });

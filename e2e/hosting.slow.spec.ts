@@ -5,8 +5,8 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { expect, test as base, type Page } from 'playwright/test';
-import { root } from '../.ci/house.mjs';
-import { complete, waitForPhase } from './live-page.ts';
+import { root } from '../src/scripts/house.mjs';
+import { complete, waitForPhase } from './support/live-page.ts';
 
 const DIST = process.env['LOOM_DIST'] ?? join(root, 'dist');
 const TYPES: Record<string, string> = {

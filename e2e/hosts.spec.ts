@@ -3,8 +3,8 @@
 // changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps.
 
 import { expect, test, type Page } from 'playwright/test';
-import { between, newChance, type Chance } from '../src/base/chance.ts';
-import { openLoom, SMALL_WINDOW } from './live-page.ts';
+import { between, newChance, type Chance } from '../src/base/rng.ts';
+import { openLoom, SMALL_WINDOW } from './support/live-page.ts';
 import {
   countOf,
   eventfulRecording,
@@ -13,7 +13,7 @@ import {
   MEMBERS_TOLD,
   membersRecording,
   type Recorded,
-} from './recordings.ts';
+} from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
 

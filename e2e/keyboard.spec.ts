@@ -1,7 +1,7 @@
 // Everything without a mouse: time, a write, a kill, a restart, a cut, a heal, the console, help. The focus can always be seen.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);

@@ -1,11 +1,11 @@
 // What a first visit sees, and how a lesson and a challenge are played: without a word of the console.
 
 import { devices, expect, test, type Page } from 'playwright/test';
-import { playScene } from '../src/lab/play-scene.ts';
-import { problemWords, readScene } from '../src/lab/scene-reader.ts';
+import { playScene } from '../src/scenes/play-scene.ts';
+import { problemWords, readScene } from '../src/scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
-import { axeFindings, scrolls, smallTexts } from './screen-page.ts';
-import { openLoom } from './live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

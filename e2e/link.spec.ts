@@ -1,13 +1,13 @@
 // A link to a moment: made, followed in another browser and in the same tab, damaged, of another format, of another history.
 
 import { expect, test, type Page } from 'playwright/test';
-import { readLink, writeLink } from '../src/lab/moment-link.ts';
+import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
 import { Journal } from '../src/sim/journal.ts';
-import { resum } from '../src/testing/resum-link.ts';
-import { closeClipboard } from './hands.ts';
-import { frames, openLoom, run, waitForNotice, waitForPhase } from './live-page.ts';
-import { axeFindings, scrolls } from './screen-page.ts';
-import { shoot } from './shots.ts';
+import { resum } from '../src/testing/fixtures/resum-link.ts';
+import { closeClipboard } from './support/gestures.ts';
+import { frames, openLoom, run, waitForNotice, waitForPhase } from './support/live-page.ts';
+import { axeFindings, scrolls } from './support/screen-page.ts';
+import { shoot } from './support/shots.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
 async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {

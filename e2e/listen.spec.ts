@@ -1,8 +1,8 @@
 // A screen reader user follows an election: by the sentences that are announced, and by the lists that say what is.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
-import { axeFindings } from './screen-page.ts';
+import { openLoom } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 
 /** Everything that is announced from now on. */
 async function listen(page: Page): Promise<() => Promise<string[]>> {

@@ -1,8 +1,8 @@
 // Without motion nothing glides: messages are arrows with a stroke at their progress, and changes are at once.
 
 import { expect, test } from 'playwright/test';
-import { ringStory } from '../src/testing/ring-story.ts';
-import { showStill, textsInTheWay } from './screen-page.ts';
+import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { showStill, textsInTheWay } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 

@@ -2,10 +2,10 @@
 // lock and a rollback.
 
 import { expect, test, type Page } from 'playwright/test';
-import { mvccStory } from '../src/testing/mvcc-story.ts';
-import { openLoom } from './live-page.ts';
-import { scrolls, showStill, smallTexts } from './screen-page.ts';
-import { shoot } from './shots.ts';
+import { mvccStory } from '../src/testing/fixtures/mvcc-story.ts';
+import { openLoom } from './support/live-page.ts';
+import { scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { shoot } from './support/shots.ts';
 
 async function type(page: Page, ...lines: string[]): Promise<void> {
   if (!(await page.getByRole('textbox', { name: 'Command' }).isVisible()))

@@ -1,5 +1,5 @@
 import { expect, test } from 'playwright/test';
-import { openLoom } from './live-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 

@@ -1,9 +1,9 @@
-// `window.lab`, as lab/page-api.ts promises it: what it answers, that awaited calls are exact while time is stopped, and
+// `window.lab`, as lab/client/page-api.ts promises it: what it answers, that awaited calls are exact while time is stopped, and
 // that bad input at any of its doors is refused in words and changes nothing.
 
 import { expect, test, type Page } from 'playwright/test';
-import { complete, openLoom, run, waitForPhase, SMALL_WINDOW } from './live-page.ts';
-import { eventfulRecording, inNode } from './recordings.ts';
+import { complete, openLoom, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
+import { eventfulRecording, inNode } from './support/recordings.ts';
 import type { Recording } from '../src/sim/recording.ts';
 
 test.use(SMALL_WINDOW);

@@ -1,6 +1,6 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
-import { findChromium } from '../.ci/chromium.mjs';
+import { findChromium } from '../src/scripts/chromium.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
 const SLOW = '*.slow.spec.ts';
@@ -56,7 +56,7 @@ export default defineConfig({
     ? { projects: [{ name: 'tour', testMatch: '*.tour.ts', retries: 2 }], workers: 1 }
     : {}),
   webServer: {
-    command: `node .ci/start.mjs --port ${port} --host 127.0.0.1 --exact`,
+    command: `node src/scripts/start.mjs --port ${port} --host 127.0.0.1 --exact`,
     cwd: '..',
     url: `http://127.0.0.1:${port}`,
     reuseExistingServer: false,

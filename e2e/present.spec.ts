@@ -1,8 +1,8 @@
 // A talk: everything on the wall is large enough for the last row, whole and uncovered; a remote leads through it.
 
 import { expect, test, type Page } from 'playwright/test';
-import { axeFindings } from './screen-page.ts';
-import { openLoom } from './live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

@@ -1,7 +1,7 @@
 // A recording leaves the page as a file and comes back as a cluster of its own; a damaged file changes nothing.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 async function choose(page: Page, text: string): Promise<void> {
   await page.getByRole('button', { name: /^Cluster/ }).click();

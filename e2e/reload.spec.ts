@@ -4,7 +4,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { equalPlain } from '../src/base/plain.ts';
-import { below, between, newChance, pick } from '../src/base/chance.ts';
+import { below, between, newChance, pick } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import {
   complete,
@@ -15,8 +15,8 @@ import {
   run,
   waitForNotice,
   SMALL_WINDOW,
-} from './live-page.ts';
-import { countOf, inNode } from './recordings.ts';
+} from './support/live-page.ts';
+import { countOf, inNode } from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
 

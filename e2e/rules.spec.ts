@@ -2,8 +2,8 @@
 // comes of it stops time and shows its witnesses, now and after a reload.
 
 import { expect, test } from 'playwright/test';
-import { openLoom, reload, run } from './live-page.ts';
-import { axeFindings } from './screen-page.ts';
+import { openLoom, reload, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 
 test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended', async ({
   page,

@@ -3,8 +3,8 @@
 
 import { devices, expect, test, type Page } from 'playwright/test';
 import { termsOf } from '../src/projections/words/terms.ts';
-import { frames, openLoom, run } from './live-page.ts';
-import { axeFindings, scrolls, smallTexts } from './screen-page.ts';
+import { frames, openLoom, run } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 
 /** So many steps have come about, and time is stopped. */
 const standing = (page: Page, steps: number) =>

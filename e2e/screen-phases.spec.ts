@@ -1,9 +1,9 @@
 // What stands in place of the picture, or beside it, when something is not as usual: always a page, always a way on.
 
 import { expect, test, type Page } from 'playwright/test';
-import { ringStory } from '../src/testing/ring-story.ts';
-import { axeFindings, showStill, smallTexts, sendStill } from './screen-page.ts';
-import { shootThemes } from './shots.ts';
+import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { axeFindings, showStill, smallTexts, sendStill } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
 
 const { records } = ringStory();
 const at = 13_705_000;

@@ -1,9 +1,9 @@
 // A phone: watch, choose and kill by touch, read what happened. Everything that is touched is large enough.
 
 import { devices, expect, test } from 'playwright/test';
-import { openLoom } from './live-page.ts';
-import { axeFindings, scrolls, smallTexts, textsInTheWay } from './screen-page.ts';
-import { shoot, shootThemes } from './shots.ts';
+import { openLoom } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
+import { shoot, shootThemes } from './support/shots.ts';
 
 const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);

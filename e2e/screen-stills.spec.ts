@@ -1,8 +1,8 @@
 // The first picture of the design, drawn from its journal, at every size: complete, readable, without a scrollbar.
 
 import { expect, test } from 'playwright/test';
-import { ringStory } from '../src/testing/ring-story.ts';
-import { fitsEverySize, showStill } from './screen-page.ts';
+import { ringStory } from '../src/testing/fixtures/ring-story.ts';
+import { fitsEverySize, showStill } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 

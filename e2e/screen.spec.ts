@@ -2,8 +2,8 @@
 // the read again. And a message that is seen under way can still be lost.
 
 import { expect, test, type Page } from 'playwright/test';
-import { frames, openLoom, reload } from './live-page.ts';
-import { scrolls, smallTexts } from './screen-page.ts';
+import { frames, openLoom, reload } from './support/live-page.ts';
+import { scrolls, smallTexts } from './support/screen-page.ts';
 
 const until = (page: Page, expression: string, within = '20s') =>
   page.evaluate(

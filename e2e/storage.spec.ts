@@ -3,8 +3,15 @@
 
 import { expect, test, type Frame, type Page } from 'playwright/test';
 import type { Recording } from '../src/sim/recording.ts';
-import { complete, openLoom, reload, run, waitForPhase, SMALL_WINDOW } from './live-page.ts';
-import { inNode } from './recordings.ts';
+import {
+  complete,
+  openLoom,
+  reload,
+  run,
+  waitForPhase,
+  SMALL_WINDOW,
+} from './support/live-page.ts';
+import { inNode } from './support/recordings.ts';
 
 test.use(SMALL_WINDOW);
 

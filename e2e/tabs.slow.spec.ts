@@ -1,7 +1,7 @@
 // Loom in a second tab, in an iframe, without a clipboard, and in an old browser.
 
 import { expect, test } from 'playwright/test';
-import { openLoom } from './live-page.ts';
+import { openLoom } from './support/live-page.ts';
 
 test('a second tab reaches the lessons, and its class links warn of localhost', async ({
   page,

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'playwright/test';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
-import { axeFindings } from './screen-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 

@@ -1,9 +1,9 @@
 // Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
-import { axeFindings } from './screen-page.ts';
-import { shoot } from './shots.ts';
+import { openLoom } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shoot } from './support/shots.ts';
 
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '30s' }), expression);

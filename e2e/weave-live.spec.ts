@@ -2,8 +2,8 @@
 // PD's operator does it; scissors on the ruler split.
 
 import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './live-page.ts';
-import { shoot } from './shots.ts';
+import { openLoom } from './support/live-page.ts';
+import { shoot } from './support/shots.ts';
 
 const run = (page: Page, line: string) => page.evaluate((text) => window.lab.run(text), line);
 

@@ -8,9 +8,9 @@ import {
   splitStory,
   txnStory,
   weaveStory,
-} from '../src/testing/weave-stories.ts';
-import type { HandJournal } from '../src/testing/hand-journal.ts';
-import { axeFindings, fitsEverySize, showStill } from './screen-page.ts';
+} from '../src/testing/fixtures/weave-stories.ts';
+import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
+import { axeFindings, fitsEverySize, showStill } from './support/screen-page.ts';
 
 async function show(page: Page, story: HandJournal | Promise<HandJournal>): Promise<void> {
   const { records, at } = await story;

@@ -7,7 +7,7 @@ import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 
 const src = fileURLToPath(new URL('.', import.meta.url));
-const FLOORS = ['browser', 'lab', 'lessons', 'projections', 'sim', 'tikv', 'ui'];
+const FLOORS = ['browser', 'lab', 'lessons', 'projections', 'scenes', 'sim', 'tikv', 'ui'];
 
 /** Phrases, and what to write instead. */
 const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [

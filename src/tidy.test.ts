@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { licenses } from '../.ci/page-files.mjs';
-import { engineSources } from '../.ci/sources.mjs';
+import { licenses } from './scripts/page-files.mjs';
+import { engineSources } from './scripts/sources.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
@@ -14,11 +14,13 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   tikv: { below: ['base'], packages: [] },
   sim: { below: ['tikv', 'base'], packages: [] },
   projections: { below: ['sim', 'tikv', 'base'], packages: [] },
-  lab: { below: ['projections', 'sim', 'tikv', 'base'], packages: ['fflate', 'yaml', 'valibot'] },
-  lessons: { below: ['lab', 'base'], packages: [] },
-  browser: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['idb'] },
+  lab: { below: ['projections', 'sim', 'tikv', 'base'], packages: ['fflate', 'valibot'] },
+  scenes: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['yaml', 'valibot'] },
+  storm: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: [] },
+  lessons: { below: ['scenes', 'lab', 'base'], packages: [] },
+  browser: { below: ['scenes', 'lab', 'projections', 'sim', 'tikv', 'base'], packages: ['idb'] },
   ui: {
-    below: ['browser', 'lessons', 'lab', 'projections', 'sim', 'tikv', 'base'],
+    below: ['browser', 'lessons', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
     packages: [
       'react',
       'react-dom',
@@ -45,7 +47,7 @@ const CHAPTERS: Record<string, number> = {
   kv: 1,
 };
 
-const OUTSIDE_THE_FLOORS = /^src\/(testing\/|lab\/node\/|[^/]*$)/;
+const OUTSIDE_THE_FLOORS = /^src\/(testing\/|cli\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
 const isGiven = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
@@ -83,9 +85,7 @@ function importBreach(path: string, name: string): string | null {
   if (!name.startsWith('.')) return isTest(path) ? null : packageBreach(path, law.packages, name);
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
-  if (isTest(path) && targetFloor === 'testing') return null;
-  if (target.startsWith('src/lab/node/'))
-    return `${path}: imports ${name}; lab/node is for the command line only`;
+  if (isTest(path) && ['testing', 'storm'].includes(targetFloor)) return null;
   if (targetFloor === floor)
     return floor === 'tikv' ? chapterBreach(path, chapter, targetChapter) : null;
   return law.below.includes(targetFloor)
@@ -110,6 +110,22 @@ function chapterBreach(path: string, chapter: string, target: string): string | 
   return chapter === target || targetStep < step || (step === 0 && targetStep === 0)
     ? null
     : `${path}: ${chapter} may not import ${target}`;
+}
+
+/** The simulator runs its commands and they act on it, so the two count as one folder. */
+const folderOf = (path: string) => posix.dirname(path).replace('src/sim/commands', 'src/sim');
+
+/** The first circle in a graph, with its start repeated at the end. Empty if there is none. */
+function circleIn(uses: Map<string, Set<string>>): string[] {
+  const done = new Set<string>();
+  const visit = (folder: string, way: string[]): string[] => {
+    if (way.includes(folder)) return [...way.slice(way.indexOf(folder)), folder];
+    if (done.has(folder)) return [];
+    const circles = [...(uses.get(folder) ?? [])].map((next) => visit(next, [...way, folder]));
+    done.add(folder);
+    return circles.find((circle) => circle.length > 0) ?? [];
+  };
+  return [...uses.keys()].toSorted().flatMap((folder) => visit(folder, []));
 }
 
 /** Lines that are neither blank nor comment. */
@@ -165,15 +181,27 @@ describe('the floors', () => {
     ['src/sim/journal.ts', '../testing/cluster.ts', false],
     ['src/sim/journal.test.ts', '../testing/cluster.ts', true],
     ['src/lessons/catalogue.ts', '../sim/journal.ts', false],
-    ['src/browser/idb-disk.ts', 'idb', true],
-    ['src/browser/idb-disk.ts', 'react', false],
+    ['src/browser/storage/idb-disk.ts', 'idb', true],
+    ['src/browser/storage/idb-disk.ts', 'react', false],
     ['src/ui/app.tsx', 'react-dom/client', true],
     ['src/ui/app.tsx', '@codemirror/view', true],
-    ['src/lab/console.ts', './node/lab.ts', false],
-    ['src/lab/node/lab.ts', 'node:process', true],
+    ['src/lab/console/console.ts', '../../cli/loom.ts', false],
+    ['src/cli/loom.ts', 'node:process', true],
     ['src/extra/thing.ts', 'react', false],
   ])('%s imports %s: %s', (path, name, allowed) => {
     expect(importBreach(path, name) === null).toBe(allowed);
+  });
+
+  test('folders do not import each other in a circle', () => {
+    const uses = new Map<string, Set<string>>();
+    for (const path of sources.filter((path) => /\.(tsx?|mjs)$/.test(path) && !isTest(path)))
+      for (const name of importsOf(read(path)).filter((name) => /^\..*\.(tsx?|mjs)$/.test(name))) {
+        const [from, to] = [folderOf(path), folderOf(posix.join(posix.dirname(path), name))];
+        if (from !== to) uses.set(from, (uses.get(from) ?? new Set<string>()).add(to));
+      }
+    expect(circleIn(uses)).toEqual([]);
+    uses.set('src/base', new Set(['src/tikv']));
+    expect(circleIn(uses)).toEqual(['src/base', 'src/tikv', 'src/base']);
   });
 
   test('every form of import is seen', () => {
@@ -252,14 +280,9 @@ describe('sizes', () => {
 });
 
 describe('texts', () => {
-  test('every folder says what it is', () => {
-    const folders = new Set(
-      [...sources, ...filesUnder('e2e'), ...filesUnder('.ci')].map((path) => posix.dirname(path)),
-    );
-    const silent = [...folders].filter(
-      (folder) => !isGiven(folder) && !existsSync(join(root, folder, 'README.md')),
-    );
-    expect(silent).toEqual([]);
+  test('every floor says what it is', () => {
+    const floors = new Set(sources.flatMap((path) => /^src\/[^/]+(?=\/)/.exec(path) ?? []));
+    expect([...floors].filter((floor) => !sources.includes(`${floor}/README.md`))).toEqual([]);
   });
 
   test('every style sheet has its place in the order', () => {
@@ -304,7 +327,7 @@ test('checkpoints are stamped with the engine and its readers, not with the page
     'tikv/raft/vote.ts',
     'tikv/client/commit.ts',
     'sim/judges/logs.ts',
-    'projections/fold-raft.ts',
+    'projections/fold/fold-raft.ts',
   ])
     expect(stamped).toContain(`src/${path}`);
   expect(stamped.filter((path) => /^src\/(ui|lessons|lab\/(verbs|commands))\//.test(path))).toEqual(

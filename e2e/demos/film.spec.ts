@@ -1,7 +1,7 @@
 // The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
 
 import { expect, test } from 'playwright/test';
-import { Demo } from './film.mjs';
+import { Demo } from '../../src/cli/film/film.mjs';
 
 test('a film shows what it waits for, and says what it cannot show', async ({ page, baseURL }) => {
   await page.setViewportSize({ width: 1280, height: 808 });

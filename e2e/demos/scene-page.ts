@@ -3,11 +3,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test as base, type Locator, type Page } from 'playwright/test';
 import { must } from '../../src/base/assert.ts';
-import type { Golden, GoldenScene } from '../../src/lab/golden.ts';
+import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
 import { inLanguage } from '../../src/lab/scene-format.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
-import '../live-page.ts';
-import { shoot, takesShots } from '../shots.ts';
+import '../support/live-page.ts';
+import { shoot, takesShots } from '../support/shots.ts';
 
 const GOLDEN = new URL('../../src/lessons/scenes/golden.json', import.meta.url);
 

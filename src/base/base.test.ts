@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
-import { below, between, luck, newChance } from './chance.ts';
+import { below, between, luck, newChance } from './rng.ts';
 import { digestOf, hashDigits, hashWords, newHash } from './hash.ts';
-import { ofPlain } from './summary.ts';
+import { ofPlain } from './field-hash.ts';
 import { Heap } from './heap.ts';
 import { clonePlain, deepFreeze, equalPlain } from './plain.ts';
 import { SortedMap } from './sorted-map.ts';

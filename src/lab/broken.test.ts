@@ -1,13 +1,13 @@
 // What is said to be broken after each fault, and that its mending is whole: checked by the lines that it is.
 
 import { expect, test } from 'vitest';
-import { printCommand } from './print-command.ts';
+import { printCommand } from './commands/print-command.ts';
 import type { Command } from '../sim/command.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
-import { brokenThings, mendAll } from '../projections/broken.ts';
-import { foldRecord } from '../projections/fold.ts';
-import { newWorld, type World } from '../projections/world.ts';
+import { brokenThings, mendAll } from '../projections/facts/broken.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { newWorld, type World } from '../projections/state/world.ts';
 
 async function cluster(): Promise<{ world: World; conductor: Conductor }> {
   const world = newWorld();

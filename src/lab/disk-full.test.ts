@@ -2,10 +2,10 @@
 // full nothing is written; room again, and everybody catches up. The same recording gives the same journal.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/questions.ts';
+import { leaderOf } from '../projections/facts/questions.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { labOf, runAll } from '../testing/lab-of.ts';
+import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 const start = async (): Promise<Lab> => {

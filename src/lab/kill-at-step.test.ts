@@ -1,13 +1,13 @@
 // A client that is killed at a step of its commit: what it leaves, and how that ends.
 import { expect, test } from 'vitest';
-import { brokenThings } from '../projections/broken.ts';
-import { versionsOn } from '../projections/mvcc.ts';
+import { brokenThings } from '../projections/facts/broken.ts';
+import { versionsOn } from '../projections/state/mvcc.ts';
 import { COMMIT_STEP_WORDS } from '../projections/words/commit-step-words.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
-import { labOf, runAll } from '../testing/lab-of.ts';
-import { inCuts, withSaves } from '../testing/replays.ts';
+import { labOf, runAll } from '../storm/lab-of.ts';
+import { inCuts, withSaves } from '../storm/replays.ts';
 import { COMMIT_STEPS, type CommitStep } from '../tikv/client/commit-step.ts';
 import type { Lab } from './lab.ts';
 

@@ -3,9 +3,9 @@ import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { leaderOf } from '../projections/questions.ts';
+import { leaderOf } from '../projections/facts/questions.ts';
 import { Lab } from './lab.ts';
-import { readRecording } from './recording-format.ts';
+import { readRecording } from './recording/recording-format.ts';
 
 async function labOf(seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<Lab> {
   const lab = new Lab({ loom: 'test', build: 'test' });

@@ -17,21 +17,21 @@ import type { JournalRecord } from '../sim/record.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { RECORDING_FORMAT, TIME_MAX, type Recording } from '../sim/recording.ts';
 import { replayTo, type Cut } from '../sim/replay.ts';
-import { foldRecord } from '../projections/fold.ts';
-import { timestampAt } from '../projections/mvcc.ts';
-import { nextTransaction, openOperations } from '../projections/questions.ts';
-import { newestUndo } from '../projections/undo.ts';
-import { clock } from '../projections/words/format.ts';
-import { worldOnDisks } from '../projections/world-on-disks.ts';
-import { newWorld, type World } from '../projections/world.ts';
-import { comparisonText } from './compare-text.ts';
-import { compareTransfer, type TransferToCompare } from './compare.ts';
-import { readLine } from './console.ts';
-import { evaluateText, type Evaluation } from './evaluation.ts';
-import { Gate } from './gate.ts';
-import { Goal, readGoal, WITHIN } from './goal.ts';
-import { JournalTail } from './journal-tail.ts';
-import type { Names } from './line-args.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { timestampAt } from '../projections/state/mvcc.ts';
+import { nextTransaction, openOperations } from '../projections/facts/questions.ts';
+import { newestUndo } from '../projections/fold/undo.ts';
+import { clock } from '../projections/state/format.ts';
+import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
+import { newWorld, type World } from '../projections/state/world.ts';
+import { comparisonText } from './compare/compare-text.ts';
+import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
+import { readLine } from './console/console.ts';
+import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
+import { Gate } from './recording/gate.ts';
+import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
+import { JournalTail } from './conditions/journal-tail.ts';
+import type { Names } from './syntax/line-args.ts';
 import type {
   EventsAnswer,
   IdleAnswer,
@@ -39,14 +39,14 @@ import type {
   RunAnswer,
   UntilAnswer,
 } from './verbs/answers.ts';
-import { writeLink, type LinkMade } from './moment-link.ts';
-import { printCommand } from './print-command.ts';
-import { writeRecording } from './recording-format.ts';
+import { writeLink, type LinkMade } from './recording/moment-link.ts';
+import { printCommand } from './commands/print-command.ts';
+import { writeRecording } from './recording/recording-format.ts';
 import { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
-import { helpText } from './verbs/all.ts';
+import { helpText } from './console/all.ts';
 import type { Action } from './verbs/verb.ts';
-import { vocabularyOf } from './vocabulary.ts';
+import { vocabularyOf } from './conditions/vocabulary.ts';
 
 export interface LabOptions {
   readonly loom: string;

@@ -1,9 +1,9 @@
 // `move`: one request that is a whole transaction, and tells what a transaction by hand tells.
 import { expect, test } from 'vitest';
-import { operation } from '../projections/questions.ts';
+import { operation } from '../projections/facts/questions.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../testing/lab-of.ts';
-import { inCuts, withSaves } from '../testing/replays.ts';
+import { labOf, runAll } from '../storm/lab-of.ts';
+import { inCuts, withSaves } from '../storm/replays.ts';
 import type { ClientOutcome } from '../tikv/client/request.ts';
 import type { Lab } from './lab.ts';
 

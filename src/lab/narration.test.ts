@@ -2,10 +2,10 @@
 // cannot come. How they read is in projections/testdata.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/questions.ts';
-import { longName } from '../projections/words/format.ts';
-import { narrate } from '../projections/words/narrate.ts';
-import { labOf, runAll } from '../testing/lab-of.ts';
+import { leaderOf } from '../projections/facts/questions.ts';
+import { longName } from '../projections/state/format.ts';
+import { narrate } from '../projections/events/narrate.ts';
+import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 
 async function ready(): Promise<Lab> {

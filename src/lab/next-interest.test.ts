@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { expressionFor, interestOf, INTERESTS, type Interest } from '../projections/interest.ts';
+import {
+  expressionFor,
+  interestOf,
+  INTERESTS,
+  type Interest,
+} from '../projections/facts/interest.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';

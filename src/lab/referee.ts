@@ -4,16 +4,16 @@
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import { BadArgument, type Expression, type Vocabulary } from '../base/expression.ts';
-import { withStop } from '../projections/words/format.ts';
-import type { World } from '../projections/world.ts';
+import { withStop } from '../projections/state/format.ts';
+import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
-import { allJudges, Bench, type Verdict } from '../sim/judges/bench.ts';
+import { allJudges, Bench, type Verdict } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { durationOf } from './line-args.ts';
-import { printCommand } from './print-command.ts';
+import { durationOf } from './syntax/line-args.ts';
+import { printCommand } from './commands/print-command.ts';
 import type { Challenge, Scene } from './scene-format.ts';
-import { isQuiet } from './vocabulary.ts';
+import { isQuiet } from './conditions/vocabulary.ts';
 
 export interface Attempt {
   /** For each goal the milliseconds at which it was met; null: not yet. */

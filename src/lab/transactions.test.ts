@@ -1,12 +1,12 @@
 // Transactions through the lab, on real nodes in memory: what is committed is seen at once and everywhere, what is not is
 // never seen, and whoever dies in the middle leaves nothing that a reader cannot settle.
 import { describe, expect, test } from 'vitest';
-import { below, between, newChance, type Chance } from '../base/chance.ts';
+import { below, between, newChance, type Chance } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import type { ClientOutcome } from '../tikv/client/request.ts';
-import { operation } from '../projections/questions.ts';
+import { operation } from '../projections/facts/questions.ts';
 import { Lab } from './lab.ts';
 
 async function labOf(seed = 7): Promise<Lab> {

@@ -1,10 +1,10 @@
 // Options inside a transaction, and what a pessimistic transaction says about a key that it has not locked.
 import { expect, test } from 'vitest';
-import { operation } from '../projections/questions.ts';
+import { operation } from '../projections/facts/questions.ts';
 import { endedWords } from '../projections/words/outcome-words.ts';
-import { Bench } from '../sim/judges/bench.ts';
+import { Bench } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { labOf, runAll } from '../testing/lab-of.ts';
+import { labOf, runAll } from '../storm/lab-of.ts';
 
 /** S1 leads, and a = 1 is committed by operations 2 to 4. */
 async function cluster() {

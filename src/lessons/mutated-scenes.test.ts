@@ -2,12 +2,12 @@
 // is played: to its end, or to the step that does not come about, and both times to the same journal. LOOM_SCENES=1000 plays many.
 
 import { expect, test } from 'vitest';
-import { below, newChance } from '../base/chance.ts';
-import { playScene } from '../lab/play-scene.ts';
+import { below, newChance } from '../base/rng.ts';
+import { playScene } from '../scenes/play-scene.ts';
 import type { SceneSource } from '../lab/scene-format.ts';
-import { failureWords } from '../lab/scene-run.ts';
-import { readSceneText } from '../lab/scene-text.ts';
-import { damaged } from '../testing/mutated.ts';
+import { failureWords } from '../scenes/scene-run.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
+import { damaged } from '../testing/fixtures/mutated.ts';
 import { SCENES } from './catalogue.ts';
 
 const COUNT = Number(process.env['LOOM_SCENES'] ?? 80);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { CHALLENGES, SCENES } from './catalogue.ts';
-import { playScene } from '../lab/play-scene.ts';
-import { canonicalJson } from '../lab/recording-format.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Scene } from '../lab/scene-format.ts';
-import { readScene, writeScene } from '../lab/scene-reader.ts';
+import { readScene, writeScene } from '../scenes/scene-reader.ts';
 
 const source = (...binds: Record<string, string>[]) => ({
   ...{ format: 'loom/1', id: 'a', title: 'A', seed: 1, cluster: { stores: 1 }, start: 'empty' },

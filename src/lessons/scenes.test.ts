@@ -2,13 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkScene } from '../lab/check-scene.ts';
-import type { Finding } from '../lab/scene-doubts.ts';
-import { goldenDifference, goldenOf, type Golden } from '../lab/golden.ts';
-import { playScene } from '../lab/play-scene.ts';
+import { checkScene } from '../scenes/check-scene.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
+import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
+import { playScene } from '../scenes/play-scene.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
-import { problemWords, readScene } from '../lab/scene-reader.ts';
-import { failureWords } from '../lab/scene-run.ts';
+import { problemWords, readScene } from '../scenes/scene-reader.ts';
+import { failureWords } from '../scenes/scene-run.ts';
 import { CHALLENGES, SCENES } from './catalogue.ts';
 
 const golden = JSON.parse(

@@ -9,17 +9,17 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { labOf } from '../testing/lab-of.ts';
-import { alarmsOf } from './alarms.ts';
-import { foldRecord } from './fold.ts';
-import { hasManyRegions } from './questions.ts';
+import { labOf } from '../storm/lab-of.ts';
+import { alarmsOf } from './facts/alarms.ts';
+import { foldRecord } from './fold/fold.ts';
+import { hasManyRegions } from './facts/questions.ts';
 import { weaveSentence } from './words/alarm-words.ts';
-import { listRecord, newEventList } from './words/event-list.ts';
-import { clock } from './words/format.ts';
+import { listRecord, newEventList } from './events/event-list.ts';
+import { clock } from './state/format.ts';
 import { lineText } from './words/line.ts';
 import { momentOf } from './words/moment.ts';
-import { narrate } from './words/narrate.ts';
-import { newWorld } from './world.ts';
+import { narrate } from './events/narrate.ts';
+import { newWorld } from './state/world.ts';
 
 const FOLDER = new URL('./testdata/', import.meta.url);
 

@@ -5,7 +5,7 @@ import type { NodeId } from '../tikv/ids.ts';
 import type { NodeCommand } from '../tikv/node/command.ts';
 import { HostDied, type RunRequest, type RunResult } from './host.ts';
 import { KIND, keyOf, type InputKey } from './key.ts';
-import { mergeResult } from './merge.ts';
+import { mergeResult } from './record-step.ts';
 import { crashNode, type Missable } from './node-lifecycle.ts';
 import type { Simulation, WorldNode, AnyCommand } from './simulation.ts';
 

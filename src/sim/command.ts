@@ -1,5 +1,5 @@
 // Everything that a click, a scene, a storm or a console line may ask of the world. Commands that act are recorded, as
-// this data; looking and moving time are not commands. One printer makes console lines of them (lab/print-command.ts).
+// this data; looking and moving time are not commands. One printer makes console lines of them (lab/commands/print-command.ts).
 
 import type { ClientsCommand } from './commands/clients.ts';
 import type { NetworkCommand } from './commands/network.ts';

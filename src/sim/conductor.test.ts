@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { below, between, newChance, pick, type Chance } from '../base/chance.ts';
-import { inCuts, withSaves } from '../testing/replays.ts';
-import { createToyNode } from '../testing/toy-node.ts';
+import { below, between, newChance, pick, type Chance } from '../base/rng.ts';
+import { inCuts, withSaves } from '../storm/replays.ts';
+import { createToyNode } from '../testing/harness/toy-node.ts';
 import type { Command } from './command.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
 import { HostDied, type Hosts } from './host.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newChance } from '../base/chance.ts';
+import { newChance } from '../base/rng.ts';
 import type { DiskQueue, DiskWrite } from '../tikv/node/node.ts';
 import {
   complete,

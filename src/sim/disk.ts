@@ -4,7 +4,7 @@
 // before it in its queue; an unsynced one with the next synced one, or after half a second. (rule 8)
 
 import { assert } from '../base/assert.ts';
-import { between, type Chance } from '../base/chance.ts';
+import { between, type Chance } from '../base/rng.ts';
 import { newList, NONE } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite } from '../tikv/node/node.ts';

@@ -16,7 +16,7 @@ import {
   ofPlain,
   ofText,
   type Summary,
-} from '../base/summary.ts';
+} from '../base/field-hash.ts';
 import { onceForEntry } from '../tikv/raft/entry.ts';
 import type { EventOf } from './event.ts';
 import { WORLD, type RecordId } from './record-id.ts';

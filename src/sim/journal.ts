@@ -3,7 +3,7 @@
 
 import { hashDigits, hashWords, newHash, type Hash } from '../base/hash.ts';
 import type { Plain } from '../base/plain.ts';
-import { OF_NULL, ofInteger } from '../base/summary.ts';
+import { OF_NULL, ofInteger } from '../base/field-hash.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ofEvent, ofId, ofNode } from './event-summary.ts';
 import type { EventOf, RecordOf } from './event.ts';

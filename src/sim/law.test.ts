@@ -1,8 +1,8 @@
 // The law over the real nodes: one recording, one journal, however time is cut, whatever is cloned, frozen or saved.
 
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick, type Chance } from '../base/chance.ts';
-import { inCuts, withSaves } from '../testing/replays.ts';
+import { below, between, newChance, pick, type Chance } from '../base/rng.ts';
+import { inCuts, withSaves } from '../storm/replays.ts';
 import type { Command } from './command.ts';
 import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';

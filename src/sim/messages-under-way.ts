@@ -1,7 +1,7 @@
 // What can be done to single messages: drop, double, delay, hurry, hold, release. (rules 7, 25)
 
 import type { Micros, NodeId } from '../tikv/ids.ts';
-import { lose } from './merge.ts';
+import { lose } from './record-step.ts';
 import { isHeldBy, sameHold, type Flight, type Hold } from './network.ts';
 import { sameId, type RecordId } from './record-id.ts';
 import type { Simulation } from './simulation.ts';

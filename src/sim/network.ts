@@ -2,7 +2,7 @@
 // is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
 
 import { assert } from '../base/assert.ts';
-import { between, luck, newChance, skip, type Chance } from '../base/chance.ts';
+import { between, luck, newChance, skip, type Chance } from '../base/rng.ts';
 import { Heap } from '../base/heap.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';

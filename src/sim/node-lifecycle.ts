@@ -6,7 +6,7 @@ import type { NodeId } from '../tikv/ids.ts';
 import type { SimEvent } from './event.ts';
 import { HostDied, type Hosts } from './host.ts';
 import { isBefore, type InputKey } from './key.ts';
-import { isFor, mergeResult, takeDown } from './merge.ts';
+import { isFor, mergeResult, takeDown } from './record-step.ts';
 import type { RecordId } from './record-id.ts';
 import { newWorldNode, type Simulation, type WorldNode, type AnyCommand } from './simulation.ts';
 

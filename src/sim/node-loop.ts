@@ -2,7 +2,7 @@
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
 import { assert } from '../base/assert.ts';
-import { newChance } from '../base/chance.ts';
+import { newChance } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';

@@ -7,7 +7,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { HostDied, type Arrival, type RunResult, type StepResult } from './host.ts';
 import { isBefore, type InputKey } from './key.ts';
 import { crash } from './node-lifecycle.ts';
-import { isFor, mergeFlight, mergeEnd, mergeStep } from './merge.ts';
+import { isFor, mergeFlight, mergeEnd, mergeStep } from './record-step.ts';
 import type { Flight } from './network.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 

@@ -1,12 +1,12 @@
 // The page: the screen, or what stands in its place, in the theme that was chosen.
 
 import { useEffect } from 'react';
-import { Failed, PhasePage } from './clusters/pages.tsx';
+import { Failed, PhasePage } from './shell/clusters/pages.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { PageOverlays } from './shell/page-overlays.tsx';
 import { Screen, ScreenWithoutCluster } from './shell/screen.tsx';
 import { LiveContext, useSessionState, type Live } from './session/live.ts';
-import { useScene } from './scenes/scene-store.ts';
+import { useScene } from './session/scene-store.ts';
 import { useViewer } from './session/viewer-store.ts';
 
 export function App({ live }: { live: Live }) {

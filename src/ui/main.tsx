@@ -2,12 +2,12 @@
 
 import './styles.ts';
 import { createRoot } from 'react-dom/client';
-import { openSession } from '../browser/session.ts';
-import type { Session } from '../browser/session-types.ts';
+import { openSession } from '../browser/page/session.ts';
+import type { Session } from '../browser/protocol/session-types.ts';
 import { App } from './app.tsx';
-import { keepPins } from './bank/pins.ts';
-import { enlargeType } from './chart/use-size.ts';
-import { Failed } from './clusters/pages.tsx';
+import { keepPins } from './session/pins.ts';
+import { enlargeType } from './kit/use-size.ts';
+import { Failed } from './shell/clusters/pages.tsx';
 import { checkEmbedding } from './session/embedding.ts';
 import { showNote } from './session/page-notes.ts';
 import { persistOnUse } from './session/persistence.ts';
@@ -17,7 +17,7 @@ import { guardPast } from './session/past-guard.ts';
 import { keepPage } from './session/offline.ts';
 import { endWhenCached } from './session/page-cache.ts';
 import { keepClock, keepView } from './session/page-memory.ts';
-import { drawHome } from './scenes/scene-player.ts';
+import { drawHome } from './player/scene-player.ts';
 import { followLinks, linkToOpen } from './session/page-link.ts';
 import { watchForUpdates } from './session/updates.ts';
 import { useViewer } from './session/viewer-store.ts';
@@ -34,7 +34,7 @@ async function openPage(): Promise<Session> {
   const query = new URLSearchParams(location.search);
   if (query.has('type')) enlargeType(typeOf(query));
   if (query.has('still')) {
-    const { waitForStill } = await import('./stills/still.ts');
+    const { waitForStill } = await import('./static-page/static-page.ts');
     return waitForStill();
   }
   const left = new AbortController();
@@ -61,15 +61,15 @@ async function start(root: HTMLElement): Promise<void> {
     followLinks(session);
     followPublicAddress();
     checkEmbedding();
-    const openAddress = async () => (await import('./scenes/open-address.ts')).openAddress();
+    const openAddress = async () => (await import('./player/open-address.ts')).openAddress();
     const leadsOn = LEADS_ON.test(location.search + location.hash);
     if (leadsOn) await openAddress();
     createRoot(root).render(<App live={live} />);
     keepPage();
     if (new URLSearchParams(location.search).has('bank'))
-      void import('./bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
+      void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
     if (!leadsOn) await openAddress();
-    const { keepAddress } = await import('./scenes/scene-address.ts');
+    const { keepAddress } = await import('./player/scene-address.ts');
     keepAddress();
   } catch (error) {
     const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);

@@ -1,8 +1,8 @@
 // A program asks a client for something, and waits for the outcome. One request of it is one command of the recording.
 
-import type { Operation } from '../../projections/clients.ts';
-import { nextTransaction, operation } from '../../projections/questions.ts';
-import type { World } from '../../projections/world.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { nextTransaction, operation } from '../../projections/facts/questions.ts';
+import type { World } from '../../projections/state/world.ts';
 import { CLIENTS_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextClient } from '../../sim/commands/nodes.ts';

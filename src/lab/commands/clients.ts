@@ -9,9 +9,16 @@ import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { RATE_MAX } from '../../tikv/client/load.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import { type NodeId, parseNodeId } from '../../tikv/ids.ts';
-import { AMOUNT_MAX, KEYS_MAX, TXN_NAME, type Args, durationOf, nodeOf } from '../line-args.ts';
-import { LineProblem, type Token } from '../line-tokens.ts';
-import { printDuration } from '../print-duration.ts';
+import {
+  AMOUNT_MAX,
+  KEYS_MAX,
+  TXN_NAME,
+  type Args,
+  durationOf,
+  nodeOf,
+} from '../syntax/line-args.ts';
+import { LineProblem, type Token } from '../syntax/line-tokens.ts';
+import { printDuration } from '../syntax/print-duration.ts';
 import { does, type Action, type Verb, looks, key } from '../verbs/verb.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
 import { describe, entry, type Table } from './table.ts';

@@ -8,7 +8,7 @@ import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';
-import { printDuration } from '../print-duration.ts';
+import { printDuration } from '../syntax/print-duration.ts';
 import {
   bytes,
   label,

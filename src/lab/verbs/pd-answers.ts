@@ -2,8 +2,8 @@
 
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
-import type { World } from '../../projections/world.ts';
-import type { Args } from '../line-args.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Args } from '../syntax/line-args.ts';
 import { does, looks, type Action, type CommandAction } from './verb.ts';
 
 export const asks = (request: PdCommand): CommandAction => does({ type: 'pd', request });

@@ -5,15 +5,15 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../../tikv/ids.ts';
 import type { SetRules } from '../../tikv/pd/command.ts';
 import type { LabelConstraint, PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
-import type { Args } from '../line-args.ts';
-import { LineProblem } from '../line-tokens.ts';
-import { placementRulesJson, regionLabelsJson } from '../pd-config-json.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { placementRulesJson, regionLabelsJson } from '../pd-ctl/pd-config-json.ts';
 import {
   isolationLevelText,
   locationLabelsText,
   placementRulesText,
   regionLabelsText,
-} from '../pd-text.ts';
+} from '../pd-ctl/pd-text.ts';
 import { does, looks, type Action } from './verb.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;

@@ -10,12 +10,12 @@ import {
   schedulerNamed,
   type SchedulerName,
 } from '../../tikv/pd/schedulers.ts';
-import { DURATIONS, durationOf, nodeOf, type Args } from '../line-args.ts';
-import { LineProblem, type Token } from '../line-tokens.ts';
-import { schedulerConfigJson, schedulersJson } from '../pd-config-json.ts';
-import { historyJson, operatorsJson, operatorStatusJson } from '../pd-operator-json.ts';
-import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-select.ts';
-import { historyText, operatorsText, operatorText, schedulersText } from '../pd-text.ts';
+import { DURATIONS, durationOf, nodeOf, type Args } from '../syntax/line-args.ts';
+import { LineProblem, type Token } from '../syntax/line-tokens.ts';
+import { schedulerConfigJson, schedulersJson } from '../pd-ctl/pd-config-json.ts';
+import { historyJson, operatorsJson, operatorStatusJson } from '../pd-ctl/pd-operator-json.ts';
+import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-ctl/pd-select.ts';
+import { historyText, operatorsText, operatorText, schedulersText } from '../pd-ctl/pd-text.ts';
 import { asks, knows, numberOf, storeOf } from './pd-answers.ts';
 import type { Action } from './verb.ts';
 

@@ -6,10 +6,10 @@ import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
-import { listedRegions, type Args } from '../line-args.ts';
+import { listedRegions, type Args } from '../syntax/line-args.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
-import { LineProblem } from '../line-tokens.ts';
-import { storeLimitsJson } from '../pd-config-json.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { storeLimitsJson } from '../pd-ctl/pd-config-json.ts';
 import {
   hotJson,
   hotStoresJson,
@@ -17,7 +17,7 @@ import {
   oneStoreJson,
   regionsJson,
   storesJson,
-} from '../pd-json.ts';
+} from '../pd-ctl/pd-json.ts';
 import {
   CHECK_WORDS,
   checkedRegions,
@@ -28,7 +28,7 @@ import {
   TOPS,
   topRegions,
   type Select,
-} from '../pd-select.ts';
+} from '../pd-ctl/pd-select.ts';
 import {
   hotStoresText,
   hotText,
@@ -38,7 +38,7 @@ import {
   storeText,
   storesText,
   timestampText,
-} from '../pd-text.ts';
+} from '../pd-ctl/pd-text.ts';
 import { asks, knows, storeOf } from './pd-answers.ts';
 import { storeLimit } from './pd-config.ts';
 import { operator, scheduler } from './pd-operators.ts';

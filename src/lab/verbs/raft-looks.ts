@@ -3,7 +3,7 @@
 import { MUTATION_NAMES, ruleIdOf } from '../../sim/broken-rules.ts';
 import { historyText, raftLogText, raftRegionText } from '../../projections/words/raft-text.ts';
 import { rulesText } from '../../projections/words/rules-text.ts';
-import type { Args } from '../line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
 
 /** tikv-ctl names its arguments: `raft log -r 1 -i 8`. */

@@ -1,9 +1,9 @@
 // Commands that move time, undo, or only look. They are not recorded, but the commands that undo gives are.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { WITHIN_MAX } from '../line-args.ts';
-import type { Args } from '../line-args.ts';
-import { LineProblem } from '../line-tokens.ts';
+import { WITHIN_MAX } from '../syntax/line-args.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Action, Verb } from './verb.ts';
 
 export const TIME_VERBS: readonly Verb[] = [

@@ -1,8 +1,8 @@
 // Words that look at versions, locks and transactions. Looking is not recorded and changes nothing.
 
 import { locksText, mvccText, transactionsText } from '../../projections/words/versions-text.ts';
-import { AMOUNT_MAX } from '../line-args.ts';
-import { LineProblem } from '../line-tokens.ts';
+import { AMOUNT_MAX } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
 import { looks, type Verb, key } from './verb.ts';
 
 export const LOOK_VERBS: readonly Verb[] = [

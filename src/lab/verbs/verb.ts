@@ -4,10 +4,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Asked } from '../../projections/words/why-reason.ts';
-import type { World } from '../../projections/world.ts';
-import type { Comparison, TransferToCompare } from '../compare.ts';
-import type { Args } from '../line-args.ts';
-import { LineProblem } from '../line-tokens.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Comparison, TransferToCompare } from '../compare/compare.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
 
 /** What was looked at, for callers that can show it better than as text. */
 export type Look =

@@ -1,8 +1,8 @@
 // `why`: the rule that blocks or decided something, and the event behind it.
 
 import { parseNodeId } from '../../tikv/ids.ts';
-import { nodeOf, type Args } from '../line-args.ts';
-import { LineProblem } from '../line-tokens.ts';
+import { nodeOf, type Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
 import { why, whyText, type WhySubject } from '../../projections/words/why.ts';
 import { looks, type Verb } from './verb.ts';
 

@@ -2,7 +2,7 @@
 
 import type { ClientsCommand } from '../../sim/commands/clients.ts';
 import { mending } from '../words/event-line.ts';
-import { nodeName } from '../words/format.ts';
+import { nodeName } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { loadWords } from '../words/request-words.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';

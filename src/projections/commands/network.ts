@@ -1,14 +1,14 @@
 // Links, and messages under way.
 
-import { flightSentBy } from '../flights.ts';
+import { flightSentBy } from '../state/flights.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
-import { duration, listed, nodeName, nodeNames, percent } from '../words/format.ts';
+import { duration, listed, nodeName, nodeNames, percent } from '../state/format.ts';
 import { strong } from '../words/line.ts';
-import { linkKey, type World } from '../world.ts';
+import { linkKey, type World } from '../state/world.ts';
 import { asks, breaks, mends, type Back, type WordsTable } from './table.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {

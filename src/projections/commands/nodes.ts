@@ -3,12 +3,12 @@
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { leaderOf } from '../questions.ts';
+import { leaderOf } from '../facts/questions.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
-import { duration, nodeName } from '../words/format.ts';
+import { duration, nodeName } from '../state/format.ts';
 import { strong } from '../words/line.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
 
 export const nodes: WordsTable<NodesCommand['type']> = {

@@ -5,7 +5,7 @@ import type { AskPd } from '../../sim/commands/pd.ts';
 import { PD_NODE, storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { mending } from '../words/event-line.ts';
-import { duration, listed, nodeName, plural } from '../words/format.ts';
+import { duration, listed, nodeName, plural } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { ruleGroupWords } from '../words/operator-words.ts';
 import { asks, notTakenBack, type WordsTable } from './table.ts';

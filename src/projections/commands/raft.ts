@@ -6,7 +6,7 @@ import { storeNode } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import { mending } from '../words/event-line.ts';
-import { listed, nodeName, nodeNames } from '../words/format.ts';
+import { listed, nodeName, nodeNames } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { asks, type WordsTable } from './table.ts';
 

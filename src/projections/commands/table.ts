@@ -2,7 +2,7 @@
 
 import type { Command } from '../../sim/command.ts';
 import type { EventLine } from '../words/event-line.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 
 /** A command in two or three words: it breaks something, mends something, or asks for something. */
 export interface CommandMark {

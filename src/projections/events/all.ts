@@ -3,7 +3,7 @@
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import { commandWords } from '../commands/all.ts';
 import type { EventLine } from '../words/event-line.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';

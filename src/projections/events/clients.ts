@@ -1,11 +1,11 @@
 // Clients and their operations.
 
 import type { NodeId } from '../../tikv/ids.ts';
-import { writesUnlocked } from '../fold-clients.ts';
-import { operation } from '../questions.ts';
+import { writesUnlocked } from '../fold/fold-clients.ts';
+import { operation } from '../facts/questions.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { fault, type EventLine } from '../words/event-line.ts';
-import { duration, nodeName, plural } from '../words/format.ts';
+import { duration, nodeName, plural } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
 import { callErrorWords, endedParts } from '../words/outcome-words.ts';
 import { requestWords } from '../words/request-words.ts';

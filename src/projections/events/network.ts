@@ -2,12 +2,12 @@
 
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import { flightSentBy, raftFlightsOf } from '../flights.ts';
-import { isHeartbeat, traitsOf } from '../message-kind.ts';
+import { flightSentBy, raftFlightsOf } from '../state/flights.ts';
+import { isHeartbeat, traitsOf } from '../facts/message-kind.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { entriesWord, nodeName } from '../words/format.ts';
+import { entriesWord, nodeName } from '../state/format.ts';
 import { lossWords } from '../words/loss-words.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import type { LinesTable } from './table.ts';
 
 export const network = {

@@ -1,7 +1,7 @@
 // Nodes, beside what was done to them.
 
 import { mending } from '../words/event-line.ts';
-import { nodeName } from '../words/format.ts';
+import { nodeName } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import type { LinesTable } from './table.ts';
 

@@ -6,7 +6,7 @@ import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorStep } from '../../tikv/pd/operator-types.ts';
 import type { RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { listed, nodeName, plural } from '../words/format.ts';
+import { listed, nodeName, plural } from '../state/format.ts';
 import { strong, type Part } from '../words/line.ts';
 import {
   planWords,
@@ -16,7 +16,7 @@ import {
   stepDoneWords,
 } from '../words/operator-words.ts';
 import { verdictWords } from '../words/rule-words.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import type { LinesTable } from './table.ts';
 
 export const pd = {

@@ -3,7 +3,7 @@
 import { type PeerId } from '../../tikv/ids.ts';
 import { peerName } from '../facts/region.ts';
 import { votersFor } from '../facts/vote.ts';
-import { duration, entriesWord, nodeNames } from '../words/format.ts';
+import { duration, entriesWord, nodeNames } from '../state/format.ts';
 import { muted, strong, type Part } from '../words/line.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { elects, replicates, serves, type LinesTable, type Scene } from './table.ts';

@@ -1,7 +1,7 @@
 // Regions on their stores: proposals, reads, members, splits, sleep.
 
 import { storeNode } from '../../tikv/ids.ts';
-import { listed, nodeName } from '../words/format.ts';
+import { listed, nodeName } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { regionErrorWords } from '../words/region-error-words.ts';
 import { elects, lineOf, replicates, serves, type LinesTable } from './table.ts';

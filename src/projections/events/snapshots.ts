@@ -1,6 +1,6 @@
 // Snapshots, from the leader that generates one to the store that installs it.
 
-import { plural } from '../words/format.ts';
+import { plural } from '../state/format.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { replicates, type LinesTable } from './table.ts';
 

@@ -2,11 +2,11 @@
 
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { Replica } from '../raft.ts';
+import type { Replica } from '../state/raft.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { nodeName } from '../words/format.ts';
+import { nodeName } from '../state/format.ts';
 import type { Family, Glyph, Part } from '../words/line.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 
 /** Where and when an event happened. */
 export interface Scene {

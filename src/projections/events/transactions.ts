@@ -4,7 +4,7 @@
 import type { LoomEvent } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { nodeName, shown } from '../words/format.ts';
+import { nodeName, shown } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
 import { keysWord, tsWord, txnErrorWords, txnName } from '../words/txn-words.ts';
 import { serves, type LinesTable, type Scene } from './table.ts';

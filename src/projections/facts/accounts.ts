@@ -3,10 +3,10 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
-import { versionsNow, versionsOfKey } from '../key-home.ts';
-import type { KeyVersions, Transaction } from '../mvcc.ts';
-import { commitOfLock, settledRead } from '../read-at.ts';
-import type { World } from '../world.ts';
+import { versionsNow, versionsOfKey } from './key-home.ts';
+import type { KeyVersions, Transaction } from '../state/mvcc.ts';
+import { commitOfLock, settledRead } from './read-at.ts';
+import type { World } from '../state/world.ts';
 
 const NUMBER = /^-?\d{1,15}$/;
 const isNumber = (value: Bytes | null): value is Bytes => value !== null && NUMBER.test(value);

@@ -1,7 +1,7 @@
 // Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/lab-of.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
 import { accountSays, bankHeadline, bankReason, tellerWords } from '../words/account-words.ts';
 import { transferInFocus } from '../words/account-words.ts';
 import { stepUnder, stepWords, transferWords } from '../words/transfer-words.ts';

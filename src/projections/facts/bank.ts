@@ -2,11 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import type { Operation } from '../clients.ts';
-import { regionOfKey, versionsOfKey } from '../key-home.ts';
-import type { KeyVersions, Transaction } from '../mvcc.ts';
-import { readAt, settledRead, type Resolved } from '../read-at.ts';
-import type { World } from '../world.ts';
+import type { Operation } from '../state/clients.ts';
+import { regionOfKey, versionsOfKey } from './key-home.ts';
+import type { KeyVersions, Transaction } from '../state/mvcc.ts';
+import { readAt, settledRead, type Resolved } from './read-at.ts';
+import type { World } from '../state/world.ts';
 import { expiryOf, txnOf } from './transaction.ts';
 
 /** `committed` and `undone`: by a transfer that is still of interest. */

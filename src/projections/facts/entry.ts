@@ -1,9 +1,9 @@
 // How far a log entry has come on a replica, and what it says.
 
-import { entryAt } from '../log-window.ts';
-import { isAlive, replicasOf } from '../questions.ts';
-import type { LogEntry, Replica } from '../raft.ts';
-import type { World } from '../world.ts';
+import { entryAt } from '../state/log-window.ts';
+import { isAlive, replicasOf } from './questions.ts';
+import type { LogEntry, Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 /** `missing`: it never had the entry, or lost it. `compacted`: it needs the entry no more. */

@@ -1,12 +1,12 @@
 // Where two views once said different things of one fact.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/lab-of.ts';
-import { weaveStory } from '../../testing/weave-stories.ts';
-import { foldRecord } from '../fold.ts';
-import type { Replica } from '../raft.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import { weaveStory } from '../../testing/fixtures/weave-stories.ts';
+import { foldRecord } from '../fold/fold.ts';
+import type { Replica } from '../state/raft.ts';
 import { entryStateWords } from '../words/entry-words.ts';
-import { newWorld } from '../world.ts';
+import { newWorld } from '../state/world.ts';
 import { entryState } from './entry.ts';
 import { votesOf } from './vote.ts';
 

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
-import type { Transaction, TxnConflict } from '../mvcc.ts';
+import type { Transaction, TxnConflict } from '../state/mvcc.ts';
 
 /** It failed because another transaction had changed one of its keys. */
 export interface WriteConflict {

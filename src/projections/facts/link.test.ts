@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { own } from '../own.ts';
-import { labOf, runAll } from '../../testing/lab-of.ts';
+import { own } from '../state/copy-on-write.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
 import { linkSquares } from './link.ts';
 
 test('how busy a link is, in words: one message is one', async () => {

@@ -1,12 +1,12 @@
 // One direction of a link between two stores: its state, how busy it is, and the same in words.
 
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { linkWords } from '../broken.ts';
-import type { LinkState } from '../cluster.ts';
-import { newLink } from '../world.ts';
-import { isAlive } from '../questions.ts';
-import { nodeName, plural } from '../words/format.ts';
-import { linkKey, type World } from '../world.ts';
+import { linkWords } from './broken.ts';
+import type { LinkState } from '../state/cluster.ts';
+import { newLink } from '../state/world.ts';
+import { isAlive } from './questions.ts';
+import { nodeName, plural } from '../state/format.ts';
+import { linkKey, type World } from '../state/world.ts';
 
 export interface LinkSquare {
   readonly from: NodeId;

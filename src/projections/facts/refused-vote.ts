@@ -2,7 +2,7 @@
 
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { storeOfPeer } from './region.ts';
 
 export interface RefusedVote {

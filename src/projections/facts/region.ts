@@ -2,9 +2,9 @@
 
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { mapped } from '../region-map.ts';
-import { nodeName } from '../words/format.ts';
-import type { World } from '../world.ts';
+import { mapped } from './region-map.ts';
+import { nodeName } from '../state/format.ts';
+import type { World } from '../state/world.ts';
 
 /** The store of a peer; null where the Region has no such peer (0: nobody). */
 export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | null {

@@ -3,9 +3,9 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
-import { versionsNow } from '../key-home.ts';
-import type { LockRow, Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
+import { versionsNow } from './key-home.ts';
+import type { LockRow, Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
 
 export type TxnState =
   /** It reads, or collects what it will write. */

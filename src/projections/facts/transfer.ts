@@ -4,10 +4,10 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
-import { regionOfKey } from '../key-home.ts';
-import type { Transaction } from '../mvcc.ts';
-import { replicasOf } from '../questions.ts';
-import type { World } from '../world.ts';
+import { regionOfKey } from './key-home.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import { replicasOf } from './questions.ts';
+import type { World } from '../state/world.ts';
 
 /**
  * `commit`: the primary's Region. `follow`: the others, after the client had its answer. A transfer that comes second has

@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Transaction } from '../mvcc.ts';
+import type { Transaction } from '../state/mvcc.ts';
 import { lockedKeys } from './transaction.ts';
 
 export interface TxnSpan {

@@ -1,8 +1,8 @@
 // Whoever reads a key among raw keys that transactions have written, or the other way round, is told.
 
 import { expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/lab-of.ts';
-import { operation } from '../questions.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import { operation } from './questions.ts';
 import { endedWords } from '../words/outcome-words.ts';
 import { mvccText } from '../words/versions-text.ts';
 

@@ -5,12 +5,12 @@ import type { Bytes } from '../../base/bytes.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
-import type { UnseenPair } from '../clients.ts';
-import { dataAt } from '../region-data.ts';
-import { versionsNow } from '../key-home.ts';
-import { newestValue, type KeyVersions } from '../mvcc.ts';
-import { mapRegions } from '../region-map.ts';
-import type { World } from '../world.ts';
+import type { UnseenPair } from '../state/clients.ts';
+import { dataAt } from '../state/region-data.ts';
+import { versionsNow } from './key-home.ts';
+import { newestValue, type KeyVersions } from '../state/mvcc.ts';
+import { mapRegions } from './region-map.ts';
+import type { World } from '../state/world.ts';
 
 /** More are not listed. */
 const UNSEEN_KEPT = 8;

@@ -1,8 +1,8 @@
 // The votes of an election that is under way.
 
-import { raftFlightsOf } from '../flights.ts';
-import type { Campaign, Replica } from '../raft.ts';
-import type { World } from '../world.ts';
+import { raftFlightsOf } from '../state/flights.ts';
+import type { Campaign, Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 
 export interface Vote {

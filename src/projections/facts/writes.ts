@@ -2,11 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { dataAt } from '../region-data.ts';
-import { entryAt } from '../log-window.ts';
-import { replicasOf } from '../questions.ts';
-import type { LogEntry, Replica } from '../raft.ts';
-import type { World } from '../world.ts';
+import { dataAt } from '../state/region-data.ts';
+import { entryAt } from '../state/log-window.ts';
+import { replicasOf } from './questions.ts';
+import type { LogEntry, Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
 import { entryState, lastIndexOf } from './entry.ts';
 
 export interface RecentWrite {

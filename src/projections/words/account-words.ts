@@ -4,9 +4,9 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Account, Bank, Teller } from '../facts/bank.ts';
 import { lockedKeys, txnState, type TxnState } from '../facts/transaction.ts';
-import type { Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
-import { clock, counted, capital, shown, listed } from './format.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { clock, counted, capital, shown, listed } from '../state/format.ts';
 import { endedWords } from './outcome-words.ts';
 import { keysWord, tsWord } from './txn-words.ts';
 

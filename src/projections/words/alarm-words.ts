@@ -4,13 +4,13 @@ import { transactionsInSight } from '../facts/transaction.ts';
 import { transactionsSentence } from './txn-sentence.ts';
 import { assertNever } from '../../base/assert.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import type { Alarm, AlarmKind } from '../alarms.ts';
+import type { Alarm, AlarmKind } from '../facts/alarms.ts';
 import { loadWords } from './request-words.ts';
-import { majoritiesOf } from '../membership.ts';
-import { withoutRoom } from '../pd.ts';
-import { membersIn, storesOf } from '../questions.ts';
-import { groupsOf, mapRegions, splitsUnderWay, type MappedRegion } from '../region-map.ts';
-import { linkKey, type World } from '../world.ts';
+import { majoritiesOf } from '../state/membership.ts';
+import { withoutRoom } from '../state/pd.ts';
+import { membersIn, storesOf } from '../facts/questions.ts';
+import { groupsOf, mapRegions, splitsUnderWay, type MappedRegion } from '../facts/region-map.ts';
+import { linkKey, type World } from '../state/world.ts';
 import {
   capital,
   clock,
@@ -21,7 +21,7 @@ import {
   nodeName,
   nodeNames,
   shown,
-} from './format.ts';
+} from '../state/format.ts';
 import { roomHeadline } from './operator-words.ts';
 import { neededCount } from './quorum-words.ts';
 

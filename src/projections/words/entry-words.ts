@@ -3,10 +3,10 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { entryState, type EntryState } from '../facts/entry.ts';
-import { entryAt } from '../log-window.ts';
-import type { Replica } from '../raft.ts';
-import type { World } from '../world.ts';
-import { shown } from './format.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+import { shown } from '../state/format.ts';
 import { txnEntryWords } from './txn-words.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {

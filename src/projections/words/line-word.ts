@@ -1,4 +1,4 @@
-// Bytes as a word of a console line, in commands and in sentences that name one. `lab/line-tokens.ts` reads it back.
+// Bytes as a word of a console line, in commands and in sentences that name one. `lab/syntax/line-tokens.ts` reads it back.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 

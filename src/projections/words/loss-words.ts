@@ -1,8 +1,8 @@
 // Why a message does not arrive.
 
 import type { LossReason } from '../../sim/event.ts';
-import type { Flight } from '../messages.ts';
-import { nodeName } from './format.ts';
+import type { Flight } from '../state/messages.ts';
+import { nodeName } from '../state/format.ts';
 
 const LOST: Readonly<Record<LossReason, (flight: Flight) => string>> = {
   cut: () => 'the link is cut',

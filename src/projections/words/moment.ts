@@ -1,7 +1,7 @@
 // The moment of one Region in a few words: for the center of the ring and the chip in the title. Room is short there.
 
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import type { Campaign, Replica } from '../raft.ts';
+import type { Campaign, Replica } from '../state/raft.ts';
 import {
   candidatesOf,
   commitOf,
@@ -14,13 +14,13 @@ import {
   canDecide,
   votingReplicas,
   replicasOf,
-} from '../questions.ts';
+} from '../facts/questions.ts';
 import { votersWho, votesOf } from '../facts/vote.ts';
-import { majoritiesOf } from '../membership.ts';
-import { entryAt } from '../log-window.ts';
-import type { World } from '../world.ts';
+import { majoritiesOf } from '../state/membership.ts';
+import { entryAt } from '../state/log-window.ts';
+import type { World } from '../state/world.ts';
 import { neededCount, neededWords } from './quorum-words.ts';
-import { duration, nodeName, nodeNames } from './format.ts';
+import { duration, nodeName, nodeNames } from '../state/format.ts';
 
 /** A shorter time is not worth a number. */
 export const NOTICED: Micros = 10_000;

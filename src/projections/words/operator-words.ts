@@ -9,9 +9,9 @@ import type {
   PeerAt,
 } from '../../tikv/pd/operator-types.ts';
 import type { KeyRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
-import type { OperatorState, withoutRoom } from '../pd.ts';
-import { keyText } from '../region-map.ts';
-import { duration, listed, nodeName, plural } from './format.ts';
+import type { OperatorState, withoutRoom } from '../state/pd.ts';
+import { keyText } from '../facts/region-map.ts';
+import { duration, listed, nodeName, plural } from '../state/format.ts';
 
 const store = (id: StoreId): string => nodeName(storeNode(id));
 

@@ -11,10 +11,10 @@ import {
   leadersOf,
   replicasOf,
   votingReplicas,
-} from '../questions.ts';
-import type { Replica } from '../raft.ts';
-import type { World } from '../world.ts';
-import { duration, nodeName, nodeNames, shown } from './format.ts';
+} from '../facts/questions.ts';
+import type { Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+import { duration, nodeName, nodeNames, shown } from '../state/format.ts';
 import { neededWords } from './quorum-words.ts';
 
 export interface PlainMoment {

@@ -1,6 +1,6 @@
 // How many have to agree, in words: one majority, or one of the old and one of the new voters.
 
-import type { Majority } from '../membership.ts';
+import type { Majority } from '../state/membership.ts';
 
 type Say = (count: number) => string;
 

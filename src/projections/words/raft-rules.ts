@@ -1,7 +1,7 @@
 // Raft's rules in words.
 
 import type { Verdict } from '../../tikv/raft/event.ts';
-import { plural } from './format.ts';
+import { plural } from '../state/format.ts';
 import type { RuleWords } from './rule-entry.ts';
 
 export const RAFT_RULES: Readonly<Record<Verdict['rule'], RuleWords>> = {

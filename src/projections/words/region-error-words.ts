@@ -3,7 +3,7 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { RegionError, WriteDoubt } from '../../tikv/raftstore/message.ts';
-import { commas, nodeName, nodeNames } from './format.ts';
+import { commas, nodeName, nodeNames } from '../state/format.ts';
 
 const ERRORS: ByType<RegionError, string> = {
   NotLeader: ({ leader, regionId }) =>

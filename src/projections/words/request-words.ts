@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Load } from '../../tikv/client/load.ts';
-import { duration, listed, shown } from './format.ts';
+import { duration, listed, shown } from '../state/format.ts';
 
 /** After `c1 asked to`: `write a = 3`. */
 export function requestWords(request: ClientRequest): string {

@@ -1,7 +1,7 @@
 // The answer to `rules`: the rules that nodes decide by, and which of them are broken on purpose.
 
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { brokenName, brokenWords } from './mutation-words.ts';
 import { ruleWords } from './rule-words.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { allJudges } from '../../sim/judges/bench.ts';
+import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { brokenWords } from './broken-words.ts';
 import { KNOWN_RULES, reasonedRule, ruleWords } from './rule-words.ts';
 import { TERMS, termsIn, termsOf } from './terms.ts';

@@ -2,9 +2,9 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { TransferStep } from '../facts/transfer.ts';
-import type { Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
-import { clock, shown } from './format.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { clock, shown } from '../state/format.ts';
 import { keysWord, tsWord, txnName } from './txn-words.ts';
 
 /** `c1 moves 30 from ann to bob`; null: it does something else. */

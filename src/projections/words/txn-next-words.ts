@@ -1,9 +1,9 @@
 // What comes next for a transaction, and why.
 
 import { lockedKeys, txnOf, txnState } from '../facts/transaction.ts';
-import type { Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
-import { nodeName, shown } from './format.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { nodeName, shown } from '../state/format.ts';
 import { keysWord, tsWord, txnName } from './txn-words.ts';
 
 /** One sentence or two; null: nothing does. */

@@ -1,9 +1,9 @@
 // What transactions are doing, in a sentence or two over the picture.
 
 import { circleOf, lockedKeys, txnOf, txnState, type TxnState } from '../facts/transaction.ts';
-import type { Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
-import { listed, plural, shown } from './format.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { listed, plural, shown } from '../state/format.ts';
 import { keysWord, txnName } from './txn-words.ts';
 
 /** Of these transactions, the most urgent first; null: there is nothing to say. */

@@ -1,7 +1,7 @@
 // What a transaction did for a while, as short as it stands in a bar.
 
 import type { TxnSpan } from '../facts/txn-spans.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { keysWord, txnName } from './txn-words.ts';
 
 export function txnSpanWords(world: World, { does, keys, lockTs }: TxnSpan): string {

@@ -5,9 +5,9 @@ import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import { lockedKeys, txnOf, txnState } from '../facts/transaction.ts';
-import { ordinalOf, type Transaction } from '../mvcc.ts';
-import type { World } from '../world.ts';
-import { listed, shown } from './format.ts';
+import { ordinalOf, type Transaction } from '../state/mvcc.ts';
+import type { World } from '../state/world.ts';
+import { listed, shown } from '../state/format.ts';
 
 /** `412`: its position; the timestamp itself where that is no longer known. */
 export const tsWord = (world: World, ts: PlainTs): string =>

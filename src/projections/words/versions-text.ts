@@ -3,11 +3,11 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { valueIn } from '../facts/unseen.ts';
-import { isBare, valueOf, versionsOn, type KeyVersions, type LockRow } from '../mvcc.ts';
-import { storeOfKey, versionsNow } from '../key-home.ts';
-import { readAt, settledRead } from '../read-at.ts';
-import type { World } from '../world.ts';
-import { duration, nodeName, plural, shown } from './format.ts';
+import { isBare, valueOf, versionsOn, type KeyVersions, type LockRow } from '../state/mvcc.ts';
+import { storeOfKey, versionsNow } from '../facts/key-home.ts';
+import { readAt, settledRead } from '../facts/read-at.ts';
+import type { World } from '../state/world.ts';
+import { duration, nodeName, plural, shown } from '../state/format.ts';
 import { wordOf } from './line-word.ts';
 import { keysWord, tsWord } from './txn-words.ts';
 

@@ -2,16 +2,16 @@
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Operation } from '../clients.ts';
-import { versionsOn, type TxnPhase } from '../mvcc.ts';
-import { leaderOf, operation } from '../questions.ts';
-import { linkKey, type World } from '../world.ts';
+import type { Operation } from '../state/clients.ts';
+import { versionsOn, type TxnPhase } from '../state/mvcc.ts';
+import { leaderOf, operation } from '../facts/questions.ts';
+import { linkKey, type World } from '../state/world.ts';
 import { requestWords } from './request-words.ts';
 import { callErrorWords, endedWords } from './outcome-words.ts';
 import { keysWord, tsWord } from './txn-words.ts';
-import { storeOfKey } from '../key-home.ts';
+import { storeOfKey } from '../facts/key-home.ts';
 import { lifeLeft, noVersionsWords } from './versions-text.ts';
-import { clock, duration, nodeName, shown } from './format.ts';
+import { clock, duration, nodeName, shown } from '../state/format.ts';
 import type { AnyVerdict } from './rule-words.ts';
 import { decisive, newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
 import { notUp, whyEntry } from './why-raft.ts';

@@ -2,7 +2,7 @@
 // the Region's last operator did not succeed.
 
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
-import { clock, nodeName } from './format.ts';
+import { clock, nodeName } from '../state/format.ts';
 import { planWords, rejectionWords } from './operator-words.ts';
 import { newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
 

@@ -3,7 +3,7 @@
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RecordId } from '../../sim/record-id.ts';
-import type { World } from '../world.ts';
+import type { World } from '../state/world.ts';
 import { verdictWords, type AnyVerdict } from './rule-words.ts';
 
 /** The records that are kept, by type, oldest first. */

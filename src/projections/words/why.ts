@@ -4,7 +4,7 @@
 import { byType, type ByType } from '../../base/by-type.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import { clock } from './format.ts';
+import { clock } from '../state/format.ts';
 import { reasonedRule } from './rule-words.ts';
 import type { Asked, Reason } from './why-reason.ts';
 import { whyClient, whyKey, whyOperation, whyTransaction } from './why-client.ts';

@@ -1,8 +1,8 @@
 // A record as evidence of a broken promise: a short sentence that needs no world around it, and what it is about.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import { traitsOf } from '../message-kind.ts';
-import { commas, entriesWord, nodeName } from './format.ts';
+import { traitsOf } from '../facts/message-kind.ts';
+import { commas, entriesWord, nodeName } from '../state/format.ts';
 
 export interface Witness {
   readonly words: string;

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { HandJournal } from '../../testing/hand-journal.ts';
-import { ringStory } from '../../testing/ring-story.ts';
+import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
+import { ringStory } from '../../testing/fixtures/ring-story.ts';
 import type { Command } from '../../sim/command.ts';
 import { WORLD } from '../../sim/record.ts';
-import { foldRecord } from '../fold.ts';
-import { keepWorld } from '../own.ts';
-import { newWorld, type World } from '../world.ts';
-import { listRecord, newEventList, type EventList } from './event-list.ts';
+import { foldRecord } from '../fold/fold.ts';
+import { keepWorld } from '../state/copy-on-write.ts';
+import { newWorld, type World } from '../state/world.ts';
+import { listRecord, newEventList, type EventList } from '../events/event-list.ts';
 import { doomWords } from './loss-words.ts';
-import { clock, commas, duration, listed, percent, shown } from './format.ts';
+import { clock, commas, duration, listed, percent, shown } from '../state/format.ts';
 import { lineKey, lineText } from './line.ts';
 import { momentOf } from './moment.ts';
-import { narrate } from './narrate.ts';
+import { narrate } from '../events/narrate.ts';
 import { ruleWords } from './rule-words.ts';
 import { RULE_IDS } from '../../tikv/raft/rules.ts';
 

@@ -2,7 +2,7 @@
 
 import type { NodeId, Micros } from '../../tikv/ids.ts';
 import type { LinkQuality } from '../event.ts';
-import { lose } from '../merge.ts';
+import { lose } from '../record-step.ts';
 import {
   delayMessage,
   deliverNow,

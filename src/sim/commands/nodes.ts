@@ -11,7 +11,7 @@ import { CLIENTS_MAX, STORE_NUMBER_MAX, STORES_AT_ONCE } from '../cluster-config
 import { usageOn, type DiskFault } from '../disk.ts';
 import type { RunRequest, RunResult } from '../host.ts';
 import type { InputKey } from '../key.ts';
-import { mergeResult } from '../merge.ts';
+import { mergeResult } from '../record-step.ts';
 import {
   cutPower,
   destroyNode,

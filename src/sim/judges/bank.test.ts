@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections } from '../../testing/hand-journal.ts';
-import { TxnJournal } from '../../testing/txn-journal.ts';
+import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
+import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { sameTotal } from './bank.ts';
 

@@ -3,7 +3,7 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';

@@ -1,7 +1,7 @@
 // R6, R7, R8: when an entry counts as committed.
 
 import { NONE, pushed } from '../../base/lists.ts';
-import type { Chronicle, RegionPast } from './chronicle.ts';
+import type { Chronicle, RegionPast } from './raft-history.ts';
 import { Indexed } from './indexed.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast, type Voters } from './peer-past.ts';

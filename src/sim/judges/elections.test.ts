@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections, judgedJournal } from '../../testing/hand-journal.ts';
+import { judged, objections, judgedJournal } from '../../testing/fixtures/hand-journal.ts';
 import { electionSafety, termMonotonic } from './elections.ts';
 
 describe('R1 election safety', () => {

@@ -1,7 +1,7 @@
 // R1, R9: who may lead, and who may vote.
 
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
-import { toldVote, type Chronicle } from './chronicle.ts';
+import { toldVote, type Chronicle } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';

@@ -6,7 +6,7 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
 import { newClock, readClock, setClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast, type Told } from './txn-past.ts';

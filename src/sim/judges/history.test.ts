@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { judgedJournal, type HandJournal } from '../../testing/hand-journal.ts';
+import { judgedJournal, type HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
 import { WORLD } from '../record-id.ts';
 import { ClientHistory, historyOf, historyText } from './history.ts';

@@ -1,5 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { judged, objections, judgedJournal, type HandJournal } from '../../testing/hand-journal.ts';
+import {
+  judged,
+  objections,
+  judgedJournal,
+  type HandJournal,
+} from '../../testing/fixtures/hand-journal.ts';
 import { WORLD } from '../record-id.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
 

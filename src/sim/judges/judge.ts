@@ -5,7 +5,7 @@ import type { Plain } from '../../base/plain.ts';
 import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {

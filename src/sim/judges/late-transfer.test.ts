@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { recorded } from '../../testing/lab-of.ts';
-import { QUIET_PD } from '../../testing/quiet-pd.ts';
-import { Bench } from './bench.ts';
+import { recorded } from '../../storm/lab-of.ts';
+import { QUIET_PD } from '../../storm/quiet-pd.ts';
+import { Bench } from './invariant-monitor.ts';
 import { leaseExclusivity } from './leases.ts';
 
 async function violationOf(lines: readonly string[]) {

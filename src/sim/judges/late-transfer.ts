@@ -4,7 +4,7 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import { CAMPAIGN_TRANSFER } from '../../tikv/raft/campaign.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import { called, replicaKey, type Finding } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';

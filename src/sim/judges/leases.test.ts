@@ -5,7 +5,7 @@ import {
   judgedJournal,
   type HandJournal,
   type Row,
-} from '../../testing/hand-journal.ts';
+} from '../../testing/fixtures/hand-journal.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { WORLD } from '../record-id.ts';
 import { leaseExclusivity } from './leases.ts';

@@ -4,7 +4,7 @@ import { KNOBS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { newClock, readClock, setClock, type Clock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import {
   noteTransfer,

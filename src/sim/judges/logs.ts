@@ -1,6 +1,6 @@
 // R2, R3, R4: what a log may do, and what two logs have in common.
 
-import type { Chronicle, Leadership, RegionPast } from './chronicle.ts';
+import type { Chronicle, Leadership, RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';

@@ -5,7 +5,7 @@ import {
   judgedJournal,
   type HandJournal,
   type Row,
-} from '../../testing/hand-journal.ts';
+} from '../../testing/fixtures/hand-journal.ts';
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { PeerRole, Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { judged } from '../../testing/hand-journal.ts';
-import { recorded } from '../../testing/lab-of.ts';
-import { TxnJournal } from '../../testing/txn-journal.ts';
-import { Bench } from './bench.ts';
+import { judged } from '../../testing/fixtures/hand-journal.ts';
+import { recorded } from '../../storm/lab-of.ts';
+import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
+import { Bench } from './invariant-monitor.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
 
 /** A one-phase commit is executed, its answer is lost, and the Region splits between its keys. */

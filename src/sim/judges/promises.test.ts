@@ -5,7 +5,7 @@ import {
   judgedJournal,
   type HandJournal,
   type Row,
-} from '../../testing/hand-journal.ts';
+} from '../../testing/fixtures/hand-journal.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import { durableAck, persistBeforeReply } from './promises.ts';
 

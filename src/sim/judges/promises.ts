@@ -7,7 +7,7 @@ import type { RegionId } from '../../tikv/ids.ts';
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, onlySomeHave } from './commits.ts';
-import { toldTerm, toldVote, type Chronicle, type RegionPast } from './chronicle.ts';
+import { toldTerm, toldVote, type Chronicle, type RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';

@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { judged, objections, judgedJournal, type HandJournal } from '../../testing/hand-journal.ts';
+import {
+  judged,
+  objections,
+  judgedJournal,
+  type HandJournal,
+} from '../../testing/fixtures/hand-journal.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import {

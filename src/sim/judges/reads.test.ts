@@ -5,7 +5,7 @@ import {
   judgedJournal,
   type HandJournal,
   type Row,
-} from '../../testing/hand-journal.ts';
+} from '../../testing/fixtures/hand-journal.ts';
 import { readIndex } from './reads.ts';
 
 const NOOP: Row = [6, 6, ''];

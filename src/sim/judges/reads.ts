@@ -4,7 +4,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
-import type { RegionPast } from './chronicle.ts';
+import type { RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 
 /** What was committed somewhere when a read was asked. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { judged, HandJournal } from '../../testing/hand-journal.ts';
+import { judged, HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record-id.ts';
 import { routeMonotonic } from './routes.ts';

@@ -2,15 +2,15 @@
 // elections: sides of the cluster are cut off, somebody on either side stands, clients reach everybody.
 
 import { describe, expect, test } from 'vitest';
-import { below, between, luck, newChance, pick, type Chance } from '../../base/chance.ts';
-import { QUIET_PD } from '../../testing/quiet-pd.ts';
+import { below, between, luck, newChance, pick, type Chance } from '../../base/rng.ts';
+import { QUIET_PD } from '../../storm/quiet-pd.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import type { Command } from '../command.ts';
 import { Conductor } from '../conductor.ts';
 import { memoryHosts } from '../memory-hosts.ts';
-import { Bench } from './bench.ts';
+import { Bench } from './invariant-monitor.ts';
 import { ClientHistory } from './history.ts';
 import { checkLinearizable } from './linearizable.ts';
 

@@ -3,7 +3,7 @@
 import { textOf } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './chronicle.ts';
+import type { Chronicle } from './raft-history.ts';
 import { called, judgeOf, type Judge } from './judge.ts';
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newChance } from '../../base/chance.ts';
+import { newChance } from '../../base/rng.ts';
 import { BACKOFF, waitMs, type BackoffKind } from './backoff.ts';
 
 const kinds = Object.keys(BACKOFF) as BackoffKind[];

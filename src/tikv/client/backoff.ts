@@ -1,7 +1,7 @@
 // How long a client waits before it tries again, by what went wrong. An operation owns its counts: the n-th wait of a
 // kind is the base doubled n times, up to the cap. (client-go: config/retry/config.go, backoff.go)
 
-import { between, type Chance } from '../../base/chance.ts';
+import { between, type Chance } from '../../base/rng.ts';
 
 export type BackoffKind =
   | 'tikvRPC'

@@ -10,7 +10,7 @@ import {
   meddling,
   put,
   rollback,
-} from '../../testing/client-bench.ts';
+} from '../../testing/harness/client-harness.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 
 const OK = { status: 'ok' };

@@ -11,7 +11,7 @@ import {
   meddling,
   put,
   rollback,
-} from '../../testing/client-bench.ts';
+} from '../../testing/harness/client-harness.ts';
 import type { ClientRequest } from './request.ts';
 
 const OK = { status: 'ok' };

@@ -1,6 +1,13 @@
 // What a client does when Regions are not where it thinks. The ids are those of the list that was read from client-go.
 import { expect, test } from 'vitest';
-import { begin, ClientBench, commit, get, meddling, put } from '../../testing/client-bench.ts';
+import {
+  begin,
+  ClientBench,
+  commit,
+  get,
+  meddling,
+  put,
+} from '../../testing/harness/client-harness.ts';
 import type { RegionError } from '../raftstore/message.ts';
 
 const OK = { status: 'ok' };

@@ -1,6 +1,13 @@
 // What clients do while one of their rules is broken on purpose. Judges find each of these in storms.
 import { expect, test } from 'vitest';
-import { begin, ClientBench, commit, get, meddling, put } from '../../testing/client-bench.ts';
+import {
+  begin,
+  ClientBench,
+  commit,
+  get,
+  meddling,
+  put,
+} from '../../testing/harness/client-harness.ts';
 
 /** `a`, the primary, and `x` are in two Regions. */
 function benchWith(rule: string): ClientBench {

@@ -2,7 +2,7 @@
 // (client-go: internal/locate, internal/client; rawkv/rawkv.go)
 
 import { assertNever } from '../../base/assert.ts';
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, storeNode } from '../ids.ts';

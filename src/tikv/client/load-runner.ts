@@ -1,6 +1,6 @@
 // What keeps a load going: the client's timer, the pace, and how much may be unanswered.
 
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Sink } from '../outbox.ts';
 import type { ClientEvent } from './event.ts';

@@ -2,7 +2,7 @@
 // stream of chance of its own. What it does are operations like any other, with numbers that no command's operation has.
 // (go-ycsb: pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
-import { below, luck, pick, type Chance } from '../../base/chance.ts';
+import { below, luck, pick, type Chance } from '../../base/rng.ts';
 import type { Micros } from '../ids.ts';
 import type { RawClientRequest } from './request.ts';
 

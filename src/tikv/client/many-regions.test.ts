@@ -2,8 +2,8 @@
 // a client is at work. Whatever happens, a scan finds every key once, and a commit locks and frees every key.
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { below, newChance, pick, type Chance } from '../../base/chance.ts';
-import { drive } from '../../testing/drive-operation.ts';
+import { below, newChance, pick, type Chance } from '../../base/rng.ts';
+import { drive } from '../../testing/harness/drive-operation.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';

@@ -11,7 +11,7 @@ import {
   meddling,
   put,
   rollback,
-} from '../../testing/client-bench.ts';
+} from '../../testing/harness/client-harness.ts';
 import type { TxnMode } from './request.ts';
 
 const CERTAIN = 'client/certain-outcome';

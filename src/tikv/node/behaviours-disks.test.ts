@@ -1,7 +1,7 @@
 // Slow, stuck and full disks. The ids are those of the list that was read from TiKV's tests.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../testing/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/test-cluster.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';

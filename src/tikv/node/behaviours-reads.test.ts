@@ -1,7 +1,7 @@
 // Leases, read indexes, and reads at replicas. The ids are those of the list that was read from TiKV's tests.
 import { expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../testing/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/test-cluster.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest, ReadPath } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';

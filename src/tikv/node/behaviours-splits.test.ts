@@ -1,7 +1,7 @@
 // Regions that are split. The ids are those of the list that was read from TiKV's tests.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../testing/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/test-cluster.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import type { WantedSplit } from '../raftstore/admin-command.ts';

@@ -1,6 +1,6 @@
 // A client as a node: which of its doors takes which input.
 
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { Client } from '../client/client.ts';
 import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';

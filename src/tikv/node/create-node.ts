@@ -2,7 +2,7 @@
 // what it is given.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
-import { newChance } from '../../base/chance.ts';
+import { newChance } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type NodeId } from '../ids.ts';

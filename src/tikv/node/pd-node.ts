@@ -3,7 +3,7 @@
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, NodeId } from '../ids.ts';
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import { Outbox } from '../outbox.ts';
 import { PlacementDriver } from '../pd/pd.ts';
 import type { NodeCommand } from './command.ts';

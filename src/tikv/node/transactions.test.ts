@@ -1,8 +1,8 @@
 // Transactions saved and loaded in the middle of a two-phase commit; and what stores do about the commands of nobody's client.
 import { describe, expect, test } from 'vitest';
-import { below, newChance } from '../../base/chance.ts';
-import { TxnCluster } from '../../testing/conformance-client.ts';
-import { TestCluster } from '../../testing/test-cluster.ts';
+import { below, newChance } from '../../base/rng.ts';
+import { TxnCluster } from '../../testing/conformance/conformance-client.ts';
+import { TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { TxnKvResponse } from '../txn/message.ts';

@@ -1,9 +1,9 @@
 // Properties of PD's scheduling over clusters of chance: Regions of all sizes, stores that join, go and die. In the end PD
 // rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick } from '../../base/chance.ts';
-import { evennessProblems } from '../../testing/level.ts';
-import { PdBench } from '../../testing/pd-bench.ts';
+import { below, between, newChance, pick } from '../../base/rng.ts';
+import { evennessProblems } from '../../storm/balance-invariants.ts';
+import { PdBench } from '../../testing/harness/pd-harness.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 /** `LOOM_SEEDS=400` tries many. */

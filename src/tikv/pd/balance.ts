@@ -2,7 +2,7 @@
 // the two are closer to each other afterwards.
 // (PD: pkg/schedule/schedulers/{balance_leader,balance_region,utils}.go)
 
-import { below } from '../../base/chance.ts';
+import { below } from '../../base/rng.ts';
 import type { StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
 import { givesLeaders, givesPeers, takesLeaders, takesPeers } from './placement.ts';

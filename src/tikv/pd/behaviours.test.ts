@@ -1,6 +1,6 @@
 // What PD does that other tests do not name: one test for each row of the behaviours of TiKV and PD.
 import { describe, expect, test } from 'vitest';
-import type { PdBench } from '../../testing/pd-bench.ts';
+import type { PdBench } from '../../testing/harness/pd-harness.ts';
 import {
   become,
   bench,
@@ -11,7 +11,7 @@ import {
   labelled,
   ledBy,
   rule,
-} from '../../testing/pd-hands.ts';
+} from '../../testing/harness/pd-hands.ts';
 import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import type { PlacementRule } from './placement-rules.ts';

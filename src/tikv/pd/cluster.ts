@@ -1,7 +1,7 @@
 // The cluster as PD knows it: stores and Regions by their heartbeats, how many replicas there should be and where, and the
 // coordinator that acts on it. What must survive is on PD's disk. (PD: server/cluster/cluster.go)
 
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import { equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';

@@ -3,7 +3,7 @@
 // (PD: pkg/schedule/{coordinator,prepare_checker}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, PeerId, StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';

@@ -1,8 +1,8 @@
 // Whatever people ask of PD, also what contradicts itself, PD comes to rest: nothing goes back and forth for ever.
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick } from '../../base/chance.ts';
-import { PdBench } from '../../testing/pd-bench.ts';
-import { cut, rule } from '../../testing/pd-hands.ts';
+import { below, between, newChance, pick } from '../../base/rng.ts';
+import { PdBench } from '../../testing/harness/pd-harness.ts';
+import { cut, rule } from '../../testing/harness/pd-hands.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
 

@@ -2,7 +2,7 @@
 // gives out ids and timestamps. What it promises is on its disk before it answers. (PD: server/grpc_service.go)
 // Where TiKV runs three PD nodes over etcd, here is one; when it is down, what only PD can do stands still.
 
-import { newChance, type Chance } from '../../base/chance.ts';
+import { newChance, type Chance } from '../../base/rng.ts';
 import { microsOf, type KnobName, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';

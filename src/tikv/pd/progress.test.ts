@@ -1,8 +1,8 @@
 // PD repairs what it can, whatever is dead or deleted, and gives up within seconds what cannot succeed.
 import { describe, expect, test } from 'vitest';
-import { labOf, runAll } from '../../testing/lab-of.ts';
-import type { PdBench } from '../../testing/pd-bench.ts';
-import { become, bench, created, cut, IDLE } from '../../testing/pd-hands.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import type { PdBench } from '../../testing/harness/pd-harness.ts';
+import { become, bench, created, cut, IDLE } from '../../testing/harness/pd-hands.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 const LIVENESS = 'pd/liveness-by-heartbeat';

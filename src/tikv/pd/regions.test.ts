@@ -1,6 +1,6 @@
 // The average that every heartbeat asks for is kept, not counted anew: it has to stay what counting would give.
 import { expect, test } from 'vitest';
-import { between, newChance } from '../../base/chance.ts';
+import { between, newChance } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';
 import { averageOf, newFlow } from './flow.ts';
 import { RegionTree } from './regions.ts';

@@ -1,6 +1,6 @@
 // Which heartbeat PD takes, and what it says of one that it does not.
 import { describe, expect, test } from 'vitest';
-import { PdBench } from '../../testing/pd-bench.ts';
+import { PdBench } from '../../testing/harness/pd-harness.ts';
 import type { Region } from '../raftstore/region.ts';
 import { heartbeatFresh, unlessBroken, type Told } from './rules.ts';
 

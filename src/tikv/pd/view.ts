@@ -1,7 +1,7 @@
 // The cluster as checkers and schedulers see it in one look: stores, Regions, what is under way, and the limits. It only
 // looks; what it finds out it remembers for as long as the look lasts. (PD: pkg/schedule/core/cluster_informer.go)
 
-import type { Chance } from '../../base/chance.ts';
+import type { Chance } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { Influence, isJoint } from './operator.ts';

@@ -1,8 +1,8 @@
 // Elections: setup, then what must come of it. Rows E1 to E35 of what etcd's and TiKV's Raft are known to do.
 
 import { describe, expect, test } from 'vitest';
-import { below, newChance } from '../../base/chance.ts';
-import { BenchNode, cluster, entries, led, message } from '../../testing/raft-network.ts';
+import { below, newChance } from '../../base/rng.ts';
+import { BenchNode, cluster, entries, led, message } from '../../testing/harness/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import type { Message, MessageType } from './message.ts';
 import type { RawNode } from './raw-node.ts';

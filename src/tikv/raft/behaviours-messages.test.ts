@@ -2,7 +2,14 @@
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
-import { BenchNode, cluster, entries, led, message, outcome } from '../../testing/raft-network.ts';
+import {
+  BenchNode,
+  cluster,
+  entries,
+  led,
+  message,
+  outcome,
+} from '../../testing/harness/raft-network.ts';
 import type { Message, MessageType } from './message.ts';
 import { step } from './step.ts';
 

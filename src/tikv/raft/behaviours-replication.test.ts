@@ -1,7 +1,14 @@
 // Replication and commit: rows R1 to R13 of what etcd's and TiKV's Raft are known to do.
 
 import { describe, expect, test } from 'vitest';
-import { BenchNode, cluster, entries, entry, led, message } from '../../testing/raft-network.ts';
+import {
+  BenchNode,
+  cluster,
+  entries,
+  entry,
+  led,
+  message,
+} from '../../testing/harness/raft-network.ts';
 import { maybeCommit } from './commit-rule.ts';
 
 const upTo = (n: number) => Array.from({ length: n }, (_, i) => i + 1);

@@ -9,7 +9,7 @@ import {
   led,
   message,
   outcome,
-} from '../../testing/raft-network.ts';
+} from '../../testing/harness/raft-network.ts';
 import type { ConfChange } from './conf-change.ts';
 import type { Message } from './message.ts';
 

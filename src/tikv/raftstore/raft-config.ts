@@ -1,6 +1,6 @@
 // The settings of a store as its Raft groups take them. (TiKV: raftstore/src/store/config.rs new_raft_config)
 
-import { below, type Chance } from '../../base/chance.ts';
+import { below, type Chance } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Config } from '../raft/config.ts';
 

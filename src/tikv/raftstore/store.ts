@@ -4,7 +4,7 @@
 
 import { drain, newList, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
-import { between, type Chance } from '../../base/chance.ts';
+import { between, type Chance } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
 import {
   storeNode,

@@ -3,12 +3,12 @@
 // in view are in the page.
 
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
-import type { World } from '../../projections/world.ts';
-import { clock, nodeName } from '../../projections/words/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { clock, nodeName } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { Button } from '../chart/button.tsx';
-import { CloseButton } from '../chart/close-button.tsx';
+import { Button } from '../kit/button.tsx';
+import { CloseButton } from '../kit/close-button.tsx';
 import { useAllLines, useLive, useLiveModel, useLooking } from '../session/live.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
@@ -20,7 +20,7 @@ import {
   marksOf,
   rowsInView,
   type LogFilter,
-} from './log-rows.ts';
+} from '../kit/log-rows.ts';
 import { goTo, LINK_WORDS, linkOf, useLinks, useRowWindow, type Link } from './log-window.ts';
 import './event-log.css';
 

@@ -1,16 +1,16 @@
 // What happened, newest first, in sentences. A line leads to what it is about.
 
 import { memo, useMemo, useState, type CSSProperties } from 'react';
-import { clock } from '../../projections/words/format.ts';
+import { clock } from '../../projections/state/format.ts';
 import { lineKey, type Family, type Line } from '../../projections/words/line.ts';
 import { Kinds } from './log-filters.tsx';
-import { Button } from '../chart/button.tsx';
-import { typeScale, useScreenKind, useSize } from '../chart/use-size.ts';
+import { Button } from '../kit/button.tsx';
+import { typeScale, useScreenKind, useSize } from '../kit/use-size.ts';
 import { useManyRegions } from '../session/use-view.ts';
 import { useLines, useSessionState } from '../session/live.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
-import { regionBefore, rowsInView } from './log-rows.ts';
+import { regionBefore, rowsInView } from '../kit/log-rows.ts';
 import { Slots } from './row-recycling.ts';
 import './panel.css';
 

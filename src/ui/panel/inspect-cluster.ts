@@ -13,21 +13,21 @@ import {
   nodeNames,
   percent,
   shown,
-} from '../../projections/words/format.ts';
+} from '../../projections/state/format.ts';
 import {
   planWords,
   reasonWords,
   rejectionWords,
   stateWords,
 } from '../../projections/words/operator-words.ts';
-import type { Operation } from '../../projections/clients.ts';
-import type { NodeState } from '../../projections/cluster.ts';
-import { storeCounts } from '../../projections/pd.ts';
-import { commitOf, leaderOf, operation as operationOf } from '../../projections/questions.ts';
-import { linkKey, type World } from '../../projections/world.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import type { NodeState } from '../../projections/state/cluster.ts';
+import { storeCounts } from '../../projections/state/pd.ts';
+import { commitOf, leaderOf, operation as operationOf } from '../../projections/facts/questions.ts';
+import { linkKey, type World } from '../../projections/state/world.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { elsewhereWord, servedWord } from '../chart/words.ts';
+import { elsewhereWord, servedWord } from '../kit/words.ts';
 import {
   field,
   fieldsOf,

@@ -8,11 +8,11 @@ import {
   duration,
   nodeName,
   shown,
-} from '../../projections/words/format.ts';
-import type { Flight } from '../../projections/messages.ts';
-import { operationOfCall } from '../../projections/questions.ts';
-import { rpcName } from '../../projections/rpc-name.ts';
-import type { World } from '../../projections/world.ts';
+} from '../../projections/state/format.ts';
+import type { Flight } from '../../projections/state/messages.ts';
+import { operationOfCall } from '../../projections/facts/questions.ts';
+import { rpcName } from '../../projections/facts/rpc-name.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { field, NOTHING, type Field, type Inspected, type Way } from './inspected.ts';

@@ -2,11 +2,11 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { txnOf } from '../../projections/facts/transaction.ts';
-import type { Transaction } from '../../projections/mvcc.ts';
-import { longName, shown } from '../../projections/words/format.ts';
+import type { Transaction } from '../../projections/state/mvcc.ts';
+import { longName, shown } from '../../projections/state/format.ts';
 import { txnNextWords } from '../../projections/words/txn-next-words.ts';
 import { tsWord, txnStateWords } from '../../projections/words/txn-words.ts';
-import type { World } from '../../projections/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import { fieldsOf, NOTHING, type Inspected, type InspectedTable } from './inspected.ts';
 
 const OF_TXN = {

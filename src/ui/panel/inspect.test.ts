@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../projections/fold.ts';
-import { leaderOf, replicasOf } from '../../projections/questions.ts';
-import { clock, nodeName } from '../../projections/words/format.ts';
-import { newWorld } from '../../projections/world.ts';
-import { ringStory } from '../../testing/ring-story.ts';
-import { labOf, runAll } from '../../testing/lab-of.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { leaderOf, replicasOf } from '../../projections/facts/questions.ts';
+import { clock, nodeName } from '../../projections/state/format.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
 import { inspect } from './inspect.ts';
 
 const world = newWorld();

@@ -1,7 +1,7 @@
 // What the inspector shows about the selected thing: a title, fields with TiKV's names, a table, a sentence. Plain data,
 // made from a world; inspector.tsx draws it.
 
-import { flightById } from '../../projections/flights.ts';
+import { flightById } from '../../projections/state/flights.ts';
 import { assertNever } from '../../base/assert.ts';
 import { contentWords, entryStateWords } from '../../projections/words/entry-words.ts';
 import {
@@ -12,18 +12,18 @@ import {
   nodeName,
   nodeNames,
   plural,
-} from '../../projections/words/format.ts';
+} from '../../projections/state/format.ts';
 import { newestEntry } from '../../projections/facts/entry.ts';
 import { votersFor } from '../../projections/facts/vote.ts';
-import type { NodeState } from '../../projections/cluster.ts';
-import { entryAt } from '../../projections/log-window.ts';
-import { isAlive, replicasOf, termSpans } from '../../projections/questions.ts';
-import type { Replica } from '../../projections/raft.ts';
-import type { World } from '../../projections/world.ts';
+import type { NodeState } from '../../projections/state/cluster.ts';
+import { entryAt } from '../../projections/state/log-window.ts';
+import { isAlive, replicasOf, termSpans } from '../../projections/facts/questions.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import type { World } from '../../projections/state/world.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { progressCells } from '../raft/progress-words.ts';
-import { entryWord } from '../chart/words.ts';
+import { progressCells } from '../controls/raft/progress-words.ts';
+import { entryWord } from '../kit/words.ts';
 import { isCut } from '../session/readings.ts';
 import type { Selection } from '../session/viewer-store.ts';
 import { inspectMessage } from './inspect-message.ts';

@@ -2,7 +2,7 @@
 
 import { KNOBS, type KnobName } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { duration } from '../../projections/words/format.ts';
+import { duration } from '../../projections/state/format.ts';
 import type { Selection } from '../session/viewer-store.ts';
 
 export interface Field {

@@ -1,22 +1,22 @@
 // The chosen thing: what it is, its fields under TiKV's names, and what can be done with it.
 
 import { useState, type ReactNode } from 'react';
-import type { World } from '../../projections/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
-import { usePinned } from '../bank/pins.ts';
-import { DyingPanel, TransferPanel } from '../bank/transfer-panel.tsx';
-import { Button } from '../chart/button.tsx';
-import { CloseButton } from '../chart/close-button.tsx';
-import { WhyButton } from '../client/ask-why.tsx';
-import { CompareButton } from '../compare/compare-button.tsx';
-import { EntryButton } from '../faults/entry-button.tsx';
-import { menuOf } from '../faults/menu-model.ts';
-import { MessageActions } from '../faults/message-actions.tsx';
-import { openAt } from '../faults/open-menu.ts';
-import { quorumModel } from '../logs/quorum-model.ts';
-import { QuorumRow } from '../logs/quorum-row.tsx';
-import { EntryKeys } from '../mvcc/entry-keys.tsx';
-import { MvccInspector } from '../mvcc/mvcc-inspector.tsx';
+import { usePinned } from '../session/pins.ts';
+import { DyingPanel, TransferPanel } from '../views/bank/transfer-panel.tsx';
+import { Button } from '../kit/button.tsx';
+import { CloseButton } from '../kit/close-button.tsx';
+import { WhyButton } from '../controls/console/ask-why.tsx';
+import { CompareButton } from '../views/compare/compare-button.tsx';
+import { EntryButton } from '../controls/faults/entry-button.tsx';
+import { menuOf } from '../controls/faults/menu-model.ts';
+import { MessageActions } from '../controls/faults/message-actions.tsx';
+import { openAt } from '../controls/faults/open-menu.ts';
+import { quorumModel } from '../views/logs/quorum-model.ts';
+import { QuorumRow } from '../views/logs/quorum-row.tsx';
+import { EntryKeys } from '../views/mvcc/entry-keys.tsx';
+import { MvccInspector } from '../views/mvcc/mvcc-inspector.tsx';
 import { useLive, useModel } from '../session/live.ts';
 import { select, type Selection } from '../session/viewer-store.ts';
 import { inspect } from './inspect.ts';

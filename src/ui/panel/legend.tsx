@@ -4,17 +4,17 @@ import { Fragment, memo, useEffect, useState, type KeyboardEvent, type ReactNode
 import { commandMark } from '../../projections/commands/all.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { lockedKeys, transactionsInSight } from '../../projections/facts/transaction.ts';
-import { membersIn } from '../../projections/questions.ts';
-import { flightCount } from '../../projections/flights.ts';
-import type { World } from '../../projections/world.ts';
+import { membersIn } from '../../projections/facts/questions.ts';
+import { flightCount } from '../../projections/state/flights.ts';
+import type { World } from '../../projections/state/world.ts';
 import { useModel } from '../session/live.ts';
-import { MessageMark } from '../ring/message-mark.tsx';
-import { VoteMark } from '../ring/store-card.tsx';
-import type { MessageLook } from '../ring/message-look.ts';
+import { MessageMark } from '../views/ring/message-mark.tsx';
+import { VoteMark } from '../views/ring/store-card.tsx';
+import type { MessageLook } from '../kit/message-look.ts';
 import { useOfAllRegions, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { Icon } from '../chart/icon.tsx';
-import { useScreenKind } from '../chart/use-size.ts';
+import { Icon } from '../kit/icon.tsx';
+import { useScreenKind } from '../kit/use-size.ts';
 
 const LOOK: MessageLook = {
   body: 'disc',

@@ -1,13 +1,13 @@
 // What of the event log is shown: kinds, one Region, words. Stores are chosen at the heads of their columns.
 
 import { DropdownMenu } from 'radix-ui';
-import { commas } from '../../projections/words/format.ts';
+import { commas } from '../../projections/state/format.ts';
 import type { Family } from '../../projections/words/line.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import { Button } from '../chart/button.tsx';
-import { Icon } from '../chart/icon.tsx';
-import { Menu } from '../chart/menu.tsx';
-import { EVERYTHING, type LogFilter } from './log-rows.ts';
+import { Button } from '../kit/button.tsx';
+import { Icon } from '../kit/icon.tsx';
+import { Menu } from '../kit/menu.tsx';
+import { EVERYTHING, type LogFilter } from '../kit/log-rows.ts';
 
 interface LogFiltersProps {
   readonly filter: LogFilter;

@@ -2,9 +2,9 @@
 // it, and the way to its moment.
 
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { causeOf, effectsOf } from '../../projections/causes.ts';
+import { causeOf, effectsOf } from '../../projections/causes/causes.ts';
 import { lineKey, type Line } from '../../projections/words/line.ts';
-import { typeScale } from '../chart/use-size.ts';
+import { typeScale } from '../kit/use-size.ts';
 import { select } from '../session/viewer-store.ts';
 import type { WorldSource } from '../session/world-source.ts';
 

@@ -2,8 +2,8 @@
 // each a line of the event list that leads to its moment.
 
 import { useMemo } from 'react';
-import { wayOf } from '../../projections/causes.ts';
-import { clock } from '../../projections/words/format.ts';
+import { wayOf } from '../../projections/causes/causes.ts';
+import { clock } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
 import { useAllLines, useLive } from '../session/live.ts';
 import { GlyphMark } from './glyph.tsx';

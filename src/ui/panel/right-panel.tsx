@@ -1,24 +1,24 @@
 // The right panel: the chosen thing above, the events below, the legend at the foot.
 
 import { memo } from 'react';
-import type { World } from '../../projections/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { shown } from '../../projections/words/format.ts';
-import { usePinned } from '../bank/pins.ts';
-import { TransferPanel } from '../bank/transfer-panel.tsx';
-import { Icon } from '../chart/icon.tsx';
-import { useScreenKind } from '../chart/use-size.ts';
-import { ChroniclePanel } from '../chronicle/chronicle-panel.tsx';
-import { ComparePanel } from '../compare/compare-panel.tsx';
-import { LinkSquares } from '../faults/link-squares.tsx';
-import { toolKind } from '../faults/tool-work.ts';
-import { MessageList } from '../faults/message-list.tsx';
-import { txnKeys } from '../mvcc/mvcc-model.ts';
-import { TxnList } from '../mvcc/txn-list.tsx';
+import { shown } from '../../projections/state/format.ts';
+import { usePinned } from '../session/pins.ts';
+import { TransferPanel } from '../views/bank/transfer-panel.tsx';
+import { Icon } from '../kit/icon.tsx';
+import { useScreenKind } from '../kit/use-size.ts';
+import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
+import { ComparePanel } from '../views/compare/compare-panel.tsx';
+import { LinkSquares } from '../controls/faults/link-squares.tsx';
+import { toolKind } from '../controls/faults/tool-work.ts';
+import { MessageList } from '../controls/faults/message-list.tsx';
+import { txnKeys } from '../views/mvcc/mvcc-model.ts';
+import { TxnList } from '../views/mvcc/txn-list.tsx';
 import { useModel } from '../session/live.ts';
 import { isApart, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { WeavePanel } from '../weave/weave-panel.tsx';
+import { WeavePanel } from './weave-panel.tsx';
 import { EventsList } from './events-list.tsx';
 import { Inspector } from './inspector.tsx';
 import { Legend } from './legend.tsx';

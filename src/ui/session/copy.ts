@@ -2,7 +2,7 @@
 // selected.
 
 import { create } from 'zustand';
-import { commas } from '../../projections/words/format.ts';
+import { commas } from '../../projections/state/format.ts';
 import { closeNote, showNote, type NoteAction } from './page-notes.ts';
 import { isLocalHost } from './public-address.ts';
 

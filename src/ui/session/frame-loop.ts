@@ -1,7 +1,7 @@
 // One loop of animation frames for the whole page: it moves the session on, tells the stage of changes, lets what moves draw
 // itself, and tells the panels of changes about twelve times a second. A picture in which nothing changes is not drawn again.
 
-import type { Session } from '../../browser/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { reportFailure } from './viewer-store.ts';
 import type { WorldSource } from './world-source.ts';

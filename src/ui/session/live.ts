@@ -11,9 +11,9 @@ import {
 } from 'react';
 import { equalPlain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
-import type { Session, SessionState } from '../../browser/session-types.ts';
+import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
 import type { Line } from '../../projections/words/line.ts';
-import type { World } from '../../projections/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { onFrame, stir, type FrameListener } from './frame-loop.ts';
 import { newestLines, type Looking } from './look-back.ts';

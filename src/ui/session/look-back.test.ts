@@ -1,10 +1,10 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { foldRecord } from '../../projections/fold.ts';
-import { listRecord, newEventList } from '../../projections/words/event-list.ts';
-import { newWorld } from '../../projections/world.ts';
-import { ringStory } from '../../testing/ring-story.ts';
-import type { Session, SessionState } from '../../browser/session-types.ts';
-import { stillSession } from '../stills/still.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { listRecord, newEventList } from '../../projections/events/event-list.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
+import { stillSession } from '../static-page/static-page.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 const { LookBack, newestLines } = await import('./look-back.ts');

@@ -2,10 +2,10 @@
 // is a command. The world of a past instant is folded once a frame at most, however fast you drag.
 
 import { countWhile } from '../../base/sorted.ts';
-import type { Session } from '../../browser/session-types.ts';
-import { Past, recordsUntil } from '../../projections/past.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { Past, recordsUntil } from '../../projections/fold/past.ts';
 import type { Line } from '../../projections/words/line.ts';
-import type { World } from '../../projections/world.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { setViewer } from './viewer-store.ts';
 

@@ -2,7 +2,7 @@
 // it for later visits. Browsers have one over https and on localhost only; elsewhere it holds until the page is loaded again.
 
 import { create } from 'zustand';
-import { fetchTheRest } from '../chart/later.ts';
+import { fetchTheRest } from '../kit/later.ts';
 import { ownFiles } from './updates.ts';
 
 interface Offline {

@@ -1,8 +1,8 @@
 // Links to a moment and the page's address: a link that was followed is taken out of it, so that loading the page again does
 // not follow it again; one that is pasted into the address of an open page is followed too.
 
-import type { Session } from '../../browser/session-types.ts';
-import { isLink } from '../../lab/is-link.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { isLink } from '../../lab/recording/is-link.ts';
 import { linkBase } from './public-address.ts';
 
 /** A whole link for other people, from its query and fragment. */

@@ -1,8 +1,8 @@
 // What survives a reload of this tab: its clock, the view and the selected Region.
 
-import type { Session, Speed } from '../../browser/session-types.ts';
-import { useScene } from '../scenes/scene-store.ts';
-import { SPEEDS } from '../tape/speed.ts';
+import type { Session, Speed } from '../../browser/protocol/session-types.ts';
+import { useScene } from './scene-store.ts';
+import { SPEEDS } from './speed.ts';
 import { recall, remember } from './memory.ts';
 import { setViewer, useViewer, type ViewerState } from './viewer-store.ts';
 

@@ -1,7 +1,7 @@
 // The session that views get. While you view the past it rejects commands, because they would change the present, not the
 // moment on the screen.
 
-import type { Session } from '../../browser/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Action } from '../../lab/verbs/verb.ts';
 import type { Cut } from '../../sim/replay.ts';
@@ -55,7 +55,7 @@ export function refusesTools({ looking }: WorldSource): boolean {
 
 /** Of a line that names nothing of the cluster; null: it cannot be read so. */
 async function actionOf(line: string): Promise<Action | null> {
-  const { readLine } = await import('../../lab/console.ts');
+  const { readLine } = await import('../../lab/console/console.ts');
   const read = readLine(line, { nodes: [], regions: [], value: () => ({ problem: '' }) });
   return read.ok ? read.action : null;
 }

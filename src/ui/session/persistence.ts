@@ -2,7 +2,7 @@
 // persistent storage only once the user has something to lose, because Firefox shows a prompt for it.
 
 import { create } from 'zustand';
-import type { Session } from '../../browser/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 
 export const usePersistence = create<{ readonly granted: boolean }>()(() => ({ granted: false }));
 

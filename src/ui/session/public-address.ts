@@ -2,7 +2,7 @@
 // entered the address that other people use.
 
 import { create } from 'zustand';
-import type { Read } from '../../lab/recording-format.ts';
+import type { Read } from '../../lab/recording/recording-format.ts';
 import { recall, remember, watchOtherTabs } from './memory.ts';
 
 type Location = Pick<URL, 'port' | 'pathname'>;

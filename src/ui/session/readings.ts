@@ -1,9 +1,9 @@
-// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/questions.ts.
+// Small questions to a world that only views ask; what sentences and conditions ask too is in projections/facts/questions.ts.
 
-import type { NodeState } from '../../projections/cluster.ts';
-import { candidatesOf, leaderOf, replicasOf } from '../../projections/questions.ts';
-import type { Replica } from '../../projections/raft.ts';
-import { linkKey, type World } from '../../projections/world.ts';
+import type { NodeState } from '../../projections/state/cluster.ts';
+import { candidatesOf, leaderOf, replicasOf } from '../../projections/facts/questions.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import { linkKey, type World } from '../../projections/state/world.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../tikv/ids.ts';
 
 export const nodesOf = (world: World, kind: NodeState['kind']): NodeState[] =>

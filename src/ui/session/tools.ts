@@ -1,22 +1,22 @@
 // The verbs behind buttons, keys and touches: each is a command, given to the session, and its line is said under the
 // stage.
 
-import type { Session } from '../../browser/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
 import { commandWords } from '../../projections/commands/all.ts';
-import { clock } from '../../projections/words/format.ts';
+import { clock } from '../../projections/state/format.ts';
 import { wordsOf } from '../../projections/words/line.ts';
-import { newWorld } from '../../projections/world.ts';
-import { speedWords } from '../tape/speed.ts';
-import { showSnapshot } from '../chronicle/chronicle-store.ts';
-import { showComparison } from '../compare/compare-store.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import { speedWords } from './speed.ts';
+import { showSnapshot } from './chronicle-store.ts';
+import { showComparison } from './compare-store.ts';
 import { addressOf } from './page-link.ts';
 import { select, setViewer, tell, type SaidLine } from './viewer-store.ts';
 
 async function lineOf(command: Command): Promise<string> {
-  const { printCommand } = await import('../../lab/print-command.ts');
+  const { printCommand } = await import('../../lab/commands/print-command.ts');
   return printCommand(command);
 }
 

@@ -3,11 +3,11 @@
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
 import type { Scene } from '../../lab/scene-format.ts';
-import { regionOfKey } from '../../projections/key-home.ts';
-import { hasManyRegions } from '../../projections/questions.ts';
-import type { World } from '../../projections/world.ts';
+import { regionOfKey } from '../../projections/facts/key-home.ts';
+import { hasManyRegions } from '../../projections/facts/questions.ts';
+import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { useScene } from '../scenes/scene-store.ts';
+import { useScene } from './scene-store.ts';
 import { useModel, type Live } from './live.ts';
 import { regionShown } from './readings.ts';
 import { useViewer, type StageView } from './viewer-store.ts';

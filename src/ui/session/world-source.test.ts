@@ -1,8 +1,8 @@
 // On a slow machine each frame begins a new round of the panels, before the last one is over.
 
 import { expect, test, vi } from 'vitest';
-import type { RecordListener, Session } from '../../browser/session-types.ts';
-import { recorded } from '../../testing/lab-of.ts';
+import type { RecordListener, Session } from '../../browser/protocol/session-types.ts';
+import { recorded } from '../../storm/lab-of.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 vi.spyOn(performance, 'now').mockReturnValue(0);

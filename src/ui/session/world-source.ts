@@ -3,15 +3,15 @@
 // behind the messages that are drawn between them; what moves reads it once a frame. In the past, views get another
 // world, folded to a past instant (look-back.ts), while this one goes on.
 
-import type { Session } from '../../browser/session-types.ts';
-import { RecordNumbers, type Told } from '../../projections/causes.ts';
-import { foldRecord } from '../../projections/fold.ts';
-import { listRecord, newEventList } from '../../projections/words/event-list.ts';
-import { newWorld, type World } from '../../projections/world.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { RecordNumbers, type Told } from '../../projections/causes/causes.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { listRecord, newEventList } from '../../projections/events/event-list.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Line } from '../../projections/words/line.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { resetChronicle } from '../chronicle/chronicle-store.ts';
+import { resetChronicle } from './chronicle-store.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer } from './viewer-store.ts';
 

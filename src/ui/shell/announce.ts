@@ -1,7 +1,7 @@
 // What those who listen are told of the newest lines: elections, commits, faults and answers always, the rest where there
 // is time; the same thing done by several is one sentence. Pure.
 
-import { clock, nodeName, plural } from '../../projections/words/format.ts';
+import { clock, nodeName, plural } from '../../projections/state/format.ts';
 import { lineText, type Glyph, type Line } from '../../projections/words/line.ts';
 
 /** Sentences in one announcement. */

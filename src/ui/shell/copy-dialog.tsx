@@ -1,13 +1,13 @@
 // Shows a text that could not be copied, selected, or a link with its advice.
 
 import { useEffect, useRef, useState } from 'react';
-import { Button } from '../chart/button.tsx';
-import { Window } from '../chart/window.tsx';
+import { Button } from '../kit/button.tsx';
+import { Window } from '../kit/window.tsx';
 import { useCopyDialog, writeClipboard, type Copy } from '../session/copy.ts';
 import { isEmbedded, needs } from '../session/embedding.ts';
 import { addressOf } from '../session/page-link.ts';
 import { usePublicAddress } from '../session/public-address.ts';
-import { LinkAdvice } from './link-advice.tsx';
+import { LinkAdvice } from '../controls/link-advice.tsx';
 
 const close = () => useCopyDialog.setState({ shown: null });
 

@@ -1,7 +1,7 @@
 // An error of a view never blanks the page: it says what happened and how to go on.
 
 import { Component, type ReactNode } from 'react';
-import { Failed } from '../clusters/pages.tsx';
+import { Failed } from './clusters/pages.tsx';
 
 interface Caught {
   readonly reason: string | null;

@@ -2,30 +2,30 @@
 // after the first picture, which needs none of it.
 
 import type { CSSProperties } from 'react';
-import type { World } from '../../projections/world.ts';
-import { usePinned } from '../bank/pins.ts';
-import { Button } from '../chart/button.tsx';
-import { iconCursor } from '../chart/icon.tsx';
-import type { ScreenKind } from '../chart/use-size.ts';
-import { ConsoleLine } from '../client/console-line.tsx';
-import { ToolsBar } from '../client/tools-bar.tsx';
-import { BrokenStrip } from '../faults/broken-strip.tsx';
-import { toolKind } from '../faults/tool-work.ts';
-import { SceneColumn } from '../learn/learn-screen.tsx';
+import type { World } from '../../projections/state/world.ts';
+import { usePinned } from '../session/pins.ts';
+import { Button } from '../kit/button.tsx';
+import { iconCursor } from '../kit/icon.tsx';
+import type { ScreenKind } from '../kit/use-size.ts';
+import { ConsoleLine } from '../controls/console/console-line.tsx';
+import { ToolsBar } from '../controls/console/tools-bar.tsx';
+import { BrokenStrip } from '../controls/faults/broken-strip.tsx';
+import { toolKind } from '../controls/faults/tool-work.ts';
+import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { RightPanel } from '../panel/right-panel.tsx';
-import { RuleBanners } from '../raft/rule-banners.tsx';
+import { RuleBanners } from '../controls/raft/rule-banners.tsx';
 import { useModel } from '../session/live.ts';
 import { isApart, useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Tool } from '../session/viewer-store.ts';
-import { useInScene, useVisitorActs } from '../scenes/scene-store.ts';
-import { PastBanner } from '../tape/past-banner.tsx';
-import { TapeDeck } from '../tape/tape-deck.tsx';
-import { ClosedRail, Guide } from './guide.tsx';
-import { Notices } from './notices.tsx';
+import { useInScene, useVisitorActs } from '../session/scene-store.ts';
+import { PastBanner } from '../views/timeline/past-banner.tsx';
+import { TapeDeck } from '../views/timeline/timeline-deck.tsx';
+import { ClosedRail, Guide } from '../stage/guide.tsx';
+import { Notices } from '../controls/notices.tsx';
 import { PhoneScreen } from './phone-screen.tsx';
-import { Stage } from './stage.tsx';
+import { Stage } from '../stage/stage.tsx';
 import { TopBar } from './top-bar.tsx';
-import { UndoToast } from './undo-toast.tsx';
+import { UndoToast } from '../controls/undo-toast.tsx';
 
 export const FullScreen = (kind: ScreenKind) =>
   kind.phone ? <PhoneScreen /> : <DeskScreen {...kind} />;

@@ -1,8 +1,8 @@
 // What can appear over every screen, even one without a cluster: the page's notes and the copy dialog.
 
 import { useEffect } from 'react';
-import { Button } from '../chart/button.tsx';
-import { Icon } from '../chart/icon.tsx';
+import { Button } from '../kit/button.tsx';
+import { Icon } from '../kit/icon.tsx';
 import { closeNote, usePageNotes, type PageNote } from '../session/page-notes.ts';
 import { CopyDialog } from './copy-dialog.tsx';
 

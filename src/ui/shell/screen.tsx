@@ -2,25 +2,25 @@
 
 import { Tooltip } from 'radix-ui';
 import { lazy, Suspense, useEffect, type ReactNode } from 'react';
-import { later } from '../chart/later.ts';
-import { useScreenKind, type ScreenKind } from '../chart/use-size.ts';
-import { listenToMenus } from '../faults/open-menu.ts';
-import { LearnScreen } from '../learn/learn-screen.tsx';
-import { StoryKeeper } from '../learn/story.ts';
-import { StageTerms } from '../learn/terms.tsx';
-import { listenToKeys } from '../session/keys.ts';
+import { later } from '../kit/later.ts';
+import { useScreenKind, type ScreenKind } from '../kit/use-size.ts';
+import { listenToMenus } from '../controls/faults/open-menu.ts';
+import { LearnScreen } from '../lessons/learn-screen.tsx';
+import { StoryKeeper } from '../stage/story.ts';
+import { StageTerms } from '../lessons/learn/terms.tsx';
+import { listenToKeys } from './keys.ts';
 import { useLive } from '../session/live.ts';
 import { useViewer } from '../session/viewer-store.ts';
-import { useTalk } from '../present/talk.ts';
-import { useInScene, useScene } from '../scenes/scene-store.ts';
-import { useEditor } from '../teach/editor-store.ts';
-import { ShareDialog } from './share.tsx';
+import { useTalk } from '../player/talk.ts';
+import { useInScene, useScene } from '../session/scene-store.ts';
+import { useEditor } from '../lessons/teach/editor-store.ts';
+import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
 import './controls.css';
 import './shell.css';
 
 const Course = later(
-  () => import('../learn/course.tsx'),
+  () => import('../lessons/course.tsx'),
   (m) => m.Course,
 );
 const FullScreen = later(
@@ -28,18 +28,18 @@ const FullScreen = later(
   (m) => m.FullScreen,
 );
 const ClassLinks = later(
-  () => import('../teach/class-links.tsx'),
+  () => import('../lessons/teach/class-links.tsx'),
   (m) => m.ClassLinks,
 );
 const LessonEditor = lazy(async () => ({
-  default: (await import('../teach/lesson-editor.tsx')).LessonEditor,
+  default: (await import('../lessons/teach/lesson-editor.tsx')).LessonEditor,
 }));
 const Handouts = later(
-  () => import('../teach/handouts.tsx'),
+  () => import('../lessons/teach/handouts.tsx'),
   (m) => m.Handouts,
 );
 const HandIns = later(
-  () => import('../teach/hand-ins.tsx'),
+  () => import('../lessons/teach/hand-ins.tsx'),
   (m) => m.HandIns,
 );
 const HelpDialog = later(
@@ -47,15 +47,15 @@ const HelpDialog = later(
   (m) => m.HelpDialog,
 );
 const Present = later(
-  () => import('../present/present.tsx'),
+  () => import('../lessons/present/present.tsx'),
   (m) => m.Present,
 );
 const TargetMenu = later(
-  () => import('../faults/target-menu.tsx'),
+  () => import('../controls/faults/target-menu.tsx'),
   (m) => m.TargetMenu,
 );
 const LinkEditor = later(
-  () => import('../faults/link-editor.tsx'),
+  () => import('../controls/faults/link-editor.tsx'),
   (m) => m.LinkEditor,
 );
 

@@ -3,14 +3,14 @@
 import { regionNow } from '../session/use-view.ts';
 import { memo, useEffect, useRef, useState } from 'react';
 import { transactionsInSight } from '../../projections/facts/transaction.ts';
-import type { World } from '../../projections/world.ts';
-import { isHeartbeat } from '../../projections/message-kind.ts';
+import type { World } from '../../projections/state/world.ts';
+import { isHeartbeat } from '../../projections/facts/message-kind.ts';
 import { doomWords } from '../../projections/words/loss-words.ts';
-import { clock, nodeName, withStop } from '../../projections/words/format.ts';
+import { clock, nodeName, withStop } from '../../projections/state/format.ts';
 import { txnStateWords } from '../../projections/words/txn-words.ts';
 import { momentOf } from '../../projections/words/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import { ringModel } from '../ring/ring-model.ts';
+import { ringModel } from '../views/ring/ring-model.ts';
 import { useLive, useModel, useSessionState } from '../session/live.ts';
 import type { Looking } from '../session/look-back.ts';
 import { announcement } from './announce.ts';

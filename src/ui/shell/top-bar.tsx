@@ -1,14 +1,14 @@
 // The top bar: the house's name, the cluster's menu, the view, the theme, help.
 
-import { Button } from '../chart/button.tsx';
-import { Logo } from '../chart/icon.tsx';
-import { ClusterMenu } from '../clusters/cluster-menu.tsx';
-import { RulesChip } from '../raft/rules-chip.tsx';
-import { useInScene } from '../scenes/scene-store.ts';
+import { Button } from '../kit/button.tsx';
+import { Logo } from '../kit/icon.tsx';
+import { ClusterMenu } from './clusters/cluster-menu.tsx';
+import { RulesChip } from '../controls/raft/rules-chip.tsx';
+import { useInScene } from '../session/scene-store.ts';
 import { useManyRegions, useView } from '../session/use-view.ts';
 import { setTheme, setViewer, useViewer } from '../session/viewer-store.ts';
-import { Hint } from './hint.tsx';
-import { ShareButton } from './share.tsx';
+import { Hint } from '../kit/hint.tsx';
+import { ShareButton } from '../controls/share.tsx';
 
 export function TopBar({ phone }: { phone: boolean }) {
   const theme = useViewer((viewer) => viewer.theme);

@@ -1,0 +1,83 @@
+// Things that hands do, each by button, menu and key. Whichever it is, the recording has the line of the common table
+// (src/testing/fixtures/same-line.ts), the journal has the event, and the page shows it.
+
+import { expect, test, type Locator, type Page } from 'playwright/test';
+import type { LoomEvent } from '../../src/sim/record.ts';
+import { must } from '../../src/base/assert.ts';
+import { SAME_LINES, STAND } from '../../src/testing/fixtures/same-line.ts';
+import { commands, linesSince, messageInList } from './gestures.ts';
+import { openLoom, run } from './live-page.ts';
+import { shootThemes } from './shots.ts';
+
+/** By hand. Gets the id of a heartbeat under way, where the deed is about messages. */
+export type Act = (page: Page, message: string) => Promise<void>;
+
+export interface Ways {
+  readonly button?: Act;
+  readonly menu?: Act;
+  readonly key?: Act;
+}
+
+export interface Deed extends Ways {
+  /** Its row in the table; or any name, where `lines` says what it leaves. */
+  readonly name: string;
+  readonly lines?: readonly string[];
+  /** How long time goes on afterwards. */
+  readonly wait?: string;
+  /** A part of an event that the journal then holds; `MESSAGE` as `sent`. */
+  readonly event?: Partial<Record<string, unknown>> & { readonly type: LoomEvent['type'] };
+  /** What can then be seen. */
+  readonly look?: (page: Page, message: string) => Locator;
+}
+
+/** The cluster of the table, with a leader, standing still. Threads and disks are not what these tests are about. */
+export async function openStand(page: Page): Promise<void> {
+  await openLoom(page, `?seed=${STAND.seed}&host=one&storage=memory`);
+  await page.evaluate(() => window.lab.stop());
+  for (const line of STAND.lines) await run(page, line);
+}
+
+/** Does every deed in every way, each time from the same instant. */
+export async function doEach(page: Page, deeds: readonly Deed[]): Promise<void> {
+  await openStand(page);
+  const start = await page.evaluate(() => window.lab.export());
+  for (const deed of deeds)
+    for (const way of ['button', 'menu', 'key'] as const) {
+      const act = deed[way];
+      if (act !== undefined)
+        await test.step(`${deed.name}: ${way}`, async () => {
+          const again = await page.evaluate((text) => window.lab.import(text), start);
+          expect(again).toMatchObject({ ok: true });
+          await page.evaluate(() => window.lab.stop());
+          await does(page, deed, act, way);
+        });
+    }
+}
+
+async function does(page: Page, deed: Deed, act: Act, way: string): Promise<void> {
+  const row = SAME_LINES.find(({ name }) => name === deed.name);
+  const lines = deed.lines ?? [must(row, deed.name).recorded ?? must(row, deed.name).line];
+  const message = lines.some((line) => /MESSAGE|Msg/.test(line)) ? await messageInList(page) : '';
+  const here = (line: string) => line.replace('MESSAGE', message);
+  for (const line of row?.before ?? []) await run(page, here(line));
+  const before = (await commands(page)).length;
+  const { next } = await page.evaluate(() => window.lab.events());
+
+  await act(page, message);
+  const what = `${deed.name}: ${way}`;
+  expect(await linesSince(page, before), what).toEqual(lines.map(here));
+  await expect(page.getByTestId('console-line'), what).toContainText(here(lines[0] ?? ''));
+  if (deed.wait !== undefined) await run(page, `wait ${deed.wait}`);
+
+  if (deed.event !== undefined) {
+    const [node = '', n] = message.split('#');
+    const sent = deed.event['sent'] === 'MESSAGE' ? { sent: { node, n: Number(n) } } : {};
+    const { records } = await page.evaluate((since) => window.lab.events(since), next);
+    expect(
+      records.map(({ event }) => event),
+      what,
+    ).toContainEqual(expect.objectContaining({ ...deed.event, ...sent }));
+  }
+  if (deed.look !== undefined) await expect(deed.look(page, message), what).toBeVisible();
+  await shootThemes(page, `${deed.name.replaceAll(/\W+/g, '-')}-${way}`);
+}

@@ -1,0 +1,136 @@
+// The screen as tests see it: still pictures made from records, the real thing through `window.lab`, and what must hold of
+// every picture.
+
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, type Page } from 'playwright/test';
+import type { JournalRecord } from '../../src/sim/record.ts';
+import { frames } from './live-page.ts';
+import { shootThemes } from './shots.ts';
+
+export interface StillPicture {
+  readonly records: readonly JournalRecord[];
+  /** The instant, microseconds. */
+  readonly at: number;
+  readonly state?: Record<string, unknown>;
+}
+
+/** Hands the page a still picture, whatever it makes of it. */
+export async function sendStill(page: Page, still: StillPicture): Promise<void> {
+  await page.goto('/?still');
+  await page.waitForFunction(() => 'loomStill' in window);
+  // As one text: Playwright takes long over ten thousand objects.
+  await page.evaluate((picture) => {
+    (window as unknown as { loomStill: (still: unknown) => void }).loomStill(JSON.parse(picture));
+  }, JSON.stringify(still));
+}
+
+/** Draws a still picture. */
+export async function showStill(page: Page, still: StillPicture): Promise<void> {
+  await sendStill(page, still);
+  await page.locator('.ring .card, [data-cell]').first().waitFor({ state: 'attached' });
+  await page.evaluate(() => document.fonts.ready);
+}
+
+const SIZES = {
+  desk: { width: 1440, height: 900 },
+  projector: { width: 1280, height: 720 },
+  drawer: { width: 1100, height: 700 },
+  phone: { width: 390, height: 844 },
+};
+
+/** At every size the picture is complete and readable, without a scrollbar. */
+export async function fitsEverySize(page: Page, name: string): Promise<void> {
+  for (const [size, viewport] of Object.entries(SIZES)) {
+    await page.setViewportSize(viewport);
+    await frames(page, 3);
+    const wrong = async () => [
+      ...((await scrolls(page)) ? ['The page scrolls.'] : []),
+      ...(await smallTexts(page)),
+      ...(await textsInTheWay(page)),
+    ];
+    await expect.poll(wrong, `${name}, ${size}`).toEqual([]);
+    await shootThemes(page, `${name} ${size}`);
+  }
+}
+
+/** Texts that are drawn smaller than 12 px, with the size. */
+export function smallTexts(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const found: string[] = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const element = node.parentElement;
+      const text = node.textContent?.trim() ?? '';
+      if (element === null || text === '' || element.closest('.unseen, script, style') !== null)
+        continue;
+      if (element.getClientRects().length === 0) continue;
+      const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
+      const size = Number.parseFloat(getComputedStyle(element).fontSize) * Math.abs(scale);
+      if (size < 11.99) found.push(`${text.slice(0, 40)}: ${size.toFixed(1)} px`);
+    }
+    return found;
+  });
+}
+
+/** Texts of the stage that stand on one another, and texts of a card that leave it. */
+export function textsInTheWay(page: Page): Promise<string[]> {
+  return page.evaluate(() => {
+    const found: string[] = [];
+    const seen = [...document.querySelectorAll<SVGTextElement>('.ring text, .logs text')]
+      .filter((text) => text.textContent?.trim() !== '' && text.getClientRects().length > 0)
+      .map((text) => ({ text, box: text.getBoundingClientRect() }));
+    seen.forEach((a, i) => {
+      const card = a.text.closest('.card, .side-card')?.querySelector('.card-ground, .side-ground');
+      const edge = card?.getBoundingClientRect();
+      if (edge && (a.box.right > edge.right + 0.5 || a.box.left < edge.left - 0.5))
+        found.push(`leaves its card: ${a.text.textContent}`);
+      for (const b of seen.slice(i + 1)) {
+        const wide = Math.min(a.box.right, b.box.right) - Math.max(a.box.left, b.box.left);
+        const high = Math.min(a.box.bottom, b.box.bottom) - Math.max(a.box.top, b.box.top);
+        if (wide > 2 && high > 4)
+          found.push(`overlap: ${a.text.textContent} / ${b.text.textContent}`);
+      }
+    });
+    return found;
+  });
+}
+
+/** True where the page as a whole scrolls in either direction. */
+export const scrolls = (page: Page): Promise<boolean> =>
+  page.evaluate(() => {
+    const { scrollWidth, scrollHeight, clientWidth, clientHeight } = document.documentElement;
+    return scrollWidth > clientWidth || scrollHeight > clientHeight;
+  });
+
+/** These two look at every element, and what they find would not count. */
+const NEVER_SERIOUS = { region: { enabled: false }, 'aria-allowed-role': { enabled: false } };
+
+/** Serious and critical findings of axe in both themes, with the elements that are meant. */
+export async function axeFindings(page: Page): Promise<string[]> {
+  const first = await findings(page, { rules: NEVER_SERIOUS });
+  // Another theme is other colors, and nothing else.
+  await changeTheme(page);
+  const second = await findings(page, { runOnly: ['color-contrast', 'link-in-text-block'] });
+  await changeTheme(page);
+  return [...first, ...second.map((finding) => `in the other theme, ${finding}`)];
+}
+
+async function findings(page: Page, options: object): Promise<string[]> {
+  // In legacy mode axe reports from the page itself; otherwise it carries megabytes about what is well into a second page.
+  // Its source is read once a page.
+  const loaded = await page.evaluate(() => 'axe' in window);
+  const { violations } = await new AxeBuilder({ page, ...(loaded && { axeSource: ';' }) })
+    .setLegacyMode()
+    .options({ resultTypes: ['violations'], ...options })
+    .analyze();
+  return violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`));
+}
+
+const changeTheme = (page: Page): Promise<unknown> =>
+  page.evaluate(() => {
+    const { dataset } = document.documentElement;
+    dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark';
+    return Promise.allSettled(document.getAnimations().map(({ finished }) => finished));
+  });

@@ -1,0 +1,56 @@
+// The newest records, kept on the page for late subscribers. Bounded: older ones are dropped.
+// (determinism: rule 22)
+
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { RecordListener } from '../protocol/session-types.ts';
+
+export const RECORDS_KEPT = 200_000;
+
+export class PageJournal {
+  readonly #listeners = new Set<RecordListener>();
+  #begin: World | null = null;
+  #records: JournalRecord[] = [];
+  #reached: Micros = 0;
+
+  /** The instant that the engine has reached. */
+  get reached(): Micros {
+    return this.#reached;
+  }
+
+  /** What is kept, in order; the last is the newest record. */
+  get kept(): readonly JournalRecord[] {
+    return this.#records;
+  }
+
+  reset(begin: World | null = null): void {
+    this.#begin = begin;
+    this.#records = [];
+    this.#reached = begin?.at ?? 0;
+    for (const listener of this.#listeners) listener.reset(this.#world());
+  }
+
+  /** A listener changes its world. */
+  #world(): World | null {
+    return this.#begin === null ? null : keepWorld(this.#begin);
+  }
+
+  take(batch: readonly JournalRecord[], reached: Micros): void {
+    for (const record of batch) this.#records.push(record);
+    // Cut in pieces: taking a few from the front each time would move all the others.
+    const tooMany = this.#records.length - RECORDS_KEPT;
+    if (tooMany > RECORDS_KEPT / 4) this.#records = this.#records.slice(tooMany);
+    this.#reached = reached;
+    for (const listener of this.#listeners) listener.records(batch, reached);
+  }
+
+  /** Everything that is kept, then each batch as it comes; the answer ends it. */
+  listen(listener: RecordListener): () => void {
+    this.#listeners.add(listener);
+    listener.reset(this.#world());
+    listener.records(this.#records.slice(-RECORDS_KEPT), this.#reached);
+    return () => this.#listeners.delete(listener);
+  }
+}

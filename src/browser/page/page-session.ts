@@ -1,0 +1,249 @@
+// The page's own part of its session: its clock of animation frames, its copy of what the conductor says, and the calls
+// that go through to it. Functions, not methods: views hand them on by themselves.
+
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { FrameClock } from './frame-clock.ts';
+import { unpackRecords } from '../../sim/packed-records.ts';
+import type { Packed } from '../../sim/packing.ts';
+import { PageJournal } from './page-journal.ts';
+import { OPENING_SPEED } from '../protocol/pace.ts';
+import {
+  STARTING,
+  type ConductorCalls,
+  type News,
+  type OpenRequest,
+} from '../protocol/protocol.ts';
+import type { Caller, Port } from '../protocol/rpc.ts';
+import type { Clusters, Notice, Session, SessionState } from '../protocol/session-types.ts';
+import { reasonOf } from '../protocol/stored.ts';
+
+type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind'>;
+
+/** How long a person waits for something to come about. */
+const UNTIL_WITHIN = '60s';
+
+/** Records between two reports to the conductor, which waits for a page that is far behind (outbox.ts). */
+const REPORT_EVERY = 10_000;
+
+/** The page's own notices have numbers below zero. */
+const HIDDEN: Notice = { id: -1, kind: 'tab-was-hidden' };
+
+export class PageSession implements Session {
+  readonly #caller: Caller<ConductorCalls>;
+  readonly #clock = new FrameClock((stretch) => this.#pump(stretch));
+  readonly #journal = new PageJournal();
+  readonly #listeners = new Set<() => void>();
+  #engine = STARTING;
+  #own: Own = { playing: true, speed: OPENING_SPEED, autoPace: true, behind: 1 };
+  #notices: readonly Notice[] = [];
+  #state: SessionState = { ...this.#engine, ...this.#own };
+  #visible = true;
+  #drawn = true;
+  #rushes = false;
+  #unreported = 0;
+  #onlyToGoal = false;
+  /** How many callers expect violations. */
+  #expecting = 0;
+
+  constructor(caller: Caller<ConductorCalls>) {
+    this.#caller = caller;
+    this.clusters = caller.call;
+  }
+
+  /** From now on the news come from here. */
+  hear(port: Port): void {
+    port.addEventListener('message', ({ data }: MessageEvent<News | News<Packed>>) =>
+      this.#hear(data),
+    );
+  }
+
+  /** The first call: which cluster this page is about. */
+  open(request: OpenRequest): void {
+    // A link is read where it leads: time is stopped there until you run it.
+    if (request.link !== null) this.stop();
+    this.#caller.call
+      .begin(request)
+      .then(({ linked }) => request.link !== null && !linked && this.play())
+      .catch(this.#failed);
+  }
+
+  /** The conductor's thread has ended, and the next one opens this. */
+  reopen(request: Omit<OpenRequest, 'link'>): void {
+    this.#clock.stand();
+    const { cluster, storage } = this.#engine;
+    this.#engine = { ...STARTING, cluster };
+    if (request.stopped === null)
+      this.#tell({ id: -2, kind: 'thread-replaced', inMemory: storage.kind === 'memory' });
+    this.open({ ...request, link: null });
+  }
+
+  #tell(notice: Notice): void {
+    this.#notices = [...this.#notices.filter(({ id }) => id !== notice.id), notice];
+    this.#changed();
+  }
+
+  /** The conductor's thread is gone, and so is what was in it. */
+  lose(reason: string): void {
+    const error = new Error(reason);
+    this.#caller.fail(error);
+    this.#failed(error);
+  }
+
+  #hear(news: News | News<Packed>): void {
+    switch (news.news) {
+      case 'state': {
+        const known = this.#engine.violations.length;
+        this.#engine = news.state;
+        // What a recording that is run again holds has been seen.
+        const seen = news.state.phase.name !== 'running';
+        if (news.state.violations.length > known && !seen && this.#expecting === 0) this.stop();
+        return this.#changed();
+      }
+      case 'reset':
+        this.#rushes = false;
+        this.#clock.stand();
+        return this.#journal.reset(news.begin);
+      case 'records': {
+        const batch = 'words' in news.batch ? unpackRecords(news.batch) : news.batch;
+        this.#drawn = this.#drawn && batch.length === 0 && !this.#rushes;
+        this.#rushes = news.rushes === true;
+        this.#report(batch.length);
+        return this.#journal.take(batch, news.reached);
+      }
+      default:
+        // An answer to a call.
+        return;
+    }
+  }
+
+  #report(records: number): void {
+    this.#unreported += records;
+    if (this.#unreported < REPORT_EVERY) return;
+    this.#caller.call.heard(this.#unreported).catch(this.#failed);
+    this.#unreported = 0;
+  }
+
+  #changed(): void {
+    const notices = [...this.#engine.notices, ...this.#notices];
+    this.#state = { ...this.#engine, ...this.#own, notices };
+    for (const listener of this.#listeners) listener();
+  }
+
+  #set(change: Partial<Own>): void {
+    this.#own = { ...this.#own, ...change };
+    this.#changed();
+  }
+
+  readonly #failed = (error: unknown): void => {
+    if (this.#engine.phase.name === 'failed') return;
+    this.#engine = {
+      ...this.#engine,
+      phase: { name: 'failed', why: 'bug', reason: reasonOf(error) },
+    };
+    this.#changed();
+  };
+
+  async #pump(stretch: Parameters<ConductorCalls['pump']>[0]): Promise<void> {
+    try {
+      const { ended } = await this.#caller.call.pump(stretch, this.#onlyToGoal);
+      if (ended) this.stop();
+    } catch (error) {
+      this.#failed(error);
+    }
+  }
+
+  /** From now on frames move time only towards a condition that is waited for, however late its coming about is heard. */
+  onlyToGoal(only: boolean): void {
+    this.#onlyToGoal = only;
+  }
+
+  /** Time stands still, once the frame that is being computed is there. */
+  readonly stand = (): Promise<void> => {
+    this.stop();
+    return this.#clock.settled();
+  };
+
+  /** Whether a frame has come since the newest records. */
+  get drawn(): boolean {
+    return this.#drawn;
+  }
+
+  readonly state = (): SessionState => this.#state;
+  readonly subscribe: Session['subscribe'] = (listener) => {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  };
+  readonly onRecords: Session['onRecords'] = (listener) => this.#journal.listen(listener);
+  readonly kept: Session['kept'] = () => this.#journal.kept;
+
+  readonly frame: Session['frame'] = (wallMs) => {
+    this.#drawn = true;
+    const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
+    if (!runs) return this.#clock.stand();
+    this.#clock.frame(wallMs, this.#journal.reached, this.#own);
+    if (this.#clock.behind !== this.#own.behind) this.#set({ behind: this.#clock.behind });
+  };
+  readonly shownAt = (): number => this.#journal.reached;
+  readonly rushes = (): boolean => this.#rushes;
+  readonly setVisible: Session['setVisible'] = (visible) => {
+    const back = visible && !this.#visible && this.#own.playing;
+    this.#visible = visible;
+    if (back) this.#tell(HIDDEN);
+    if (visible) return;
+    this.#clock.stand();
+    this.#caller.call.leave().catch(this.#failed);
+  };
+
+  readonly play = (): void => this.#set({ playing: true });
+  readonly stop = (): void => {
+    this.#clock.stand();
+    if (this.#own.playing || this.#own.behind !== 1) this.#set({ playing: false, behind: 1 });
+  };
+  readonly step = async (): Promise<boolean> => {
+    await this.stand();
+    return (await this.#caller.call.step()).moved;
+  };
+  readonly until: Session['until'] = async (expression) => {
+    await this.stand();
+    return this.#caller.call.until(expression, { within: UNTIL_WITHIN });
+  };
+  readonly cancel = (): void => void this.#caller.call.cancel().catch(this.#failed);
+  readonly setSpeed: Session['setSpeed'] = (speed) => this.#set({ speed });
+  readonly setAutoPace: Session['setAutoPace'] = (autoPace) => this.#set({ autoPace });
+  readonly expectViolations: Session['expectViolations'] = () => {
+    this.#expecting += 1;
+    return () => void (this.#expecting -= 1);
+  };
+  readonly dismiss: Session['dismiss'] = (notice) => {
+    if (notice > 0) return void this.#caller.call.dismiss(notice).catch(this.#failed);
+    this.#notices = this.#notices.filter(({ id }) => id !== notice);
+    this.#changed();
+  };
+
+  readonly skipRerun: Session['skipRerun'] = () =>
+    void this.#caller.call.skipRerun().catch(this.#failed);
+
+  readonly give: Session['give'] = (command) => this.#caller.call.give(command);
+  /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
+  readonly run = async (line: string): Promise<RunAnswer> => {
+    const answer = await this.#caller.call.run(line);
+    if (!answer.ok || answer.kind !== 'pace') return answer;
+    const { pace } = answer;
+    if (pace.type === 'speed') this.setSpeed(pace.speed);
+    else if (pace.type === 'run') this.play();
+    else await this.stand();
+    return answer;
+  };
+  readonly clusters: Clusters;
+  readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
+  readonly openLink: Session['openLink'] = async (link) => {
+    const { playing } = this.#own;
+    await this.stand();
+    const done = await this.#caller.call.openLink(link);
+    if (!done.ok && playing) this.play();
+    return done;
+  };
+  readonly exportRecording: Session['exportRecording'] = () => this.#caller.call.export();
+  readonly importRecording: Session['importRecording'] = (json) =>
+    this.#caller.call.import(json, 'end');
+}

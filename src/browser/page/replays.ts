@@ -1,0 +1,85 @@
+// Runs that are replayed for the page: hand-ins, each graded by itself, and a run that becomes a lesson. Each in a thread that
+// has no cluster.
+
+import { ungraded, type Grade } from '../../scenes/grade.ts';
+import type { FoundHandIn } from '../../scenes/hand-in.ts';
+import type { handoutOf } from '../../scenes/handout.ts';
+import type { Scene } from '../../lab/scene-format.ts';
+import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import { startConductor } from '../worker/conductor-thread.ts';
+import type { ReplayCalls } from '../protocol/replay-calls.ts';
+import { connect } from '../protocol/rpc.ts';
+
+/** More would take memory, not time: phones and laptops have few fast cores. */
+const WORKERS_MAX = 4;
+
+/** Hears of the grade of the run at `index`, as soon as it is there. */
+type Told = (index: number, grade: Grade) => void;
+
+/** Grades all of them, and resolves after the last one. An aborted signal ends it early. */
+export async function gradeAll(
+  found: readonly FoundHandIn[],
+  challenges: readonly Scene[],
+  { told, signal }: { readonly told: Told; readonly signal: AbortSignal },
+): Promise<void> {
+  const count = Math.min(WORKERS_MAX, found.length, Math.max(1, navigator.hardwareConcurrency - 1));
+  const left = [...found.entries()].toReversed();
+  /** One thread after the other: a run that crashes its thread takes no other run with it. */
+  const work = async (): Promise<void> => {
+    while (left.length > 0 && !signal.aborted) {
+      const { call, end } = await startReplays(challenges);
+      signal.addEventListener('abort', end);
+      for (let one = left.pop(); one !== undefined; one = left.pop()) {
+        const [index, run] = one;
+        const grade = await call.grade(run).catch(() => null);
+        told(index, grade ?? ungraded(run, 'unreadable', 'Replaying this run crashed.'));
+        if (grade === null) break;
+      }
+      signal.removeEventListener('abort', end);
+      end();
+    }
+  };
+  await Promise.all(Array.from({ length: count }, work));
+}
+
+/** As in scenes/scene-from-run.ts. */
+export async function sceneOfRun(
+  ...args: Parameters<typeof sceneFromRun>
+): ReturnType<typeof sceneFromRun> {
+  const { call, end } = await startReplays([]);
+  try {
+    return await call.sceneFromRun(...args);
+  } finally {
+    end();
+  }
+}
+
+/** As in scenes/handout.ts, of one lesson after the other. An aborted signal ends it early. */
+export async function handOut(
+  scenes: readonly Scene[],
+  {
+    told,
+    signal,
+  }: {
+    readonly told: (scene: Scene, made: Awaited<ReturnType<typeof handoutOf>>) => void;
+    readonly signal: AbortSignal;
+  },
+): Promise<void> {
+  const { call, end } = await startReplays([]);
+  try {
+    for (const scene of scenes) {
+      if (signal.aborted) return;
+      told(scene, await call.handoutOf(scene));
+    }
+  } finally {
+    end();
+  }
+}
+
+async function startReplays(challenges: readonly Scene[]) {
+  const thread = await startConductor();
+  const caller = connect<ReplayCalls>(thread.port);
+  void thread.ended.then((reason) => caller.fail(new Error(reason)));
+  await caller.call.know(challenges);
+  return { call: caller.call, end: () => thread.end() };
+}

@@ -1,0 +1,96 @@
+// A scene's session: a conductor's thread of its own, with a cluster in memory. The visitor's cluster, in its own thread,
+// stands meanwhile. What the scene does goes past the session that views use, so what the visitor does beside it is known.
+
+import type { Scene } from '../../lab/scene-format.ts';
+import { clusterOf, type SceneLab } from '../../scenes/scene-run.ts';
+import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { PageSession } from './page-session.ts';
+import type { ConductorCalls } from '../protocol/protocol.ts';
+import type { Caller } from '../protocol/rpc.ts';
+import type { Done, Session } from '../protocol/session-types.ts';
+
+/** How a scene moves time: so that one can watch, or as fast as it goes. */
+export type ScenePace = 'shown' | 'fast';
+
+/** Where the cluster stands: how far time has come, in milliseconds, and how many commands it was given. */
+export interface Standing {
+  readonly at: number;
+  readonly commands: number;
+}
+
+export type SceneSession = ReturnType<typeof newSceneSession>;
+
+/** `close` ends the thread. */
+export function newSceneSession(
+  session: PageSession,
+  { call }: Caller<ConductorCalls>,
+  close: () => void,
+) {
+  const reach = async (expression: string, within: string | number) => {
+    const answer = call.reach(expression, { within });
+    if (scene.pace === 'fast') {
+      await call.hurry();
+      return answer;
+    }
+    // When the page hears that it is there, further frames have been asked for.
+    session.onlyToGoal(true);
+    session.play();
+    const stopExpecting = session.expectViolations();
+    try {
+      return await answer;
+    } finally {
+      stopExpecting();
+      session.stop();
+      session.onlyToGoal(false);
+    }
+  };
+  const lab: SceneLab = {
+    run: call.run,
+    until: (expression, { within }) => reach(expression, within),
+    // A condition that never holds, for so long.
+    pass: async (micros) => void (await reach('false', micros / 1000)),
+    evaluate: call.evaluate,
+    bind: call.bind,
+    now: call.now,
+  };
+  const scene = {
+    /** What views use. */
+    session: session as Session,
+    pace: 'shown' as ScenePace,
+    close,
+    /** What frames move time towards is reached at once. */
+    async hurry() {
+      // No frame may move time on once it is there.
+      await session.stand();
+      await call.hurry();
+    },
+    lab,
+    /** The scene's cluster at its first instant, in place of what there was. */
+    async begin(of: Scene): Promise<Done> {
+      await session.stand();
+      return call.import(beginningOf(of), 'beginning');
+    },
+    /** A run that was recorded elsewhere, at its end, in place of what there was. */
+    async show(run: Recording): Promise<Done> {
+      await session.stand();
+      return call.import(run, 'end');
+    },
+    /** Stops time, and says where. */
+    async standing(): Promise<Standing> {
+      await session.stand();
+      const given = await call.evaluate("count('command/given')");
+      return { at: await call.now(), commands: given.ok ? Number(given.value) : 0 };
+    },
+  };
+  return scene;
+}
+
+const beginningOf = (scene: Scene): Recording => ({
+  format: RECORDING_FORMAT,
+  edition: NEWEST_EDITION,
+  seed: scene.seed,
+  cluster: clusterOf(scene),
+  commands: [],
+  end: null,
+});

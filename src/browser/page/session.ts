@@ -1,0 +1,132 @@
+// Opening the page's session: the conductor's thread is started, asked for the cluster that the page is about, and replaced
+// if it crashes.
+
+import { RECORDING_FORMAT } from '../../sim/recording.ts';
+import { isLink } from '../../lab/recording/is-link.ts';
+import { startConductor, type ConductorThread } from '../worker/conductor-thread.ts';
+import { newPageLab, type BrowserLab } from './page-lab.ts';
+import { PageSession } from './page-session.ts';
+import { answersOfEnded, type ConductorCalls, type OpenRequest } from '../protocol/protocol.ts';
+import { connect, type Caller } from '../protocol/rpc.ts';
+import type { SceneSession } from './scene-session.ts';
+import type { Session } from '../protocol/session-types.ts';
+import { LOOM_VERSION } from '../protocol/version.ts';
+
+/**
+ * Starts the conductor, asks it for the cluster that the page is about, and puts `window.lab` in its place. `search` is the
+ * page's query string, `fragment` what follows `#`. `filled`: a first cluster has a leader and some data. `signal` ends the
+ * conductor for good, which frees its cluster.
+ */
+export async function openSession(
+  search: string,
+  fragment: string,
+  { filled, signal }: { readonly filled: boolean; readonly signal: AbortSignal },
+): Promise<Session> {
+  const conductor = await startConductor();
+  const { session, caller } = connectTo(conductor);
+  const request = requestOf(new URLSearchParams(search), filled);
+  session.open({ ...request, link: isLink(fragment) ? fragment : null });
+  putLab(newPageLab(session, caller, VERSION));
+  void replaceEnded(conductor, { session, caller, request }, signal);
+  return session;
+}
+
+/** Two ends of a thread so shortly after one another are no accident. */
+const AGAIN_MS = 30_000;
+
+/** A conductor's thread that ends unasked is replaced by another, which opens the same cluster. */
+async function replaceEnded(
+  first: ConductorThread,
+  { session, caller, request }: Ends & { readonly request: Omit<OpenRequest, 'link'> },
+  signal: AbortSignal,
+): Promise<void> {
+  let conductor = first;
+  signal.addEventListener('abort', () => conductor.end());
+  let replacedMs: number | null = null;
+  for (;;) {
+    const reason = await conductor.ended;
+    if (signal.aborted) return;
+    const { phase, cluster } = session.state();
+    const soon =
+      replacedMs !== null &&
+      (phase.name !== 'running' || performance.now() - replacedMs < AGAIN_MS);
+    caller.disconnect(answersOfEnded(ENDED), new Error(ENDED));
+    // Its first call: all others wait behind it.
+    session.reopen({
+      ...request,
+      first: cluster ?? request.first,
+      cluster: cluster?.id ?? null,
+      stopped: soon ? reason : null,
+    });
+    conductor = await startConductor();
+    replacedMs = performance.now();
+    session.hear(conductor.port);
+    caller.connect(conductor.port);
+  }
+}
+
+const ENDED =
+  'The cluster’s thread crashed before it answered, and is starting again. This command may or may not have run.';
+
+const VERSION = { loom: LOOM_VERSION, build: __BUILD_ID__, recording: RECORDING_FORMAT };
+
+/** `window.lab` is this from now on; the answer is what it was. */
+function putLab(lab: BrowserLab): BrowserLab {
+  const place = globalThis as { lab?: BrowserLab };
+  const before = place.lab ?? lab;
+  place.lab = lab;
+  return before;
+}
+
+/** The page's end of a conductor's thread. */
+interface Ends {
+  readonly session: PageSession;
+  readonly caller: Caller<ConductorCalls>;
+}
+
+function connectTo({ port }: ConductorThread): Ends {
+  const caller = connect<ConductorCalls>(port);
+  const session = new PageSession(caller);
+  session.hear(port);
+  return { session, caller };
+}
+
+/** A thread of its own for a scene, beside the visitor's; `window.lab` is the scene's until it is closed. */
+export async function openSceneSession(): Promise<SceneSession> {
+  const { newSceneSession } = await import('./scene-session.ts');
+  const conductor = await startConductor();
+  const { session, caller } = connectTo(conductor);
+  const before = putLab(newPageLab(session, caller, VERSION));
+  let isOpen = true;
+  void conductor.ended.then((reason) => isOpen && session.lose(reason));
+  return newSceneSession(session, caller, () => {
+    isOpen = false;
+    putLab(before);
+    conductor.end();
+  });
+}
+
+/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `seed`. */
+function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
+  const whole = (name: string, otherwise: number) => {
+    const given = query.get(name) ?? '';
+    return /^\d{1,10}$/.test(given) ? Number(given) : otherwise;
+  };
+  const memory = query.get('storage') === 'memory';
+  const host = query.get('host');
+  return {
+    memory: memory ? 'The page’s address says storage=memory.' : null,
+    host: host === 'one' || host === 'workers' ? host : null,
+    first: {
+      stores: Math.min(Math.max(whole('stores', 3), 1), 7),
+      clients: Math.min(Math.max(whole('clients', 1), 1), 4),
+      seed: whole('seed', chance()) % 2 ** 32,
+      settings: {},
+      ...(filled ? { filled } : {}),
+    },
+    cluster: null,
+    stopped: null,
+  };
+}
+
+const chance = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;

@@ -1,0 +1,145 @@
+// What the page and the conductor's thread say to each other: calls with answers, and news that come unasked. News and
+// answers keep their order, so what an answer tells of has been drawn up to when it arrives.
+
+import type { Value } from '../../base/expression.ts';
+import type { Evaluation } from '../../lab/conditions/evaluation.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
+import type { Asked } from '../../lab/client/answer.ts';
+import type { LinkMade } from '../../lab/recording/moment-link.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Cut } from '../../sim/replay.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Stretch } from './pace.ts';
+import type { Answers } from './rpc.ts';
+import type { ClusterPlan, Clusters, Done, Given, SessionState } from './session-types.ts';
+
+/** What the conductor's side knows of `SessionState`; the page adds what is its own. */
+export type EngineState = Pick<
+  SessionState,
+  | 'phase'
+  | 'cluster'
+  | 'deleted'
+  | 'storage'
+  | 'host'
+  | 'notices'
+  | 'linking'
+  | 'violations'
+  | 'edition'
+>;
+
+export const STARTING: EngineState = {
+  phase: { name: 'starting' },
+  cluster: null,
+  deleted: null,
+  storage: { kind: 'indexeddb' },
+  host: 'workers',
+  notices: [],
+  linking: null,
+  violations: [],
+  edition: NEWEST_EDITION,
+};
+
+export interface OpenRequest {
+  /** Nothing is stored, with the reason that is shown; null: IndexedDB. */
+  readonly memory: string | null;
+  /** The link to a moment that the page's address ends in; null: it has none. */
+  readonly link: string | null;
+  /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (whereabouts.ts). */
+  readonly host: 'one' | 'workers' | null;
+  /** The cluster to make where there is none yet. */
+  readonly first: ClusterPlan;
+  /** The cluster to open; null: the one that was open last. */
+  readonly cluster: string | null;
+  /** Null, or why none is opened: the thread has crashed over it again and again. */
+  readonly stopped: string | null;
+}
+
+export interface PumpAnswer {
+  /** The recording that was followed has come to its end: time stands still there. */
+  readonly ended: boolean;
+}
+
+export interface NodePlace {
+  readonly node: NodeId;
+  readonly status: string;
+  /** True: in a worker of its own. */
+  readonly worker: boolean;
+}
+
+/**
+ * The calls that the conductor's thread answers: those of the lab (lab/client/page-api.ts), those on clusters (session-types.ts),
+ * and what only the page asks.
+ */
+export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'client'>, Clusters {
+  /**
+   * Once, before everything else: opens the cluster of last time, or makes the first one. `linked`: the address's link was
+   * opened, and time stands at its moment.
+   */
+  begin(request: OpenRequest): { readonly linked: boolean };
+  /** A link to this moment, or to a past one. */
+  link(past: Cut | null): LinkMade;
+  /** Opens a cluster of its own at the moment that a link leads to. */
+  openLink(link: string): Done;
+  /**
+   * Moves time on for one frame: by a stretch, or for about as long as a frame lasts. `onlyToGoal`: not at all where no
+   * condition is waited for.
+   */
+  pump(stretch: Stretch | 'max', onlyToGoal: boolean): PumpAnswer;
+  /** The page is hidden or left: how far time has come is stored at once. */
+  leave(): void;
+  /** The page has taken in so many more records. */
+  heard(count: number): void;
+  dismiss(notice: number): void;
+  skipRerun(): void;
+  give(command: Command): Given;
+  /** For `lab.client`: time is moved until the request has its outcome. */
+  ask(request: ClientRequest, client: NodeId | null): Asked;
+  /** As `until`, but frames move time: what happens on the way is seen. One at a time. */
+  reach: PageLab['until'];
+  /** What `reach` waits for is reached at once. */
+  hurry(): void;
+  evaluate(expression: string): Evaluation;
+  /** Expressions know this value by this name from now on. */
+  bind(name: string, value: Value): void;
+  /** Ends every waiting condition. */
+  cancel(): void;
+  /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
+  import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
+  nodes(): readonly NodePlace[];
+  /** Ends a node's worker without a word to anybody; false where it has none. */
+  terminate(node: NodeId): boolean;
+}
+
+/** What calls are answered whose thread has ended. Those that are left out fail. */
+export function answersOfEnded(reason: string) {
+  const refused = { ok: false, reason } as const;
+  const unmet = { met: false, at: 0, why: reason } as const;
+  return {
+    ...{ begin: { linked: false }, pump: { ended: false }, step: { moved: false, at: 0 } },
+    ...{ leave: undefined, dismiss: undefined, skipRerun: undefined, hurry: undefined },
+    ...{ cancel: undefined, bind: undefined, heard: undefined },
+    ...{ until: unmet, reach: unmet },
+    run: { ...refused, from: null, to: null, at: 0 },
+    ...{ give: refused, ask: refused, evaluate: refused, import: refused, openLink: refused },
+    ...{ create: refused, open: refused, rename: refused, remove: refused },
+    ...{ undoRemove: refused, forgetDeleted: refused, startOver: refused, undoStartOver: refused },
+    ...{ history: refused, removeHistory: refused },
+  } satisfies Answers<ConductorCalls>;
+}
+
+/** Between threads, a batch is packed (packed-records.ts). */
+export type News<Batch = readonly JournalRecord[]> =
+  | { readonly news: 'state'; readonly state: EngineState }
+  /** Another history begins: with its first record, or with this world and what came after it. */
+  | { readonly news: 'reset'; readonly begin: World | null }
+  | {
+      readonly news: 'records';
+      readonly batch: Batch;
+      readonly reached: Micros;
+      /** The engine is in the middle of a long call, such as `wait 10m`: more batches follow. */
+      readonly rushes?: boolean;
+    };

@@ -1,0 +1,31 @@
+// What a conductor's thread does beside a cluster: it replays runs in memory, to grade them or to make a lesson of one.
+
+import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
+import type { FoundHandIn } from '../../scenes/hand-in.ts';
+import { handoutOf } from '../../scenes/handout.ts';
+import type { Scene } from '../../lab/scene-format.ts';
+import { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { Answering } from './rpc.ts';
+
+export interface ReplayCalls {
+  /** The challenges that runs may be of. */
+  know(challenges: readonly Scene[]): void;
+  grade(found: FoundHandIn): Grade;
+  sceneFromRun: typeof sceneFromRun;
+  handoutOf: typeof handoutOf;
+}
+
+/** Where there are no workers, this is the page's own thread. */
+const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0));
+
+export function replayTable(): Answering<ReplayCalls> {
+  let graders: readonly Grader[] = [];
+  return {
+    know: (challenges) => {
+      graders = challenges.map((scene) => new Grader(scene, __BUILD_ID__));
+    },
+    grade: (found) => gradeAny(found, graders, breathe),
+    sceneFromRun,
+    handoutOf,
+  };
+}

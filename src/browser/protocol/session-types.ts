@@ -1,0 +1,256 @@
+// What the page may know of its cluster and ask of it: the whole door between `ui` and the threads below. Everything here
+// is plain data or a function; session.ts implements it.
+
+import type { SettingChanges } from '../../tikv/config.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { UntilAnswer } from '../../lab/verbs/answers.ts';
+import type { Divergence } from '../../lab/recording/divergence.ts';
+import type { Linking } from '../../lab/lab.ts';
+import type { Read } from '../../lab/recording/recording-format.ts';
+import type { LinkMade } from '../../lab/recording/moment-link.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Cut } from '../../sim/replay.ts';
+
+/** Where the page stands. All but `running` are drawn in place of the cluster, or over it. */
+export type Phase =
+  | { readonly name: 'starting' }
+  /**
+   * A recording is run again in memory, `done` of `of` virtual microseconds: one's own after a reload, or one that is
+   * being opened. Records come meanwhile.
+   */
+  | {
+      readonly name: 'rerunning';
+      readonly whose: 'own' | 'opened';
+      readonly done: Micros;
+      readonly of: Micros;
+    }
+  | { readonly name: 'running' }
+  /** Another tab has this cluster open. `clusters` works: another one can be opened or made. */
+  | { readonly name: 'elsewhere' }
+  /** A newer Loom wrote this database. Nothing is broken: this page is too old. `clusters` works. */
+  | { readonly name: 'newer'; readonly where: string }
+  /** A bug in Loom, or no room to open the cluster. `clusters` works. */
+  | { readonly name: 'failed'; readonly why: 'bug' | 'storage-full'; readonly reason: string };
+
+/** Why a cluster goes on from its disks with a new history. `other-build`: another version's history does not replay. */
+export type NewHistory = 'other-build' | 'disks-differ' | 'unreadable' | 'skipped';
+
+/** Things that the person should learn once. They stay until `dismiss`. */
+export type Notice = { readonly id: number } & (
+  | { readonly kind: 'node-died'; readonly node: NodeId; readonly reason: string }
+  | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
+  /** The browser stores nothing, so time stands still. It goes by itself once there is room. */
+  | { readonly kind: 'nothing-stored'; readonly full: boolean; readonly reason: string }
+  /** All data is there, from the disks. Their history could not be run again, and a new one has begun. */
+  | {
+      readonly kind: 'history-begins-anew';
+      readonly why: NewHistory;
+      /** The place and what is wrong there, for a report; null: nothing is. */
+      readonly reason: string | null;
+    }
+  /** These nodes have lost their disk, unasked, and count as destroyed. `data`: how much of it the others still hold. */
+  | {
+      readonly kind: 'disks-lost';
+      readonly nodes: readonly NodeId[];
+      readonly data: 'all' | 'some' | 'none';
+    }
+  /** The disks of these nodes were gone or damaged, and were written again: from the history, or PD's from the stores. */
+  | { readonly kind: 'disks-restored'; readonly nodes: readonly NodeId[] }
+  /** So many clusters were missing from the list. Their databases are there, and they are listed again. */
+  | { readonly kind: 'clusters-found'; readonly count: number }
+  | { readonly kind: 'tab-was-hidden' }
+  /** The thread that runs the cluster crashed. Another one took over; a cluster in memory started over. */
+  | { readonly kind: 'thread-replaced'; readonly inMemory: boolean }
+  /** A link to a moment leads nowhere, with the reason and what can be done. Nothing else is touched. */
+  | { readonly kind: 'link-refused'; readonly reason: string }
+  /** A link or a recording led to another journal than its maker's. `cluster` keeps the original. */
+  | {
+      readonly kind: 'link-differs' | 'recording-differs';
+      readonly otherBuild: boolean;
+      readonly divergence: Divergence;
+      readonly cluster: string;
+    }
+  /** The session database refuses to store the recording; a reload may lose what came since. */
+  | { readonly kind: 'recording-not-stored'; readonly reason: string }
+);
+
+export interface ClusterInfo {
+  readonly id: string;
+  readonly name: string;
+  /** Wall-clock time, milliseconds since 1970. */
+  readonly created: number;
+  readonly seed: number;
+  readonly stores: number;
+  readonly clients: number;
+  readonly settings: SettingChanges;
+  /** The last start over can be taken back. */
+  readonly canUndo: boolean;
+}
+
+/** Virtual microseconds in one second of the wall, or as fast as the machine goes. */
+export type Speed = Micros | 'max';
+
+export interface SessionState {
+  readonly phase: Phase;
+  readonly cluster: ClusterInfo | null;
+  /** The cluster that was deleted last: `undoRemove` brings it back. `bytes` as in ClusterRow. */
+  readonly deleted: { readonly name: string; readonly bytes: number | null } | null;
+  readonly storage:
+    | { readonly kind: 'indexeddb' }
+    | { readonly kind: 'memory'; readonly reason: string };
+  /** A worker for each node, or all nodes in the conductor's. */
+  readonly host: 'workers' | 'one';
+  readonly playing: boolean;
+  readonly speed: Speed;
+  readonly autoPace: boolean;
+  /** How many times slower than asked for time passes, over about the last second; 1: it keeps up. */
+  readonly behind: number;
+  readonly notices: readonly Notice[];
+  /** The recording is run again in memory for a link to a past moment. */
+  readonly linking: Linking | null;
+  /** Promises of the database that are broken in this history, oldest first; time has stopped at each. */
+  readonly violations: readonly Objection[];
+  /** The edition of the engine that this history began with. */
+  readonly edition: number;
+}
+
+/** A judge's objection, with the records that prove it, the breaking one first, as far as they are kept. */
+export interface Objection {
+  readonly violation: Violation;
+  readonly witnesses: readonly JournalRecord[];
+}
+
+/** Hears of records in journal order, from the first that the page has. */
+export interface RecordListener {
+  /**
+   * Forget everything: another cluster, or another history, begins. Called before its first batch too. `begin` is the
+   * world before that batch, the listener's own; null: nothing has happened yet.
+   */
+  reset(begin: World | null): void;
+  /** The next records, and the instant that the engine has now reached; `batch` may be empty. */
+  records(batch: readonly JournalRecord[], reached: Micros): void;
+}
+
+/** A command was taken (and an operation's number, where it began one), or refused with a reason that teaches. */
+export type Given = Read<{ readonly op: number | null }>;
+
+export type Done = Read<unknown>;
+
+export interface ClusterPlan {
+  readonly name?: string;
+  readonly stores: number;
+  readonly clients: number;
+  readonly seed: number;
+  readonly settings: SettingChanges;
+  /** It has a leader and some data when it is shown first. */
+  readonly filled?: true;
+}
+
+export interface ClusterRow extends ClusterInfo {
+  /** What its databases hold, by our own count; null where it could not be counted. */
+  readonly bytes: number | null;
+  readonly open: 'here' | 'elsewhere' | 'no';
+  readonly histories: readonly KeptHistory[];
+}
+
+/** A history that its cluster no longer runs. `kept` is since when, in milliseconds since 1970. */
+export type KeptHistory = { readonly key: string; readonly kept: number } &
+  /** `original`: the file or link that the cluster was opened from, which replays differently here. */
+  (
+    | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
+    | { readonly kind: 'unreadable'; readonly problem: string }
+  );
+
+/** The key of a cluster's `original` history. */
+export const ORIGINAL = 'original';
+
+export interface Clusters {
+  list(): Promise<{
+    readonly clusters: readonly ClusterRow[];
+    /** The browser's estimate for the whole origin, in bytes; null where it gives none. */
+    readonly usage: number | null;
+    readonly quota: number | null;
+  }>;
+  /** Makes a cluster and opens it. */
+  create(plan: ClusterPlan): Promise<Done>;
+  open(id: string): Promise<Done>;
+  rename(id: string, name: string): Promise<Done>;
+  /**
+   * Kept aside until the next one is deleted. The open cluster may be deleted too; a new one of the same shape is opened
+   * then, under a name of its own.
+   */
+  remove(id: string): Promise<Done>;
+  /** Back to the cluster that was deleted last, and opens it. */
+  undoRemove(): Promise<Done>;
+  /** The cluster that was deleted last goes for good. */
+  forgetDeleted(): Promise<Done>;
+  /** The open cluster from its first instant, same seed, empty disks. Until the next start over this can be undone; after that the old history is among the kept ones. */
+  startOver(): Promise<Done>;
+  /** Back to what the last start over put aside. */
+  undoStartOver(): Promise<Done>;
+  /** One of a cluster's kept histories as the text of a file: a recording, or a dump if it is unreadable. */
+  history(id: string, key: string): Promise<Read<{ readonly text: string }>>;
+  /** Deletes one of a cluster's kept histories for good. */
+  removeHistory(id: string, key: string): Promise<Done>;
+  /** Everything that the open cluster's databases hold, as JSON text, readable or not to Loom. */
+  dump(): Promise<string>;
+}
+
+export interface Session {
+  readonly state: () => SessionState;
+  /** Called after each change of `state()`; the answer unsubscribes. */
+  readonly subscribe: (listener: () => void) => () => void;
+  /** All records since the start of the recording (as far as they are kept: the newest 200,000), then each new batch. */
+  onRecords(listener: RecordListener): () => void;
+  /** The newest records, in order and without a gap: what one can look back at. At least 200,000, where there were so many. */
+  kept(): readonly JournalRecord[];
+
+  /**
+   * Once an animation frame. `wallMs` is the frame's time stamp. Moves time on while playing; a longer gap than 100 ms
+   * counts as 100 ms.
+   */
+  frame(wallMs: number): void;
+  /** The instant to draw: what the engine has reached, and what the records go up to. */
+  shownAt(): Micros;
+  /** The engine runs towards a distant moment as fast as it can, not frame by frame. */
+  rushes(): boolean;
+  /** Call with false when the page is hidden or left, with true when it is back: time stands still between. */
+  setVisible(visible: boolean): void;
+
+  play(): void;
+  stop(): void;
+  /** A violation stops time, except from this call until its result is called: scenes and challenges break rules on purpose. */
+  expectViolations(): () => void;
+  /** Stops, then runs exactly one input. Resolves when it is drawn up to. False where nothing will ever come. */
+  step(): Promise<boolean>;
+  /** Stops, then runs input after input until the expression of the lab holds; within 60 s of virtual time. */
+  until(expression: string): Promise<UntilAnswer>;
+  /** Ends every condition that waits. */
+  cancel(): void;
+  setSpeed(speed: Speed): void;
+  setAutoPace(on: boolean): void;
+  dismiss(notice: number): void;
+
+  give(command: Command): Promise<Given>;
+  /** A console line, as `window.lab.run` takes it. */
+  run(line: string): Promise<unknown>;
+
+  /**
+   * While a recording is run again: does not wait for its end. One's own cluster goes on from its disks, without its
+   * history; a recording that is being opened is let go of.
+   */
+  skipRerun(): void;
+
+  readonly clusters: Clusters;
+  /** A link to this moment, or to a past one, as the fragment of an address; or why there can be none. */
+  link(past?: Cut | null): Promise<LinkMade>;
+  /** Opens a cluster of its own at the moment that a link leads to, and stops there. A refusal is a notice as well. */
+  openLink(link: string): Promise<Done>;
+  /** The recording as JSON text. */
+  exportRecording(): Promise<string>;
+  /** Opens a new cluster that runs the recording. Refused with what is wrong and where. */
+  importRecording(json: string): Promise<Done>;
+}

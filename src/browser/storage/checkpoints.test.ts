@@ -1,0 +1,112 @@
+import 'fake-indexeddb/auto';
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { Lab } from '../../lab/lab.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { replay } from '../../sim/replay.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import { checkpointBefore } from './checkpoints.ts';
+import { freshPlan, type ClusterEntry, type Home } from './cluster-list.ts';
+import { Judging } from '../worker/judging.ts';
+import { startNew } from '../worker/live-cluster.ts';
+import { SessionDb } from './session-db.ts';
+
+const entry: ClusterEntry = {
+  ...{ id: 'long', name: 'Long', created: 0, seed: 4, stores: 3, clients: 1, settings: {} },
+  ...{ generation: 1, last: 1, aside: null },
+};
+
+/** Far fewer than the history has. */
+const EVERY = 4000;
+
+const never = () => expect.fail('the history goes on');
+
+test('a reload runs only what came after a checkpoint, and everybody knows the same as after all of it', async () => {
+  const home: Home = { entry, session: await SessionDb.open(entry.id) };
+  // A slow machine: checkpoints come as seldom as they may.
+  let ms = 0;
+  const first = roomOf({ checkpointEvery: EVERY, wallMs: () => (ms += 100) }).room;
+  await first.run((around) => startNew(home, freshPlan(entry), around));
+  const { lab } = must(first.running, 'a cluster');
+  for (const line of [
+    'wait until {leader("r1")}',
+    'load uniform 20',
+    'wait 3s',
+    'kill s2',
+    'wait 3s',
+  ])
+    expect(await lab.run(line)).toMatchObject({ ok: true });
+  const { at, records } = lab.world;
+  // In the middle of a long wait, checkpoints are rarer.
+  const behind = records - ((await checkpointBefore(entry, at, 'same'))?.records ?? 0);
+  expect(behind).toBeGreaterThan(EVERY);
+  expect(behind).toBeLessThan(4 * EVERY);
+  await first.afterCall();
+  await lab.run('wait 200ms');
+  await first.end();
+  const checkpoint = must(await checkpointBefore(entry, at, 'same'), 'a checkpoint');
+  // What is run again is bounded, whatever the history.
+  expect(checkpoint.records).toBeGreaterThan(records - EVERY);
+
+  const quick = roomOf({ checkpointEvery: EVERY });
+  await quick.room.reopen(entry, home, { prepare: never, flip: never });
+  const here = must(quick.room.running, 'a cluster');
+  const reset = quick.news.findLast((each) => each.news === 'reset');
+  expect(reset?.begin?.records).toBe(checkpoint.records);
+  const batches = quick.news.flatMap((each) => (each.news === 'records' ? each.batch : []));
+  expect(batches[0]?.n).toBe(checkpoint.records);
+  expect(here.lab.world.records).toBeGreaterThan(records);
+  // The same recording from its first record on: the same journal, world and judges.
+  const recording = here.lab.conductor.recording();
+  const lab2 = new Lab({ loom: '0', build: 'same' });
+  const judging = new Judging();
+  const onRecords = (batch: readonly JournalRecord[]): void => {
+    lab2.take(batch);
+    judging.take(batch, () => []);
+  };
+  const whole = await replay(recording, { hosts: memoryHosts(), onRecords });
+  expect(here.lab.hash()).toBe(whole.hash());
+  expect(here.lab.world).toEqual(lab2.world);
+  expect(here.lab.journal.save()).toEqual(lab2.journal.save());
+  expect(here.judging.save()).toEqual(judging.save());
+  // The stores start their peers once PD has answered: judges go on with peers that they knew before.
+  expect(await here.lab.run('wait 3s')).toMatchObject({ ok: true });
+  expect(here.judging.violations).toEqual([]);
+  await quick.room.end();
+
+  // An update of anything else uses the checkpoint. An update of the engine replays the history, and loses none of it.
+  for (const [engine, isCached] of [
+    ['same', true],
+    ['updated', false],
+  ] as const) {
+    const { room, news } = roomOf({ build: 'updated', engine, checkpointEvery: EVERY });
+    await room.reopen(entry, home, { prepare: never, flip: never });
+    const [first] = news.flatMap((each) => (each.news === 'records' ? each.batch : []));
+    expect(first?.n !== 0).toBe(isCached);
+    expect(room.running?.lab.conductor.commands.slice(0, 2)).toEqual(
+      recording.commands.slice(0, 2),
+    );
+    await room.end();
+  }
+});
+
+test('a person who skips the replay goes on from the disks at once', async () => {
+  const long = { ...entry, id: 'skipped' };
+  const home: Home = { entry: long, session: await SessionDb.open(long.id) };
+  const first = roomOf().room;
+  await first.run((around) => startNew(home, freshPlan(long), around));
+  for (const line of ['wait until {leader("r1")}', 'put a 1', 'wait 20s'])
+    expect(await must(first.running, 'a cluster').lab.run(line)).toMatchObject({ ok: true });
+  await first.end();
+
+  const { room } = skippingRoom();
+  const next = { ...long, generation: 2, last: 2 };
+  const prepare = () => Promise.resolve({ ...home, entry: next });
+  await room.reopen(long, home, { prepare, flip: () => Promise.resolve() });
+  expect(room.state.notices).toMatchObject([{ kind: 'history-begins-anew', why: 'skipped' }]);
+  const { lab } = must(room.running, 'a cluster');
+  expect(lab.conductor.recording().commands).toEqual([]);
+  for (const line of ['wait until {leader("r1")}', 'get a', 'wait 1s']) await lab.run(line);
+  expect(lab.evaluate("client('c1').last.value")).toMatchObject({ ok: true, value: '1' });
+});

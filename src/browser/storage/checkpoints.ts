@@ -1,0 +1,174 @@
+// Checkpoints: now and then the whole cluster is stored as it is, so that a reload runs only what came after and takes
+// seconds however long the history is. They are a cache: one that is missing, cannot be read, or was taken by another
+// engine costs a longer reload and nothing else.
+
+import { unwrap, type IDBPDatabase } from 'idb';
+import type { Plain } from '../../base/plain.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { DiskImage } from '../../tikv/node/node.ts';
+import type { Home } from './cluster-list.ts';
+import { diskName, IdbDisk } from './idb-disk.ts';
+import { openStored } from '../protocol/stored.ts';
+
+/** Follows the journal, and knows more than its newest records say. */
+export interface Followers<Saved = unknown> {
+  /** What they know now, for a structured clone. */
+  save(): Saved;
+  /** They go on from a clone of that; the next record is the one that came after it. */
+  load(saved: Saved): void;
+}
+
+/** The cluster between two windows. */
+export interface Checkpoint {
+  /** The fingerprint of the engine's sources. Only the same code can go on from this state. */
+  readonly engine: string;
+  /** How many records, and how many commands of the recording, came before it. */
+  readonly records: number;
+  readonly commands: number;
+  readonly conductor: Plain;
+  readonly disks: readonly (readonly [NodeId, DiskImage])[];
+  readonly followers: unknown;
+}
+
+/** The most records between two checkpoints, except in a long wait. A reload runs them again, with code that is not compiled yet. */
+export const CHECKPOINT_EVERY = 50_000;
+/** Where time passes slowly, checkpoints come up to so many times as often, and still take up only this share of it. */
+const OFTENER = 25;
+const SHARE = 0.03;
+/** In the middle of a long wait they are so many times as far apart. Its end makes up for that. */
+const RARER = 4;
+/** A reload begins so far back, where it costs little: the page then has something to look back at. */
+const RECENT: Micros = 2_000_000;
+const FEW_RECORDS = 3000;
+const KEPT = 2;
+
+const STORE = 'checkpoints';
+/** When it was taken, and after how many records. */
+type Place = readonly [at: Micros, records: number];
+
+const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
+  openStored(`loom/${id}/${generation}/${STORE}`, create, (fresh) => {
+    fresh.createObjectStore(STORE);
+  });
+
+export interface CheckpointOptions {
+  readonly engine: string;
+  /** Records up to the newest one that there is, and the most between two. */
+  readonly last: number;
+  readonly every: number;
+  readonly wallMs: () => number;
+  /** Resolves once the disks hold everything that is due. */
+  readonly fillDisks: () => Promise<void>;
+}
+
+export class Checkpoints {
+  readonly #home: Home;
+  readonly #followers: Followers;
+  /** Records up to the last one, taken or tried. */
+  #last: number;
+  readonly #options: CheckpointOptions;
+  /** When the time that the last one took is a small share of the time since. */
+  #cheapAtMs = 0;
+
+  constructor(home: Home, followers: Followers, options: CheckpointOptions) {
+    this.#home = home;
+    this.#followers = followers;
+    this.#last = options.last;
+    this.#options = options;
+  }
+
+  /** Between two windows: takes one where it is time to; null where it is not. */
+  note(conductor: Conductor, rushes = false): Promise<void> | null {
+    const { every, wallMs } = this.#options;
+    const since = conductor.records - this.#last;
+    if (since < (rushes ? every * RARER : every / OFTENER)) return null;
+    const began = wallMs();
+    if (since < every && began < this.#cheapAtMs) return null;
+    this.#last = conductor.records;
+    return (
+      this.#take(conductor)
+        // A storage that is full, or a node that died just now, is reported by the next write that fails.
+        .catch(() => undefined)
+        .finally(() => {
+          const ended = wallMs();
+          this.#cheapAtMs = ended + (ended - began) / SHARE;
+        })
+    );
+  }
+
+  async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
+    const { id, generation } = this.#home.entry;
+    await this.#options.fillDisks();
+    const images = conductor.generations().map(async ([node, life]) => {
+      const disk = await IdbDisk.openExisting(diskName(id, generation, node, life));
+      return disk === null ? [] : [[node, await disk.load().finally(() => disk.close())] as const];
+    });
+    return (await Promise.all(images)).flat();
+  }
+
+  async #take(conductor: Conductor): Promise<void> {
+    const { entry, session } = this.#home;
+    const { commands, end } = conductor.recording();
+    const disks = await this.#images(conductor);
+    const saved = await conductor.save();
+    // A reload never ends before a checkpoint that it finds.
+    if (end !== null) await session.clock(entry.generation, end);
+    const database = await open(entry, true);
+    if (database === null) return;
+    try {
+      const checkpoint: Checkpoint = {
+        engine: this.#options.engine,
+        records: conductor.records,
+        commands: commands.length,
+        conductor: saved,
+        disks,
+        followers: this.#followers.save(),
+      };
+      const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
+      const place: Place = [conductor.now, conductor.records];
+      unwrap(transaction.store).put(checkpoint, [...place]);
+      const places = await transaction.store.getAllKeys();
+      for (const old of places.slice(0, -KEPT)) unwrap(transaction.store).delete(old);
+      await transaction.done;
+    } finally {
+      database.close();
+    }
+  }
+}
+
+/** The checkpoint from which a reload that ends at `at` begins; null: there is none that can be used. */
+export async function checkpointBefore(
+  entry: Home['entry'],
+  at: Micros,
+  engine: string,
+): Promise<Checkpoint | null> {
+  const database = await open(entry, false).catch(() => null);
+  if (database === null) return null;
+  try {
+    const places = (await database.getAllKeys(STORE)) as unknown as Place[];
+    const place = bestOf(
+      places.filter((each) => each[0] <= at),
+      at,
+    );
+    if (place === null) return null;
+    const checkpoint = (await database.get(STORE, [...place])) as Checkpoint | undefined;
+    if (checkpoint?.engine === engine) return checkpoint;
+    // Otherwise a stale one could be chosen again over the next one that is taken.
+    await database.clear(STORE);
+    return null;
+  } catch {
+    return null;
+  } finally {
+    database.close();
+  }
+}
+
+/** The newest one, or the one before it where that leaves something to look back at and costs little more. */
+function bestOf(places: readonly Place[], at: Micros): Place | null {
+  const newest = places.at(-1);
+  const older = places.at(-2);
+  if (newest === undefined) return null;
+  const isNear = older !== undefined && newest[1] - older[1] < FEW_RECORDS;
+  return isNear && at - newest[0] < RECENT ? older : newest;
+}

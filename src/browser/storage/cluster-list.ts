@@ -1,0 +1,244 @@
+// The clusters of this origin, and of each which generation of databases holds: the rows of `loom/clusters`. A generation
+// is a recording and its disks; starting over begins a new one and flips the row, so nothing is half done. A row that cannot
+// be read does not count, and a cluster without a row gets one again from its databases.
+
+import { deleteDB, type IDBPDatabase } from 'idb';
+import { must } from '../../base/assert.ts';
+import type { Plan } from '../../sim/recording.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { SessionDb, type Head } from './session-db.ts';
+import type { ClusterInfo } from '../protocol/session-types.ts';
+import { databasesUnder } from './stored-rows.ts';
+import { openWithFormat, unlessDamaged } from '../protocol/stored.ts';
+
+export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
+  /** The generation that is the cluster now; the greatest one that there ever was is `last`. */
+  readonly generation: number;
+  readonly last: number;
+  /** What the last start over put aside, or null. */
+  readonly aside: number | null;
+  /** It has never run yet. If it fails to start, or its tab ends, nothing of it is kept. */
+  readonly starting?: true;
+}
+
+/** Where a stored cluster lives. */
+export interface Home {
+  readonly entry: Pick<ClusterEntry, 'id' | 'generation'>;
+  readonly session: SessionDb;
+}
+
+/** What the cluster begins from when it is made, or starts over. */
+export const freshPlan = ({ seed, stores, clients, settings }: ClusterEntry): Plan => ({
+  edition: NEWEST_EDITION,
+  seed,
+  cluster: { stores, clients, settings },
+});
+
+export function infoOf(entry: ClusterEntry): ClusterInfo {
+  const { id, name, created, seed, stores, clients, settings, aside } = entry;
+  return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
+}
+
+/** Eight letters and digits. */
+export function newId(): string {
+  const words = crypto.getRandomValues(new Uint32Array(2));
+  return [...words].map((word) => word.toString(36).padStart(7, '0').slice(-4)).join('');
+}
+
+export const LIST_NAME = 'loom/clusters';
+const RECENT = 'recent';
+const DELETED = 'deleted';
+
+export class ClusterList {
+  readonly #database: IDBPDatabase;
+
+  private constructor(database: IDBPDatabase) {
+    this.#database = database;
+  }
+
+  static async open(): Promise<ClusterList> {
+    return new ClusterList(must(await openWithFormat(LIST_NAME, ['clusters']), LIST_NAME));
+  }
+
+  /** Every cluster that has run, oldest first. */
+  async all(): Promise<ClusterEntry[]> {
+    const started = (await this.#rows()).filter(({ starting }) => starting !== true);
+    return started.toSorted((a, b) => a.created - b.created || (a.id < b.id ? -1 : 1));
+  }
+
+  /** The clusters that have never run: some tab starts them now, or has ended over it. */
+  async starting(): Promise<string[]> {
+    return (await this.#rows()).flatMap(({ id, starting }) => (starting === true ? [id] : []));
+  }
+
+  async #rows(): Promise<ClusterEntry[]> {
+    return ((await this.#database.getAll('clusters')) as unknown[]).filter(isEntry);
+  }
+
+  /** Null where there is no such cluster, or none that has run. */
+  async get(id: string): Promise<ClusterEntry | null> {
+    return (await this.all()).find((entry) => entry.id === id) ?? null;
+  }
+
+  /** `Cluster 3`: a name that no cluster has, nor the one that was deleted last. */
+  async freeName(): Promise<string> {
+    const deleted = await this.deleted();
+    const taken = [...(await this.all()), ...(deleted === null ? [] : [deleted])];
+    const names = new Set(taken.map(({ name }) => name));
+    let number = 1;
+    while (names.has(`Cluster ${number}`)) number += 1;
+    return `Cluster ${number}`;
+  }
+
+  /** Adds or replaces a cluster's row, all at once. */
+  async put(entry: ClusterEntry): Promise<void> {
+    await this.#database.put('clusters', entry, entry.id);
+  }
+
+  /** Changes only the name, because the tab that owns the cluster may be changing the rest of its row. */
+  async rename({ id, name }: ClusterEntry): Promise<void> {
+    const { store, done } = this.#database.transaction('clusters', 'readwrite');
+    const change = store.get(id).then(async (row) => {
+      if (isEntry(row)) await store.put({ ...row, name }, id);
+    });
+    await Promise.all([change, done]);
+  }
+
+  /** False if the cluster was deleted or got another generation since `entry` was read. */
+  async isCurrent({ id, generation, last }: ClusterEntry): Promise<boolean> {
+    const row = await this.get(id);
+    return row?.generation === generation && row.last === last;
+  }
+
+  async remove(id: string): Promise<void> {
+    await this.#database.delete('clusters', id);
+  }
+
+  /** The cluster that was deleted last, whose databases are kept; null where there is none. */
+  async deleted(): Promise<ClusterEntry | null> {
+    const row: unknown = await this.#database.get('loom', DELETED);
+    return isEntry(row) ? row : null;
+  }
+
+  /** The cluster's row leaves the list, and stands aside until `forgetDeleted`. All at once. */
+  async putAside(entry: ClusterEntry): Promise<void> {
+    const change = this.#database.transaction(['clusters', 'loom'], 'readwrite');
+    await Promise.all([
+      change.objectStore('clusters').delete(entry.id),
+      change.objectStore('loom').put(entry, DELETED),
+      change.done,
+    ]);
+  }
+
+  /** What stands aside is back in the list. */
+  async bringBack(entry: ClusterEntry): Promise<void> {
+    const change = this.#database.transaction(['clusters', 'loom'], 'readwrite');
+    await Promise.all([
+      change.objectStore('clusters').put(entry, entry.id),
+      change.objectStore('loom').delete(DELETED),
+      change.done,
+    ]);
+  }
+
+  async forgetDeleted(): Promise<void> {
+    await this.#database.delete('loom', DELETED);
+  }
+
+  /** The cluster that was opened last, here or in another tab; null where it is gone. */
+  async recent(): Promise<string | null> {
+    const id: unknown = await this.#database.get('loom', RECENT);
+    return typeof id === 'string' && (await this.get(id)) !== null ? id : null;
+  }
+
+  async setRecent(id: string): Promise<void> {
+    await this.#database.put('loom', id, RECENT);
+  }
+
+  close(): void {
+    this.#database.close();
+  }
+}
+
+/**
+ * Opens the list; one that cannot be read is made again. `found` counts the clusters that it did not know, and that are
+ * listed again, because their databases are there. Throws DamagedData where a newer Loom wrote it.
+ */
+export async function openWholeList(): Promise<{ list: ClusterList; found: number }> {
+  let list = await unlessDamaged(ClusterList.open());
+  if (list === null) {
+    await deleteDB(LIST_NAME);
+    list = await ClusterList.open();
+  }
+  try {
+    return { list, found: await findClusters(list) };
+  } catch (error) {
+    list.close();
+    throw error;
+  }
+}
+
+async function findClusters(list: ClusterList): Promise<number> {
+  // Names first: a cluster that is made meanwhile has its row before its databases.
+  const names = await databasesUnder('loom/');
+  const ids = new Set(names.flatMap((name) => /^loom\/([^/]+)\//.exec(name)?.[1] ?? []));
+  for (const { id } of await list.all()) ids.delete(id);
+  for (const id of await list.starting()) ids.delete(id);
+  ids.delete((await list.deleted())?.id ?? '');
+  let found = 0;
+  for (const id of ids) {
+    const entry = await entryFrom(id, await list.freeName());
+    if (entry === null) continue;
+    await list.put(entry);
+    found += 1;
+  }
+  return found;
+}
+
+/** The row of a cluster, as far as its databases tell; null where there are none any more. */
+async function entryFrom(id: string, name: string): Promise<ClusterEntry | null> {
+  const disks = (await databasesUnder(`loom/${id}/`)).flatMap((database) => {
+    const [, generation, node] = /\/(\d+)\/([^/]+)$/.exec(database) ?? [];
+    return node === undefined ? [] : [{ generation: Number(generation), node }];
+  });
+  const heads = await headsOf(id);
+  const generations = [...new Set(disks.map((disk) => disk.generation))].toSorted((a, b) => b - a);
+  // A recording alone is enough: replaying it writes the disks again.
+  const generation =
+    generations.find((number) => heads.has(number)) ?? generations[0] ?? [...heads.keys()].at(-1);
+  if (generation === undefined) return null;
+  const recording = heads.get(generation)?.recording;
+  const count = (kind: RegExp) =>
+    disks.filter((disk) => disk.generation === generation && kind.test(disk.node)).length;
+  const { stores, clients, settings } = recording?.cluster ?? {
+    stores: Math.max(1, count(/^s[1-7]$/)),
+    clients: Math.max(1, count(/^c\d/)),
+    settings: {},
+  };
+  // What begins with disks has not been started over.
+  const before =
+    recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
+  return {
+    ...{ id, name, created: 0, seed: recording?.seed ?? 0, stores, clients, settings },
+    ...{ generation, last: Math.max(...generations, ...heads.keys()), aside: before ?? null },
+  };
+}
+
+/** How the recordings of its generations begin; none where its session cannot be read. */
+async function headsOf(id: string): Promise<ReadonlyMap<number, Head>> {
+  const session = await SessionDb.open(id).catch(() => null);
+  if (session === null) return new Map();
+  return session.heads().finally(() => session.close());
+}
+
+const WHOLE = ['created', 'seed', 'stores', 'clients', 'generation', 'last'] as const;
+
+function isEntry(row: unknown): row is ClusterEntry {
+  const entry = row as Partial<ClusterEntry> | null | undefined;
+  return (
+    typeof entry?.id === 'string' &&
+    typeof entry.name === 'string' &&
+    typeof entry.settings === 'object' &&
+    WHOLE.every((field) => Number.isSafeInteger(entry[field])) &&
+    (entry.aside === null || Number.isSafeInteger(entry.aside))
+  );
+}

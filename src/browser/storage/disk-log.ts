@@ -1,0 +1,263 @@
+// The writes of nodes that run together in this thread. They reach their disks in two steps. First everything that fell due
+// is written to one log, in one transaction: a group, in which all disks stand at one instant. The cluster runs on
+// meanwhile, but nobody hears of what is not in the log yet. Later, and many at a time, the writes go to the disks. After a
+// reload what the log has is written to the disks again, which changes nothing where it was there already.
+// (determinism: rules 9, 13)
+
+import { unwrap, type IDBPDatabase } from 'idb';
+import { must } from '../../base/assert.ts';
+import { compareKeys } from '../../sim/key.ts';
+import type { DiskBackend } from '../../sim/host.ts';
+import type { DiskOp } from '../../tikv/node/node.ts';
+import type { Home } from './cluster-list.ts';
+import { FinalWrites } from './final-writes.ts';
+import { IdbDisk } from './idb-disk.ts';
+import type { Clock } from './session-db.ts';
+import { openStored, reasonOf } from '../protocol/stored.ts';
+
+/** By the name of the disk. */
+type Writes = Map<string, FinalWrites>;
+
+interface Group {
+  /** All disks stand here once they have it. */
+  readonly clock: Clock;
+  readonly writes: readonly (readonly [disk: string, ops: readonly DiskOp[]])[];
+}
+
+const GROUPS = 'groups';
+const relaxed = { durability: 'relaxed' } as const;
+/** Writes go to the disks when there are so many, or after so long. */
+const MANY = 20_000;
+const LATE_MS = 1000;
+
+const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
+  openStored(`loom/${id}/${generation}/log`, create, (fresh) => {
+    fresh.createObjectStore(GROUPS);
+  });
+
+/** The cluster was left while the browser stored nothing. What is in the log is all that ever happened. */
+export class LogRefused extends Error {
+  override readonly name = 'LogRefused';
+}
+
+export interface DiskLogOptions {
+  /** How far the cluster has come. */
+  readonly stand: () => Clock;
+  /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
+  readonly onStuck: (error: unknown) => void;
+}
+
+const AGAIN_MS = 500;
+
+export class DiskLog {
+  readonly #entry: Home['entry'];
+  readonly #options: DiskLogOptions;
+  #database: Promise<IDBPDatabase> | null = null;
+  /** The disks of nodes that run. */
+  readonly #disks = new Map<string, IdbDisk>();
+  /** The next group. */
+  #filling: Writes = new Map();
+  /** In the log, but not on the disks yet; and the last group of these. */
+  #logged: Writes = new Map();
+  #last: { readonly n: number; readonly clock: Clock } | null = null;
+  /** The group that is being written, and the one that waits for it. */
+  #writing: Promise<void> | null = null;
+  #next: Promise<void> | null = null;
+  #draining: Promise<void> | null = null;
+  #timer: ReturnType<typeof setTimeout> | null = null;
+  #isLeft = false;
+
+  constructor(entry: Home['entry'], options: DiskLogOptions) {
+    this.#entry = entry;
+    this.#options = options;
+  }
+
+  /** The disk for the life of a node. Its writes go through the log. */
+  attach(disk: IdbDisk): DiskBackend {
+    this.#disks.set(disk.name, disk);
+    return {
+      load: () => disk.load(),
+      commit: (ops) => addTo(this.#filling, disk.name, ops),
+    };
+  }
+
+  /** The node's life is over, and the disk holds everything that was due. */
+  async detach(disk: IdbDisk): Promise<void> {
+    try {
+      await this.fillDisks();
+    } finally {
+      this.#disks.delete(disk.name);
+      disk.close();
+    }
+  }
+
+  /** Resolves once the disks hold everything that was due up to now. */
+  async fillDisks(): Promise<void> {
+    await this.settle();
+    await this.drain();
+  }
+
+  /** Nobody waits any more for a browser that stores nothing. */
+  leave(): void {
+    this.#isLeft = true;
+  }
+
+  /** What the browser refuses is tried again until it takes it: time stands still, and nothing is lost. */
+  async #insist(work: () => Promise<unknown>): Promise<void> {
+    const { onStuck } = this.#options;
+    for (let tries = 0; ; tries++)
+      try {
+        await work();
+        if (tries > 0) onStuck(null);
+        return;
+      } catch (error) {
+        if (this.#isLeft) throw new LogRefused(reasonOf(error));
+        onStuck(error);
+        await new Promise((again) => setTimeout(again, AGAIN_MS));
+      }
+  }
+
+  /**
+   * Resolves once everything up to now is in the log; null: it is. One group is written at a time, so that none can be
+   * missing before another. Rejects with LogRefused.
+   */
+  settle(): Promise<void> | null {
+    if (this.#filling.size === 0) return this.#writing;
+    this.#next ??= this.#writeNext();
+    return this.#next;
+  }
+
+  #writeNext(): Promise<void> {
+    const next = (this.#writing ?? Promise.resolve())
+      .then(() => {
+        this.#writing = next;
+        this.#next = null;
+        return this.#write();
+      })
+      .then(() => {
+        if (this.#writing === next) this.#writing = null;
+        this.#drainInTime();
+      });
+    // Whoever waits for it hears of it.
+    next.catch(() => undefined);
+    return next;
+  }
+
+  async #write(): Promise<void> {
+    const writes = [...this.#filling].map(([disk, each]) => [disk, each.ops()] as const);
+    this.#filling = new Map();
+    const [n, clock] = [(this.#last?.n ?? 0) + 1, this.#options.stand()];
+    const put = (rows: IDBObjectStore): void => {
+      // What an earlier run has left is on the disks.
+      if (n === 1) rows.clear();
+      rows.put({ clock, writes } satisfies Group, n);
+    };
+    await this.#insist(() => this.#change(put));
+    this.#last = { n, clock };
+    for (const [disk, ops] of writes) addTo(this.#logged, disk, ops);
+  }
+
+  async #change(work: (rows: IDBObjectStore) => void): Promise<void> {
+    const opening = (this.#database ??= open(this.#entry, true).then((opened) => must(opened, '')));
+    try {
+      const transaction = (await opening).transaction(GROUPS, 'readwrite', relaxed);
+      work(unwrap(transaction.store));
+      transaction.commit();
+      await transaction.done;
+    } catch (error) {
+      // The next try opens it again.
+      this.#database = null;
+      opening.then((database) => database.close()).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  #drainInTime(): void {
+    const drain = (): void => {
+      this.#timer = null;
+      // Whoever leaves the cluster hears of it.
+      this.drain().catch(() => undefined);
+    };
+    const size = [...this.#logged.values()].reduce((sum, each) => sum + each.size, 0);
+    if (size >= MANY) drain();
+    else this.#timer ??= setTimeout(drain, LATE_MS);
+  }
+
+  /** Resolves once the disks hold everything that is in the log. */
+  async drain(): Promise<void> {
+    while (this.#draining !== null) await this.#draining;
+    if (this.#logged.size === 0 || this.#last === null) return;
+    this.#draining = this.#drain(this.#last).finally(() => {
+      this.#draining = null;
+    });
+    await this.#draining;
+  }
+
+  async #drain({ n, clock }: { readonly n: number; readonly clock: Clock }): Promise<void> {
+    const writes = [...this.#logged].map(([disk, each]) => [disk, each.ops()] as const);
+    this.#logged = new Map();
+    await Promise.all(
+      writes.map(([disk, ops]) => this.#insist(async () => this.#disks.get(disk)?.write(ops))),
+    );
+    await this.#insist(() =>
+      this.#change((rows) => {
+        rows.delete(IDBKeyRange.upperBound(n));
+        rows.put({ clock, writes: [] } satisfies Group, n);
+      }),
+    );
+  }
+
+  /** From here on others may write to the disks. */
+  async close(): Promise<void> {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    try {
+      await this.fillDisks();
+    } finally {
+      const database = await this.#database;
+      this.#database = null;
+      database?.close();
+    }
+  }
+}
+
+function addTo(writes: Writes, disk: string, ops: readonly DiskOp[]): void {
+  const known = writes.get(disk);
+  if (known !== undefined) return known.add(ops);
+  const fresh = new FinalWrites();
+  fresh.add(ops);
+  writes.set(disk, fresh);
+}
+
+/**
+ * After a reload: brings the disks to where the log ends. Answers with that instant, or with `clock` where that is later. A
+ * disk that is gone stays so.
+ */
+export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock> {
+  const database = await open(entry, false);
+  if (database === null) return clock;
+  try {
+    const groups = (await database.getAll(GROUPS)) as Group[];
+    const last = groups.at(-1)?.clock;
+    if (last === undefined) return clock;
+    const writes: Writes = new Map();
+    for (const group of groups) for (const [disk, ops] of group.writes) addTo(writes, disk, ops);
+    for (const [name, each] of writes) {
+      const disk = await IdbDisk.openExisting(name);
+      await disk?.write(each.ops()).finally(() => disk.close());
+    }
+    // Done twice, they would undo what is written from here on.
+    if (writes.size > 0) {
+      const { store, done } = database.transaction(GROUPS, 'readwrite', relaxed);
+      unwrap(store).clear();
+      unwrap(store).put({ clock: last, writes: [] } satisfies Group, 1);
+      await done;
+    }
+    return isLater(last, clock) ? last : clock;
+  } finally {
+    database.close();
+  }
+}
+
+const isLater = (a: Clock, b: Clock): boolean =>
+  a.at > b.at ||
+  (a.at === b.at && a.after !== null && (b.after === null || compareKeys(a.after, b.after) > 0));

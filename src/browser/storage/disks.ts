@@ -1,0 +1,95 @@
+// All the disks of a stored generation, as a reload finds them: what each holds, and how far its last transaction went.
+// What becomes of those that are gone or damaged: lost-disks.ts.
+
+import type { InputKey } from '../../sim/key.ts';
+import { compareKeys, justAfter, startOf } from '../../sim/key.ts';
+import type { TimedCommand } from '../../sim/recording.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { DiskImage } from '../../tikv/node/node.ts';
+import { deleteDisk, diskName, eraOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
+import type { Locks } from './locks.ts';
+import type { Clock } from './session-db.ts';
+import { unlessDamaged } from '../protocol/stored.ts';
+
+export interface FoundDisk {
+  readonly node: NodeId;
+  /** Its database's name. */
+  readonly name: string;
+  readonly state: DiskState;
+  /** Null unless it is whole. */
+  readonly image: DiskImage | null;
+  readonly window: StoredWindow | null;
+}
+
+/**
+ * `destroyed`: by a command. `lost`: the database is gone, or so damaged that nobody can tell how far it had come.
+ * `damaged`: that can be told, but not all that it holds.
+ */
+export type DiskState = 'whole' | 'damaged' | 'lost' | 'destroyed';
+
+/**
+ * Reads every node's present disk, each once no dying worker holds it any more, and takes away what is left of
+ * destroyed ones. Throws DamagedData where a newer Loom wrote one.
+ */
+export async function findDisks(
+  place: { readonly cluster: string; readonly generation: number; readonly locks: Locks },
+  nodes: readonly NodeId[],
+  commands: readonly TimedCommand[],
+): Promise<FoundDisk[]> {
+  const { cluster, generation, locks } = place;
+  const find = async (node: NodeId): Promise<FoundDisk> => {
+    const destroyed = commands.filter(
+      ({ command }) => command.type === 'destroy' && command.node === node,
+    ).length;
+    for (let life = 1; life <= destroyed; life++)
+      await deleteDisk(diskName(cluster, generation, node, life));
+    const name = diskName(cluster, generation, node, destroyed + 1);
+    if (destroyed > 0) return { node, name, state: 'destroyed', image: null, window: null };
+    const release = await locks.hold(name);
+    try {
+      const { state, image, window } = await readDisk(name);
+      // What an earlier life did is part of the history already.
+      const current = window?.era === eraOf(node, commands);
+      return { node, name, state, image, window: current ? window : null };
+    } finally {
+      release();
+    }
+  };
+  return Promise.all(nodes.map(find));
+}
+
+async function readDisk(name: string): Promise<Pick<FoundDisk, 'state' | 'image' | 'window'>> {
+  const lost = { state: 'lost', image: null, window: null } as const;
+  const disk = await unlessDamaged(IdbDisk.openExisting(name));
+  if (disk === null) return lost;
+  try {
+    const place = await unlessDamaged(disk.window().then((window) => ({ window })));
+    if (place === null) return lost;
+    const image = await unlessDamaged(disk.load());
+    return { state: image === null ? 'damaged' : 'whole', image, ...place };
+  } finally {
+    disk.close();
+  }
+}
+
+/** Where history was cut: the key, the instant, and the nodes whose last transaction went beyond it. */
+export interface CutPoint {
+  readonly until: InputKey;
+  readonly at: number;
+  readonly kept: readonly (readonly [NodeId, InputKey])[];
+}
+
+/** The greatest beginning of a window in any database, or the clock where that is later. (determinism: rule 13) */
+export function cutPoint(clock: Clock, disks: readonly FoundDisk[]): CutPoint {
+  let until = clock.after === null ? startOf(0) : justAfter(clock.after);
+  let at = clock.at;
+  for (const { window } of disks) {
+    if (window === null || compareKeys(window.from, until) <= 0) continue;
+    until = window.from;
+    at = Math.max(at, window.from[0]);
+  }
+  const kept = disks.flatMap(({ node, window }): [NodeId, InputKey][] =>
+    window !== null && compareKeys(window.from, until) === 0 ? [[node, window.to]] : [],
+  );
+  return { until, at, kept };
+}

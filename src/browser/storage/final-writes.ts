@@ -1,0 +1,55 @@
+// Many writes to one disk as one: of several to a key only the last counts. A log entry that was appended and compacted
+// meanwhile, or a commit index that moved a hundred times, costs the disk next to nothing.
+
+import { orderOf } from '../../sim/memory-disk.ts';
+import type { DiskOp, DiskStore } from '../../tikv/node/node.ts';
+
+type Range = Extract<DiskOp, { type: 'delete-range' }>;
+
+export class FinalWrites {
+  /** What goes before everything in `#rows`; of ranges with one beginning the longest. */
+  readonly #ranges = new Map<string, Range>();
+  readonly #rows = new Map<DiskStore, Map<string, DiskOp>>();
+  /** How many writes are left. */
+  size = 0;
+
+  add(ops: readonly DiskOp[]): void {
+    for (const op of ops)
+      if (op.type === 'delete-range') this.#clear(op);
+      else {
+        const rows = this.#rows.get(op.store) ?? new Map<string, DiskOp>();
+        this.#rows.set(op.store, rows);
+        const before = rows.size;
+        rows.set(orderOf(op.key), op);
+        this.size += rows.size - before;
+      }
+  }
+
+  #clear(range: Range): void {
+    const { store } = range;
+    const from = orderOf(range.from);
+    const to = range.to === null ? null : orderOf(range.to);
+    const rows = this.#rows.get(store);
+    if (rows !== undefined)
+      for (const key of rows.keys())
+        if (key >= from && (to === null || key < to)) {
+          rows.delete(key);
+          this.size -= 1;
+        }
+    const place = `${store} ${from}`;
+    const known = this.#ranges.get(place);
+    const covers =
+      known !== undefined && (known.to === null || (to !== null && orderOf(known.to) >= to));
+    if (covers) return;
+    this.#ranges.set(place, range);
+    if (known === undefined) this.size += 1;
+  }
+
+  /** What is left to write, in an order that leads to the same disk. */
+  ops(): DiskOp[] {
+    return [
+      ...this.#ranges.values(),
+      ...[...this.#rows.values()].flatMap((rows) => [...rows.values()]),
+    ];
+  }
+}

@@ -1,0 +1,82 @@
+import { forceCloseDatabase } from 'fake-indexeddb';
+import 'fake-indexeddb/auto';
+import { afterEach, expect, test, vi } from 'vitest';
+import { fakeLocks } from '../../testing/harness/fake-locks.ts';
+import { fakeBrowser } from '../../testing/harness/fake-tabs.ts';
+import { browserLocks, claim, type Locks } from './locks.ts';
+
+function locksOf(manager: LockManager | undefined): Locks {
+  vi.stubGlobal('navigator', { locks: manager });
+  return browserLocks();
+}
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+test('a cluster that another tab has is refused as soon as that tab says so', async () => {
+  const locks = locksOf(fakeLocks());
+  const release = await claim(locks, 'c');
+  expect(release).not.toBeNull();
+  expect(await claim(locks, 'c')).toBeNull();
+  const other = await claim(locks, 'd');
+  expect(other).not.toBeNull();
+  other?.();
+  release?.();
+  const next = await claim(locks, 'c');
+  expect(next).not.toBeNull();
+  next?.();
+});
+
+test('the lock of a tab that is ending, and answers nobody, is waited for', async () => {
+  const locks = locksOf(fakeLocks());
+  const dying = await locks.hold('c');
+  const claimed = claim(locks, 'c');
+  dying();
+  const release = await claimed;
+  expect(release).not.toBeNull();
+  release?.();
+});
+
+test('giving up is heard even where the manager overhears it, and the lock is let go of when it comes', async () => {
+  const locks = locksOf(fakeLocks());
+  const release = await locks.hold('c');
+  const giveUp = new AbortController();
+  const waiting = locks.hold('c', giveUp.signal);
+  giveUp.abort();
+  await expect(waiting).rejects.toMatchObject({ name: 'AbortError' });
+  release();
+  (await locks.hold('c'))();
+});
+
+test('without locks, an owner that answers still is one', async () => {
+  const locks = locksOf(undefined);
+  expect(locks.exclusive).toBe(false);
+  const release = await claim(locks, 'c');
+  expect(release).not.toBeNull();
+  expect(await claim(locks, 'c')).toBeNull();
+  release?.();
+  const next = await claim(locks, 'c');
+  expect(next).not.toBeNull();
+  next?.();
+});
+
+test('without locks, a frozen owner whose connections the browser closes hears that it lost the cluster', async () => {
+  const newTab = fakeBrowser({ webLocks: false });
+  const [frozen, second] = [newTab(), newTab()];
+  const open = vi.spyOn(indexedDB, 'open');
+  const lost = vi.fn<() => void>();
+  const release = await frozen.run(() => claim(frozen.locks, 'c', lost));
+  const connections = open.mock.results.map(({ value }) => (value as IDBOpenDBRequest).result);
+  frozen.stall();
+  for (const token of connections.filter(({ name }) => name.startsWith('loom owner ')))
+    forceCloseDatabase(token as never);
+  const taken = await second.run(() => claim(second.locks, 'c'));
+  expect(taken).not.toBeNull();
+  frozen.wake();
+  await vi.waitFor(() => expect(lost).toHaveBeenCalledOnce(), 10_000);
+  release?.();
+  taken?.();
+  const names = async () => (await indexedDB.databases()).map(({ name }) => name);
+  await vi.waitFor(async () => expect(await names()).toEqual(['loom owners']), 10_000);
+});

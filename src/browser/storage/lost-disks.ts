@@ -1,0 +1,119 @@
+// Disks that a reload does not find as the history says: gone, unreadable or changed. A store whose disk is gone counts as
+// destroyed, as in TiKV, if the others hold all of its data. Everything else is written again from the history.
+
+import type { DiskImage } from '../../tikv/disk.ts';
+import { parseNodeId, PD_NODE, storeNode, type NodeId } from '../../tikv/ids.ts';
+import { recoveredPd } from '../../tikv/pd/recover.ts';
+import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { imageDigest } from '../../sim/memory-disk.ts';
+import type { FoundDisk } from './disks.ts';
+import { deleteDisk, fillDisk } from './idb-disk.ts';
+
+export type Images = readonly (readonly [NodeId, DiskImage])[];
+
+/** The disks hold something else than the history that was run again says. */
+export class DisksDiffer extends Error {
+  override readonly name = 'DisksDiffer';
+}
+
+const isStore = (node: NodeId): boolean => parseNodeId(node)?.kind === 'store';
+const isEmpty = (image: DiskImage | undefined): boolean => Object.keys(image ?? {}).length === 0;
+
+/**
+ * The stores whose disk is gone, where every Region can do without them; else none. Nobody knows what such a store had
+ * promised last, so it must not come back under its old ids while there is another way.
+ */
+export function storesToSpare(found: readonly FoundDisk[], history: Images): NodeId[] {
+  const held = new Map(history);
+  const lost = found
+    .filter(({ node, state }) => state === 'lost' && isStore(node) && !isEmpty(held.get(node)))
+    .map(({ node }) => node);
+  const left = history
+    .filter(([node, image]) => !isEmpty(image) && !lost.includes(node))
+    .map(([node]) => node);
+  return haveMajorities(history, left) ? lost : [];
+}
+
+/** The nodes whose disk is gone or damaged, though nobody destroyed it. A client keeps nothing on its own. */
+export const lostAmong = (disks: readonly FoundDisk[]): NodeId[] =>
+  disks
+    .filter(({ state }) => state === 'lost' || state === 'damaged')
+    .map(({ node }) => node)
+    .filter((node) => parseNodeId(node)?.kind !== 'client');
+
+export const imagesOf = (disks: readonly FoundDisk[]): [NodeId, DiskImage][] =>
+  disks.flatMap(({ node, image }) => (image === null ? [] : [[node, image]]));
+
+/** How much of the cluster's data can be served without the lost disks. */
+export function dataOn(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
+  if (lostAmong(disks).length === 0) return 'all';
+  const images = imagesOf(disks);
+  const stores = images.map(([node]) => node).filter(isStore);
+  if (stores.length === 0) return 'none';
+  return haveMajorities(images, stores) ? 'all' : 'some';
+}
+
+/** Without PD no store starts: where its disk is lost, it gets a new one from what the stores know. */
+export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
+  const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
+  return disks.map((disk) =>
+    disk.node === PD_NODE && lostAmong([disk]).length > 0 && stores.length > 0
+      ? { ...disk, state: 'whole', image: recoveredPd(stores) }
+      : disk,
+  );
+}
+
+/** Whether these stores are a majority of every Region that any disk tells of. */
+function haveMajorities(images: Images, stores: readonly NodeId[]): boolean {
+  return regionsOn(images).every(({ peers }) => {
+    const voters = peers.filter(({ role }) => role !== 'Learner');
+    const left = voters.filter(({ storeId }) => stores.includes(storeNode(storeId)));
+    return voters.length === 0 || left.length * 2 > voters.length;
+  });
+}
+
+/** Each Region as its newest description says: stores that fell behind, or that it has left, tell of older ones. */
+function regionsOn(images: Images): Region[] {
+  const newest = new Map<number, Region>();
+  const note = (region: Region): void => {
+    if (!Array.isArray((region as Partial<Region> | null)?.peers)) return;
+    const known = newest.get(region.id)?.epoch ?? { confVer: 0, version: 0 };
+    const { confVer, version } = region.epoch;
+    if (confVer >= known.confVer && version >= known.version) newest.set(region.id, region);
+  };
+  for (const [, image] of images) {
+    for (const { region } of regionStatesOn(image)) note(region);
+    // PD's disk tells of Regions that none of the other disks has.
+    for (const [key, row] of image.meta ?? [])
+      if (String(key).startsWith('region/')) note(row as unknown as Region);
+  }
+  return [...newest.values()];
+}
+
+/**
+ * Makes the databases hold what the history says, and returns the nodes whose disk had to be written again. Throws
+ * DisksDiffer where the history is the one to doubt: two readable disks contradict it, or the only one that there is, or
+ * it has not been run again from its beginning (`whole`).
+ */
+export async function mendDisks(
+  found: readonly FoundDisk[],
+  history: Images,
+  whole: boolean,
+): Promise<NodeId[]> {
+  const right = new Map(history);
+  const isRight = ({ node, image }: FoundDisk) =>
+    imageDigest(image ?? {}) === imageDigest(right.get(node) ?? {});
+  const wrong = found.filter((disk) => disk.state !== 'destroyed' && !isRight(disk));
+  const [contradicts, ...others] = wrong.filter(({ state }) => state === 'whole');
+  const agrees = found.some(
+    (disk) => isStore(disk.node) && disk.state === 'whole' && isRight(disk),
+  );
+  if (contradicts !== undefined && (!whole || others.length > 0 || !agrees))
+    throw new DisksDiffer(`The disk of ${contradicts.node} does not match its history.`);
+  for (const { node, name, state } of wrong) {
+    if (state === 'lost') await deleteDisk(name);
+    await fillDisk(name, right.get(node) ?? {});
+  }
+  return wrong.map(({ node }) => node);
+}

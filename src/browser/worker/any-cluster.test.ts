@@ -1,0 +1,288 @@
+// Proof: whatever a cluster is asked, its recording can be read back and runs again to the same journal, a link to it can be
+// followed, and it goes on after a reload and after an update of Loom. How many clusters, and from which seed on:
+// LOOM_CLUSTERS=1000 LOOM_FIRST=1
+
+import 'fake-indexeddb/auto';
+import { expect, test } from 'vitest';
+import { below, newChance, pick, type Chance, luck } from '../../base/rng.ts';
+import { clonePlain } from '../../base/plain.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { readLink } from '../../lab/recording/moment-link.ts';
+import { readRecording, clusterProblem } from '../../lab/recording/recording-format.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { replay } from '../../sim/replay.ts';
+import { labOf } from '../../storm/lab-of.ts';
+import { standingFaults } from '../../sim/standing-faults.ts';
+import { roomOf, skippingRoom } from '../../testing/harness/room-of.ts';
+import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
+import type { RunningCluster } from './running-cluster.ts';
+import { startFromRecording } from './live-cluster.ts';
+import { SessionDb } from '../storage/session-db.ts';
+import { deleteUnder } from '../storage/stored-rows.ts';
+import { nextStore } from '../../sim/commands/nodes.ts';
+import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
+import type { World } from '../../projections/state/world.ts';
+import { completionsOf, wantsAt } from '../../lab/console/completions.ts';
+import { readLine } from '../../lab/console/console.ts';
+import type { Names } from '../../lab/syntax/line-args.ts';
+import type { Want } from '../../lab/syntax/line-wants.ts';
+
+// Console lines of every kind, word by word from what completion says may come next: so a new word, option or setting is in
+// them as soon as it is in the console. In the places of names and numbers stand those that there are, bounds, and what
+// lies just past a bound.
+
+const KEYS = [
+  ...['a', 'm', 'ann', 'key0500', "''", "' '", 'ü', '😀', "'\\x00'", "'\\xff\\xff'", 'r1', '7'],
+  ...['constructor', '__proto__', '<b>', 'to', "'it\\'s'", 'x'.repeat(70), 'y'.repeat(5000)],
+];
+const DURATIONS = [
+  ...['0ms', '1us', '999us', '1ms', '40ms', '1500ms', '10s', '60s', '60000001us', '600s', '601s'],
+  ...['3600s', '3601s', '1440m', '1441m', '432000m', '432001m', '150119987m', '-1s', '-3601s'],
+];
+const SHARES = ['0%', '0.0001%', '10%', '100%', '100.0001%', '101%'];
+const NUMBERS = [
+  ...['-100001', '-100000', '-1', '0', '1', '1.5', '8', '100', '200', '201', '10000', '10001'],
+  ...['100000', '100001', '999999999', '9007199254740991', '9007199254740992', '1e9'],
+];
+const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10', 's99', 's100'];
+
+/** Words that move time or look at the page: whoever asks for lines moves time. */
+const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
+/** The most words that a list gets: more than any list may have. */
+const LONG_LIST = 70;
+
+/** What brings a node back. Without such lines a cluster would soon be dead. */
+const BACK = { down: 'restart', paused: 'resume' } as const;
+
+/** A line for a cluster as it is; most of them are taken. */
+function anyLine(chance: Chance, world: World, names: Names): string {
+  const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
+  if (stopped !== undefined && below(chance, 6) === 0)
+    return `${BACK[stopped.status as keyof typeof BACK]} ${stopped.id}`;
+  let line = 'c2' in world.nodes && below(chance, 4) === 0 ? 'c2: ' : '';
+  for (let word = 0; word < LONG_LIST; word++) {
+    if (word > 0 && readLine(line, names).ok && below(chance, 3) === 0) break;
+    const wants = wantsAt(line, world);
+    if (wants.length === 0) break;
+    line += `${wordFor(pick(chance, wants), chance, { world, line })} `;
+  }
+  return line.trimEnd();
+}
+
+interface Place {
+  readonly world: World;
+  readonly line: string;
+}
+
+/** What completion offers, or what it does not know: bounds, and what lies past them. */
+function wordFor(want: Want, chance: Chance, place: Place): string {
+  const offered = (isSides(want) ? [] : completionsOf(want, place.world, place.line))
+    .map(({ text }) => text)
+    .filter((text) => !LEFT_OUT.includes(text));
+  const others = otherWords(want, chance, place);
+  const useOffered = offered.length > 0 && (others.length === 0 || below(chance, 3) > 0);
+  return useOffered ? pick(chance, offered) : pick(chance, others.length > 0 ? others : KEYS);
+}
+
+/** Everybody on two sides, not one node. */
+const isSides = (want: Want): boolean => want.type === 'node' && want.many === true;
+
+function otherWords(want: Want, chance: Chance, { world, line }: Place): readonly string[] {
+  const nodes = Object.keys(world.nodes);
+  switch (want.type) {
+    case 'words':
+      return want.words.length > 0 ? [] : settingValues(line);
+    case 'node':
+      return isSides(want) ? [sides(chance, nodes)] : [];
+    case 'change': {
+      const change = () => `${pick(chance, ['+', '-'])}${pick(chance, nodes)}`;
+      return [many(chance, change, ',')];
+    }
+    case 'key':
+    case 'subject':
+      return KEYS;
+    case 'duration':
+      return DURATIONS;
+    case 'share':
+      return SHARES;
+    case 'message':
+      return ['s1#0', 's1#999999999999999'];
+    case 'transaction':
+      return WORDS;
+    case 'setting':
+      return ['location-labels'];
+    case 'operation':
+      return NUMBERS;
+    case 'expression':
+      return ["{leader('r1')}"];
+    case 'free':
+      return /^s\d/.test(want.what)
+        ? ['s4', nextStore(nodes), 's99', 's100']
+        : freeWords(want.what, chance);
+    default:
+      return [];
+  }
+}
+
+/** `what` is an example where the console has one. */
+function freeWords(what: string, chance: Chance): readonly string[] {
+  if (what.includes('=')) return [many(chance, (i) => `l${i}=v${below(chance, 3)}`, ' ')];
+  if (what.includes(',')) return [many(chance, (i) => `l${i}`, ',')];
+  if (what.includes('/s')) return ['0/s', '1/s', '20/s', '200/s', '201/s'];
+  return [...NUMBERS, ...KEYS, ...WORDS];
+}
+
+/** Mostly a few, sometimes as many as a list may have, or more. */
+function many(chance: Chance, word: (i: number) => string, between: string): string {
+  const length = pick(chance, [1, 2, 3, 8, 9, 16, 17, LONG_LIST]);
+  return Array.from({ length }, (_, i) => word(i)).join(between);
+}
+
+function sides(chance: Chance, nodes: readonly string[]): string {
+  const first = nodes.filter(() => below(chance, 2) === 0);
+  return `${first.join(',')}|${nodes.filter((id) => !first.includes(id)).join(',')}`;
+}
+
+function settingValues(line: string): readonly string[] {
+  const name = line.trim().split(' ').at(-1) ?? '';
+  return name in KNOBS ? boundsOf(name as KnobName).map(String) : ['1'];
+}
+
+/** A setting's bounds, what lies just past them, and its usual values. */
+function boundsOf(name: KnobName): readonly (number | boolean)[] {
+  const knob: Knob = KNOBS[name];
+  if (knob.unit === 'switch') return [true, false];
+  const { min, max, teach, tikv } = knob;
+  return [min - 1, min, min + 0.5, teach, teach, tikv, max, max + 1];
+}
+
+/** Any cluster that there can be. */
+function anyCluster(chance: Chance): ClusterConfig {
+  const cluster = { stores: 1 + below(chance, 7), clients: 1 + below(chance, 4) };
+  const settings: Record<string, number | boolean> = {};
+  while (luck(chance, 600_000)) {
+    const name = pick(chance, Object.keys(KNOBS) as KnobName[]);
+    const wanted = { ...settings, [name]: pick(chance, boundsOf(name)) };
+    if (clusterProblem({ ...cluster, settings: wanted }) === null) Object.assign(settings, wanted);
+  }
+  return { ...cluster, settings };
+}
+
+const CLUSTERS = Number(process.env['LOOM_CLUSTERS'] ?? 6);
+const FIRST = Number(process.env['LOOM_FIRST'] ?? 1);
+const LINES = 60;
+/** Some clusters have much to do. */
+const LONGEST_MS = 600_000;
+
+const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
+
+/** Lines, and commands as a program might give them: one of its values is another. */
+async function ask(lab: Lab, chance: Chance): Promise<void> {
+  for (let i = 0; i < LINES; i++) {
+    const line = anyLine(chance, lab.world, lab.names());
+    const answer = await lab.run(line);
+    counts.lines += 1;
+    if (answer.ok && answer.kind === 'command') {
+      counts.taken += 1;
+      counts.variants += Number((await lab.give(variantOf(answer.command, chance))).ok);
+    }
+    if (!answer.ok) expect(answer.reason, line).toMatch(/^.{10,}$/s);
+    if (below(chance, 3) === 0) await lab.pass(below(chance, 800_000));
+  }
+}
+
+const VALUES = [null, true, -1, 0, 1.5, NaN, 2 ** 60, '', 's1', 'ü☃', [], {}, undefined];
+
+function variantOf(command: Command, chance: Chance): Command {
+  const variant = clonePlain(command) as unknown as Record<string, unknown>;
+  let place = variant;
+  for (;;) {
+    const name = pick(chance, Object.keys(place));
+    const inner = place[name];
+    if (typeof inner === 'object' && inner !== null && Object.keys(inner).length > 0)
+      place = inner as Record<string, unknown>;
+    else {
+      place[name] = pick(chance, VALUES);
+      return variant as unknown as Command;
+    }
+  }
+}
+
+/** What runs in the room can be read back, and goes on. */
+async function expectRuns({ running }: RunningCluster, commands: number): Promise<void> {
+  const lab = running?.lab;
+  if (lab === undefined) expect.fail('nothing runs');
+  await lab.pass(100_000);
+  expect(lab.conductor.commands).toHaveLength(commands);
+  expect(readRecording(lab.export())).toEqual({
+    ok: true,
+    recording: lab.conductor.recording(),
+    hash: lab.hash(),
+  });
+}
+
+/** The recording becomes a cluster of its own, as a file and a link do, and comes back after a reload and after an update. */
+async function expectReopens(recording: Recording, id: string): Promise<void> {
+  const { seed, cluster, commands } = recording;
+  const entry: ClusterEntry = {
+    ...{ id, name: id, created: 0, seed, generation: 1, last: 1, aside: null },
+    ...{ stores: cluster.stores, clients: cluster.clients, settings: cluster.settings },
+  };
+  const home: Home = { entry, session: await SessionDb.open(id) };
+  const first = roomOf().room;
+  await first.run((around) => startFromRecording(home, recording, around));
+  await expectRuns(first, commands.length);
+  await first.end();
+
+  const reloaded = roomOf().room;
+  const never = () => expect.fail('its history goes on');
+  await reloaded.reopen(entry, home, { prepare: never, flip: never });
+  await expectRuns(reloaded, commands.length + 1);
+  await reloaded.end();
+
+  const updated = skippingRoom().room;
+  const next: Home = { ...home, entry: { ...entry, generation: 2 } };
+  await updated.reopen(entry, home, {
+    prepare: () => Promise.resolve(next),
+    flip: () => Promise.resolve(),
+  });
+  const destroyed = Object.values(updated.running?.lab.world.nodes ?? {}).filter(
+    ({ status }) => status === 'destroyed',
+  );
+  await expectRuns(updated, destroyed.length + (await standingFaults(recording)).length);
+  await updated.end();
+  home.session.close();
+  await deleteUnder(`loom/${id}/`);
+}
+
+test.each(Array.from({ length: CLUSTERS }, (_, i) => FIRST + i))(
+  'cluster %i',
+  async (seed) => {
+    const chance = newChance(seed, 'lines');
+    const lab = await labOf(seed, anyCluster(chance));
+    await lab.pass(3_000_000);
+    await ask(lab, chance);
+    await lab.pass(1_000_000);
+    const recording = lab.conductor.recording();
+    const read = readRecording(lab.export());
+    if (!read.ok) expect.fail(read.reason);
+    expect(read.recording).toEqual(recording);
+    const again = await replay(read.recording, { hosts: memoryHosts() });
+    expect(again.hash()).toBe(lab.hash());
+    const link = lab.link();
+    if (link.ok) {
+      counts.links += 1;
+      expect(readLink(link.fragment)).toMatchObject({ ok: true, moment: { recording } });
+    }
+    await expectReopens(recording, `any${seed}`);
+  },
+  LONGEST_MS,
+);
+
+test('most lines are of use', () => {
+  if (CLUSTERS >= 100) console.log(counts);
+  expect(counts.taken).toBeGreaterThan(CLUSTERS * 15);
+});

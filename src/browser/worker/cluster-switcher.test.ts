@@ -1,0 +1,122 @@
+import { IDBFactory } from 'fake-indexeddb';
+import 'fake-indexeddb/auto';
+import { openDB } from 'idb';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { roomOf } from '../../testing/harness/room-of.ts';
+import { ClusterSwitcher } from './cluster-switcher.ts';
+import { ClusterList, LIST_NAME } from '../storage/cluster-list.ts';
+import type { Locks } from '../storage/locks.ts';
+import { SessionDb } from '../storage/session-db.ts';
+import { databasesUnder } from '../storage/stored-rows.ts';
+
+beforeEach(() => {
+  globalThis.indexedDB = new IDBFactory();
+  vi.stubGlobal('navigator', {});
+});
+
+const first = { stores: 1, clients: 1, seed: 5, settings: {} };
+
+/** The desk of a tab: its locks are free once it is gone. */
+function newTab() {
+  const held = new Set<string>();
+  const locks: Locks = {
+    exclusive: true,
+    hold(name) {
+      held.add(name);
+      return Promise.resolve(() => void held.delete(name));
+    },
+    held: () => Promise.resolve(held),
+  };
+  const { room } = roomOf({ locks });
+  const desk = new ClusterSwitcher(room, locks);
+  const asked = {
+    memory: null,
+    link: null,
+    host: 'one' as const,
+    first,
+    cluster: null,
+    stopped: null,
+  };
+  const open = () => desk.begin(asked, null);
+  const names = async () => (await desk.list()).clusters.map(({ name }) => name);
+  return { room, desk, open, names };
+}
+
+test('the list of clusters is gone: it is made again from their databases, and that is said', async () => {
+  const before = newTab();
+  await before.open();
+  await before.desk.create({ ...first, seed: 6, name: 'Mine' });
+  await before.room.end();
+  const list = await openDB(LIST_NAME);
+  await list.clear('clusters');
+  await list.delete('loom', 'recent');
+  list.close();
+
+  const after = newTab();
+  await after.open();
+  expect(after.room.state.notices).toMatchObject([{ kind: 'clusters-found', count: 2 }]);
+  const { clusters } = await after.desk.list();
+  expect(clusters.map(({ name }) => name)).toEqual(['Cluster 1', 'Cluster 2']);
+  expect(new Set(clusters.map(({ seed }) => seed))).toEqual(new Set([5, 6]));
+  expect(after.room.state.phase).toEqual({ name: 'running' });
+  await after.room.end();
+});
+
+test('a row of the list is damaged: only its name is lost', async () => {
+  const before = newTab();
+  await before.open();
+  await before.desk.create({ ...first, name: 'Mine' });
+  await before.room.end();
+  const id = before.room.state.cluster?.id ?? '';
+  const list = await openDB(LIST_NAME);
+  await list.put('clusters', 7, id);
+  list.close();
+  const after = newTab();
+  await after.open();
+  expect(await after.names()).toEqual(['Cluster 2', 'Cluster 1']);
+  await after.room.end();
+});
+
+test('a cluster that fails to start leaves nothing, and what was open is open again', async () => {
+  const { room, desk, open, names } = newTab();
+  await open();
+  vi.spyOn(room, 'run').mockRejectedValueOnce(new TypeError('30.5 is not an integer'));
+  const done = await desk.create(first);
+  expect(done).toMatchObject({ ok: false, reason: expect.stringContaining('30.5') });
+  expect(room.state.phase).toEqual({ name: 'running' });
+  expect(await names()).toEqual(['Cluster 1']);
+  expect((await databasesUnder('loom/')).filter((name) => name.endsWith('/session'))).toHaveLength(
+    1,
+  );
+  await room.end();
+});
+
+test('a tab that ended while it started a new cluster has left nothing of it', async () => {
+  const before = newTab();
+  await before.open();
+  await before.room.end();
+  const list = await ClusterList.open();
+  const [entry] = await list.all();
+  if (entry === undefined) return expect.fail('the first cluster is listed');
+  await list.put({ ...entry, id: 'unstarted', name: 'Never ran', starting: true });
+  (await SessionDb.open('unstarted')).close();
+
+  const after = newTab();
+  await after.open();
+  expect(await after.names()).toEqual(['Cluster 1']);
+  expect(after.room.state.notices).toEqual([]);
+  expect(await databasesUnder('loom/unstarted/')).toEqual([]);
+  await after.room.end();
+});
+
+test('after a failure the same cluster can be opened again, or another one', async () => {
+  const { room, desk, open } = newTab();
+  await open();
+  const id = room.state.cluster?.id ?? '';
+  room.abandon();
+  room.set({ phase: { name: 'failed', why: 'bug', reason: 'TypeError' } });
+  expect((await desk.list()).clusters.map((row) => row.open)).toEqual(['no']);
+  expect(await desk.open(id)).toEqual({ ok: true });
+  expect(room.state.phase).toEqual({ name: 'running' });
+  await room.end();
+});

@@ -1,0 +1,468 @@
+// The clusters of this page: which one is open, and opening, making, deleting and starting over, with all that can go
+// wrong. In the conductor's thread; calls are made one at a time. (determinism: rules 15, 16)
+
+import type { Divergence } from '../../lab/recording/divergence.ts';
+import type { Moment } from '../../lab/recording/moment-link.ts';
+import type { ImportAnswer } from '../../lab/client/page-api.ts';
+import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
+import { ReplayRefused } from '../../sim/replay.ts';
+import {
+  freshPlan,
+  infoOf,
+  newId,
+  openWholeList,
+  type ClusterEntry,
+  type ClusterList,
+  type Home,
+} from '../storage/cluster-list.ts';
+import { clearGeneration, openSession, retireGenerations } from './generations.ts';
+import { memoryShelf, storedShelf } from './kept-histories.ts';
+import { RerunEnded, type RunningCluster } from './running-cluster.ts';
+import { startFromRecording, startNew, whole } from './live-cluster.ts';
+import { claim, type Locks, type Release } from '../storage/locks.ts';
+import type { OpenRequest } from '../protocol/protocol.ts';
+import type { SessionDb } from '../storage/session-db.ts';
+import {
+  type ClusterPlan,
+  type ClusterRow,
+  type Clusters,
+  type Done,
+} from '../protocol/session-types.ts';
+import { startRecording, type Opened } from './start-recording.ts';
+import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
+import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+
+const lockName = (id: string): string => `loom/${id}`;
+const DONE: Done = { ok: true };
+const NEWER =
+  'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.';
+
+/** A stored cluster that is open here, running or damaged. */
+interface Held {
+  readonly release: Release;
+  session: SessionDb | null;
+}
+
+export class ClusterSwitcher {
+  readonly #cluster: RunningCluster;
+  readonly #locks: Locks;
+  /** Null: nothing is stored. */
+  #list: ClusterList | null = null;
+  #shelf = storedShelf;
+  /** The cluster that this page is about, open or not. */
+  #entry: ClusterEntry | null = null;
+  #held: Held | null = null;
+  /** Opens again what was open before the last change. */
+  #back = (): Promise<void> => this.#openRecent();
+  /** The cluster that is made where there is none. */
+  #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
+
+  constructor(cluster: RunningCluster, locks: Locks) {
+    this.#cluster = cluster;
+    this.#locks = locks;
+  }
+
+  /** The page's first call. `moment`: what its address leads to, in place of the cluster that was open last. */
+  async begin(request: OpenRequest, moment: Moment | null): Promise<Done> {
+    const { memory, first, cluster, stopped } = request;
+    this.#first = first;
+    const reason = memory ?? (await this.#openList());
+    if (reason !== null) this.#inMemory(reason);
+    if (this.#cluster.state.phase.name === 'newer') return refuse(NEWER);
+    await this.#showDeleted();
+    if (stopped !== null) {
+      this.#cluster.set({ phase: { name: 'failed', why: 'bug', reason: stopped } });
+      return refuse(stopped);
+    }
+    if (moment !== null) return this.openMoment(moment);
+    await this.#openRecent(cluster);
+    return DONE;
+  }
+
+  /** This cluster, or what was open last; a first one where there is none. */
+  async #openRecent(id: string | null = null): Promise<void> {
+    const entry = (id === null ? null : await this.#list?.get(id)) ?? (await this.#recent());
+    if (entry === null) await this.#make(this.#first);
+    else await this.#open(entry);
+  }
+
+  /** Null: the list is open. Else why nothing can be stored. */
+  async #openList(): Promise<string | null> {
+    try {
+      const { list, found } = await openWholeList();
+      this.#list = list;
+      if (found > 0) this.#cluster.notice({ kind: 'clusters-found', count: found });
+      await this.#discardUnstarted(list);
+      return null;
+    } catch (error) {
+      if (!(error instanceof DamagedData)) return reasonOf(error);
+      this.#newer(error);
+      return NEWER;
+    }
+  }
+
+  /** A tab ended while it started a cluster that had never run: nothing is in it. */
+  async #discardUnstarted(list: ClusterList): Promise<void> {
+    if (!this.#locks.exclusive) return;
+    for (const id of await list.starting())
+      if (!(await this.#locks.held()).has(lockName(id)) && (await list.get(id)) === null)
+        await this.#discard(id);
+  }
+
+  async #recent(): Promise<ClusterEntry | null> {
+    if (this.#list === null) return null;
+    const id = await this.#list.recent();
+    const entries = await this.#list.all();
+    return entries.find((entry) => entry.id === id) ?? entries.at(-1) ?? null;
+  }
+
+  #newer({ where }: DamagedData): void {
+    this.#cluster.set({ phase: { name: 'newer', where } });
+  }
+
+  #show(entry: ClusterEntry): void {
+    this.#entry = entry;
+    this.#cluster.set({ cluster: infoOf(entry) });
+  }
+
+  /** Stores what is known of a cluster, and shows it where it is the one that is open. */
+  async #keep(entry: ClusterEntry): Promise<void> {
+    await this.#list?.put(entry);
+    if (this.#entry?.id === entry.id) this.#show(entry);
+  }
+
+  /** Ends the cluster that is open. */
+  async #leave(): Promise<void> {
+    await this.#cluster.end();
+    this.#held?.session?.close();
+    this.#held?.release();
+    this.#held = null;
+  }
+
+  /** Takes the cluster's lock and does `work` with its session database; what goes wrong is the phase that is shown. */
+  async #hold(entry: ClusterEntry, work: (home: Home) => Promise<void>): Promise<void> {
+    this.#show(entry);
+    this.#cluster.set({ phase: { name: 'starting' } });
+    const release = await claim(this.#locks, lockName(entry.id), () => this.#yield());
+    if (release === null) return this.#yield();
+    this.#held = { release, session: null };
+    // Only the lock's holder may list a new cluster or trust a row: until now, another tab could change it.
+    if (entry.starting === true) await this.#list?.put(entry);
+    else if ((await this.#list?.isCurrent(entry)) === false)
+      return this.#leave().then(() => this.#openRecent(entry.id));
+    try {
+      this.#held.session = await openSession(entry.id);
+      await work({ entry, session: this.#held.session });
+      // A full storage does not remember it, and that is all.
+      await this.#list?.setRecent(entry.id).catch(() => undefined);
+    } catch (error) {
+      if (!(error instanceof DamagedData) || !error.later) throw error;
+      this.#newer(error);
+    }
+  }
+
+  /** Another tab owns the cluster. */
+  #yield(): void {
+    this.#cluster.abandon();
+    this.#cluster.set({ phase: { name: 'elsewhere' } });
+  }
+
+  async #open(entry: ClusterEntry): Promise<void> {
+    const next = { ...entry, generation: entry.last + 1, last: entry.last + 1 };
+    try {
+      await this.#hold(entry, (home) =>
+        this.#cluster.reopen(entry, home, {
+          prepare: async () => {
+            await retireGenerations(home.session, entry);
+            return { ...home, entry: next };
+          },
+          flip: () => this.#flip(home, next),
+        }),
+      );
+    } catch (error) {
+      // You chose another cluster meanwhile, which is opened next.
+      if (!(error instanceof RerunEnded)) throw error;
+    }
+  }
+
+  /** The cluster goes on as `next`, which is complete. */
+  async #flip({ session }: Home, next: ClusterEntry): Promise<void> {
+    await this.#keep(next);
+    // If the old history cannot be moved now, it stays where it is until the next try.
+    await retireGenerations(session, next).catch(() => undefined);
+  }
+
+  async #newEntry(plan: ClusterPlan): Promise<ClusterEntry> {
+    const { stores, clients, seed, settings } = plan;
+    const name = plan.name?.trim() ?? '';
+    return {
+      id: newId(),
+      name: name === '' ? ((await this.#list?.freeName()) ?? 'Cluster 1') : name,
+      created: Date.now(),
+      ...{ seed, stores, clients, settings },
+      ...{ generation: 1, last: 1, aside: null },
+    };
+  }
+
+  /** A new cluster; in memory, where the storage is full. */
+  async #make(plan: ClusterPlan): Promise<void> {
+    const entry = await this.#newEntry(plan);
+    try {
+      await this.#beginNew(entry, plan.filled);
+    } catch (error) {
+      const reason = refusalOf(error);
+      if (reason === null || this.#list === null) throw error;
+      await this.#leave();
+      this.#inMemory(reason);
+      await this.#beginNew(entry, plan.filled);
+    }
+  }
+
+  #beginNew(entry: ClusterEntry, filled?: true): Promise<void> {
+    return this.#begin(entry, (home) =>
+      this.#cluster.run((around) => startNew(home, freshPlan(entry), around, filled)),
+    );
+  }
+
+  /** From here on nothing is stored. */
+  #inMemory(reason: string): void {
+    this.#list?.close();
+    this.#list = null;
+    this.#shelf = memoryShelf();
+    this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one' });
+  }
+
+  /** A new cluster, stored or not; `start` gets its home. */
+  async #begin(entry: ClusterEntry, start: (home: Home | null) => Promise<void>): Promise<void> {
+    if (this.#list === null) {
+      this.#show(entry);
+      return start(null);
+    }
+    await this.#hold({ ...entry, starting: true }, start);
+    await this.#keep(entry);
+  }
+
+  async list(): Promise<Awaited<ReturnType<Clusters['list']>>> {
+    const held = await this.#locks.held();
+    // One that failed here is still ours.
+    const isElsewhere = (id: string) =>
+      held.has(lockName(id)) && !(this.#held !== null && this.#entry?.id === id);
+    const row = async (entry: ClusterEntry): Promise<ClusterRow> => ({
+      ...infoOf(entry),
+      bytes: this.#list === null ? null : await sizeUnder(`loom/${entry.id}/`),
+      open: this.#isHere(entry.id) ? 'here' : isElsewhere(entry.id) ? 'elsewhere' : 'no',
+      histories: await this.#shelf.list(entry.id),
+    });
+    const entries = (await this.#list?.all()) ?? (this.#entry === null ? [] : [this.#entry]);
+    const clusters: ClusterRow[] = [];
+    for (const entry of entries) clusters.push(await row(entry));
+    const estimate = await estimateOf();
+    return { clusters, usage: estimate.usage ?? null, quota: estimate.quota ?? null };
+  }
+
+  #isHere(id: string): boolean {
+    return this.#entry?.id === id && this.#cluster.running !== null;
+  }
+
+  async create(plan: ClusterPlan): Promise<Done> {
+    const problem = seedProblem(plan.seed) ?? clusterProblem(plan);
+    if (problem !== null) return refuse(problem);
+    const entry = await this.#newEntry(plan);
+    return this.#instead(
+      () => this.#beginNew(entry),
+      () => this.#discard(entry.id),
+    );
+  }
+
+  /** Something else in place of what is open; where that fails, for whatever reason, what was open is opened again. */
+  async #instead(begin: () => Promise<void>, discard: () => Promise<void>): Promise<Done> {
+    const before = this.#entry;
+    const recording = this.#cluster.running?.lab.conductor.recording();
+    this.#back = async () => {
+      await this.#leave();
+      await discard();
+      if (before === null) await this.#openRecent();
+      else if (this.#list !== null) await this.#open(before);
+      else if (recording === undefined) await this.#beginNew(before);
+      // Its recording is all that is left of a cluster in memory.
+      else
+        await this.#begin(before, (home) =>
+          this.#cluster.run((around) => startFromRecording(home, recording, around)),
+        );
+    };
+    await this.#leave();
+    try {
+      await begin();
+      return DONE;
+    } catch (error) {
+      const reason =
+        refusalOf(error) ?? `Loom cannot start it. That is a bug in Loom: ${reasonOf(error)}`;
+      await this.#back();
+      return refuse(reason);
+    }
+  }
+
+  /** The engine stumbles over a recording that is followed: what was open before it is opened again. */
+  async leaveFollowed(error: unknown): Promise<void> {
+    await this.#back();
+    this.#cluster.notice({ kind: 'link-refused', reason: cannotReplay(error) });
+  }
+
+  async #discard(id: string): Promise<void> {
+    await deleteUnder(`loom/${id}/`);
+    await this.#list?.remove(id);
+  }
+
+  async open(id: string): Promise<Done> {
+    const entry = await this.#list?.get(id);
+    if (entry === null || entry === undefined) return refuse('This cluster is gone.');
+    if (this.#isHere(id)) return DONE;
+    await this.#leave();
+    await this.#open(entry);
+    return DONE;
+  }
+
+  async rename(id: string, name: string): Promise<Done> {
+    const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
+    if (entry === null || entry === undefined) return refuse('This cluster is gone.');
+    if (name.trim() === '') return refuse('A cluster needs a name.');
+    const renamed = { ...entry, name: name.trim().slice(0, 80) };
+    await this.#list?.rename(renamed);
+    if (this.#entry?.id === id) this.#show(renamed);
+    return DONE;
+  }
+
+  async remove(id: string): Promise<Done> {
+    const entry = await this.#list?.get(id);
+    if (this.#list === null || entry === null || entry === undefined)
+      return refuse('This cluster is gone.');
+    const isOurs = this.#entry?.id === id;
+    if (isOurs) await this.#leave();
+    const release = await claim(this.#locks, lockName(id));
+    if (release === null) return refuse(openElsewhere(entry));
+    await this.forgetDeleted();
+    await this.#list.putAside((await this.#list.get(id)) ?? entry);
+    await this.#showDeleted();
+    release();
+    const { stores, clients, seed, settings } = entry;
+    if (isOurs) await this.#make({ stores, clients, seed, settings });
+    return DONE;
+  }
+
+  /** The cluster that was deleted last, as it was, in place of what is open. */
+  async undoRemove(): Promise<Done> {
+    const entry = await this.#list?.deleted();
+    if (entry === null || entry === undefined)
+      return refuse('There is no deleted cluster to restore.');
+    await this.#list?.bringBack(entry);
+    await this.#showDeleted();
+    return this.open(entry.id);
+  }
+
+  /** Its databases go: from here on nothing brings it back. */
+  async forgetDeleted(): Promise<Done> {
+    const entry = await this.#list?.deleted();
+    if (entry === null || entry === undefined) return DONE;
+    await deleteUnder(`loom/${entry.id}/`);
+    await this.#list?.forgetDeleted();
+    await this.#showDeleted();
+    return DONE;
+  }
+
+  async #showDeleted(): Promise<void> {
+    const entry = (await this.#list?.deleted()) ?? null;
+    const bytes = entry === null ? null : await sizeUnder(`loom/${entry.id}/`);
+    this.#cluster.set({ deleted: entry === null ? null : { name: entry.name, bytes } });
+  }
+
+  async startOver(): Promise<Done> {
+    const entry = this.#entry;
+    if (entry === null) return refuse('No cluster is open.');
+    const number = entry.last + 1;
+    const next = { ...entry, generation: number, last: number, aside: entry.generation };
+    if (this.#list === null) {
+      await this.#leave();
+      await this.#beginNew(entry);
+      return DONE;
+    }
+    const begin = () =>
+      this.#hold(entry, async (home) => {
+        await retireGenerations(home.session, entry);
+        const empty = { ...home, entry: next };
+        await this.#cluster.run((around) =>
+          whole(startNew(empty, freshPlan(entry), around), () => this.#flip(home, next)),
+        );
+      });
+    return this.#instead(begin, () => clearGeneration(next));
+  }
+
+  async undoStartOver(): Promise<Done> {
+    const entry = this.#entry;
+    if (entry === null || entry.aside === null) return refuse('There is nothing to undo.');
+    if (this.#cluster.state.phase.name === 'elsewhere') return refuse(openElsewhere(entry));
+    const back = { ...entry, generation: entry.aside, aside: entry.generation };
+    await this.#keep(back);
+    await this.#leave();
+    await this.#open(back);
+    return DONE;
+  }
+
+  /** Opens a new cluster with this recording: at its end, or at its beginning, to be watched. */
+  async openRecording(opened: Opened, from: 'end' | 'beginning'): Promise<ImportAnswer> {
+    const { seed, cluster } = opened.recording;
+    const name = opened.build === undefined ? 'Opened recording' : 'From a link';
+    const entry = await this.#newEntry({ ...cluster, seed, name });
+    const found: { differs?: Divergence } = {};
+    const start = async (home: Home | null): Promise<void> => {
+      const place = { cluster: this.#cluster, shelf: this.#shelf, id: entry.id, home };
+      const differs = await startRecording(opened, from, place);
+      if (differs !== null) found.differs = differs;
+    };
+    const begin = () =>
+      this.#begin(entry, start).catch((error: unknown) => {
+        // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
+        if (refusalOf(error) !== null) throw error;
+        throw new ReplayRefused(cannotReplay(error));
+      });
+    const done = await this.#instead(begin, () => this.#discard(entry.id));
+    return done.ok ? { ok: true, ...found } : done;
+  }
+
+  /** Opens a new cluster at the moment of a link. */
+  async openMoment(moment: Moment): Promise<Done> {
+    const done = await this.openRecording(moment, 'end');
+    return done.ok ? done : refuse(`This version of Loom cannot replay it. ${done.reason}`);
+  }
+
+  async history(id: string, key: string): ReturnType<Clusters['history']> {
+    const text = await this.#shelf.text(id, key);
+    return text === null ? refuse('This history is gone.') : { ok: true, text };
+  }
+
+  async removeHistory(id: string, key: string): Promise<Done> {
+    await this.#shelf.remove(id, key);
+    return DONE;
+  }
+
+  dump(): Promise<string> {
+    return dumpUnder(this.#entry === null ? 'loom/' : `loom/${this.#entry.id}/`);
+  }
+}
+
+const openElsewhere = ({ name }: ClusterEntry): string =>
+  `${name} is open in another tab. Close it there first.`;
+
+const cannotReplay = (error: unknown): string =>
+  `Loom cannot replay this recording: ${reasonOf(error)}. It was edited, or made by another version of Loom.`;
+
+/** What a person can do something about; null: a bug of ours. */
+function refusalOf(error: unknown): string | null {
+  if (error instanceof ReplayRefused || error instanceof RerunEnded) return error.message;
+  return isQuotaExceeded(error) ? "The browser's storage is full. Delete a cluster first." : null;
+}
+
+async function estimateOf(): Promise<StorageEstimate> {
+  // Insecure origins have no storage manager.
+  const storage = navigator.storage as StorageManager | undefined;
+  return storage === undefined ? {} : storage.estimate().catch(() => ({}));
+}

@@ -1,0 +1,361 @@
+// What the conductor's thread answers to the page: it moves time for frames, carries out what the lab is asked, and leads
+// the page from one cluster to another. Runs in the conductor's worker; where there can be no worker, in the page itself.
+
+import { ask } from '../../lab/client/ask.ts';
+import { readRecording } from '../../lab/recording/recording-format.ts';
+import type { ImportAnswer } from '../../lab/client/page-api.ts';
+import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
+import { assert } from '../../base/assert.ts';
+import { readLink } from '../../lab/recording/moment-link.ts';
+import { CHECKPOINT_EVERY } from '../storage/checkpoints.ts';
+import { packRecords } from '../../sim/packed-records.ts';
+import { ClusterSwitcher } from './cluster-switcher.ts';
+import { LogRefused } from '../storage/disk-log.ts';
+import { goLive, RunningCluster, type Running } from './running-cluster.ts';
+import type { NodeThread } from '../hosts/hosts.ts';
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { browserLocks } from '../storage/locks.ts';
+import type { Stretch } from '../protocol/pace.ts';
+import {
+  answersOfEnded,
+  type ConductorCalls,
+  type NodePlace,
+  type OpenRequest,
+  type PumpAnswer,
+} from '../protocol/protocol.ts';
+import { pumpMax, pumpStretch } from './advance-frame.ts';
+import { WatchedCondition } from './watched-condition.ts';
+import { replayTable, type ReplayCalls } from '../protocol/replay-calls.ts';
+import { serve, type Answering, type Port } from '../protocol/rpc.ts';
+import type { Done, Given } from '../protocol/session-types.ts';
+import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+
+export interface ServiceOptions {
+  readonly loom: string;
+  readonly build: string;
+  readonly engine: string;
+  /** Makes a worker for a node; null: this thread cannot. */
+  readonly spawn: (() => NodeThread) | null;
+}
+
+const NOT_RUNNING = 'No cluster is running on this page.';
+const GOES_ON: PumpAnswer = { ended: false };
+const NO_CLUSTER = answersOfEnded(NOT_RUNNING);
+
+/** Answers the page's calls that come in on `port`. */
+export function serveConductor(port: Port, options: ServiceOptions): void {
+  const service = new ConductorService(port, options);
+  const table = { ...service.table(), ...replayTable() };
+  serve<ConductorCalls & ReplayCalls>(port, table, (call, value) => service.finish(call, value));
+  service.greet();
+}
+
+class ConductorService {
+  readonly #cluster: RunningCluster;
+  readonly #switcher: ClusterSwitcher;
+  readonly #spawn: (() => NodeThread) | null;
+  /** Opening, ending and deleting clusters, one after the other. */
+  #turn: Promise<unknown> = Promise.resolve();
+  /** Conditions that wait: meanwhile frames move no time. */
+  #waiting = 0;
+  /** The calls whose answers tell what has happened in the cluster. */
+  readonly #lab = this.#labCalls();
+
+  constructor(port: Port, { loom, build, engine, spawn }: ServiceOptions) {
+    const locks = browserLocks();
+    this.#spawn = spawn;
+    this.#cluster = new RunningCluster({
+      post: (news) =>
+        port.postMessage(
+          news.news === 'records' ? { ...news, batch: packRecords(news.batch) } : news,
+        ),
+      locks,
+      loom,
+      build,
+      engine,
+      wallMs: () => performance.now(),
+      checkpointEvery: CHECKPOINT_EVERY,
+    });
+    this.#switcher = new ClusterSwitcher(this.#cluster, locks);
+  }
+
+  /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
+  async finish(call: string, value: unknown): Promise<unknown> {
+    const tells = call === 'pump' ? value !== GOES_ON : call in this.#lab;
+    if (!tells) return value;
+    try {
+      await this.#cluster.told();
+      return value;
+    } catch (error) {
+      if (!(error instanceof LogRefused)) throw error;
+      return (answersOfEnded(NOT_RUNNING) as Record<string, unknown>)[call];
+    }
+  }
+
+  /** Says that the thread is up. */
+  greet(): void {
+    this.#cluster.set({});
+  }
+
+  table(): Answering<ConductorCalls> {
+    const switcher = this.#switcher;
+    const cluster = this.#cluster;
+    return {
+      begin: (request) =>
+        this.#inTurn(() => {
+          cluster.spawn = request.host === 'one' ? null : this.#spawn;
+          if (request.host === 'workers') cluster.mayGather = false;
+          cluster.set({ host: cluster.spawn === null ? 'one' : 'workers' });
+          return this.#open(request);
+        }),
+      pump: (stretch, onlyToGoal) => this.#pump(stretch, onlyToGoal),
+      leave: () => cluster.running?.live.noteClock(true),
+      heard: (count) => cluster.outbox.heard(count),
+      dismiss: (notice) => cluster.dismiss(notice),
+      skipRerun: () => cluster.endRerun('disks'),
+      ...this.#lab,
+      // A long history does not keep anybody from their other clusters.
+      list: () =>
+        cluster.state.phase.name === 'rerunning'
+          ? switcher.list()
+          : this.#inTurn(() => switcher.list()),
+      create: (plan) => this.#inPlace(() => switcher.create(plan)),
+      open: (id) => this.#inPlace(() => switcher.open(id)),
+      rename: (id, name) => this.#inTurn(() => switcher.rename(id, name)),
+      remove: (id) => this.#inTurn(() => switcher.remove(id)),
+      undoRemove: () => this.#inTurn(() => switcher.undoRemove()),
+      forgetDeleted: () => this.#inTurn(() => switcher.forgetDeleted()),
+      startOver: () => this.#inTurn(() => switcher.startOver()),
+      undoStartOver: () => this.#inTurn(() => switcher.undoStartOver()),
+      history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
+      removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
+      dump: () => this.#inTurn(() => switcher.dump()),
+      nodes: () => this.#nodes(),
+      terminate: (node) => this.#terminate(node),
+    };
+  }
+
+  #labCalls() {
+    return {
+      give: (command) =>
+        this.#onLab(async ({ lab }) => givenOf(await lab.give(command)), NO_CLUSTER.give),
+      ask: (request, client) => this.#onLab(({ lab }) => ask(lab, request, client), NO_CLUSTER.ask),
+      run: (line) => this.#onLab(({ lab }) => lab.run(line), NO_CLUSTER.run),
+      until: (expression, options) =>
+        this.#onLab(({ lab }) => lab.until(expression, options), NO_CLUSTER.until),
+      reach: (expression, options) => this.#reach(expression, options),
+      hurry: () => this.#hurry(),
+      evaluate: (text) => this.#cluster.running?.lab.evaluate(text) ?? NO_CLUSTER.evaluate,
+      bind: (name, value) => this.#cluster.running?.lab.bind(name, value),
+      cancel: () => this.#cluster.running?.lab.cancel(),
+      step: () => this.#step(),
+      now: () => this.#cluster.running?.lab.now() ?? 0,
+      // It goes on meanwhile, and the answer stays as it is.
+      state: async () => keepWorld((await this.#opened()).lab.state()),
+      events: async (since) => (await this.#opened()).lab.events(since),
+      hash: async () => (await this.#opened()).lab.hash(),
+      idle: () => this.#cluster.running?.lab.idle() ?? { idle: false, why: NOT_RUNNING },
+      link: async (past) => {
+        const { lab } = await this.#opened();
+        return past === null ? lab.link() : lab.linkTo(past);
+      },
+      openLink: (link) => this.#openLink(link),
+      export: async () => (await this.#opened()).lab.export(),
+      import: (recording, from) => this.#import(recording, from),
+    } satisfies Partial<Answering<ConductorCalls>>;
+  }
+
+  /** The cluster, once what is being opened is open. */
+  async #opened(): Promise<Running> {
+    await this.#turn;
+    const { running } = this.#cluster;
+    assert(running !== null, NOT_RUNNING);
+    return running;
+  }
+
+  /** One after the other; a bug that comes up is the page's phase. */
+  async #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
+    const turn = this.#turn.then(work);
+    this.#turn = turn.catch(() => undefined);
+    try {
+      return await turn;
+    } catch (error) {
+      throw this.#failed(error);
+    }
+  }
+
+  /** Another cluster: nobody waits any longer for a history that is run again. */
+  #inPlace<T>(work: () => Promise<T>): Promise<T> {
+    this.#cluster.endRerun('other');
+    return this.#inTurn(work);
+  }
+
+  #failed(error: unknown): unknown {
+    this.#cluster.abandon();
+    const why = isQuotaExceeded(error) ? 'storage-full' : 'bug';
+    this.#cluster.set({ phase: { name: 'failed', why, reason: reasonOf(error) } });
+    return error;
+  }
+
+  /**
+   * What the lab is asked for by a person waits for an opening to end, and ends the following of a recording: from here
+   * on, history is theirs.
+   */
+  async #onLab<T>(work: (running: Running) => Promise<T>, otherwise: T): Promise<T> {
+    await this.#turn;
+    const { running } = this.#cluster;
+    if (running === null) return otherwise;
+    goLive(running);
+    this.#waiting += 1;
+    running.live.moves(true);
+    try {
+      const answer = await work(running);
+      await this.#cluster.afterCall();
+      this.#flush(running);
+      return answer;
+    } catch (error) {
+      if (error instanceof LogRefused) return otherwise;
+      throw this.#failed(error);
+    } finally {
+      running.live.moves(false);
+      this.#waiting -= 1;
+    }
+  }
+
+  /** Frames move time until the expression holds. */
+  async #reach(
+    expression: string,
+    { within }: { readonly within?: number | string } = {},
+  ): Promise<UntilAnswer> {
+    await this.#turn;
+    const { running } = this.#cluster;
+    if (running === null) return NO_CLUSTER.reach;
+    const { lab } = running;
+    const goal = lab.goal(expression, within);
+    if (typeof goal === 'string') return { met: false, at: lab.now(), why: goal };
+    goLive(running);
+    running.shown?.end();
+    const shown = new WatchedCondition(lab, goal);
+    running.shown = shown.settle() ? null : shown;
+    return shown.answer;
+  }
+
+  /** What frames move time towards is reached at once. */
+  async #hurry(): Promise<void> {
+    const { running } = this.#cluster;
+    if (running === null || running.shown === null) return;
+    const { shown } = running;
+    running.shown = null;
+    await this.#onLab(() => shown.hurry(), undefined);
+  }
+
+  /** The page is told everything up to where the engine stands, before it hears an answer. */
+  #flush(running: Running): void {
+    if (this.#cluster.running !== running) return;
+    this.#cluster.outbox.flush(running.lab.conductor.now);
+    running.live.noteClock(false);
+  }
+
+  async #pump(stretch: Stretch | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
+    const { running } = this.#cluster;
+    if (running === null || this.#waiting > 0) return GOES_ON;
+    const { lab, live, underWay, judging } = running;
+    const { violations } = judging;
+    live.moves(true);
+    try {
+      const ended = await lab.serve(() => {
+        if (this.#cluster.running !== running) return false;
+        if (onlyToGoal && running.shown === null) return false;
+        const { playback } = running;
+        const goal = running.shown?.goal ?? null;
+        const pumped = { conductor: lab.conductor, playback, underWay, judging, goal };
+        return stretch === 'max'
+          ? pumpMax(pumped, () => performance.now())
+          : pumpStretch(pumped, stretch);
+      });
+      if (ended) goLive(running);
+      this.#flush(running);
+      if (running.shown?.settle() === true) running.shown = null;
+      // The page has to hear of a broken promise before it asks for another frame.
+      return ended || judging.violations !== violations ? { ended } : GOES_ON;
+    } catch (error) {
+      await this.#stumbled(running, error);
+      return { ended: true };
+    } finally {
+      live.moves(false);
+    }
+  }
+
+  async #step(): Promise<{ moved: boolean; at: number }> {
+    const { running } = this.#cluster;
+    if (running === null) return { moved: false, at: 0 };
+    try {
+      const { playback, lab } = running;
+      const moved =
+        playback === null
+          ? (await lab.step()).moved
+          : await lab.serve(async () => !(await playback.step()));
+      if (playback !== null && !moved) goLive(running);
+      this.#flush(running);
+      return { moved, at: lab.now() };
+    } catch (error) {
+      await this.#stumbled(running, error);
+      return { moved: false, at: 0 };
+    }
+  }
+
+  /** Something threw while time moved. Where a recording is followed, that may be wrong, and what was open is sound. */
+  async #stumbled({ playback }: Running, error: unknown): Promise<void> {
+    if (error instanceof LogRefused) return;
+    if (playback === null) throw this.#failed(error);
+    await this.#inTurn(() => this.#switcher.leaveFollowed(error));
+  }
+
+  /** The address's link first; where it leads nowhere, what there was. */
+  async #open(request: OpenRequest): Promise<{ linked: boolean }> {
+    const read = request.link === null ? null : readLink(request.link);
+    const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
+    if (read === null) return { linked: false };
+    const refused = read.ok ? done : read;
+    if (!refused.ok) this.#cluster.notice({ kind: 'link-refused', reason: refused.reason });
+    return { linked: refused.ok };
+  }
+
+  async #openLink(link: string): Promise<Done> {
+    const read = readLink(link);
+    const done = read.ok ? await this.#inPlace(() => this.#switcher.openMoment(read.moment)) : read;
+    if (!done.ok) this.#cluster.notice({ kind: 'link-refused', reason: done.reason });
+    return done.ok ? { ok: true } : { ok: false, reason: done.reason };
+  }
+
+  async #import(recording: unknown, from: 'end' | 'beginning'): Promise<ImportAnswer> {
+    const read = readRecording(recording);
+    if (!read.ok) return read;
+    return this.#inPlace(() => this.#switcher.openRecording(read, from));
+  }
+
+  /** Where nodes run together, they get their workers first. */
+  async #terminate(node: NodeId): Promise<boolean> {
+    const { running } = this.#cluster;
+    if (running === null) return false;
+    await running.lab.serve(() => running.live.part());
+    return running.live.hosts?.terminate(node) ?? false;
+  }
+
+  #nodes(): NodePlace[] {
+    const { running } = this.#cluster;
+    if (running === null) return [];
+    const workers = running.live.hosts?.workers() ?? [];
+    return [...running.lab.conductor.nodes].map(([node, status]) => ({
+      node,
+      status,
+      worker: workers.includes(node),
+    }));
+  }
+}
+
+function givenOf(answer: RunAnswer): Given {
+  if (!answer.ok) return { ok: false, reason: answer.reason };
+  return { ok: true, op: answer.kind === 'command' ? answer.op : null };
+}

@@ -1,0 +1,62 @@
+// The conductor's thread as the page sees it: started, and noticed when it ends unasked. A worker that crashes says nothing,
+// so each holds a lock for as long as it lives. That lock comes free when it is gone, never because it is slow or hidden.
+
+import { browserLocks } from '../storage/locks.ts';
+import { LOOM_VERSION } from '../protocol/version.ts';
+
+export interface ConductorThread {
+  readonly port: Worker | MessagePort;
+  /** Resolves with the reason, once the thread has ended: unasked, or by `end`. */
+  readonly ended: Promise<string>;
+  /** Ends it at once, however busy it is. Nothing that it holds is stored, and no call of it is answered any more. */
+  end(): void;
+}
+
+/** The first word of a conductor's worker. */
+export interface Up {
+  /** The name of the lock that it holds. */
+  readonly alive: string;
+}
+
+/** The conductor's worker; where the browser starts none (a sandboxed frame), the same code in this thread. */
+export async function startConductor(): Promise<ConductorThread> {
+  try {
+    const worker = new Worker(new URL('./conductor.worker.ts', import.meta.url), {
+      type: 'module',
+    });
+    const { data } = await new Promise<MessageEvent<Up>>((up, down) => {
+      worker.addEventListener('message', up, { once: true });
+      worker.addEventListener('error', down, { once: true });
+    });
+    return { port: worker, ended: endOf(worker, data.alive), end: () => worker.terminate() };
+  } catch {
+    const { serveConductor } = await import('./conductor-service.ts');
+    const { port1, port2 } = new MessageChannel();
+    serveConductor(port1, {
+      loom: LOOM_VERSION,
+      build: __BUILD_ID__,
+      engine: __ENGINE_ID__,
+      spawn: null,
+    });
+    return { port: port2, ended: new Promise(() => undefined), end: () => port2.close() };
+  }
+}
+
+function endOf(worker: Worker, lock: string): Promise<string> {
+  return new Promise((ended) => {
+    worker.addEventListener('error', ({ message }) => {
+      // What it was doing is left half done.
+      worker.terminate();
+      ended(message);
+    });
+    const watch = async (): Promise<void> => {
+      const locks = browserLocks();
+      if (!(await locks.held()).has(lock)) return;
+      const release = await locks.hold(lock);
+      release();
+      ended('The cluster’s thread ended without an error message.');
+    };
+    // Where the browser gives no locks, only an error tells.
+    watch().catch(() => undefined);
+  });
+}

@@ -1,0 +1,24 @@
+// The entry of the conductor's worker. Nodes get workers of their own where a worker may start others.
+
+import { serveConductor } from './conductor-service.ts';
+import type { Up } from './conductor-thread.ts';
+import type { NodeThread } from '../hosts/hosts.ts';
+import { browserLocks } from '../storage/locks.ts';
+import { LOOM_VERSION } from '../protocol/version.ts';
+
+const spawnNode = (): NodeThread =>
+  new Worker(new URL('../hosts/node.worker.ts', import.meta.url), { type: 'module' });
+
+// The page knows by this lock that the thread lives.
+const up: Up = { alive: `loom conductor ${crypto.getRandomValues(new Uint32Array(2)).join(' ')}` };
+await browserLocks()
+  .hold(up.alive)
+  .catch(() => undefined);
+self.postMessage(up);
+
+serveConductor(self, {
+  loom: LOOM_VERSION,
+  build: __BUILD_ID__,
+  engine: __ENGINE_ID__,
+  spawn: typeof Worker === 'function' ? spawnNode : null,
+});

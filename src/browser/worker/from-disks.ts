@@ -1,0 +1,115 @@
+// Going on from the disks when their history is not replayed: it was skipped, cannot be read, or leads to other data. A
+// new history begins, with everything that is on the disks and with the faults that the old one left.
+
+import type { Plain } from '../../base/plain.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
+import { RECORDING_FORMAT, type Plan } from '../../sim/recording.ts';
+import { standingFaults } from '../../sim/standing-faults.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import {
+  nodeRank,
+  parseNodeId,
+  PD_NODE,
+  storeNode,
+  type Micros,
+  type NodeId,
+} from '../../tikv/ids.ts';
+import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import {
+  clusterNow,
+  startAtBeginning,
+  whole,
+  type Found,
+  type LiveCluster,
+  type Surroundings,
+} from './live-cluster.ts';
+import { imagesOf, lostAmong, type Images } from '../storage/lost-disks.ts';
+import type { StoredSession } from '../storage/session-db.ts';
+import { databasesUnder } from '../storage/stored-rows.ts';
+
+/** Stands in for a recording that cannot be read: the cluster as it was planned, with every node that has a disk. */
+export async function withoutRecording({ entry }: Home, plan: Plan): Promise<StoredSession> {
+  const names = await databasesUnder(`loom/${entry.id}/${entry.generation}/`);
+  const planned = nodesOfCluster(plan.cluster);
+  const joined = names
+    .map((name) => name.slice(name.lastIndexOf('/') + 1))
+    .filter((node) => parseNodeId(node) !== null && !planned.includes(node));
+  const isStore = (node: NodeId) => parseNodeId(node)?.kind === 'store';
+  const clients = plan.cluster.clients + joined.filter((node) => !isStore(node)).length;
+  const cluster = { ...withStores(plan, joined.filter(isStore)), clients };
+  const recording = { format: RECORDING_FORMAT, ...plan, cluster } as const;
+  return { head: { recording, build: '' }, commands: [], clock: { at: 0, after: null } };
+}
+
+/** The cluster with these stores more; PD knows their labels. */
+function withStores(
+  { cluster }: Pick<Plan, 'cluster'>,
+  stores: readonly NodeId[],
+): Plan['cluster'] {
+  if (stores.length === 0) return cluster;
+  const joined = [...(cluster.joined ?? []), ...stores.map((node) => [node, []] as const)];
+  return { ...cluster, joined: joined.toSorted(([a], [b]) => nodeRank(a) - nodeRank(b)) };
+}
+
+/**
+ * Begins a new history from what is on the disks. `home` is of a new generation. Nodes without a disk are destroyed in it
+ * before anybody hears of them: an empty store that came back under its old ids would vote again.
+ */
+export async function startFromDisks(
+  home: Home,
+  { stored, disks }: Omit<Found, 'checkpoint'>,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const base = imagesOf(disks);
+  const destroyed = disks.filter(({ state }) => state === 'destroyed').map(({ node }) => node);
+  const known = disks.map(({ node }) => node);
+  const forgotten = storesOfPd(base).filter((node) => !known.includes(node));
+  const now = clusterNow(stored);
+  const cluster = {
+    ...withStores({ cluster: now }, forgotten),
+    settings: takenSettings(now.settings),
+    begins: boundOfPd(base),
+  };
+  const { seed, cluster: first } = stored.head.recording;
+  const faults = await standingFaults({
+    seed,
+    cluster: { ...first, settings: takenSettings(first.settings) },
+    commands: stored.commands,
+  });
+  const plan = { edition: NEWEST_EDITION, seed, cluster, base };
+  return whole(startAtBeginning(home, plan, surroundings), async ({ conductor }) => {
+    for (const node of [...destroyed, ...lostAmong(disks), ...forgotten])
+      await conductor.give({ type: 'destroy', node });
+    for (const fault of faults) await conductor.give(fault);
+  });
+}
+
+/** Another version of Loom may have taken settings that this one refuses. */
+function takenSettings(changes: SettingChanges): SettingChanges {
+  let taken: SettingChanges = {};
+  for (const [name, value] of Object.entries(changes)) {
+    const more = { ...taken, [name]: value };
+    if (settingsProblem(more) === null) taken = more;
+  }
+  return taken;
+}
+
+const rowsOfPd = (base: Images): [string, Plain][] =>
+  (base.find(([node]) => node === PD_NODE)?.[1].meta ?? []).map(([key, row]) => [String(key), row]);
+
+/** PD remembers every store that ever was, also where no recording tells of it: its number must not be used again. */
+const storesOfPd = (base: Images): NodeId[] =>
+  rowsOfPd(base).flatMap(([key]) => {
+    const store = /^store\/(\d+)$/.exec(key)?.[1];
+    return store === undefined ? [] : [storeNode(Number(store))];
+  });
+
+/**
+ * Time goes on where PD's timestamps may have come to. If it began at 0, they would stand still until it caught up, and
+ * the locks of dead clients would never end.
+ */
+function boundOfPd(base: Images): Micros {
+  const bound = rowsOfPd(base).find(([key]) => key === 'timestamp')?.[1];
+  return typeof bound === 'number' ? bound * 1000 : 0;
+}

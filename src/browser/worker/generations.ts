@@ -1,0 +1,115 @@
+// A cluster's generations. Each is one history with its disks. Only the current one and the one that the last start over
+// put aside have databases. Any other moves to the cluster's kept histories before its databases are deleted.
+
+import {
+  newerEditionProblem,
+  readRecording,
+  refuse,
+  writeRecording,
+  type Read,
+} from '../../lab/recording/recording-format.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
+import { storedShelf } from './kept-histories.ts';
+import {
+  deleteSession,
+  SessionDb,
+  sessionName,
+  type StoredSession,
+} from '../storage/session-db.ts';
+import type { KeptHistory } from '../protocol/session-types.ts';
+import { databasesUnder, deleteUnder, dumpUnder } from '../storage/stored-rows.ts';
+import { DamagedData, unlessDamaged } from '../protocol/stored.ts';
+
+/** Opens a cluster's session database. One that cannot be read is kept as a dump and made again, empty. */
+export async function openSession(cluster: string): Promise<SessionDb> {
+  const session = await unlessDamaged(SessionDb.open(cluster));
+  if (session !== null) return session;
+  const history = unreadable(`session-${Date.now()}`, 'The database of its recordings is damaged.');
+  await storedShelf.put(cluster, history, await dumpUnder(sessionName(cluster)));
+  await deleteSession(cluster);
+  return SessionDb.open(cluster);
+}
+
+export const recordingOf = ({ head, commands, clock }: StoredSession): Recording => ({
+  ...head.recording,
+  commands,
+  end: clock,
+});
+
+/** The stored recording, checked like one from outside, or why it cannot be read. Throws if a newer Loom wrote it. */
+export async function readStored({
+  entry,
+  session,
+}: Home): Promise<Read<{ readonly stored: StoredSession }>> {
+  try {
+    const stored = await session.read(entry.generation);
+    if (stored === null) return refuse(`${session.name}: There is no recording.`);
+    const newer = newerEditionProblem(recordingOf(stored));
+    if (newer !== null) throw new DamagedData(session.name, newer, true);
+    const read = readRecording(recordingOf(stored));
+    return read.ok ? { ok: true, stored } : read;
+  } catch (error) {
+    if (!(error instanceof DamagedData) || error.later) throw error;
+    return refuse(error.message);
+  }
+}
+
+/** How a recording is listed among the kept histories. */
+export const summaryOf = (
+  key: string,
+  kind: 'earlier' | 'original',
+  { commands, end }: Recording,
+): KeptHistory => ({ key, kind, kept: Date.now(), commands: commands.length, until: end?.at ?? 0 });
+
+const unreadable = (key: string, problem: string): KeptHistory => ({
+  key,
+  kind: 'unreadable',
+  kept: Date.now(),
+  problem,
+});
+
+/** A destroyed node's later disks have the generation's number followed by a dot. */
+const prefixesOf = ({ id, generation }: Home['entry']): string[] => [
+  `loom/${id}/${generation}/`,
+  `loom/${id}/${generation}.`,
+];
+
+/** Deletes a generation's disks, log and checkpoints. */
+export async function clearGeneration(entry: Home['entry']): Promise<void> {
+  for (const prefix of prefixesOf(entry)) await deleteUnder(prefix);
+}
+
+/**
+ * Leaves only the cluster's current generation and the one that is put aside. The number after the last is cleared too,
+ * without being kept: a tab may have ended while it prepared that generation, which then never ran.
+ */
+export async function retireGenerations(session: SessionDb, entry: ClusterEntry): Promise<void> {
+  const { id, last, aside } = entry;
+  for (let generation = 1; generation <= last + 1; generation++) {
+    if (generation === entry.generation || generation === aside) continue;
+    if (generation <= last) await keepHistory({ entry: { id, generation }, session });
+    await clearGeneration({ id, generation });
+    await session.forget(generation);
+  }
+}
+
+async function keepHistory(home: Home): Promise<void> {
+  const { id, generation } = home.entry;
+  const key = `generation-${generation}`;
+  const read = await readStored(home).catch((error: unknown) => {
+    if (!(error instanceof DamagedData)) throw error;
+    return refuse(error.what);
+  });
+  if (read.ok) {
+    const recording = recordingOf(read.stored);
+    // Without commands or disks to begin with, starting over gives the same history again.
+    if (recording.commands.length === 0 && recording.base === undefined) return;
+    return storedShelf.put(id, summaryOf(key, 'earlier', recording), writeRecording(recording));
+  }
+  const prefixes = prefixesOf(home.entry);
+  const isRetired = (await databasesUnder(...prefixes)).length === 0;
+  if (isRetired && !(await home.session.has(generation))) return;
+  const dump = await dumpUnder(home.session.name, ...prefixes);
+  return storedShelf.put(id, unreadable(key, read.reason), dump);
+}

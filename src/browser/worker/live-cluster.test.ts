@@ -1,0 +1,300 @@
+import 'fake-indexeddb/auto';
+import { expect, test } from 'vitest';
+import { below, between, newChance, pick, type Chance } from '../../base/rng.ts';
+import type { Command } from '../../sim/command.ts';
+import { imageDigest } from '../../sim/memory-disk.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { replay } from '../../sim/replay.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { checkpointBefore } from '../storage/checkpoints.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import { redoLog } from '../storage/disk-log.ts';
+import { startFromDisks } from './from-disks.ts';
+import { deleteDisk, diskName, IdbDisk } from '../storage/idb-disk.ts';
+import {
+  disksOf,
+  startAgain,
+  startFromRecording,
+  startNew,
+  type LiveCluster,
+  type Surroundings,
+} from './live-cluster.ts';
+import { DisksDiffer } from '../storage/lost-disks.ts';
+import { SessionDb } from '../storage/session-db.ts';
+
+const cluster = { stores: 3, clients: 1, settings: {} };
+const NODES = ['s1', 's2', 's3', 'pd1', 'c1'];
+let clusters = 0;
+
+async function home(): Promise<Home> {
+  const id = `live${clusters++}`;
+  return { entry: { id, generation: 1 }, session: await SessionDb.open(id) };
+}
+
+function surroundings(records: JournalRecord[] = []): Surroundings {
+  return {
+    locks: {
+      exclusive: false,
+      hold: () => Promise.resolve(() => undefined),
+      held: () => Promise.resolve(new Set()),
+    },
+    spawn: null,
+    mayGather: false,
+    build: 'b1',
+    engine: 'e1',
+    onRecords: (batch) => void records.push(...batch),
+    onBase: () => undefined,
+    followers: { save: () => null, load: () => undefined },
+    checkpointEvery: 300,
+    room: () => null,
+    onProgress: () => Promise.resolve(),
+    onDeath: () => undefined,
+    onNotStored: (reason) => expect.fail(reason),
+    onStuck: () => undefined,
+    onMended: () => undefined,
+    wallMs: () => 0,
+  };
+}
+
+/** Of a dead tab: nothing is written, and nothing answers any more. */
+function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
+  const silent = (prototype: object, more: Record<string, unknown> = {}): object => {
+    const made = Object.create(prototype) as object;
+    for (const [name, value] of Object.entries({ addEventListener: () => undefined, ...more }))
+      Object.defineProperty(made, name, { value, configurable: true, writable: true });
+    return made;
+  };
+  const ask = () => silent(IDBRequest.prototype);
+  const calls = ['get', 'getAll', 'getAllKeys', 'put', 'delete', 'clear'];
+  const rows = Object.fromEntries(calls.map((call) => [call, ask]));
+  return silent(IDBTransaction.prototype, {
+    objectStoreNames: typeof stores === 'string' ? [stores] : [...stores],
+    objectStore: () => silent(IDBObjectStore.prototype, rows),
+    commit: () => undefined,
+  }) as IDBTransaction;
+}
+
+/** The databases that the tab has used. */
+const connections = new Set<IDBDatabase>();
+const dead = new WeakSet<IDBDatabase>();
+/** Whether a write that begins now is stored; `last`: it is, and none after it. */
+let onWrite: (() => 'yes' | 'last' | 'no') | null = null;
+const transaction = Object.getOwnPropertyDescriptor(IDBDatabase.prototype, 'transaction');
+Object.defineProperty(IDBDatabase.prototype, 'transaction', {
+  ...transaction,
+  value: function (this: IDBDatabase, ...args: Parameters<IDBDatabase['transaction']>) {
+    const begin = transaction?.value as IDBDatabase['transaction'];
+    connections.add(this);
+    const isAlive = !dead.has(this);
+    const stored = isAlive && args[1] === 'readwrite' ? (onWrite?.() ?? 'yes') : 'yes';
+    return isAlive && stored !== 'no' ? begin.apply(this, args) : deadTransaction(args[0]);
+  },
+});
+
+/** The tab dies at the write after `writes` others: that one is stored or not, and none after it. */
+function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; end: () => void } {
+  let left = writes;
+  let tell: () => void = () => undefined;
+  const died = new Promise<void>((resolve) => {
+    tell = resolve;
+  });
+  const end = (): void => {
+    onWrite = null;
+    for (const connection of connections) dead.add(connection);
+  };
+  onWrite = () => {
+    left -= 1;
+    if (left >= 0) return 'yes';
+    // What it began before is written.
+    setTimeout(tell, 5);
+    end();
+    return thatOneToo ? 'last' : 'no';
+  };
+  return { died, end };
+}
+
+function randomCommand(chance: Chance): Command {
+  const node = pick(chance, NODES);
+  switch (below(chance, 9)) {
+    case 0:
+      return { type: 'kill', node };
+    case 1:
+    case 2:
+      return { type: 'restart', node };
+    case 3:
+      return { type: 'pause', node };
+    case 4:
+      return { type: 'resume', node };
+    case 5:
+      return { type: 'destroy', node: pick(chance, ['s1', 's2']) };
+    case 6:
+      return { type: 'join', node: pick(chance, ['s8', 's9']), labels: [] };
+    case 7:
+      return { type: 'kill', node: pick(chance, ['s8', 's9']) };
+    default:
+      return { type: 'isolate', node };
+  }
+}
+
+/** Uses the cluster for a while; a tab that dies meanwhile leaves this hanging, as it would be. */
+async function use(live: LiveCluster, chance: Chance): Promise<void> {
+  const { conductor } = live;
+  // A dead tab takes no further step: a store that has just joined could still write, through a new connection.
+  const life = onWrite;
+  for (let i = 0; i < 12; i++) {
+    if (onWrite !== life) return;
+    if (below(chance, 3) === 0) await conductor.step();
+    else await conductor.advance(conductor.now + between(chance, 1, 120_000));
+    if (below(chance, 2) === 0) await conductor.give(randomCommand(chance));
+    if (below(chance, 3) === 0) live.noteClock(true);
+  }
+}
+
+async function reopen(home: Home, around: Surroundings): Promise<LiveCluster> {
+  for (const connection of connections) connection.close();
+  connections.clear();
+  const at = { ...home, session: await SessionDb.open(home.entry.id) };
+  const known = await at.session.read(at.entry.generation);
+  if (known === null) return expect.fail('the session is stored');
+  const stored = { ...known, clock: await redoLog(at.entry, known.clock) };
+  const disks = await disksOf(at, stored, around.locks);
+  const checkpoint = await checkpointBefore(at.entry, stored.clock.at, 'e1');
+  return startAgain(at, { stored, disks, checkpoint }, around);
+}
+
+/** What the databases hold now, and what the recording says that they hold. */
+async function bothDisks({ conductor }: LiveCluster, at: Home): Promise<[unknown, unknown]> {
+  const model = memoryHosts();
+  const again = await replay(conductor.recording(), { hosts: model });
+  expect(again.hash()).toBe(conductor.hash());
+  const images = new Map(model.images());
+  const lives = conductor.generations();
+  const digests = await Promise.all(
+    lives.map(async ([node, life]) => {
+      const disk = await IdbDisk.openExisting(diskName(at.entry.id, 1, node, life));
+      const image = disk === null ? {} : await disk.load();
+      disk?.close();
+      return [node, imageDigest(image)];
+    }),
+  );
+  return [digests, lives.map(([node]) => [node, imageDigest(images.get(node) ?? {})])];
+}
+
+test.each(Array.from({ length: 30 }, (_, i) => i + 1))(
+  'seed %i: a tab that dies again and again, in the midst of things, comes back with the disks that its recording says',
+  async (seed) => {
+    const chance = newChance(seed, 'deaths');
+    const at = await home();
+    // Each node for itself, or together over one log, whose nodes run ahead of it.
+    const around = (): Surroundings => ({ ...surroundings(), mayGather: seed % 3 > 0 });
+    let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
+    for (let reload = 0; reload < 6; reload++) {
+      const { died, end } = dieAfter(below(chance, 25), below(chance, 2) === 0);
+      await Promise.race([use(live, chance), died]);
+      end();
+      live = await reopen(at, around());
+      // And again at once, before anything new is on a disk.
+      if (below(chance, 2) === 0) {
+        end();
+        live = await reopen(at, around());
+      }
+      const [databases, model] = await bothDisks(live, at);
+      expect(databases).toEqual(model);
+    }
+  },
+);
+
+test('after a reload the records start anew from the first, and end with the power cut', async () => {
+  const at = await home();
+  const before: JournalRecord[] = [];
+  const around = { ...surroundings(before), checkpointEvery: Infinity };
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 3, cluster }, around);
+  await live.conductor.advance(live.conductor.now + 300_000);
+  live.noteClock(true);
+  const after: JournalRecord[] = [];
+  await reopen(at, surroundings(after));
+  expect(after.slice(0, before.length)).toEqual(before);
+  const rest = after.slice(before.length).map(({ event }) => event.type);
+  expect(rest[0]).toBe('command/given');
+  expect(rest.filter((type) => type === 'node/booted')).toHaveLength(NODES.length);
+});
+
+test('disks that contradict the history are noticed, and a new history begins from them', async () => {
+  const at = await home();
+  const live = await startNew(at, { edition: NEWEST_EDITION, seed: 5, cluster }, surroundings());
+  const labels = [{ key: 'zone', value: 'z1' }];
+  await live.conductor.give({ type: 'join', node: 's9', labels });
+  await live.conductor.advance(live.conductor.now + 600_000);
+  await live.stop();
+  for (const node of ['s1', 's2']) {
+    const disk = await IdbDisk.open(diskName(at.entry.id, 1, node));
+    const op = { type: 'put', store: 'cf_default', key: 'strange', value: 'v' } as const;
+    await disk.commit([op], { from: [1, 0, 0, 0], to: [2, 0, 0, 0] });
+    disk.close();
+  }
+  await expect(reopen(at, surroundings())).rejects.toBeInstanceOf(DisksDiffer);
+
+  const session = await SessionDb.open(at.entry.id);
+  const stored = await session.read(1);
+  if (stored === null) return expect.fail('the session is stored');
+  const disks = await disksOf(at, stored, surroundings().locks);
+  const next: Home = { session, entry: { ...at.entry, generation: 2 } };
+  const anew = await startFromDisks(next, { stored, disks }, surroundings());
+  const begins = anew.conductor.now;
+  // PD's clock goes on, too.
+  expect(begins).toBeGreaterThan(live.conductor.now);
+  const { base, cluster: begun } = anew.conductor.recording();
+  expect(begun.joined).toEqual([['s9', labels]]);
+  expect(new Map(base).get('s9')?.meta).toBeDefined();
+  expect(new Map(base).get('s1')?.cf_default).toContainEqual(['strange', 'v']);
+
+  await anew.conductor.advance(begins + 400_000);
+  anew.noteClock(true);
+  await anew.stop();
+  const again = await reopen(next, surroundings());
+  expect(again.conductor.now).toBeGreaterThanOrEqual(begins + 400_000);
+});
+
+test('a recording that is opened goes on over databases with the same journal', async () => {
+  const model = memoryHosts();
+  const recorded = await startNew(
+    await home(),
+    { edition: NEWEST_EDITION, seed: 8, cluster },
+    surroundings(),
+  );
+  await use(recorded, newChance(8, 'use'));
+  const recording = recorded.conductor.recording();
+  const at = await home();
+  const opened = await startFromRecording(at, recording, surroundings());
+  expect(opened.conductor.hash()).toBe(recorded.conductor.hash());
+  await opened.conductor.advance(recorded.conductor.now + 200_000);
+  await recorded.conductor.advance(recorded.conductor.now + 200_000);
+  expect(opened.conductor.hash()).toBe(recorded.conductor.hash());
+  opened.noteClock(true);
+  await opened.stop();
+  await expect(reopen(at, surroundings())).resolves.toBeDefined();
+  expect(model.images()).toEqual([]);
+});
+
+test('a store whose database is gone does not come back with an empty one', async () => {
+  const at = await home();
+  const deaths: string[] = [];
+  const onDeath = (_node: string, reason: string) => void deaths.push(reason);
+  const { conductor } = await startNew(
+    at,
+    { edition: NEWEST_EDITION, seed: 9, cluster },
+    { ...surroundings(), onDeath },
+  );
+  await conductor.advance(conductor.now + 300_000);
+  await conductor.give({ type: 'kill', node: 's1' });
+  await deleteDisk(diskName(at.entry.id, 1, 's1'));
+  const given = await conductor.give({ type: 'restart', node: 's1' });
+  expect(given).toMatchObject({ ok: false, reason: expect.stringContaining('gone') });
+  expect(deaths).toHaveLength(1);
+  expect(conductor.nodes.get('s1')).toBe('down');
+  expect(conductor.recording().commands.map(({ command }) => command)).toEqual([
+    { type: 'kill', node: 's1' },
+    { type: 'restart', node: 's1', missed: ['s1'] },
+  ]);
+});

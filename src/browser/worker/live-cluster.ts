@@ -1,0 +1,416 @@
+// A cluster that runs: its conductor, where its nodes live, and its recording on the way to the database. Made in one of
+// four ways, one function each: new, from a recording, from stored databases after a reload, from the disks alone
+// (from-disks.ts).
+// (determinism: rules 12 to 16)
+
+import { assert, must } from '../../base/assert.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
+import type { Hosts } from '../../sim/host.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { rebase, type Rebased } from '../../sim/rebase.ts';
+import {
+  planOf,
+  RECORDING_FORMAT,
+  type Plan,
+  type Recording,
+  type TimedCommand,
+} from '../../sim/recording.ts';
+import { replayOn } from '../../sim/replay.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
+import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { Checkpoints, type Checkpoint, type Followers } from '../storage/checkpoints.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
+import { DiskLog } from '../storage/disk-log.ts';
+import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
+import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
+import type { Locks } from '../storage/locks.ts';
+import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
+import type { StoredSession } from '../storage/session-db.ts';
+import { Whereabouts } from '../hosts/host-placement.ts';
+import { WriteAhead } from '../storage/write-ahead.ts';
+
+/** What a cluster needs of the thread that it runs in. */
+export interface Surroundings {
+  readonly locks: Locks;
+  /** Makes a worker for a node; null: nodes run in this thread. */
+  readonly spawn: (() => NodeThread) | null;
+  /** Nodes may run together in this thread (whereabouts.ts). */
+  readonly mayGather: boolean;
+  /** Fingerprints of all sources, and of those whose state a checkpoint holds. */
+  readonly build: string;
+  readonly engine: string;
+  readonly onRecords: (records: readonly JournalRecord[]) => void;
+  /** Resolves once the page can take more records; null: it can. */
+  readonly room: () => Promise<void> | null;
+  /** The engine is in the middle of a long call, such as `wait 10m`. */
+  readonly rushes?: () => boolean;
+  /** The records that follow are of a history that begins with these disks. */
+  readonly onBase: (base: NonNullable<Recording['base']>) => void;
+  /** Those who hear of the records, for checkpoints; and the records between two of them. */
+  readonly followers: Followers;
+  readonly checkpointEvery: number;
+  /** A recording is being run again: `done` of `of`. */
+  readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
+  readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
+  readonly onNotStored: (reason: string) => void;
+  /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
+  readonly onStuck: (error: unknown) => void;
+  /** A reload has found disks gone, damaged or changed, and the history has told what becomes of them. */
+  readonly onMended: (mended: Mended) => void;
+  readonly wallMs: () => number;
+}
+
+/** Stores without a disk count as destroyed; other disks were written again from the history. */
+export interface Mended {
+  readonly destroyed: readonly NodeId[];
+  readonly restored: readonly NodeId[];
+}
+
+export interface LiveCluster {
+  readonly conductor: Conductor;
+  /** Null: everything is in memory. */
+  readonly hosts: BrowserHosts | null;
+  /** The engine has come to where it stands: stored at most once a second, or at once. */
+  noteClock(now: boolean): void;
+  /** Resolves once everything that has happened is stored, so that it may be told; null: it is. */
+  settle(): Promise<void> | null;
+  /** Takes a checkpoint if one is due; null: none is. */
+  checkpoint(): Promise<void> | null;
+  /** Every node gets a worker of its own, where there can be any. */
+  part(): Promise<void>;
+  /** Time is moved from now on, or no more: where that is all that is done, nodes run together. */
+  moves(does: boolean): void;
+  /** Nobody waits any more for what the browser does not store. */
+  leave(): void;
+  /** Ends every node, as closing the tab would. */
+  stop(): Promise<void>;
+}
+
+type Live = ReturnType<typeof live>;
+
+/** The parts that every way of starting a stored cluster shares. */
+function live(
+  home: Home,
+  surroundings: Surroundings,
+  stored: readonly TimedCommand[],
+  /** Records up to the checkpoint that it begins from. */
+  records = 0,
+) {
+  const { entry, session } = home;
+  const { followers, checkpointEvery: every, wallMs, engine } = surroundings;
+  const commands = [...stored];
+  let opening = true;
+  let again = stored.length > 0;
+  const hosts = browserHosts({
+    cluster: entry.id,
+    generation: entry.generation,
+    locks: surroundings.locks,
+    spawn: surroundings.spawn,
+    era: (node) => eraOf(node, commands),
+    opening: () => opening,
+    onDeath: surroundings.onDeath,
+  });
+  let running: Conductor | null = null;
+  const log = new DiskLog(entry, {
+    stand: () => must(running, 'a running cluster').stand,
+    onStuck: surroundings.onStuck,
+  });
+  const settle = () => log.settle();
+  const { mayGather } = surroundings;
+  const mayPart = surroundings.spawn !== null;
+  const whereabouts = new Whereabouts({ hosts, log, mayGather, mayPart, wallMs });
+  const fillDisks = () => log.fillDisks();
+  const timing = { last: records, every, wallMs };
+  const checkpoints = new Checkpoints(home, followers, { ...timing, engine, fillDisks });
+  const ahead = new WriteAhead({
+    session,
+    generation: entry.generation,
+    stored: stored.length,
+    onRefused: surroundings.onNotStored,
+    settle,
+  });
+  const options = {
+    onRecords: surroundings.onRecords,
+    beforeCommand: async (timed: TimedCommand, index: number): Promise<void> => {
+      commands[index] = timed;
+      if (!again) await ahead.command(timed, index);
+    },
+    betweenWindows: (conductor: Conductor) =>
+      opening
+        ? null
+        : (checkpoints.note(conductor, surroundings.rushes?.()) ??
+          whereabouts.note(conductor) ??
+          surroundings.room()),
+  };
+  /** From here on, commands are new; before, they were run again and are stored already. */
+  const goOn = (done: readonly TimedCommand[]): void => {
+    commands.length = done.length;
+    again = false;
+  };
+  const stop = async (): Promise<void> => {
+    try {
+      await hosts.stop();
+    } finally {
+      await log.close();
+    }
+  };
+  const start = (conductor: Conductor): LiveCluster => {
+    opening = false;
+    running = conductor;
+    return {
+      conductor,
+      hosts,
+      settle,
+      noteClock: (now) => ahead.clock(() => conductor.stand, wallMs(), now),
+      checkpoint: () => checkpoints.note(conductor),
+      part: () => whereabouts.part(conductor),
+      moves: (does) => whereabouts.moves(does),
+      leave: () => log.leave(),
+      stop,
+    };
+  };
+  return { hosts, options, goOn, start, stop };
+}
+
+/** Runs one way of starting; where it fails, the nodes that it has started already are ended. */
+async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
+  try {
+    const cluster = parts.start(await start());
+    cluster.noteClock(true);
+    // What was just run again need not be run by the next reload.
+    await cluster.checkpoint();
+    return cluster;
+  } catch (error) {
+    await parts.stop();
+    throw error;
+  }
+}
+
+/** A cluster that has started, once `complete` is done with it; or it is ended. */
+export async function whole(
+  starting: Promise<LiveCluster>,
+  complete: (live: LiveCluster) => Promise<void>,
+): Promise<LiveCluster> {
+  const live = await starting;
+  try {
+    await complete(live);
+    return live;
+  } catch (error) {
+    await live.stop();
+    throw error;
+  }
+}
+
+/** A cluster at its first instant, over empty disks or the ones that its recording begins with; stored, or in memory. */
+export async function startAtBeginning(
+  home: Home | null,
+  plan: Plan,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const { base } = plan;
+  if (base !== undefined) surroundings.onBase(base);
+  if (home === null) {
+    const { onRecords } = surroundings;
+    const hosts = memoryHosts({ images: base ?? [] });
+    return inMemory(await Conductor.start({ ...plan, hosts, onRecords }));
+  }
+  const { id, generation } = home.entry;
+  for (const [node, image] of base ?? []) await fillDisk(diskName(id, generation, node), image);
+  const recording = { format: RECORDING_FORMAT, ...plan } as const;
+  await home.session.begin(generation, { recording, build: surroundings.build });
+  const parts = live(home, surroundings, []);
+  return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
+}
+
+/** A new cluster, run unseen to shortly before something happens; `filled`: to where it has a leader and some data. */
+export async function startNew(
+  home: Home | null,
+  plan: Plan,
+  surroundings: Surroundings,
+  filled = false,
+): Promise<LiveCluster> {
+  const cluster = await startAtBeginning(home, plan, surroundings);
+  if (filled) await replayOn(cluster.conductor, await firstWrites(plan), {});
+  else await cluster.conductor.advance(await openingInstant(plan));
+  cluster.noteClock(true);
+  return cluster;
+}
+
+const inMemory = (conductor: Conductor): LiveCluster => ({
+  conductor,
+  hosts: null,
+  noteClock: () => undefined,
+  settle: () => null,
+  checkpoint: () => null,
+  part: () => Promise.resolve(),
+  moves: () => undefined,
+  leave: () => undefined,
+  stop: () => Promise.resolve(),
+});
+
+/** How long before the first time-out the opening stands. */
+const BEFORE_TIMEOUT: Micros = 150_000;
+const OPENING_AT_MOST: Micros = 10_000_000;
+
+/** Shortly before the first election of this cluster, found by running it in memory. */
+async function openingInstant({ seed, cluster }: Plan): Promise<Micros> {
+  let first: Micros | null = null;
+  const conductor = await Conductor.start({
+    seed,
+    cluster,
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      first ??= records.find(({ event }) => isCampaign(event.type))?.at ?? null;
+    },
+  });
+  await conductor.advance(OPENING_AT_MOST, () => first !== null);
+  return Math.max(0, (first ?? 0) - BEFORE_TIMEOUT);
+}
+
+const FIRST_WRITES = { ann: '100', bob: '70', joe: '30' } as const;
+/** After the last of them every store has applied it. */
+const SETTLED: Micros = 600_000;
+
+/** What a first visit finds, found by writing it in memory. */
+async function firstWrites({ seed, cluster }: Plan): Promise<Recording> {
+  let ended = 0;
+  const conductor = await Conductor.start({
+    seed,
+    cluster,
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      ended += records.filter(({ event }) => event.type === 'client/op-ended').length;
+    },
+  });
+  for (const [i, [key, value]] of Object.entries(FIRST_WRITES).entries()) {
+    await conductor.give({ type: 'request', client: 'c1', request: { type: 'put', key, value } });
+    await conductor.advance(conductor.now + OPENING_AT_MOST, () => ended > i);
+  }
+  await conductor.advance(conductor.now + SETTLED);
+  return conductor.recording();
+}
+
+const isCampaign = (type: string): boolean =>
+  type === 'raft/became-pre-candidate' || type === 'raft/became-candidate';
+
+/**
+ * Runs a recording to its end in memory; then the cluster goes on over databases that hold what its disks held. `onRun`
+ * hears how the recording fitted before anything is stored, and may refuse it by throwing.
+ */
+export async function startFromRecording(
+  home: Home | null,
+  recording: Recording,
+  surroundings: Surroundings,
+  onRun: (rebased: Rebased) => void = () => undefined,
+): Promise<LiveCluster> {
+  const plan = planOf(recording);
+  const { base } = plan;
+  const memory = memoryHosts({ images: base ?? [] });
+  if (base !== undefined) surroundings.onBase(base);
+  const { onRecords } = surroundings;
+  const of = recording.end?.at ?? 0;
+  const onProgress = ({ at }: { at: Micros }): Promise<void> =>
+    surroundings.onProgress('opened', Math.min(at, of), of);
+  const rebased = await rebase(recording, null, { hosts: memory, onRecords, onProgress });
+  onRun(rebased);
+  const { conductor } = rebased;
+  const { commands } = rebased.recording;
+  if (home === null) return inMemory(conductor);
+  const { id, generation } = home.entry;
+  const head = { format: RECORDING_FORMAT, ...plan } as const;
+  await home.session.begin(generation, { recording: head, build: surroundings.build });
+  await home.session.command(generation, 0, commands);
+  const lives = new Map(conductor.generations());
+  for (const [node, image] of memory.images())
+    await fillDisk(diskName(id, generation, node, lives.get(node)), image);
+  const saved = await conductor.save();
+  const parts = live(home, surroundings, commands);
+  parts.goOn(commands);
+  return starting(parts, () =>
+    Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
+  );
+}
+
+/** The disks of a stored cluster, once no dying worker holds them any more. */
+export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promise<FoundDisk[]> {
+  const { id, generation } = home.entry;
+  const nodes = nodesOfCluster(clusterNow(stored));
+  return findDisks({ cluster: id, generation, locks }, nodes, stored.commands);
+}
+
+/** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
+export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
+  const { cluster } = head.recording;
+  const joined = [...(cluster.joined ?? [])];
+  const settings = { ...cluster.settings };
+  let { clients } = cluster;
+  for (const { command } of commands) {
+    if (command.type === 'join' && parseNodeId(command.node)?.kind === 'client') clients += 1;
+    else if (command.type === 'join') joined.push([command.node, command.labels]);
+    if (command.type === 'config-set') Object.assign(settings, { [command.name]: command.value });
+  }
+  joined.sort(([a], [b]) => nodeRank(a) - nodeRank(b));
+  return { ...cluster, clients, settings, ...(joined.length === 0 ? {} : { joined }) };
+}
+
+/** What a reload finds. */
+export interface Found {
+  readonly stored: StoredSession;
+  readonly disks: readonly FoundDisk[];
+  /** Null: the recording is run again from its beginning. */
+  readonly checkpoint: Checkpoint | null;
+}
+
+/**
+ * After a reload: the recording is run again in memory, from the checkpoint up to where it was cut; the cut is recorded;
+ * then the nodes start from their databases. Throws DisksDiffer, and what `replay` throws, where the databases and the history do not agree.
+ */
+export async function startAgain(
+  home: Home,
+  { stored, disks, checkpoint }: Found,
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const parts = live(home, surroundings, stored.commands, checkpoint?.records);
+  const { until, at, kept } = cutPoint(stored.clock, disks);
+  const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
+  const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
+  if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
+  return starting(parts, async () => {
+    const options = { ...recording, ...parts.options, hosts: memory };
+    const conductor = await (checkpoint === null
+      ? Conductor.start(options)
+      : resume(checkpoint, { recording, options, followers: surroundings.followers }));
+    const from = conductor.now;
+    const onProgress = (done: { at: Micros }): Promise<void> =>
+      surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
+    await replayOn(conductor, recording, { until, onProgress });
+    conductor.moveTo(at);
+    parts.goOn(conductor.recording().commands);
+    const destroyed = storesToSpare(disks, memory.images());
+    for (const node of destroyed) await conductor.give({ type: 'destroy', node });
+    const swap = async (): Promise<Hosts> => {
+      const restored = await mendDisks(disks, memory.images(), checkpoint === null);
+      surroundings.onMended({ destroyed, restored });
+      return parts.hosts;
+    };
+    const given = await conductor.give({ type: 'power-cut', kept }, { swap });
+    assert(given.ok, 'a power cut is never refused');
+    return conductor;
+  });
+}
+
+/** The conductor as it was at a checkpoint, and those who follow it with what they knew then. */
+function resume(
+  { conductor, commands, followers: known }: Checkpoint,
+  of: {
+    readonly recording: Recording;
+    readonly options: ConductorOptions;
+    readonly followers: Followers;
+  },
+): Promise<Conductor> {
+  of.followers.load(known);
+  return Conductor.load(of.options, conductor, of.recording.commands.slice(0, commands));
+}

@@ -1,0 +1,105 @@
+import { expect, test } from 'vitest';
+import type { JournalRecord } from '../../sim/record.ts';
+import { Outbox } from './outbox.ts';
+import type { News } from '../protocol/protocol.ts';
+
+const record = (n: number): JournalRecord => ({
+  n,
+  at: n * 10,
+  id: { node: 'world', n },
+  cause: null,
+  event: { type: 'node/paused', node: 's1' },
+});
+
+function setUp() {
+  let wall = 0;
+  const posted: string[] = [];
+  const say = (news: News) =>
+    posted.push(news.news === 'records' ? `${news.batch.length}@${news.reached}` : news.news);
+  const outbox = new Outbox(say, () => wall);
+  return { outbox, posted, wait: (ms: number) => void (wall += ms) };
+}
+
+test('records wait for the end of their pump and go as one batch', () => {
+  const { outbox, posted } = setUp();
+  outbox.flush(0);
+  outbox.take([record(1), record(2)]);
+  outbox.take([record(3)]);
+  outbox.flush(45);
+  expect(posted).toEqual(['0@0', '3@45']);
+});
+
+test('a long call is not silent: about fifteen batches a second', () => {
+  const { outbox, posted, wait } = setUp();
+  for (let n = 0; n < 100; n++) {
+    wait(10);
+    outbox.take([record(n)]);
+  }
+  expect(posted.length).toBeGreaterThan(10);
+  expect(posted.length).toBeLessThan(20);
+});
+
+test('that nothing happened is told once, for the instant that is reached', () => {
+  const { outbox, posted } = setUp();
+  outbox.flush(10);
+  outbox.flush(10);
+  outbox.flush(20);
+  expect(posted).toEqual(['0@10', '0@20']);
+});
+
+test('another history forgets what was not posted, and may stand earlier', () => {
+  const { outbox, posted } = setUp();
+  outbox.flush(500);
+  outbox.take([record(60)]);
+  outbox.reset();
+  outbox.flush(7);
+  expect(posted).toEqual(['0@500', 'reset', '0@7']);
+});
+
+test('nothing leaves before it is stored, and everything in its order', async () => {
+  const { outbox, posted } = setUp();
+  let store: () => void = () => undefined;
+  const stored = new Promise<void>((done) => {
+    store = done;
+  });
+  outbox.settle = () => stored;
+  outbox.take([record(1)]);
+  outbox.flush(10);
+  outbox.settle = () => null;
+  outbox.take([record(2), record(3)]);
+  outbox.flush(30);
+  await Promise.resolve();
+  expect(posted).toEqual([]);
+  store();
+  await outbox.told;
+  expect(posted).toEqual(['1@10', '2@30']);
+  expect(outbox.told).toBeNull();
+});
+
+test('time waits for a page that is far behind, until it has caught up', async () => {
+  const { outbox } = setUp();
+  for (let n = 0; n < 60_000; n++) outbox.take([record(n)]);
+  outbox.heard(10_000);
+  const room = outbox.room();
+  expect(room).not.toBeNull();
+  outbox.heard(10_000);
+  await room;
+  expect(outbox.room()).toBeNull();
+});
+
+test('the page hears when a call turns out long, and when it is over', () => {
+  let wall = 0;
+  const rushes: unknown[] = [];
+  const outbox = new Outbox(
+    (news) => news.news === 'records' && rushes.push(news.rushes),
+    () => (wall += 40),
+  );
+  for (let n = 1; n <= 6; n++) outbox.take([record(n)]);
+  // Nothing is new but the end of the call.
+  outbox.flush(60);
+  // A pause between two calls does not make the next one long.
+  wall += 1000;
+  outbox.take([record(7)]);
+  outbox.flush(70);
+  expect(rushes).toEqual([true, true, false, false]);
+});

@@ -1,0 +1,71 @@
+// A recording that is watched as it happens again. Its commands are given where a rebase gives them, as time gets there,
+// and time stops at its end.
+
+import type { Conductor } from '../../sim/conductor.ts';
+import { isBefore } from '../../sim/key.ts';
+import { arriveAt, keyAt, type Dropped, type Place, type Fitted } from '../../sim/rebase.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+
+/** Hears how the recording fitted, once its end is reached. */
+type OnEnd = (result: Fitted) => Promise<void>;
+
+export class Playback {
+  readonly #conductor: Conductor;
+  readonly #recording: Recording;
+  readonly #onEnd: OnEnd | undefined;
+  readonly #dropped: Dropped[] = [];
+  #fits = true;
+  #given = 0;
+
+  constructor(conductor: Conductor, recording: Recording, onEnd?: OnEnd) {
+    this.#conductor = conductor;
+    this.#recording = recording;
+    this.#onEnd = onEnd;
+  }
+
+  /** Runs everything up to the instant `to`, including the recording's commands. True if its end is reached. */
+  async advance(to: Micros): Promise<boolean> {
+    for (;;) {
+      const next = this.#next();
+      if (next === null) return true;
+      if (next.at > to) break;
+      await this.#conductor.advanceBefore(keyAt(next));
+      await this.#take(next);
+    }
+    await this.#conductor.advance(to);
+    return false;
+  }
+
+  /** The instant of the next command, or of the end. Null once the end is reached. */
+  nextAt(): Micros | null {
+    return this.#next()?.at ?? null;
+  }
+
+  /** Runs one input, or gives one command if that is next. True if the end is reached. */
+  async step(): Promise<boolean> {
+    const next = this.#next();
+    if (next === null) return true;
+    const input = this.#conductor.nextKey();
+    if (input !== null && isBefore(input, keyAt(next))) await this.#conductor.step();
+    else await this.#take(next);
+    return this.#next() === null;
+  }
+
+  #next(): Place | null {
+    const { commands, end } = this.#recording;
+    return this.#given > commands.length ? null : (commands[this.#given] ?? end);
+  }
+
+  /** Gives the next command, or ends. Every input before it has run. */
+  async #take(place: Place): Promise<void> {
+    const conductor = this.#conductor;
+    if (!arriveAt(conductor, place)) this.#fits = false;
+    const index = this.#given++;
+    const command = this.#recording.commands[index]?.command;
+    if (command === undefined)
+      return this.#onEnd?.({ hash: conductor.hash(), dropped: this.#dropped, fits: this.#fits });
+    const given = await conductor.give(command);
+    if (!given.ok) this.#dropped.push({ index, at: place.at, command, reason: given.reason });
+  }
+}

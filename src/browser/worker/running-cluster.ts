@@ -1,0 +1,405 @@
+// The cluster that runs in this thread: opened in one of several ways, with a lab and a fresh journal each time, and ended
+// as closing the tab would end it. What the page shows of it is said here. (determinism: rules 13 to 16)
+
+import { Lab, type Linking } from '../../lab/lab.ts';
+import { divergenceOf } from '../../lab/recording/divergence.ts';
+import type { Rebased } from '../../sim/rebase.ts';
+import { ReplayRefused } from '../../sim/replay.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { checkpointBefore, type Followers } from '../storage/checkpoints.ts';
+import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
+import { LogRefused, redoLog } from '../storage/disk-log.ts';
+import { startFromDisks, withoutRecording } from './from-disks.ts';
+import { readStored, recordingOf } from './generations.ts';
+import { CannotStart, type NodeThread } from '../hosts/hosts.ts';
+import {
+  disksOf,
+  startAgain,
+  startFromRecording,
+  startNew,
+  whole,
+  type Found,
+  type LiveCluster,
+  type Surroundings,
+} from './live-cluster.ts';
+import { Judging } from './judging.ts';
+import type { Locks } from '../storage/locks.ts';
+import { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
+import { Outbox } from './outbox.ts';
+import type { Playback } from './playback.ts';
+import { STARTING, type EngineState, type News } from '../protocol/protocol.ts';
+import type { WatchedCondition } from './watched-condition.ts';
+import type { StoredSession } from '../storage/session-db.ts';
+import type { NewHistory, Notice } from '../protocol/session-types.ts';
+import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { Activity } from './activity.ts';
+
+export interface Running {
+  readonly lab: Lab;
+  readonly live: LiveCluster;
+  readonly underWay: Activity;
+  readonly judging: Judging;
+  /** The recording that is followed. */
+  playback: Playback | null;
+  /** What frames move time towards. */
+  shown: WatchedCondition | null;
+}
+
+/** From here on the history is the visitor's own: no recording is followed any more. */
+export function goLive(running: Running): void {
+  running.playback = null;
+  running.live.conductor.goLive();
+}
+
+export interface EngineOptions {
+  readonly post: (news: News) => void;
+  readonly locks: Locks;
+  readonly loom: string;
+  readonly build: string;
+  /** The fingerprint that checkpoints are stamped with. */
+  readonly engine: string;
+  readonly wallMs: () => number;
+  /** Records between two checkpoints. */
+  readonly checkpointEvery: number;
+}
+
+/** How a cluster comes to a new generation. Until it is flipped to, complete, the old one is the cluster. */
+export interface NextGeneration {
+  readonly prepare: () => Promise<Home>;
+  readonly flip: () => Promise<void>;
+}
+
+/** What everybody who follows the journal here knows, in a checkpoint. */
+interface Known {
+  readonly lab: ReturnType<Lab['save']>;
+  readonly underWay: Micros;
+  readonly judging: ReturnType<Judging['save']>;
+}
+
+/** You canceled a replay. */
+export class RerunEnded extends Error {
+  override readonly name = 'RerunEnded';
+  /** What they want in its place: the cluster without its history, or another cluster. */
+  readonly instead: 'disks' | 'other';
+
+  constructor(instead: 'disks' | 'other') {
+    super('You canceled it.');
+    this.instead = instead;
+  }
+}
+
+type NoticeFacts = Notice extends infer Each
+  ? Each extends Notice
+    ? Omit<Each, 'id'>
+    : never
+  : never;
+
+const PROGRESS_EVERY_MS = 80;
+
+export class RunningCluster {
+  readonly outbox: Outbox;
+  /** Makes workers for nodes; null: they run in this thread. */
+  spawn: (() => NodeThread) | null = null;
+  /** Nodes may run together in this thread when time flies. */
+  mayGather = true;
+  running: Running | null = null;
+  #state = STARTING;
+  #notices = 0;
+  #rerunEnds: RerunEnded | null = null;
+  /** The nodes of an abandoned cluster let go of their disks. */
+  #ending: Promise<void> | undefined;
+  readonly #options: EngineOptions;
+
+  constructor(options: EngineOptions) {
+    this.#options = options;
+    this.outbox = new Outbox(options.post, options.wallMs);
+    this.outbox.settle = () => this.running?.live.settle() ?? null;
+  }
+
+  get state(): EngineState {
+    return this.#state;
+  }
+
+  set(change: Partial<EngineState>): void {
+    this.#state = { ...this.#state, ...change };
+    this.#options.post({ news: 'state', state: this.#state });
+  }
+
+  /** Ends the running again of a recording, where there is any. */
+  endRerun(instead: RerunEnded['instead']): void {
+    if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
+  }
+
+  /** A notice of the same kind about the same node is told once. */
+  notice(facts: NoticeFacts): void {
+    const same = (notice: Notice) =>
+      notice.kind === facts.kind &&
+      ('node' in notice ? notice.node : null) === ('node' in facts ? facts.node : null);
+    if (this.#state.notices.some(same)) return;
+    this.#notices += 1;
+    const notice = { ...facts, id: this.#notices } as Notice;
+    this.set({ notices: [...this.#state.notices, notice] });
+  }
+
+  /** Resolves once the page has heard of everything up to now; null: it has. Rejects where it cannot be stored. */
+  told(): Promise<unknown> | null {
+    const settled = this.running?.live.settle() ?? null;
+    const { told } = this.outbox;
+    return settled === null && told === null ? null : Promise.all([settled, told]);
+  }
+
+  /** A long call has put checkpoints off. One is taken now, so that the next reload is as quick as ever. */
+  async afterCall(): Promise<void> {
+    const { running } = this;
+    if (running === null || !this.outbox.rushes) return;
+    await running.lab.serve(() => (this.running === running ? running.live.checkpoint() : null));
+  }
+
+  dismiss(id: number): void {
+    this.set({ notices: this.#state.notices.filter((notice) => notice.id !== id) });
+  }
+
+  /**
+   * Starts a cluster in the way that `start` says, with a fresh lab and journal. Leaves it running, at the instant where
+   * it stands. Throws what `start` throws.
+   */
+  async run(
+    start: (surroundings: Surroundings) => Promise<LiveCluster>,
+    follow: (live: LiveCluster) => Playback | null = () => null,
+  ): Promise<void> {
+    const { loom, build } = this.#options;
+    const toldSeldom = this.#seldom();
+    const onLinking = async (linking: Linking | null): Promise<void> => {
+      if (linking !== null) return toldSeldom(() => this.set({ linking }));
+      return this.set({ linking });
+    };
+    const lab = new Lab({ loom, build, onLinking, paced: true });
+    const underWay = new Activity();
+    const judging = new Judging();
+    this.outbox.reset();
+    if (this.#state.violations.length > 0) this.set({ violations: [] });
+    // Such a notice is about the history that is on the screen.
+    for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
+    const live = await start(this.#surroundings({ lab, underWay, judging }));
+    lab.attach(live.conductor);
+    this.running = { lab, live, underWay, judging, playback: follow(live), shown: null };
+    if (this.running.playback === null) goLive(this.running);
+    this.outbox.flush(live.conductor.now);
+    this.set({ phase: { name: 'running' }, edition: live.conductor.recording().edition });
+  }
+
+  #surroundings(hearers: Pick<Running, 'lab' | 'underWay' | 'judging'>): Surroundings {
+    const { lab, underWay, judging } = hearers;
+    const { locks, build, engine, wallMs, checkpointEvery } = this.#options;
+    const toldSeldom = this.#seldom();
+    return {
+      locks,
+      build,
+      engine,
+      wallMs,
+      spawn: this.spawn,
+      mayGather: this.mayGather,
+      onRecords: (records) => {
+        lab.take(records);
+        for (const record of records) underWay.add(record);
+        this.outbox.take(records);
+        if (judging.take(records, () => lab.journal.since(0))) this.#judged(hearers);
+      },
+      room: () => this.outbox.room(),
+      rushes: () => this.outbox.rushes,
+      onBase: (base) => {
+        lab.begin(base);
+        this.outbox.reset(lab.world);
+      },
+      followers: this.#followers(hearers),
+      checkpointEvery,
+      onProgress: async (whose, done, of) => {
+        await this.outbox.room();
+        await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
+        const ended = this.#rerunEnds;
+        this.#rerunEnds = null;
+        if (ended !== null) throw ended;
+      },
+      onDeath: (node, reason, storageFull) => this.#died(node, reason, storageFull),
+      onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
+      onStuck: (error) => this.#stuck(error),
+      onMended: ({ destroyed, restored }) => {
+        if (destroyed.length > 0)
+          this.notice({ kind: 'disks-lost', nodes: destroyed, data: 'all' });
+        if (restored.length > 0) this.notice({ kind: 'disks-restored', nodes: restored });
+      },
+    };
+  }
+
+  /** The page has its world from the lab: it is told where to begin. */
+  #followers({
+    lab,
+    underWay,
+    judging,
+  }: Pick<Running, 'lab' | 'underWay' | 'judging'>): Followers<Known> {
+    return {
+      save: () => {
+        return { lab: lab.save(), underWay: underWay.save(), judging: judging.save() };
+      },
+      load: (known) => {
+        lab.load(known.lab);
+        underWay.load(known.underWay);
+        judging.load(known.judging);
+        this.outbox.reset(lab.world);
+        this.set({ violations: judging.violations });
+      },
+    };
+  }
+
+  /** Long work tells how far it has come, now and then; calls of the page are answered meanwhile. */
+  #seldom(): (tell: () => void) => Promise<void> {
+    const { wallMs } = this.#options;
+    let toldMs = wallMs();
+    return async (tell) => {
+      if (wallMs() - toldMs < PROGRESS_EVERY_MS) return;
+      tell();
+      await new Promise((later) => setTimeout(later));
+      toldMs = wallMs();
+    };
+  }
+
+  /** A promise is broken: whatever waits is ended; the page hears of it after the records that prove it. */
+  #judged({ lab, judging }: Pick<Running, 'lab' | 'judging'>): void {
+    lab.cancel();
+    this.outbox.flush(lab.world.at);
+    const { violations } = judging;
+    const told = this.told();
+    if (told === null) return this.set({ violations });
+    told
+      .then(() => judging === this.running?.judging && this.set({ violations }))
+      .catch(() => undefined);
+  }
+
+  #stuck(error: unknown): void {
+    const known = this.#state.notices.find(({ kind }) => kind === 'nothing-stored');
+    if (error !== null)
+      this.notice({
+        kind: 'nothing-stored',
+        full: isQuotaExceeded(error),
+        reason: reasonOf(error),
+      });
+    else if (known !== undefined) this.dismiss(known.id);
+  }
+
+  #died(node: NodeId, reason: string, storageFull: boolean): void {
+    this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason });
+  }
+
+  /** A bug came up: the cluster ends as it stands, without another word of its own. */
+  abandon(): void {
+    const { running } = this;
+    this.running = null;
+    running?.lab.cancel();
+    running?.shown?.end();
+    running?.live.leave();
+    this.#ending = running?.live.stop().catch(() => undefined);
+  }
+
+  /** Ends the cluster that runs, in good order: as far as it came, it is stored. */
+  async end(): Promise<void> {
+    await this.#ending;
+    const { running } = this;
+    this.running = null;
+    if (running === null) return;
+    running.lab.cancel();
+    running.shown?.end();
+    running.live.leave();
+    await running.lab.serve(async () => {
+      running.live.noteClock(true);
+      try {
+        await running.live.stop();
+      } catch (error) {
+        // What it could not store, nobody has heard of.
+        if (!(error instanceof LogRefused)) throw error;
+      }
+    });
+  }
+
+  /**
+   * Goes on with a stored cluster, or, where its history cannot be run again, from its disks with a new generation. Throws
+   * DamagedData where a newer Loom wrote it, CannotStart, and RerunEnded.
+   */
+  async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
+    const read = await readStored(home);
+    const known = read.ok ? read.stored : await withoutRecording(home, freshPlan(entry));
+    const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
+    const found = { stored, disks: await disksOf(home, stored, this.#options.locks) };
+    const ended = read.ok
+      ? await this.#again(home, found)
+      : ({ why: 'unreadable', reason: read.reason } as const);
+    if (ended === null) return;
+    // The old history is kept, and should reach as far as its log did.
+    if (read.ok) await home.session.clock(home.entry.generation, stored.clock);
+    const disks = withPd(found.disks);
+    const lost = lostAmong(disks);
+    const data = dataOn(disks);
+    const gone = lostAmong(found.disks);
+    if (data !== 'all' && read.ok && (await this.#fromHistory(stored, anew)))
+      return this.notice({ kind: 'disks-restored', nodes: gone });
+    await this.#anew(anew, (next, around) =>
+      data === 'none'
+        ? startNew(next, freshPlan(entry), around)
+        : startFromDisks(next, { stored, disks }, around),
+    );
+    const restored = gone.filter((node) => !lost.includes(node));
+    if (restored.length > 0) this.notice({ kind: 'disks-restored', nodes: restored });
+    if (lost.length > 0) this.notice({ kind: 'disks-lost', nodes: lost, data });
+    if (data === 'all') this.notice({ kind: 'history-begins-anew', ...ended });
+  }
+
+  async #anew(
+    { prepare, flip }: NextGeneration,
+    start: (next: Home, around: Surroundings) => Promise<LiveCluster>,
+  ): Promise<void> {
+    const next = await prepare();
+    await this.run((around) => whole(start(next, around), flip));
+  }
+
+  /** The disks alone cannot give the data back. Replaying the whole history may. */
+  async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
+    const recording = recordingOf(stored);
+    const mustFit = (rebased: Rebased): void => {
+      if (divergenceOf(rebased, null) !== null) throw new ReplayRefused('It leads to other data.');
+    };
+    try {
+      await this.#anew(anew, (next, around) =>
+        startFromRecording(next, recording, around, mustFit),
+      );
+      return true;
+    } catch (error) {
+      if (error instanceof RerunEnded && error.instead === 'other') throw error;
+      return false;
+    }
+  }
+
+  /** Null: history goes on. Else why it does not. */
+  async #again(
+    home: Home,
+    found: Omit<Found, 'checkpoint'>,
+  ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
+    const { head, clock } = found.stored;
+    const { build, engine } = this.#options;
+    const checkpoint = await checkpointBefore(home.entry, clock.at, engine);
+    let reason = '';
+    // Where a checkpoint does not lead to what the disks hold, the whole history may.
+    for (const from of checkpoint === null ? [null] : [checkpoint, null])
+      try {
+        await this.run((around) => startAgain(home, { ...found, checkpoint: from }, around));
+        return null;
+      } catch (error) {
+        if (error instanceof RerunEnded && error.instead === 'disks')
+          return { why: 'skipped', reason: null };
+        const isFinal = [DamagedData, CannotStart, RerunEnded].some(
+          (kind) => error instanceof kind,
+        );
+        if (isFinal) throw error;
+        reason = reasonOf(error);
+      }
+    return { why: head.build === build ? 'disks-differ' : 'other-build', reason };
+  }
+}

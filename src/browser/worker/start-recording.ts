@@ -1,0 +1,68 @@
+// Starting a cluster from a file or a link. If the recording leads to another history than its maker's, it still opens:
+// a notice says so, and the cluster keeps the original.
+
+import { must } from '../../base/assert.ts';
+import { divergenceOf, type Divergence } from '../../lab/recording/divergence.ts';
+import { writeRecording, type RecordingFile } from '../../lab/recording/recording-format.ts';
+import type { Fitted } from '../../sim/rebase.ts';
+import { planOf } from '../../sim/recording.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import { summaryOf } from './generations.ts';
+import type { HistoryShelf } from './kept-histories.ts';
+import { startAtBeginning, startFromRecording } from './live-cluster.ts';
+import { Playback } from './playback.ts';
+import type { RunningCluster } from './running-cluster.ts';
+import { ORIGINAL } from '../protocol/session-types.ts';
+
+/** A recording from outside. Only a link says which `build` made it. */
+export type Opened = RecordingFile & { readonly build?: string };
+
+interface Place {
+  readonly cluster: RunningCluster;
+  readonly shelf: HistoryShelf;
+  readonly id: string;
+  /** Null if nothing is stored. */
+  readonly home: Home | null;
+}
+
+/**
+ * Runs the recording to its end, or starts it at its beginning to be watched. Returns how its history differs. Of one that
+ * is watched, this is not known before its end, where only the notice tells it.
+ */
+export async function startRecording(
+  opened: Opened,
+  from: 'end' | 'beginning',
+  place: Place,
+): Promise<Divergence | null> {
+  const { recording } = opened;
+  const { cluster, home } = place;
+  if (from === 'beginning') {
+    const onEnd = async (fitted: Fitted) => void (await compare(opened, fitted, place));
+    await cluster.run(
+      (around) => startAtBeginning(home, planOf(recording), around),
+      (live) => new Playback(live.conductor, recording, onEnd),
+    );
+    return null;
+  }
+  let result: Fitted | undefined;
+  const onRun = (fitted: Fitted) => void (result = fitted);
+  await cluster.run((around) => startFromRecording(home, recording, around, onRun));
+  return compare(opened, must(result, 'the result of the replay'), place);
+}
+
+async function compare(
+  { recording, hash, build }: Opened,
+  fitted: Fitted,
+  { cluster, shelf, id }: Place,
+): Promise<Divergence | null> {
+  const divergence = divergenceOf(fitted, hash);
+  if (divergence === null) return null;
+  await shelf.put(id, summaryOf(ORIGINAL, 'original', recording), writeRecording(recording, hash));
+  cluster.notice({
+    kind: build === undefined ? 'recording-differs' : 'link-differs',
+    otherBuild: build !== cluster.running?.lab.version.build,
+    divergence,
+    cluster: id,
+  });
+  return divergence;
+}

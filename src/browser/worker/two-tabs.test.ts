@@ -1,0 +1,219 @@
+// Two tabs work on the clusters of one browser at the same time. LOOM_INTERLEAVINGS=200 runs many more seeds.
+
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { below, newChance, pick, type Chance } from '../../base/rng.ts';
+import { ask } from '../../lab/client/ask.ts';
+import { fakeBrowser, type FakeTab } from '../../testing/harness/fake-tabs.ts';
+import { roomOf } from '../../testing/harness/room-of.ts';
+import { ClusterSwitcher } from './cluster-switcher.ts';
+import { ANSWER_MS, PATIENCE_MS } from '../storage/locks.ts';
+import type { RunningCluster } from './running-cluster.ts';
+
+const SEEDS = Number(process.env['LOOM_INTERLEAVINGS'] ?? 2);
+const ACTIONS_PER_TAB = 8;
+const PLAN = { stores: 1, clients: 1, seed: 5, settings: {} };
+
+afterEach(() => {
+  vi.unstubAllGlobals();
+});
+
+const realTimeout = setTimeout;
+
+/** The waits of a claim pass a hundred times faster, so that many answers come too late. Longer timers stay as they are. */
+function hurryClaims(): void {
+  vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
+    realTimeout(work, ms === ANSWER_MS || ms === PATIENCE_MS ? ms / 100 : ms),
+  );
+}
+
+async function turns(count: number): Promise<void> {
+  for (let turn = 0; turn < count; turn++) await new Promise(setImmediate);
+}
+
+/** What the tabs were told, and what went wrong on the way. */
+class Browser {
+  /** The confirmed keys of each cluster that has run. */
+  readonly confirmed = new Map<string, string[]>();
+  readonly problems: string[] = [];
+  readonly pages = new Set<Page>();
+  readonly newTab: () => FakeTab;
+  writes = 0;
+
+  constructor(webLocks: boolean) {
+    this.newTab = fakeBrowser({ webLocks });
+    hurryClaims();
+  }
+
+  /** Called whenever the state of a page changes. */
+  look(): void {
+    const owned = [...this.pages].flatMap((page) => page.owned ?? []);
+    if (new Set(owned).size < owned.length) this.problems.push('Two tabs own one cluster.');
+    for (const { room } of this.pages)
+      this.problems.push(...room.state.notices.map((notice) => JSON.stringify(notice)));
+  }
+}
+
+class Page {
+  readonly tab: FakeTab;
+  readonly room: RunningCluster;
+  readonly clusters: ClusterSwitcher;
+  readonly #browser: Browser;
+
+  constructor(browser: Browser) {
+    this.#browser = browser;
+    this.tab = browser.newTab();
+    const { locks } = this.tab;
+    this.room = roomOf({ locks, post: () => browser.look() }).room;
+    this.clusters = new ClusterSwitcher(this.room, locks);
+    browser.pages.add(this);
+  }
+
+  get owned(): string | null {
+    return this.room.running === null ? null : (this.room.state.cluster?.id ?? null);
+  }
+
+  /** Does one thing in this tab. A cluster that runs afterwards must never get lost. */
+  async does(action: () => Promise<unknown>): Promise<void> {
+    await this.tab.run(action);
+    const { confirmed } = this.#browser;
+    if (this.owned !== null && !confirmed.has(this.owned)) confirmed.set(this.owned, []);
+  }
+
+  load(): Promise<void> {
+    const request = { memory: null, link: null, cluster: null, stopped: null };
+    return this.does(() => this.clusters.begin({ ...request, host: 'one', first: PLAN }, null));
+  }
+
+  async write(): Promise<void> {
+    const { owned, room } = this;
+    if (owned === null || room.running === null) return;
+    const key = `k${(this.#browser.writes += 1)}`;
+    const answer = await ask(room.running.lab, { type: 'put', key, value: key }, 'c1');
+    await room.told();
+    expect(answer).toMatchObject({ outcome: { status: 'ok' } });
+    this.#browser.confirmed.get(owned)?.push(key);
+  }
+
+  async startOver(): Promise<void> {
+    await this.clusters.startOver();
+    if (this.owned !== null) this.#browser.confirmed.set(this.owned, []);
+  }
+
+  /** As a browser closes a tab: nothing is stored on the way out. */
+  close(): void {
+    this.#browser.pages.delete(this);
+    this.tab.close();
+    this.room.running?.live.leave();
+  }
+}
+
+/** One person's random clicks, in one tab after another. */
+async function visit(browser: Browser, chance: Chance): Promise<void> {
+  let page = new Page(browser);
+  const open = (id: string | null | undefined) => page.clusters.open(id ?? '');
+  const other = () => [...browser.pages].find((each) => each !== page);
+  const actions: Record<string, () => Promise<unknown>> = {
+    write: () => page.write(),
+    create: () => page.clusters.create(PLAN),
+    switch: () => open(pick(chance, ['', ...browser.confirmed.keys()])),
+    takeOver: () => open(other()?.owned),
+    takeOverFromBusy: async () => {
+      const busy = other();
+      busy?.tab.stall();
+      // A busy tab can delay the other one, so it must not wait for it in turn.
+      const timer = realTimeout(() => busy?.tab.wake(), 80);
+      await open(busy?.owned);
+      clearTimeout(timer);
+      busy?.tab.wake();
+    },
+    rename: () => page.clusters.rename(page.room.state.cluster?.id ?? '', 'Renamed'),
+    startOver: () => page.startOver(),
+    reload: () => {
+      page.close();
+      page = new Page(browser);
+      return page.load();
+    },
+  };
+  const names = [...Object.keys(actions), 'write', 'write', 'write', 'reload'];
+  await page.load();
+  for (let count = 0; count < ACTIONS_PER_TAB; count++) {
+    await turns(below(chance, 2) * below(chance, 60));
+    const action = actions[pick(chance, names)];
+    if (action !== undefined) await page.does(action);
+  }
+  page.close();
+}
+
+/** A last tab finds every cluster, with its history and every confirmed write. */
+async function expectNothingLost(browser: Browser): Promise<void> {
+  vi.stubGlobal('setTimeout', (work: () => void, ms = 0) =>
+    realTimeout(work, ms === ANSWER_MS ? 0 : ms),
+  );
+  const page = new Page(browser);
+  await page.load();
+  for (const [id, keys] of browser.confirmed) {
+    await page.does(() => page.clusters.open(id));
+    const lab = page.owned === id ? page.room.running?.lab : undefined;
+    if (lab === undefined) return expect.fail(`Cluster ${id} does not open.`);
+    for (const key of keys) {
+      const get = { type: 'get', key, read: { type: 'lease' } } as const;
+      const answer = await page.tab.run(() => ask(lab, get, 'c1'));
+      expect(answer, key).toMatchObject({ outcome: { result: { value: key } } });
+    }
+  }
+  await page.does(() => page.room.end());
+  page.close();
+  expect([...new Set(browser.problems)]).toEqual([]);
+}
+
+describe.each([
+  ['with Web Locks', true],
+  ['without Web Locks', false],
+])('%s', (_, webLocks) => {
+  test('of two tabs that load together, exactly one runs the cluster', async () => {
+    const browser = new Browser(webLocks);
+    const first = new Page(browser);
+    await first.load();
+    first.close();
+    const pages = [new Page(browser), new Page(browser)];
+    vi.stubGlobal('setTimeout', realTimeout);
+    await Promise.all(pages.map((page) => page.load()));
+    const phases = pages.map(({ room }) => room.state.phase.name);
+    expect(phases.toSorted()).toEqual(['elsewhere', 'running']);
+    for (const page of pages) page.close();
+  });
+
+  test('an owner that is too busy to answer keeps its cluster', async () => {
+    const browser = new Browser(webLocks);
+    const [owner, second] = [new Page(browser), new Page(browser)];
+    await owner.load();
+    owner.tab.stall();
+    await second.load();
+    expect(second.room.state.phase).toEqual({ name: 'elsewhere' });
+    owner.tab.wake();
+    await owner.does(() => owner.write());
+    for (const page of [owner, second]) page.close();
+    await expectNothingLost(browser);
+  });
+
+  test('a tab that was refused does not undo what the owner has done since', async () => {
+    const browser = new Browser(webLocks);
+    const [owner, second] = [new Page(browser), new Page(browser)];
+    await owner.load();
+    await second.load();
+    await owner.does(() => owner.startOver());
+    await owner.does(() => owner.write());
+    await second.does(() => second.clusters.rename(owner.owned ?? '', 'Renamed'));
+    for (const page of [owner, second]) page.close();
+    await expectNothingLost(browser);
+  });
+
+  test.each(Array.from({ length: SEEDS }, (_, index) => index + 1))(
+    'random interleaving %i has one owner at a time and loses nothing',
+    async (seed) => {
+      const browser = new Browser(webLocks);
+      await Promise.all(['left', 'right'].map((side) => visit(browser, newChance(seed, side))));
+      await expectNothingLost(browser);
+    },
+  );
+});

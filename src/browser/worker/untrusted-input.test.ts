@@ -1,0 +1,221 @@
+// What strangers send, changed by hand: recordings with and without disks, links, scenes. Through the door that the page uses
+// each one runs or is refused with a sentence, and what was open is there afterwards. `LOOM_STRANGERS=1500` for many.
+
+import 'fake-indexeddb/auto';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { Conductor } from '../../sim/conductor.ts';
+import { newChance } from '../../base/rng.ts';
+import { writeLink } from '../../lab/recording/moment-link.ts';
+import { failureWords, SceneRun } from '../../scenes/scene-run.ts';
+import { readSceneText } from '../../scenes/scene-text.ts';
+import { fakeLocks } from '../../testing/harness/fake-locks.ts';
+import { damaged } from '../../testing/fixtures/mutated.ts';
+import { damagedScene, strangersRecordings } from '../../testing/fixtures/untrusted-input.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { serveConductor } from './conductor-service.ts';
+import { PageSession } from '../page/page-session.ts';
+import { Playback } from './playback.ts';
+import type { ConductorCalls, EngineState, News } from '../protocol/protocol.ts';
+import { connect, type Caller } from '../protocol/rpc.ts';
+import { newSceneSession, type SceneSession } from '../page/scene-session.ts';
+import type { Done } from '../protocol/session-types.ts';
+
+const COUNT = Number(process.env['LOOM_STRANGERS'] ?? 15);
+const FROM = Number(process.env['LOOM_SEED'] ?? 0);
+
+interface Page {
+  readonly port: MessagePort;
+  readonly caller: Caller<ConductorCalls>;
+  readonly call: Caller<ConductorCalls>['call'];
+  readonly state: () => EngineState;
+}
+
+async function openPage(memory: string | null): Promise<Page> {
+  const { port1, port2 } = new MessageChannel();
+  const heard: EngineState[] = [];
+  port2.addEventListener('message', ({ data }: MessageEvent<News>) => {
+    if (data.news === 'state') heard[0] = data.state;
+  });
+  serveConductor(port1, { loom: '0', build: '0', engine: '0', spawn: null });
+  const caller = connect<ConductorCalls>(port2);
+  const { call } = caller;
+  const first = { stores: 3, clients: 1, seed: 1, settings: {} };
+  const request = { memory, host: 'one' as const, link: null, first, cluster: null, stopped: null };
+  await call.begin(request);
+  for (const line of ["wait until {leader('r1')}", 'put mine kept', 'wait 300ms'])
+    expect(await call.run(line)).toMatchObject({ ok: true });
+  return { port: port2, caller, call, state: () => heard[0] as EngineState };
+}
+
+let page: Page;
+let empty: Recording;
+let withDisks: Recording;
+
+beforeAll(async () => {
+  vi.stubGlobal('navigator', { locks: fakeLocks() });
+  [empty, withDisks] = await strangersRecordings();
+  page = await openPage(null);
+});
+
+afterAll(() => vi.unstubAllGlobals());
+
+/** What is open is the visitor's cluster, with its data, and it is the only one. */
+async function expectHome(about: string): Promise<void> {
+  expect(page.state(), about).toMatchObject({
+    phase: { name: 'running' },
+    cluster: { name: 'Cluster 1' },
+  });
+  expect(await page.call.evaluate("key('mine').value"), about).toMatchObject({ value: 'kept' });
+  expect((await page.call.list()).clusters.map(({ name }) => name)).toEqual(['Cluster 1']);
+}
+
+/** A sentence, or one that ends in a place or in something to type. */
+const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
+
+/** Of computing: other programs may be busy, too. */
+function millis(since: NodeJS.CpuUsage): number {
+  const { user, system } = process.cpuUsage(since);
+  return Math.round((user + system) / 1000);
+}
+
+/** Opens many; where one runs, it is used a little, left and opened again. */
+async function openAll(open: (chance: ReturnType<typeof newChance>) => Promise<Done>) {
+  const seen = { refused: 0, ran: 0, slowest: 0, slowestSeed: 0 };
+  for (let seed = FROM; seed < FROM + COUNT; seed++) {
+    const about = `seed ${seed}`;
+    const began = process.cpuUsage();
+    const done = await open(newChance(seed, 'stranger')).catch((error: unknown) =>
+      expect.fail(`${about}: ${String(error)}`),
+    );
+    if (done.ok) {
+      seen.ran += 1;
+      const home = (await page.call.list()).clusters.find(({ name }) => name === 'Cluster 1');
+      const id = page.state().cluster?.id ?? '';
+      for (const line of ['put x y', 'wait 1s', 'kill s1', 'wait 500ms']) await page.call.run(line);
+      expect(page.state().phase, about).toMatchObject({ name: 'running' });
+      await page.call.open(home?.id ?? '');
+      if (seed % 5 === 0) {
+        await page.call.open(id);
+        expect(page.state(), about).toMatchObject({ phase: { name: 'running' }, cluster: { id } });
+        await page.call.open(home?.id ?? '');
+      }
+      await page.call.remove(id);
+      await page.call.forgetDeleted();
+    } else {
+      seen.refused += 1;
+      expect(done.reason, about).toMatch(SENTENCE);
+      expect(done.reason, about).not.toMatch(/Invalid|expected .* but received/i);
+    }
+    await expectHome(about);
+    const took = millis(began);
+    if (took > seen.slowest) Object.assign(seen, { slowest: took, slowestSeed: seed });
+  }
+  if (COUNT > 15) console.log(seen);
+  expect(seen.slowest, `seed ${seen.slowestSeed}`).toBeLessThan(30_000);
+  expect(seen.refused).toBeGreaterThan(0);
+  expect(seen.ran).toBeGreaterThan(0);
+}
+
+const endsAt = (at: number) => ({ ...empty, end: { at, after: [at - 1, 3, 1, 1] } });
+
+test('an end in three centuries is refused; one in some months is not waited for by whoever skips it', async () => {
+  expect(await page.call.import(endsAt(2 ** 53 - 1), 'end')).toMatchObject({ ok: false });
+  await expectHome('three centuries');
+  const months = page.call.import(endsAt(299 * 86_400_000_000), 'end');
+  await vi.waitFor(() => expect(page.state().phase.name).toBe('rerunning'), 30_000);
+  await page.call.skipRerun();
+  expect(await months).toMatchObject({ ok: false });
+  await expectHome('some months');
+});
+
+test('a recording over which the engine stumbles while it is followed leads back to what was open', async () => {
+  expect(await page.call.import(withDisks, 'beginning')).toEqual({ ok: true });
+  vi.spyOn(Playback.prototype, 'advance').mockRejectedValueOnce(new TypeError('no such peer'));
+  expect(await page.call.pump('max', false)).toEqual({ ended: true });
+  await expectHome('followed');
+  const reason = expect.stringMatching(/^Loom cannot replay this recording: .*no such peer/);
+  expect(page.state().notices).toMatchObject([{ kind: 'link-refused', reason }]);
+});
+
+test('a cluster in memory is there after a recording that cannot be replayed', async () => {
+  const other = await openPage('A test.');
+  const before = await other.call.hash();
+  vi.spyOn(Conductor, 'start').mockRejectedValueOnce(new TypeError('no such peer'));
+  const refused = { ok: false, reason: expect.stringContaining('no such peer') };
+  expect(await other.call.import(empty, 'end')).toMatchObject(refused);
+  expect(await other.call.hash()).toBe(before);
+});
+
+test('recordings', async () => {
+  await openAll((chance) => page.call.import(damaged(empty, chance), 'end'));
+}, 7_200_000);
+
+test('recordings whose disks were changed', async () => {
+  await openAll((chance) => {
+    const base = damaged(withDisks.base, chance);
+    return page.call.import({ ...withDisks, base }, 'end');
+  });
+}, 7_200_000);
+
+test('disks that the browser stumbles over leave no database open, which could never be deleted', async () => {
+  const base = withDisks.base?.map(([node, disk]) => [
+    node,
+    node === 'pd1' ? { ...disk, cf_default: [['', 'no key']] } : disk,
+  ]);
+  const done = await page.call.import({ ...withDisks, base }, 'end');
+  expect(done).toMatchObject({
+    ok: false,
+    reason: expect.stringContaining('a key is never empty'),
+  });
+  await expectHome('after it');
+});
+
+test('links', async () => {
+  await openAll((chance) => {
+    const recording = damaged(empty, chance) as Recording;
+    const made = writeLink({ recording, hash: '0'.repeat(16), build: '0' });
+    return made.ok ? page.call.openLink(made.fragment) : Promise.resolve(made);
+  });
+}, 7_200_000);
+
+/** What came of it, as a sentence. */
+async function outcomeOf(on: SceneSession, text: string): Promise<string> {
+  const read = readSceneText(text);
+  if (!read.ok) return read.reason;
+  // What waits for long waits shorter here.
+  const script = read.scene.script.map((step) => ({ ...step, within: '3s' }));
+  const scene = { ...read.scene, script };
+  const begun = await on.begin(scene);
+  if (!begun.ok) return begun.reason;
+  const run = new SceneRun(scene, on.lab);
+  let failed = await run.begin();
+  while (failed === null && run.done < script.length) {
+    const step = await run.next();
+    if (!step.ok) failed = step;
+  }
+  return failed === null ? 'It came about.' : failureWords(failed);
+}
+
+test('scenes', async () => {
+  const { port, caller, call, state } = await openPage('A scene.');
+  const session = new PageSession(caller);
+  session.hear(port);
+  const on = newSceneSession(session, caller, () => undefined);
+  on.pace = 'fast';
+  const seen = { refused: 0, played: 0, slowest: 0 };
+  for (let seed = FROM; seed < FROM + COUNT; seed++) {
+    const began = process.cpuUsage();
+    const text = damagedScene(newChance(seed, 'stranger'));
+    const outcome = await outcomeOf(on, text).catch((error: unknown) =>
+      expect.fail(`seed ${seed}: ${String(error)}`),
+    );
+    expect(outcome, `seed ${seed}`).toMatch(SENTENCE);
+    expect(state().phase, `seed ${seed}`).toEqual({ name: 'running' });
+    expect(await call.now()).toBeGreaterThan(0);
+    seen[/^Line/.test(outcome) ? 'refused' : 'played'] += 1;
+    seen.slowest = Math.max(seen.slowest, millis(began));
+  }
+  if (COUNT > 15) console.log(seen);
+  expect(seen.slowest).toBeLessThan(30_000);
+  expect(seen.played).toBeGreaterThan(0);
+}, 7_200_000);

@@ -1,0 +1,205 @@
+// What learners hand in is replayed and judged: copied, edited and foreign runs are found, changed names are not.
+
+import { writeFileSync } from 'node:fs';
+import { beforeAll, expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
+import { loseAWrite } from '../lessons/challenges/lose-a-write.ts';
+import { equalRuns, gradeAny, Grader, gradesAsCsv, noteWords } from '../scenes/grade.ts';
+import { findHandIns, handInQuery, writeHandIn, type HandIn } from '../scenes/hand-in.ts';
+import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+import type { Scene, SceneSource } from '../lab/scene-format.ts';
+
+const BUILD = __BUILD_ID__;
+const sceneOf = (source: SceneSource): Scene => {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(read.problem.message);
+  return read.scene;
+};
+const scene = sceneOf(twoLeaders);
+
+/** A learner's run: these lines, and what the page would then hand in. */
+async function runOf(lines: readonly string[]): Promise<Moment> {
+  const { lab } = await playScene(scene);
+  for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
+  return { recording: lab.conductor.recording(), hash: lab.hash(), build: BUILD };
+}
+
+const handIn = (by: string, moment: Moment, more: Partial<HandIn> = {}): HandIn => ({
+  ...{ challenge: 'two-leaders', by, hints: 1, moment },
+  ...more,
+});
+const addressOf = (from: HandIn): string => {
+  const made = writeLink(from.moment);
+  if (!made.ok) throw new Error(made.reason);
+  return `https://loom.example/${handInQuery(from)}${made.fragment}`;
+};
+const grader = new Grader(scene, BUILD);
+const gradeText = (text: string, name = 'a file') =>
+  Promise.all(findHandIns(text, name).map((found) => gradeAny(found, [grader])));
+
+let solved: Moment;
+let idle: Moment;
+
+beforeAll(async () => {
+  const [solution = []] = twoLeaders.challenge?.solution ?? [];
+  solved = await runOf([...solution, 'wait 5s']);
+  idle = await runOf(['wait 1s']);
+});
+
+test('a link is read with its name, replayed and judged', async () => {
+  const [grade] = await gradeText(`Here it is: ${addressOf(handIn('Mia  Park & co', solved))}`);
+  expect(grade).toMatchObject({ by: 'Mia Park & co', result: 'solved', hints: 1, reason: null });
+  expect(grade?.goals).toEqual([true]);
+  expect(grade?.actions).toBeGreaterThan(0);
+});
+
+test('a file says the same as a link, and a plain recording takes the name of its file', async () => {
+  const [link] = await gradeText(addressOf(handIn('Mia', solved)));
+  expect(await gradeText(writeHandIn(handIn('Mia', solved)))).toEqual([link]);
+  const [plain] = await gradeText(JSON.stringify(solved.recording), 'ben-kim');
+  expect(plain).toMatchObject({ by: 'ben-kim', result: 'solved', hints: null });
+});
+
+test('links are found in what a learning platform exports, each once', async () => {
+  const one = addressOf(handIn('Ann', solved)).replaceAll('&', '&amp;');
+  const two = addressOf(handIn('Bob', idle));
+  const found = findHandIns(`"1","<a href=""${one}"">${one}</a>"\n"2","${two}"\n`, 'table');
+  expect(found.map(({ ok, by }) => [ok, by])).toEqual([
+    [true, 'Ann'],
+    [true, 'Bob'],
+  ]);
+});
+
+test('what was not reached is named', async () => {
+  const [grade] = await gradeText(addressOf(handIn('Bob', idle)));
+  expect(grade).toMatchObject({ result: 'not-solved', run: null });
+  expect(grade?.reason).toMatch(/^Not reached: /);
+});
+
+test('a result cannot be edited', async () => {
+  const { recording } = solved;
+  const grades = async (moment: Moment, more: Partial<HandIn> = {}) =>
+    (await gradeText(addressOf(handIn('Eve', moment, more))))[0]?.result;
+  // The hash of a solved run, on a run in which nothing was done.
+  expect(await grades({ ...idle, hash: solved.hash })).toBe('edited');
+  // A command left out.
+  expect(
+    await grades({
+      ...solved,
+      recording: { ...recording, commands: recording.commands.slice(0, -1) },
+    }),
+  ).toBe('edited');
+  // An easier cluster.
+  const cluster = { ...recording.cluster, broken: ['mut:M01'] };
+  expect(await grades({ ...solved, recording: { ...recording, cluster } })).toBe('other-challenge');
+  expect(await grades({ ...solved, recording: { ...recording, seed: 9 } })).toBe('other-challenge');
+  expect(await grades(solved, { challenge: 'lose-a-write' })).toBe('other-challenge');
+});
+
+test('an edited run is found whichever release made it; a build from before editions gets the benefit of the doubt', async () => {
+  const resultOf = async (moment: Moment) => (await gradeText(addressOf(handIn('Ann', moment))))[0];
+  const other = { ...solved, build: 'older' };
+  const forged = { ...other, hash: '0'.repeat(16) };
+  expect(await resultOf(other)).toMatchObject({ result: 'solved' });
+  expect(await resultOf(forged)).toMatchObject({ result: 'edited' });
+  const early = { ...forged, recording: { ...forged.recording, edition: 1 } };
+  expect(await resultOf(early)).toMatchObject({
+    result: 'other-version',
+    goals: [true],
+    reason: expect.stringContaining('its commands solve the challenge'),
+  });
+});
+
+test('a changed challenge grades each run by the revision that it was made with', async () => {
+  const challenge = { ...must(scene.challenge, 'a challenge'), allow: ['put'] };
+  const stricter = new Grader({ ...scene, challenge }, BUILD);
+  const reseeded = new Grader({ ...scene, seed: scene.seed + 1 }, BUILD);
+  const gradeOf = async (present: Grader, moment: Moment, revision: string | null) => {
+    const text = addressOf(handIn('Ann', moment, { revision }));
+    return gradeAny(must(findHandIns(text, '')[0], 'a hand-in'), [grader, present]);
+  };
+  const byOld = await gradeOf(stricter, solved, grader.revision);
+  expect(byOld.result).toBe('solved');
+  expect(noteWords(byOld)).toBe('It was made with an earlier revision of the challenge.');
+  expect(await gradeOf(stricter, solved, stricter.revision)).toMatchObject({
+    result: 'not-solved',
+    isOfRetired: false,
+  });
+  // Hand-ins of the first release name no revision.
+  const early = { ...solved, recording: { ...solved.recording, edition: 1 } };
+  expect(await gradeOf(stricter, early, null)).toMatchObject({ result: 'solved' });
+  expect(await gradeOf(reseeded, solved, null)).toMatchObject({ result: 'solved' });
+});
+
+test('a damaged link says so, and does not stop the others', async () => {
+  const whole = addressOf(handIn('Ann', solved));
+  const grades = await gradeText(`${whole.slice(0, -20)}\n${whole}`);
+  expect(grades.map(({ by, result }) => [by, result])).toEqual([
+    ['Ann', 'unreadable'],
+    ['Ann', 'solved'],
+  ]);
+  const [none] = await gradeText('I did it!', 'carl.txt');
+  expect(none).toMatchObject({ by: 'carl.txt', result: 'unreadable' });
+});
+
+test('equal runs are marked, and the table is safe to open', async () => {
+  const names = ['Ann', '=cmd()', 'Ann', 'Bob, jr.'];
+  const grades = await gradeText(names.map((by) => addressOf(handIn(by, solved))).join('\n'));
+  expect(equalRuns(grades)[0]).toEqual(['=cmd()', 'Bob, jr.']);
+  const csv = gradesAsCsv(grades, ['a.txt', 'a.txt', 'a.txt', 'a.txt']).split('\r\n');
+  expect(csv[0]).toBe('name,result,goals,rule,actions,hints,same run as,note,file');
+  expect(csv[2]).toMatch(/^'=cmd\(\),Solved,/);
+  expect(csv[3]).toMatch(/^"Bob, jr\.",Solved,/);
+});
+
+test('a rule that was switched off is named as the challenge names it', async () => {
+  const attack = sceneOf(loseAWrite);
+  const { lab } = await playScene(attack);
+  for (const line of loseAWrite.challenge?.solution[0] ?? []) await lab.run(line);
+  const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: BUILD };
+  const found = findHandIns(writeHandIn(handIn('Mia', moment, { challenge: null })), '');
+  const graders = [grader, new Grader(attack, BUILD)];
+  const [grade] = await Promise.all(found.map((each) => gradeAny(each, graders)));
+  expect(grade).toMatchObject({ challenge: 'lose-a-write', rule: 'Never vote for an older log' });
+});
+
+/** `LOOM_HAND_INS=200` tries a whole year of students; `LOOM_SAVE=FILE` keeps their links. */
+const COUNT = Number(process.env['LOOM_HAND_INS'] ?? 12);
+
+test(
+  'in a class, forged and copied runs are found',
+  async () => {
+    const [solution = []] = twoLeaders.challenge?.solution ?? [];
+    const links: string[] = [];
+    const expected: string[] = [];
+    let last = solved;
+    for (let i = 0; i < COUNT; i++) {
+      const by = `Learner ${i + 1}`;
+      const kind = (['solved', 'solved', 'copied', 'solved', 'edited', 'not-solved'] as const)[
+        i % 6
+      ];
+      // Nobody acts at the same microsecond as another.
+      const begins = `wait ${101 + i}ms`;
+      if (kind === 'solved') last = await runOf([begins, ...solution, 'wait 5s']);
+      const other = kind === 'copied' ? last : await runOf([begins, solution[0] ?? '', 'wait 1s']);
+      const moment =
+        kind === 'solved' ? last : kind === 'edited' ? { ...other, hash: last.hash } : other;
+      links.push(addressOf(handIn(by, moment)));
+      expected.push(kind === 'copied' ? 'solved' : (kind ?? ''));
+    }
+    if (process.env['LOOM_SAVE'] !== undefined)
+      writeFileSync(process.env['LOOM_SAVE'], links.join('\n'));
+    const began = performance.now();
+    const grades = await gradeText(links.join('\n'));
+    if (COUNT > 12)
+      console.log(`${COUNT} graded in ${((performance.now() - began) / 1000).toFixed(1)} s`);
+    expect(grades.map(({ result }) => result)).toEqual(expected);
+    const copies = equalRuns(grades).flatMap((names, i) => (names.length > 0 ? [i % 6] : []));
+    expect(new Set(copies)).toEqual(new Set([1, 2]));
+    expect(copies).toHaveLength(2 * Math.floor((COUNT + 3) / 6));
+  },
+  60_000 + COUNT * 2000,
+);

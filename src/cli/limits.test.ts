@@ -1,0 +1,52 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { commas } from '../projections/state/format.ts';
+import { labOf } from '../storm/lab-of.ts';
+import { Gate } from '../lab/recording/gate.ts';
+import { equalRuns, ungraded } from '../scenes/grade.ts';
+import {
+  FILE_BYTES_MAX,
+  KEY_BYTES_MAX,
+  SCENE_BYTES_MAX,
+  SPLIT_REGIONS_MAX,
+} from '../lab/recording/limits.ts';
+import { readLimited } from './read-file.ts';
+
+test('a key that is too long and a split too many are refused', async () => {
+  const lab = await labOf(1, {});
+  await lab.run('wait 5s');
+  const split = await lab.run('split m');
+  if (!split.ok || split.kind !== 'command') throw new Error('The split was refused.');
+  expect(new Gate().problem(split.command, [], SPLIT_REGIONS_MAX)).toContain('10,000 Regions');
+  const key = 'k'.repeat(KEY_BYTES_MAX);
+  expect((await lab.run(`put ${key} ${key}v`)).ok).toBe(true);
+  for (const line of [`put ${key}k 1`, `get ${key}k`, `split ${key}k`])
+    expect(await lab.run(line)).toMatchObject({ reason: expect.stringContaining('8,192 bytes') });
+});
+
+test('a file over the limit is refused', () => {
+  expect(readLimited(import.meta.filename, 10).ok).toBe(false);
+  expect(readLimited(import.meta.filename)).toEqual({
+    ok: true,
+    text: readFileSync(import.meta.filename, 'utf8'),
+  });
+});
+
+test('many equal runs name a few others and count the rest', () => {
+  const grades = Array.from({ length: 3000 }, (_, i) => ({
+    ...ungraded({ by: `n${i}` }, 'solved', ''),
+    run: 'a',
+  }));
+  expect(equalRuns(grades)[0]?.slice(49)).toEqual(['n50', '2,949 more']);
+});
+
+test('Help states the limits', () => {
+  const help = readFileSync(new URL('../ui/shell/about.md', import.meta.url), 'utf8');
+  const files = [FILE_BYTES_MAX, SCENE_BYTES_MAX].map((bytes) => `${bytes / 2 ** 20} MiB`);
+  for (const limit of [
+    `${commas(KEY_BYTES_MAX)} bytes`,
+    `${commas(SPLIT_REGIONS_MAX)} Regions`,
+    ...files,
+  ])
+    expect(help).toContain(limit);
+});

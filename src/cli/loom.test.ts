@@ -1,0 +1,276 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { stopWrites } from '../lessons/challenges/stop-writes.ts';
+import { writeHandIn } from '../scenes/hand-in.ts';
+import { writeLink } from '../lab/recording/moment-link.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'loom-lab-'));
+const file = (name: string) => join(folder, name);
+const { argv, exitCode } = process;
+let out = '';
+let err = '';
+
+beforeEach(() => {
+  out = '';
+  err = '';
+  vi.resetModules();
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((out += String(text))));
+  vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((err += String(text))));
+});
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  process.argv = argv;
+  process.exitCode = exitCode;
+});
+
+afterAll(() => rmSync(folder, { recursive: true }));
+
+async function lab(...args: string[]): Promise<number> {
+  process.argv = ['node', 'lab.mjs', ...args];
+  await import('./loom.ts');
+  return Number(process.exitCode);
+}
+
+const SCRIPT = `# A write outlives its leader.
+stores 3
+seed 7   # any will do
+set network.latency 20
+
+wait until {leader('r1')} within 5s
+put ann 43
+wait until {op(1).ended}
+kill {leader('r1')}
+get ann
+wait until {op(2).ended} within 20s
+`;
+
+test('a script runs; its recording and its trace are those of the run', async () => {
+  writeFileSync(file('a.loom'), SCRIPT);
+  expect(
+    await lab('run', file('a.loom'), '--trace', file('a.jsonl'), '--save', file('a.json')),
+  ).toBe(0);
+  expect(out).toContain('operation 2: c1 read ann = 43.');
+  // Under what made time pass: what each command caused first, and not more than a few of it.
+  expect(out).toMatch(
+    /wait until \{op\(1\)\.ended\}\n +1\.898 {2}S1 rejected c1's request: .*\(put ann 43\)\n/,
+  );
+  expect(out.match(/\(put ann 43\)$/gm)).toHaveLength(3);
+  expect(out).toMatch(/ kill s3\n +2\.013 {2}You killed S3, the leader of term 6 {2}\(kill s3\)\n/);
+  // The line of a lost message names its command itself: once is enough.
+  expect(out).toMatch(/was lost: S3 is down {2}\(get ann\)\n/);
+  const hash = /hash ([0-9a-f]{16})/.exec(out)?.[1];
+  const records = Number(/records ([\d,]+)/.exec(out)?.[1]?.replace(',', ''));
+  const trace = readFileSync(file('a.jsonl'), 'utf8').trim().split('\n');
+  expect(trace).toHaveLength(records);
+  expect(JSON.parse(trace[0] ?? '')).toMatchObject({
+    n: 0,
+    event: { type: 'world/started', seed: 7 },
+  });
+
+  vi.resetModules();
+  out = '';
+  expect(await lab('run', file('a.json'), '--quiet')).toBe(0);
+  expect(/hash ([0-9a-f]{16})/.exec(out)?.[1]).toBe(hash);
+});
+
+test('a rule that is broken from the start is found out by the judges', async () => {
+  writeFileSync(file('c.loom'), "wait until {leader('r1')} within 5s\nput ann 43\nwait 1s\n");
+  expect(await lab('run', file('c.loom'))).toBe(0);
+  expect(out).toMatch(/rules (\d+) of \1 hold\nhistory 1 operation: linearizable/);
+  vi.resetModules();
+  out = '';
+  const rules = 'raft/commit-quorum, M01';
+  expect(await lab('run', file('c.loom'), '--break', rules, '--save', file('c.json'))).toBe(1);
+  expect(out).toMatch(/inv:R8 quorum-durability was broken at \d+\.\d+, record \d+: /);
+  const { cluster } = JSON.parse(readFileSync(file('c.json'), 'utf8'));
+  expect(cluster.broken).toEqual(['raft/commit-quorum', 'mut:M01']);
+});
+
+test('the history says what each client asked and was told', async () => {
+  writeFileSync(file('d.loom'), SCRIPT);
+  expect(await lab('run', file('d.loom'), '--quiet', '--history', file('d.history'))).toBe(0);
+  const { format, entries } = JSON.parse(readFileSync(file('d.history'), 'utf8'));
+  expect(format).toBe('loom-history/1');
+  expect(entries).toMatchObject([
+    { op: 1, client: 'c1', operation: 'put', key: 'ann', value: '43', status: 'ok' },
+    { op: 2, client: 'c1', operation: 'get', key: 'ann', value: '43', status: 'ok' },
+  ]);
+  for (const { call, return: end } of entries) expect(end).toBeGreaterThan(call);
+});
+
+test('another seed and other settings are another run', async () => {
+  writeFileSync(file('b.loom'), 'wait 3s\n');
+  const hashes: (string | undefined)[] = [];
+  for (const more of [[], ['--seed', '2'], ['--set', 'network.latency=20'], []]) {
+    vi.resetModules();
+    out = '';
+    expect(await lab('run', file('b.loom'), ...more)).toBe(0);
+    hashes.push(/hash ([0-9a-f]{16})/.exec(out)?.[1]);
+  }
+  expect(new Set(hashes).size).toBe(3);
+  expect(hashes[3]).toBe(hashes[0]);
+});
+
+test.each([
+  ['put ann\n', 1, 'Line 1, at 0.000: Missing value: put KEY VALUE\nput ann\n       ^'],
+  ['wait 1s\nkil s1\n', 1, 'Line 2, at 1.000: `kil` is not a command. Did you mean `kill`?'],
+  ['kill s1\nkill s1\n', 1, 'Line 2, at 0.000: S1 is already down'],
+  ["wait until {store('s1').status == 'down'} within 2s\n", 1, 'Line 1, at 2.000: '],
+  ['stores 9\n', 2, 'A cluster starts with 1 to 7 stores, not 9.'],
+  ['stores\n', 2, 'Line 1: stores needs a whole number'],
+  ['set no.such 4\n', 2, 'There is no setting no.such.'],
+  ['{"format":"loom-recording/9"}', 2, 'Open it with a newer version.'],
+  ['{"format":', 2, 'This is not a recording'],
+])('%j ends with %d', async (text, code, message) => {
+  writeFileSync(file('bad'), text);
+  expect(await lab('run', file('bad'))).toBe(code);
+  expect(err).toContain(message);
+});
+
+test.each([
+  [['run'], 2, 'file is missing'],
+  [['run', '/no/such/file'], 2, 'Cannot read /no/such/file'],
+  [['run', 'a', 'b'], 2, 'Unknown option b.'],
+  [['run', 'a', '--seed', 'x'], 2, '--seed must be a whole number below 2^32, not x.'],
+  [['run', 'a', '--set', 'x'], 2, 'Write name=value'],
+  [['run', 'a', '--break', 'M03,M99'], 2, 'There is no rule `M99`'],
+  [['run', 'a', '--history'], 2, /--history <value>' argument missing/],
+  [['frobnicate'], 2, '`frobnicate`'],
+])('%j ends with %d', async (args, code, message) => {
+  expect(await lab(...args)).toBe(code);
+  expect(err).toMatch(message);
+});
+
+test('help knows the words', async () => {
+  expect(await lab('help', 'partition')).toBe(0);
+  expect(out).toContain('Try: partition s1|s2,s3');
+});
+
+test('T6: of a run with transactions alone, nothing is claimed', async () => {
+  const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
+  writeFileSync(file('t.loom'), lines.join('\n'));
+  expect(await lab('run', file('t.loom'))).toBe(0);
+  expect(out).toContain('c1 committed its transaction');
+  expect(out).toContain('nothing to check');
+});
+
+test('whoever reads only the first lines ends it quietly', async () => {
+  writeFileSync(file('p.loom'), SCRIPT);
+  const entry = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'run', file('p.loom')];
+  const root = new URL('../..', import.meta.url);
+  const child = spawn(process.execPath, entry, { cwd: root });
+  let [stdout, stderr] = ['', ''];
+  child.stderr.on('data', (data) => (stderr += String(data)));
+  child.stdout.once('data', (data) => {
+    stdout = String(data);
+    child.stdout.destroy();
+  });
+  await once(child, 'close');
+  expect([stdout, stderr]).toEqual([expect.stringContaining('wait until'), '']);
+});
+
+test('a share link runs, and an expectation decides the exit code', async () => {
+  writeFileSync(file('e.loom'), SCRIPT);
+  expect(await lab('run', file('e.loom'), '--quiet', '--save', file('e.json'))).toBe(0);
+  const hash = /hash ([0-9a-f]{16})/.exec(out)?.[1] ?? '';
+  const recording = JSON.parse(readFileSync(file('e.json'), 'utf8'));
+  const made = writeLink({ recording, hash, build: __BUILD_ID__ });
+  const link = `http://localhost/${made.ok ? made.fragment : ''}`;
+  const runs = async (...args: string[]) => {
+    vi.resetModules();
+    out = '';
+    err = '';
+    return lab('run', link, '--quiet', ...args);
+  };
+  expect(await runs('--expect', "key('ann').value == '43'")).toBe(0);
+  expect(out).toContain(`hash ${hash}\nexpected key('ann').value == '43': true`);
+  expect(await runs('--expect', "key('ann').value == '44'")).toBe(1);
+  expect(out).toContain("key('ann').value is '43'");
+  expect(await runs('--expect', 'leeder()')).toBe(2);
+  vi.resetModules();
+  expect(await lab('run', link.slice(0, -3))).toBe(2);
+  expect(err).toContain('The end of this link is missing.');
+
+  // A file states its hash, so an edit is noticed even where every command still fits.
+  writeFileSync(
+    file('e.json'),
+    JSON.stringify({ ...recording, edition: 1 }).replace('"43"', '"44"'),
+  );
+  vi.resetModules();
+  expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
+  expect(out).toMatch(/began with edition 1 .* client\/certain-outcome/);
+  expect(out).toContain('This history may differ from the recorded one. Its hash does not match');
+});
+
+/** A sparse file that is larger than any string, so reading it would throw. */
+function writeOversized(name: string): void {
+  writeFileSync(file(name), '');
+  truncateSync(file(name), 600 * 2 ** 20);
+}
+
+test('an oversized file is refused', async () => {
+  writeOversized('film.json');
+  expect(await lab('run', file('film.json'))).toBe(2);
+  expect(err).toContain('larger than 256 MiB');
+});
+
+test('a folder of hand-ins becomes a table', async () => {
+  const read = readScene(stopWrites);
+  if (!read.ok) throw new Error(read.problem.message);
+  const { lab: played } = await playScene(read.scene);
+  for (const line of stopWrites.challenge?.solution[0] ?? []) await played.run(line);
+  const recording = played.conductor.recording();
+  const moment = { recording, hash: played.hash(), build: __BUILD_ID__ };
+  const handedIn = { challenge: 'stop-writes', by: 'Ben Kim', hints: 2, moment };
+  mkdirSync(file('class/Mia Park_123_onlinetext'), { recursive: true });
+  writeFileSync(file('class/Mia Park_123_onlinetext/text.html'), JSON.stringify(recording));
+  writeFileSync(file('class/ben.json'), writeHandIn(handedIn));
+  writeFileSync(file('class/carl.txt'), 'I forgot the link.');
+  writeOversized('class/dora.json');
+  expect(await lab('grade', 'stop-writes', file('class'))).toBe(0);
+  const rows = out.split('\r\n');
+  expect(rows[1]).toMatch(/^Mia Park,Solved,\d of \d,,\d,,Ben Kim,/);
+  expect(rows[2]).toMatch(/^Ben Kim,Solved,\d of \d,,\d,2,Mia Park,/);
+  expect(rows[3]).toMatch(/^carl,Cannot be read,/);
+  expect(rows[4]).toMatch(/^dora,Cannot be read,.*larger than 256 MiB/);
+  expect(err).toContain('4 runs: 2 solved');
+});
+
+test.each([
+  [['grade', 'stop-writes'], 'Write: grade CHALLENGE FOLDER.'],
+  [['grade', 'elect', '.'], 'elect is a lesson without a challenge'],
+  [['grade', 'stop-writes', '/no/such/folder'], 'Cannot read /no/such/folder'],
+  [['run', 'http://localhost/?a=1'], 'Put the whole link in quotes.'],
+])('%j says what is wrong', async (args, message) => {
+  expect(await lab(...args)).toBe(2);
+  expect(err).toContain(message);
+});
+
+test('a scene tells what became of each operation, so that a wrong number is seen', async () => {
+  const scene = `format: loom/1
+id: mine
+title: Mine
+seed: 1
+cluster: { stores: 3, clients: 2 }
+script:
+  - id: one
+    do: [begin, put bob 1, commit]
+    until: op(3).ended
+    say: Committed.
+  - id: two
+    do: ["c2: get bob"]
+    until: op(4).ended
+    say: Read.
+`;
+  writeFileSync(file('mine.yaml'), scene);
+  expect(await lab('scene', file('mine.yaml'))).toBe(0);
+  expect(out).toMatch(/operation 1: c1 began .*\n/);
+  expect(out).toMatch(/operation 4: c2 read bob: not found/);
+});

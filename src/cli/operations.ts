@@ -1,0 +1,43 @@
+// What became of each operation of the clients, one line for each.
+
+import type { Operation } from '../projections/state/clients.ts';
+import { operation } from '../projections/facts/questions.ts';
+import { endedWords } from '../projections/words/outcome-words.ts';
+import { requestWords } from '../projections/words/request-words.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { Lab } from '../lab/lab.ts';
+
+/** The world keeps only the latest operations of each client, so this notes them as they end. */
+export class OperationLog {
+  readonly #ended = new Map<number, string>();
+
+  /** Call it right after the lab has taken the record. */
+  take({ world }: Lab, { id, event }: JournalRecord): void {
+    if (event.type === 'client/op-ended') this.#note(world.clients[id.node]?.ended.slice(-1));
+    else if ('node' in event) this.#note(world.clients[event.node]?.ended);
+  }
+
+  #note(operations: readonly Operation[] = []): void {
+    for (const each of operations) this.#ended.set(each.op, lineOf(each));
+  }
+
+  lines({ world }: Lab): string[] {
+    const lines: string[] = [];
+    for (let op = 1; ; op++) {
+      const found = operation(world, op);
+      const line = found === null ? this.#ended.get(op) : lineOf(found);
+      if (line === undefined) return lines;
+      lines.push(line);
+    }
+  }
+}
+
+function lineOf(found: Operation): string {
+  const { op, client, request, outcome, abandoned } = found;
+  const open = abandoned ? 'then lost its power' : 'and has no answer yet';
+  const words =
+    outcome === null
+      ? `${client} asked to ${requestWords(request)}, ${open}`
+      : endedWords(client, { ...found, outcome });
+  return `operation ${op}: ${words}.`;
+}

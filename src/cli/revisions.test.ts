@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { CHALLENGES } from '../lessons/catalogue.ts';
+import { revisionOf } from '../scenes/challenge-revision.ts';
+import { retiredOf, sceneNamed } from './scenes.ts';
+
+/** Every revision that a release has offered, oldest first. Add to these lists; never take anything out. */
+const RELEASED = {
+  'two-leaders': ['4dac55bd'],
+  'stop-writes': ['0726bfb5'],
+  'lose-a-write': ['c49219b2'],
+  'read-old': ['6c0d309c'],
+  'no-winner': ['28f0fe5b'],
+  'force-snapshot': ['8cf07a83'],
+  'keep-the-promise': ['fc8becb7'],
+  'leave-a-lock': ['2dc63633'],
+  'wrong-total': ['fc53e966'],
+};
+
+test('every released revision of a challenge is still there to grade by', () => {
+  const known = CHALLENGES.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
+    id,
+    [...retiredOf(id), sceneNamed(id)].map(revisionOf),
+  ]);
+  expect(Object.fromEntries(known), 'See lessons/challenges/retired.ts.').toEqual(RELEASED);
+});

@@ -1,0 +1,139 @@
+// `npm run lab -- scene NAME|FILE` and `npm run lab -- scenes [--golden]`: scenes without a page.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { CHALLENGES, SCENES } from '../lessons/catalogue.ts';
+import { RETIRED } from '../lessons/challenges/retired.ts';
+import { clock } from '../projections/state/format.ts';
+import { checkScene } from '../scenes/check-scene.ts';
+import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../scenes/golden.ts';
+import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
+import { playScene, type Played } from '../scenes/play-scene.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import type { Scene, SceneSource } from '../lab/scene-format.ts';
+import { problemWords, readScene, writeScene } from '../scenes/scene-reader.ts';
+import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
+import { Ended, readOptions } from './exit-error.ts';
+import { OperationLog } from './operations.ts';
+import { readLimited } from './read-file.ts';
+
+/** From the root of the sources, where the program is started. */
+const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
+
+const say = (text: string): void => void process.stdout.write(`${text}\n`);
+
+/** Plays one scene, step by step. `--json` prints its canonical text instead, `--save FILE` writes its recording. */
+export async function runScene(args: readonly string[]): Promise<void> {
+  const usage = 'Write: scene NAME|FILE [--json] [--save FILE]';
+  const which = `The scene is missing. Name a file, or one of: ${ids()}.`;
+  const { name, json, save } = readOptions(args, OPTIONS, { usage, which });
+  const scene = sceneNamed(name);
+  if (json === true) return say(writeScene(scene));
+  say(`${scene.title} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
+  const operations = new OperationLog();
+  const { steps, hash, lab } = await playScene(scene, {
+    told: printStep,
+    onRecord: (from, record) => operations.take(from, record),
+  });
+  if (save !== undefined) writeFileSync(save, `${lab.export()}\n`);
+  const failed = steps.find((step) => !step.ok);
+  say('');
+  for (const line of operations.lines(lab)) say(line);
+  if (failed !== undefined && !failed.ok) throw new Ended(1, failureWords(failed));
+  say(`hash ${hash}`);
+}
+
+const OPTIONS = { json: { type: 'boolean' }, save: { type: 'string' } } as const;
+
+/** What an author wants to know before a class plays it. */
+export async function checkFiles(names: readonly string[]): Promise<void> {
+  const usage = 'Write: check NAME|FILE…';
+  if (names.length === 0 || names.some((name) => name.startsWith('-'))) throw new Ended(2, usage);
+  let wrong = 0;
+  for (const name of names) {
+    const scene = sceneNamed(name);
+    say(`${scene.title} (${scene.id})`);
+    for (const { ok, says } of await checkScene(scene)) {
+      if (!ok) wrong += 1;
+      say(`  ${ok ? 'ok   ' : 'WRONG'} ${says}`);
+    }
+  }
+  if (wrong > 0) throw new Ended(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
+}
+
+const ALL = [...SCENES, ...CHALLENGES];
+const ids = (): string => ALL.map(({ id }) => id).join(', ');
+
+/** A built-in scene, or one from a file. */
+export function sceneNamed(name: string): Scene {
+  const source = ALL.find(({ id }) => id === name);
+  if (source !== undefined) return sceneOf(source);
+  let file: ReturnType<typeof readLimited>;
+  try {
+    file = readLimited(name, SCENE_BYTES_MAX);
+  } catch {
+    throw new Ended(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
+  }
+  const read = file.ok ? readSceneText(file.text) : file;
+  if (!read.ok) throw new Ended(2, `${name}: ${read.reason}`);
+  return read.scene;
+}
+
+/** The earlier revisions of a built-in challenge, oldest first. */
+export const retiredOf = (name: string): Scene[] =>
+  RETIRED.filter(({ id }) => id === name).map(sceneOf);
+
+function sceneOf(source: SceneSource): Scene {
+  const read = readScene(source);
+  if (!read.ok) throw new Ended(2, `${source.id}: ${problemWords(read.problem, source)}`);
+  return read.scene;
+}
+
+function printStep(step: StepAnswer): void {
+  if (!step.ok) return;
+  const at = clock(step.at * 1000).padStart(9);
+  for (const line of step.lines) say(`${' '.repeat(11)}> ${line}`);
+  say(`${at}  ${step.id}: ${step.say}`);
+}
+
+/** Plays every scene and compares it with its golden values; `--golden` updates them. */
+export async function checkScenes(args: readonly string[]): Promise<void> {
+  const stranger = args.find((word) => word !== '--golden');
+  if (stranger !== undefined)
+    throw new Ended(2, `Unknown option ${stranger}. Usage: scenes [--golden]`);
+  const writes = args.includes('--golden');
+  const golden = writes ? {} : readGolden();
+  const found: Record<string, GoldenScene> = {};
+  let wrong = 0;
+  for (const source of SCENES) {
+    const played = await playScene(sceneOf(source));
+    found[source.id] = goldenOf(played);
+    const verdict = verdictOf(played, writes ? null : golden[source.id]);
+    if (verdict !== null) wrong += 1;
+    say(`${source.id.padEnd(20)} ${played.hash}  ${verdict ?? `${played.steps.length} steps`}`);
+  }
+  if (writes && wrong === 0)
+    writeFileSync(GOLDEN_FILE, `${JSON.stringify(JSON.parse(canonicalJson(found)), null, 2)}\n`);
+  if (wrong > 0)
+    throw new Ended(
+      1,
+      writes
+        ? 'A scene failed, so the golden values were not updated.'
+        : 'If you meant this change, update the golden values: npm run lab -- scenes --golden',
+    );
+}
+
+/** `golden` null: it is not compared. */
+function verdictOf(played: Played, golden: GoldenScene | undefined | null): string | null {
+  const failed = played.steps.find((step) => !step.ok);
+  if (failed !== undefined && !failed.ok) return failureWords(failed);
+  return golden === null ? null : goldenDifference(golden, goldenOf(played));
+}
+
+function readGolden(): Golden {
+  try {
+    return JSON.parse(readFileSync(GOLDEN_FILE, 'utf8')) as Golden;
+  } catch {
+    throw new Ended(2, `Cannot read ${GOLDEN_FILE}. Run this from the project’s root folder.`);
+  }
+}

@@ -1,0 +1,119 @@
+// The value of an expression at this moment, and, where it is not true, what its parts were: an expectation that fails
+// says not only that, but what there was instead.
+
+import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
+import { parseExpression } from '../../base/expression-parser.ts';
+import type { Expression, Value, Vocabulary } from '../../base/expression.ts';
+
+export interface PartValue {
+  /** As it stands in the expression. */
+  readonly text: string;
+  /** As a person reads it. */
+  readonly value: string;
+}
+
+export type Evaluation =
+  /** `parts` are those that decide; none where the expression is true. */
+  | { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] }
+  | { readonly ok: false; readonly reason: string };
+
+/** Parts that are listed at most. */
+const PARTS_MAX = 6;
+const LONGEST_VALUE = 80;
+/** Characters and parts of a value. Lists can share their parts: one made in forty steps may be endless when written out. */
+const LARGEST_VALUE = 20_000;
+const TOO_LARGE = `This value has more than ${LARGEST_VALUE} characters. Ask for one of its parts, or for its \`length\`.`;
+
+/** Evaluates a text over a vocabulary. Never throws for bad input. */
+export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {
+  const parsed = parseExpression(text, vocabulary);
+  const result = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
+  if (!result.ok || !parsed.ok) {
+    const { message, from } = (result as Exclude<typeof result, { ok: true }>).problem;
+    return { ok: false, reason: `${message} (at character ${from + 1})` };
+  }
+  if (isTrue(result.value))
+    return isTooLarge(result.value)
+      ? { ok: false, reason: TOO_LARGE }
+      : { ok: true, value: result.value, parts: [] };
+  const parts = deciding(parsed.expression, vocabulary)
+    .slice(0, PARTS_MAX)
+    .flatMap((part) => {
+      const found = evaluate(part, vocabulary);
+      const value = found.ok ? valueWords(found.value) : found.problem.message;
+      return [
+        { text: text.slice(part.from, part.to), value },
+        ...reasonOf(part, { text, vocabulary }),
+      ];
+    });
+  return { ok: true, value: result.value, parts: parts.slice(0, PARTS_MAX) };
+}
+
+/** Whether it would be too long if it were written out, where each part stands as often as it is in it. */
+function isTooLarge(value: Value): boolean {
+  const rest: Value[] = [value];
+  let written = 0;
+  while (rest.length > 0 && written + rest.length <= LARGEST_VALUE) {
+    const part = rest.pop() ?? null;
+    written += typeof part === 'string' ? part.length : 1;
+    if (typeof part === 'object' && part !== null)
+      for (const inner of Object.values(part)) rest.push(inner);
+  }
+  return written + rest.length > LARGEST_VALUE;
+}
+
+/** The parts of an untrue expression that make it so: of an `&&` the one that is untrue, of a comparison its sides. */
+function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] {
+  if (expression.type === 'unary' && expression.operator === '!') return [expression.operand];
+  if (expression.type !== 'binary') return isConstant(expression) ? [] : [expression];
+  const { operator, left, right } = expression;
+  if (operator === '&&') {
+    const first = evaluate(left, vocabulary);
+    return deciding(first.ok && isTrue(first.value) ? right : left, vocabulary);
+  }
+  if (operator === '||') return [left, right].flatMap((side) => deciding(side, vocabulary));
+  return [left, right].filter((side) => !isConstant(side));
+}
+
+/**
+ * What failed may know why: beside `op(2).ok` stands `op(2).reason`. Where there is no such field, there are others, and
+ * an event that did not happen may have another name.
+ */
+function reasonOf(
+  part: Expression,
+  { text, vocabulary }: { text: string; vocabulary: Vocabulary },
+): PartValue[] {
+  if (part.type === 'call') return insteadOf(part, vocabulary);
+  if (part.type !== 'member' || part.field === 'reason') return [];
+  const found = evaluate(part.of, vocabulary);
+  const of = found.ok ? found.value : null;
+  const name = text.slice(part.of.from, part.of.to);
+  if (of === null) return [{ text: name, value: 'nothing' }];
+  if (typeof of !== 'object' || Array.isArray(of)) return [];
+  if (!Object.hasOwn(of, part.field))
+    return [{ text: name, value: `a record with ${Object.keys(of).join(', ')}` }];
+  const { reason } = of as { readonly [field: string]: Value };
+  return typeof reason === 'string' ? [{ text: `${name}.reason`, value: `'${reason}'` }] : [];
+}
+
+function insteadOf(
+  { name, args }: Expression & { type: 'call' },
+  vocabulary: Vocabulary,
+): PartValue[] {
+  const [first] = args;
+  const instead = vocabulary.functions[name]?.instead;
+  if (instead === undefined || first?.type !== 'literal') return [];
+  const others = instead(first.value);
+  return others === null ? [] : [others];
+}
+
+const isConstant = ({ type }: Expression): boolean => type === 'literal';
+
+/** `'s2'`, `6`, `nothing`, `[s1, s2]`. */
+export function valueWords(value: Value): string {
+  if (typeof value === 'object' && isTooLarge(value))
+    return Array.isArray(value) ? `a list of ${value.length}` : 'a large record';
+  const words = JSON.stringify(value) ?? 'null';
+  const shown = value === null ? 'nothing' : words.replace(/"/g, "'");
+  return shown.length <= LONGEST_VALUE ? shown : `${shown.slice(0, LONGEST_VALUE - 1)}…`;
+}

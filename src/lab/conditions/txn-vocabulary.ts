@@ -1,0 +1,105 @@
+// What conditions can ask about transactions, locks and versions. Timestamps are PD's own numbers: they can be compared.
+
+import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
+import { BadArgument, type CallArgument, type Value } from '../../base/expression.ts';
+import {
+  heldLocks,
+  lockedKeys,
+  txnState,
+  type HeldKey,
+} from '../../projections/facts/transaction.ts';
+import { storeOfKey } from '../../projections/facts/key-home.ts';
+import { versionsOn, type KeyVersions, type Transaction } from '../../projections/state/mvcc.ts';
+import type { World } from '../../projections/state/world.ts';
+
+/** The newest transaction of that name; null where there is none. */
+export function txnView(world: World, name: CallArgument | undefined): Value {
+  if (typeof name !== 'string')
+    throw new BadArgument("A transaction's name must be in quotes: txn('A').");
+  const txn = world.transactions.list.findLast((each) => each.name === name);
+  return txn === undefined ? null : viewOf(world, txn);
+}
+
+export const txnViews = (world: World): Value =>
+  world.transactions.list.map((txn) => viewOf(world, txn));
+
+function viewOf(world: World, txn: Transaction): Value {
+  const { name, client, startTs, commitTs, path, primary, buffer, waits, conflict } = txn;
+  const nameAt = (ts: number | 'max' | undefined): string | null =>
+    world.transactions.list.findLast((each) => each.startTs === ts)?.name ?? null;
+  return {
+    name,
+    client,
+    phase: txnState(txn),
+    committed: txn.committedAt !== null,
+    ended: txn.endedAt !== null,
+    primary: primary === null ? null : textOf(primary),
+    keys: buffer.map(([key]) => textOf(key)),
+    locked: lockedKeys(txn).map(textOf),
+    waits: nameAt(waits?.lockTs),
+    conflict: nameAt(conflict?.startTs),
+    path,
+    startTs,
+    commitTs,
+  };
+}
+
+/** Null where the key is not locked. */
+export function lockView(world: World, key: CallArgument | undefined): Value {
+  const wanted = keyOf(key, 'lock');
+  const held = heldLocks(world).find((each) => each.key === wanted);
+  return held === undefined ? null : heldView(world, held);
+}
+
+export const lockViews = (world: World): Value =>
+  heldLocks(world).map((held) => heldView(world, held));
+
+const heldView = (
+  world: World,
+  { key, region, lock, txn, expiresAt, waiting }: HeldKey,
+): Value => ({
+  key: textOf(key),
+  region,
+  txn: txn?.name ?? null,
+  client: txn?.client ?? null,
+  primary: textOf(lock.primary),
+  expired: expiresAt <= world.at,
+  waiting: waiting.map(({ name }) => name),
+});
+
+/** Committed versions, the newest first. */
+export const versionViews = (world: World, key: CallArgument | undefined): Value =>
+  committedOf(rowsOf(world, keyOf(key, 'versions')));
+
+/** The newest committed version of a key that transactions write; null where it has none. */
+export function newestVersion(world: World, key: Bytes): { region: number; value: string } | null {
+  const rows = rowsOf(world, key);
+  const [newest] = committedOf(rows);
+  return rows === null || newest === undefined || newest.value === null
+    ? null
+    : { region: rows.region, value: newest.value };
+}
+
+function rowsOf(world: World, key: Bytes): KeyVersions | null {
+  const store = storeOfKey(world, key);
+  return store === null ? null : versionsOn(world.transactions, store, key);
+}
+
+interface Version {
+  readonly [field: string]: Value;
+  /** Null: it was deleted. */
+  readonly value: string | null;
+}
+
+const committedOf = (rows: KeyVersions | null): Version[] =>
+  (rows?.writes ?? [])
+    .filter(({ writeType }) => writeType === 'Put' || writeType === 'Delete')
+    .map(({ writeType, shortValue, startTs, commitTs }) => {
+      const value = shortValue ?? rows?.values.find((each) => each.startTs === startTs)?.value;
+      return { value: writeType === 'Delete' ? null : textOf(value ?? ''), startTs, commitTs };
+    });
+
+function keyOf(key: CallArgument | undefined, name: string): Bytes {
+  if (typeof key !== 'string') throw new BadArgument(`A key must be in quotes: ${name}('ann').`);
+  return bytesOf(key);
+}

@@ -1,0 +1,409 @@
+// What conditions can speak about: the state of the cluster, and its history. Names and functions of the expression
+// language for `wait until`, `lab.until`, scenes and goals.
+
+import { bytesOf, textOf } from '../../base/bytes.ts';
+import { closestWord } from '../../base/closest-word.ts';
+import {
+  BadArgument,
+  isPredicate,
+  type CallArgument,
+  type Predicate,
+  type Value,
+  type Vocabulary,
+  type VocabularyFunction,
+} from '../../base/expression.ts';
+import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { votersFor } from '../../projections/facts/vote.ts';
+import { dataAt } from '../../projections/state/region-data.ts';
+import { entryAt } from '../../projections/state/log-window.ts';
+import {
+  candidatesOf,
+  commitOf,
+  leaderOf,
+  leadersOf,
+  newestTerm,
+  openOperations,
+  operation,
+  replicasOf,
+  storesOf,
+} from '../../projections/facts/questions.ts';
+import type { Flight } from '../../projections/state/messages.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import type { World } from '../../projections/state/world.ts';
+import { whyWords } from '../../projections/words/outcome-words.ts';
+import type { OperatorState } from '../../projections/state/pd.ts';
+import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
+import {
+  lockView,
+  lockViews,
+  newestVersion,
+  txnView,
+  txnViews,
+  versionViews,
+} from './txn-vocabulary.ts';
+
+/** What the vocabulary looks at. */
+export interface Seen {
+  readonly world: World;
+  readonly journal: JournalTail;
+  now(): Micros;
+}
+
+export function vocabularyOf(seen: Seen): Vocabulary {
+  return {
+    names: { now: () => seen.now() / 1000 },
+    functions: { ...stateFunctions(seen), ...historyFunctions(seen) },
+  };
+}
+
+type Call = (args: readonly CallArgument[]) => Value;
+
+/** A function by its usage, where arguments that may be left out stand in brackets. */
+const fn = (usage: string, call: Call): VocabularyFunction => {
+  const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
+  const min = names.filter((name) => !name.startsWith('[')).length;
+  return { usage, min, max: names.length, call };
+};
+
+function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
+  const { world } = seen;
+  const store = (given: CallArgument | undefined) => nodeId(world, given, 'store');
+  return {
+    region: fn('region(id)', ([id]) => regionView(world, regionId(id))),
+    regions: fn('regions()', () =>
+      Object.keys(world.regions).map((id) => regionView(world, Number(id))),
+    ),
+    store: fn('store(id)', ([id]) => storeView(world, store(id))),
+    stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
+    node: fn('node(id)', ([id]) => nodeView(world, nodeId(world, id, null))),
+    leader: fn('leader([region])', ([id]) => leaderOf(world, regionId(id, 1))?.store ?? null),
+    leaders: fn('leaders([region])', ([id]) => leadersOf(world, regionId(id, 1)).map(peerStore)),
+    peer: fn('peer(store, [region])', ([at, id]) => peerView(world, store(at), regionId(id, 1))),
+    entry: fn('entry(store, region, index)', ([at, id, index]) =>
+      entryView(world, store(at), regionId(id), index),
+    ),
+    client: fn('client(id)', ([id]) => clientView(world, nodeId(world, id, 'client'))),
+    op: fn('op(number)', ([number]) => operationView(opOf(world, number))),
+    ops: fn('ops([client])', ([id]) => operationsOf(world, id)),
+    key: fn('key(k)', ([key]) => keyView(world, key)),
+    txn: fn('txn(name)', ([name]) => txnView(world, name)),
+    txns: fn('txns()', () => txnViews(world)),
+    lock: fn('lock(k)', ([key]) => lockView(world, key)),
+    locks: fn('locks()', () => lockViews(world)),
+    versions: fn('versions(k)', ([key]) => versionViews(world, key)),
+    link: fn('link(from, to)', ([from, to]) =>
+      linkView(world, nodeId(world, from, null), nodeId(world, to, null)),
+    ),
+    messages: fn('messages()', () => world.flights.map(messageView)),
+    operators: fn('operators()', () => operatorViews(world)),
+    schedulers: fn('schedulers()', () => schedulerViews(world)),
+    quiet: fn('quiet()', () => isQuiet(world)),
+  };
+}
+
+const messageView = ({ beads, ...flight }: Flight): Value => {
+  const { id, from, to, kind, label, region, term } = flight;
+  return { id, from, to, kind, label, region, term, entries: beads };
+};
+
+function historyFunctions({ journal }: Seen): Record<string, VocabularyFunction> {
+  const history = (
+    name: string,
+    call: (type: string, predicate: Predicate | null) => Value,
+  ): VocabularyFunction => ({
+    usage: `${name}('chapter/event', e => …)`,
+    min: 1,
+    max: 2,
+    call: ([type, predicate]) => {
+      if (predicate !== undefined && !isPredicate(predicate))
+        throw new BadArgument(
+          `The second argument must be a predicate, such as ${name}('raft/became-leader', e => e.term > 5).`,
+        );
+      return call(eventType(journal, type), predicate ?? null);
+    },
+    instead: (type) => othersOf(journal, type),
+  });
+  return {
+    seen: history('seen', (type, predicate) => journal.matches(type, predicate).count > 0),
+    count: history('count', (type, predicate) => journal.matches(type, predicate).count),
+    first: history('first', (type, predicate) => journal.matches(type, predicate).first),
+    last: history('last', (type, predicate) => journal.matches(type, predicate).last),
+    ev: history('ev', (type, predicate) => {
+      const views = journal.ofType(type).map((record): EventView => viewOf(record));
+      return predicate === null ? views : views.filter((view) => Boolean(predicate.test(view)));
+    }),
+  };
+}
+
+/** The events of the same chapter that did happen. */
+function othersOf(journal: JournalTail, type: Value): { text: string; value: string } | null {
+  if (typeof type !== 'string' || journal.types().includes(type)) return null;
+  const chapter = type.replace(/\/.*/, '/');
+  const others = journal.types().filter((each) => each.startsWith(chapter));
+  return others.length === 0
+    ? null
+    : { text: `All that happened of ${chapter}`, value: others.toSorted().join(', ') };
+}
+
+function regionId(value: CallArgument | undefined, otherwise?: number): number {
+  if (value === undefined && otherwise !== undefined) return otherwise;
+  const text = typeof value === 'number' ? `${value}` : typeof value === 'string' ? value : '';
+  const id = Number(/^r?(\d+)$/i.exec(text)?.[1] ?? NaN);
+  if (Number.isNaN(id)) throw new BadArgument("Name a Region as 'r1' or 1.");
+  return id;
+}
+
+/** @throws BadArgument where there is no such node. */
+function nodeId(
+  world: World,
+  value: CallArgument | undefined,
+  kind: 'store' | 'client' | null,
+): NodeId {
+  const text =
+    typeof value === 'number' ? `s${value}` : typeof value === 'string' ? value.toLowerCase() : '';
+  const node = world.nodes[text === 'pd' ? 'pd1' : text];
+  if (node !== undefined && (kind === null || node.kind === kind)) return node.id;
+  const known = Object.values(world.nodes).filter((each) => kind === null || each.kind === kind);
+  throw new BadArgument(
+    `There is no ${kind ?? 'node'} ${text === '' ? 'of that name' : text}. Use one of: ${known.map((each) => each.id).join(', ')}.`,
+  );
+}
+
+/** Events by their prefixes: an unknown word after a known one may come with a later event. */
+const EVENT = /^(?:raft|raftstore|pd|client|network|disk|node|command|world|mvcc|txn)\/./;
+
+function eventType(journal: JournalTail, value: CallArgument | undefined): string {
+  const text = typeof value === 'string' ? value : '';
+  if (EVENT.test(text)) return text;
+  const near = closestWord(text, journal.types());
+  const meant =
+    near === null
+      ? 'An event has a chapter and a name, such as raft/became-leader.'
+      : `Did you mean '${near}'?`;
+  throw new BadArgument(`'${text}' is not an event. ${meant}`);
+}
+
+const peerStore = (replica: Replica) => replica.store;
+
+function regionView(world: World, id: number): Value {
+  const state = world.regions[id];
+  if (state === undefined) return null;
+  const leader = leaderOf(world, id);
+  const replicas = replicasOf(world, id);
+  return {
+    id,
+    leader: leader?.store ?? null,
+    term: newestTerm(world, id),
+    commit: commitOf(world, id),
+    applied: state.applied,
+    lastIndex: Math.max(0, ...replicas.map((replica) => replica.log.lastIndex)),
+    candidates: candidatesOf(world, id).map(peerStore),
+    stores: replicas.map(peerStore),
+    keys: state.data.length,
+    version: state.region.epoch.version,
+    confVer: state.region.epoch.confVer,
+  };
+}
+
+function nodeView(world: World, id: NodeId): Value {
+  const node = world.nodes[id];
+  if (node === undefined) return null;
+  const { kind, status, incarnation, generation } = node;
+  return {
+    id,
+    kind,
+    status,
+    up: status === 'up',
+    incarnation,
+    generation,
+    writes: node.writes.length,
+    since: node.since / 1000,
+  };
+}
+
+function storeView(world: World, id: NodeId): Value {
+  const node = nodeView(world, id) as { readonly [field: string]: Value } | null;
+  if (node === null) return null;
+  const replicas = Object.values(world.replicas[id] ?? {});
+  const pd = world.pd.stores[parseNodeId(id)?.number ?? 0];
+  return {
+    ...node,
+    leads: replicas.filter((replica) => replica.role === 'leader').map((replica) => replica.region),
+    regions: replicas.map((replica) => replica.region),
+    pd: pd?.state ?? null,
+  };
+}
+
+function peerView(world: World, store: NodeId, region: number): Value {
+  const replica = world.replicas[store]?.[region];
+  if (replica === undefined) return null;
+  const { role, term, votedFor, leader, commit, applied, persistedIndex, log, peer } = replica;
+  return {
+    store,
+    peer,
+    role,
+    term,
+    vote: votedFor,
+    leader,
+    commit,
+    applied,
+    persisted: persistedIndex,
+    firstIndex: log.firstIndex,
+    lastIndex: log.lastIndex,
+    votes: votersFor(replica.campaign),
+    progress: replica.progress.map((each) => ({ ...each })) as unknown as Value,
+  };
+}
+
+function entryView(
+  world: World,
+  store: NodeId,
+  region: number,
+  index: CallArgument | undefined,
+): Value {
+  const replica = world.replicas[store]?.[region];
+  if (typeof index !== 'number')
+    throw new BadArgument("The index of an entry must be a number: entry('s1', 'r1', 7).");
+  const entry = replica && entryAt(replica.log, index);
+  if (!entry) return null;
+  const content = 'key' in entry.content ? { key: textOf(entry.content.key) } : {};
+  const value = 'value' in entry.content ? { value: textOf(entry.content.value) } : {};
+  return {
+    index,
+    term: entry.term,
+    type: entry.content.type,
+    ...content,
+    ...value,
+    persisted: index <= replica.persistedIndex,
+    committed: index <= replica.commit,
+    applied: index <= replica.applied,
+  };
+}
+
+function clientView(world: World, id: NodeId): Value {
+  const client = world.clients[id];
+  if (client === undefined) return null;
+  const node = nodeView(world, id) as { readonly [field: string]: Value };
+  const all = [...client.ended, ...client.open];
+  return {
+    ...node,
+    trap: client.trap,
+    open: client.open.map(operationView),
+    last: operationView(all.at(-1) ?? null),
+    cached: Object.values(client.cache).map((cached) => ({
+      region: cached.region.id,
+      leader: cached.leader,
+    })),
+  };
+}
+
+function opOf(world: World, number: CallArgument | undefined): Operation | null {
+  if (typeof number !== 'number') throw new BadArgument('Name an operation by its number: op(1).');
+  return operation(world, number);
+}
+
+function operationsOf(world: World, id: CallArgument | undefined): Value {
+  const clients =
+    id === undefined ? Object.values(world.clients) : [world.clients[nodeId(world, id, 'client')]];
+  return clients
+    .flatMap((client) => (client === undefined ? [] : [...client.ended, ...client.open]))
+    .toSorted((a, b) => a.op - b.op)
+    .map(operationView);
+}
+
+/** Keys and values as text; a number that a value spells stays a text. */
+function operationView(operation: Operation | null): Value {
+  if (operation === null) return null;
+  const { op, client, request, attempts, to, outcome, waiting } = operation;
+  const result = outcome?.status === 'ok' ? outcome.result : null;
+  const value = result !== null && 'value' in result ? result.value : null;
+  return {
+    op,
+    client,
+    type: request.type,
+    key: 'key' in request ? textOf(request.key) : null,
+    started: operation.startedAt / 1000,
+    ended: operation.endedAt !== null,
+    at: operation.endedAt === null ? null : operation.endedAt / 1000,
+    attempts,
+    to,
+    waiting: waiting !== null,
+    ok: outcome === null ? null : outcome.status === 'ok',
+    status: operation.abandoned ? 'abandoned' : (outcome?.status ?? null),
+    value: value === null ? null : textOf(value),
+    pairs:
+      result !== null && 'pairs' in result
+        ? result.pairs.map(([key, at]) => [textOf(key), textOf(at)])
+        : null,
+    succeeded: result?.type === 'cas' ? result.succeeded : null,
+    reason: outcome !== null && outcome.status !== 'ok' ? whyWords(outcome) : null,
+  };
+}
+
+/** What a key holds once everything applied anywhere has reached everybody; of a transactional key, what is committed. */
+function keyView(world: World, key: CallArgument | undefined): Value {
+  if (typeof key !== 'string') throw new BadArgument("A key must be in quotes: key('ann').");
+  for (const region of Object.values(world.regions)) {
+    const value = dataAt(region, bytesOf(key));
+    if (value !== null)
+      return { key, exists: true, value: textOf(value), region: region.region.id };
+  }
+  const version = newestVersion(world, bytesOf(key));
+  return { key, exists: version !== null, value: null, region: null, ...version };
+}
+
+function linkView(world: World, from: NodeId, to: NodeId): Value {
+  const link = world.links[`${from}>${to}`];
+  if (link === undefined) return null;
+  const { cut, sent, delivered, lost, lossPerMillion } = link;
+  return {
+    from,
+    to,
+    cut,
+    sent,
+    delivered,
+    lost,
+    lossPerMillion,
+    latency: link.latency / 1000,
+    jitter: link.jitter / 1000,
+  };
+}
+
+/** Nothing but heartbeats is going on: no operation open, no write under way, nothing uncommitted, no election. */
+export function isQuiet(world: World): boolean {
+  if (openOperations(world).length > 0) return false;
+  const stores = storesOf(world);
+  if (stores.some((store) => (world.nodes[store]?.writes.length ?? 0) > 0)) return false;
+  return Object.keys(world.regions).every((id) => {
+    const region = Number(id);
+    const leader = leaderOf(world, region);
+    if (leader === null || candidatesOf(world, region).length > 0) return false;
+    return replicasOf(world, region).every(
+      (replica) =>
+        world.nodes[replica.store]?.status !== 'up' || replica.applied === leader.log.lastIndex,
+    );
+  });
+}
+
+/** `operators()`: those under way, oldest first. */
+const operatorViews = (world: World): Value[] =>
+  Object.values(world.pd.operators).map(operatorView);
+
+/** `schedulers()`: those that run. */
+const schedulerViews = (world: World): Value[] =>
+  world.pd.schedulers.map(({ name, pausedUntil, stores }) => ({
+    name,
+    paused: pausedUntil !== null,
+    stores: stores.map((id) => `s${id}`),
+  }));
+
+const operatorView = ({ plan, step, createdAt }: OperatorState): Value => ({
+  id: plan.id,
+  region: plan.regionId,
+  desc: plan.desc,
+  reason: plan.reason.type,
+  step,
+  steps: plan.steps.map(({ type }) => type),
+  since: createdAt / 1000,
+});

@@ -1,0 +1,115 @@
+// All console commands, in the order in which help lists them.
+
+import { closestWord } from '../../base/closest-word.ts';
+import { leaderOf } from '../../projections/facts/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import { LOAD_VERBS, DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
+import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
+import { NODE_VERBS } from '../commands/nodes.ts';
+import { RAFT_VERBS } from '../commands/raft.ts';
+import { SETTING_VERBS } from '../commands/settings.ts';
+import { NO_MERGE } from '../verbs/pd-operators.ts';
+import { PD_VERBS } from '../verbs/pd.ts';
+import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
+import { HELP, TIME_VERBS } from '../verbs/time.ts';
+import { LOOK_VERBS } from '../verbs/transactions.ts';
+import type { Verb } from '../verbs/verb.ts';
+import { WHY_VERBS } from '../verbs/why.ts';
+
+const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
+  Data: [...DATA_VERBS, ...LOAD_VERBS, HISTORY],
+  Transactions: [...TXN_VERBS, ...LOOK_VERBS],
+  Nodes: NODE_VERBS,
+  PD: PD_VERBS,
+  'Regions and Raft': [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS],
+  Network: NETWORK_VERBS,
+  'Messages in flight': MESSAGE_VERBS,
+  Time: TIME_VERBS,
+  Help: [HELP, ...WHY_VERBS],
+};
+
+/** A verb with its word, which its usage begins with. */
+const named = (verb: Verb) => ({ aliases: [], ...verb, word: verb.usage.split(' ')[0] ?? '' });
+export type NamedVerb = ReturnType<typeof named>;
+
+export const GROUPS = Object.entries(FAMILIES).map(([title, verbs]) => ({
+  title,
+  verbs: verbs.map(named),
+}));
+
+export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
+
+const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
+
+export const verbOf = (word: string): NamedVerb | null =>
+  VERBS.find((verb) => wordsOf(verb).includes(word)) ?? null;
+
+/** Characters of an unknown word that an answer repeats. */
+const LONGEST = 24;
+
+/** pd-ctl commands that people may well try, and why Loom does not have them. */
+const NOT_HERE: ReadonlyMap<string, string> = new Map([
+  ['merge', NO_MERGE],
+  ['merge-region', NO_MERGE],
+  [
+    'unsafe',
+    'Loom has no unsafe recovery. TiKV can rebuild a Region from its remaining replicas (unsafe remove-failed-stores). Here a killed store still has its disk, so start it again: restart s1',
+  ],
+]);
+
+/** What other tools call it. */
+const MEANT: ReadonlyMap<string, string> = new Map([
+  ...['write', 'save', 'insert', 'update'].map((word) => [word, 'put'] as const),
+  ...['read', 'select'].map((word) => [word, 'get'] as const),
+  ...['crash', 'shutdown', 'poweroff'].map((word) => [word, 'kill'] as const),
+  ['disconnect', 'cut'],
+]);
+
+/** `` `kil` is not a command. Did you mean `kill`? `` */
+export function unknownWord(word: string): string {
+  const known = NOT_HERE.get(word.toLowerCase());
+  if (known !== undefined) return known;
+  const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
+  const meant = near === null ? 'Type `help` to see all commands.' : `Did you mean \`${near}\`?`;
+  const shown = word.length <= LONGEST ? word : `${word.slice(0, LONGEST - 1)}…`;
+  return `\`${shown}\` is not a command. ${meant}`;
+}
+
+/** What a word does, and how its stores may be named. */
+export const whatOf = ({ usage, what }: Verb): string =>
+  /\b(?:NODE|STORE)\b/.test(usage)
+    ? `${what} You can write leader, or leader of r2, instead of a store.`
+    : what;
+
+/** The answer to `help` and `help WORD`; with a world, the example has names of this moment in it. */
+export function helpText(word: string | null, world: World | null = null): string {
+  if (word === null) return overview();
+  const verb = verbOf(word.toLowerCase());
+  if (verb === null) return unknownWord(word);
+  const also = verb.aliases.length === 0 ? '' : `\nAlso: ${verb.aliases.join(', ')}`;
+  const first = (verb.before ?? []).map((line) => `First: ${line}\n`).join('');
+  return `${verb.usage}\n${whatOf(verb)}${also}\n${first}Try: ${exampleNow(verb, world)}`;
+}
+
+/** The example, with a real message and the real leader instead of made-up ones. */
+export function exampleNow({ example }: Verb, world: World | null): string {
+  if (world === null) return example;
+  const message = world.flights.find(
+    ({ twinOf, message: { type } }) => twinOf === null && type === 'raft',
+  );
+  const leader = leaderOf(world, 1)?.store;
+  return example
+    .replace('s1#42', message?.id ?? 's1#42')
+    .replace(/\bat s1$/, `at ${leader ?? 's1'}`);
+}
+
+function overview(): string {
+  const groups = GROUPS.map(
+    ({ title, verbs }) => `${title}\n${verbs.map((verb) => `  ${verb.usage}`).join('\n')}`,
+  );
+  const rest = [
+    'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
+    'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',
+  ];
+  return [...groups, ...rest].join('\n');
+}

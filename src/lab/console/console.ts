@@ -1,0 +1,93 @@
+// One line of the console language, read: in the page, in scenes, on the command line and through `lab.run` it is the same.
+//
+//   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
+
+import type { NodeId } from '../../tikv/ids.ts';
+import { Args, nodeOf, type Names } from '../syntax/line-args.ts';
+import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+import { unknownWord, verbOf } from './all.ts';
+import type { Action } from '../verbs/verb.ts';
+
+export type LineRead =
+  | { readonly ok: true; readonly action: Action; readonly background: boolean }
+  | Omit<Extract<RunAnswer, { ok: false }>, 'at'>;
+
+const LONGEST = 100_000;
+
+/** Tools of TiKV that may stand before a line that was pasted from a manual, and where they find their server. */
+const TOOLS =
+  /^\s*(?:(?:tiup|tikv-ctl|pd-ctl|ctl)(?::\S*)?\s+)+(?:(?:pd|tikv)\s+)*(?:(?:-u|--pd|--host|--data-dir|--config)\s+\S+\s+)*/i;
+
+/** `pd-ctl store`, `tiup ctl:v8 pd store`. */
+const PD_CTL = /^\s*(?:pd-ctl|(?:tiup\s+)?ctl(?::\S*)?\s+pd)\s/i;
+
+/** `tiup ctl:v8 pd -u http://127.0.0.1:2379` says nothing here: there is one cluster, and it is this. */
+export const withoutTools = (line: string): string =>
+  line.replace(TOOLS, (tools) => ' '.repeat(tools.length));
+
+/** Reads a line over the names that exist. Never throws for bad input. */
+export function readLine(line: string, names: Names): LineRead {
+  if (line.length > LONGEST)
+    return { ok: false, reason: `A line has at most ${LONGEST} characters.`, from: null, to: null };
+  const { text, typedAt } = withBraces(withoutTools(line));
+  try {
+    const { tokens, background } = readWords(text);
+    const action = actionOf(tokens, names, { end: text.length, isPdCtl: PD_CTL.test(line) });
+    const placed = action.type === 'until' ? { ...action, from: typedAt(action.from) } : action;
+    return { ok: true, action: placed, background };
+  } catch (thrown) {
+    if (!(thrown instanceof LineProblem)) throw thrown;
+    const { message: reason, from, to } = thrown;
+    const [first, last] = [from, to].map((at) => (at === null ? null : typedAt(at)));
+    return { ok: false, reason, from: first ?? null, to: last ?? null };
+  }
+}
+
+const CONDITION = /^\s*(?:c\d+\s*:\s*)?(?:wait|sleep)\s+until\s+(?=[^{\s])/i;
+
+/**
+ * `wait until x == 1` may leave the braces out; then the expression goes to the end of the line, or to `within`. `typedAt`:
+ * where a place of the new text is in the line.
+ */
+function withBraces(line: string): { text: string; typedAt: (at: number) => number } {
+  const from = CONDITION.exec(line)?.[0].length;
+  if (from === undefined) return { text: line, typedAt: (at) => at };
+  const words = [...line.slice(from).matchAll(/\S+/g)];
+  const within = words.length > 2 && words.at(-2)?.[0].toLowerCase() === 'within' ? 3 : 1;
+  const last = words.at(-within);
+  const to = from + (last === undefined ? 0 : last.index + last[0].length);
+  return {
+    text: `${line.slice(0, from)}{${line.slice(from, to)}}${line.slice(to)}`,
+    typedAt: (at) => at - Number(at > from) - Number(at > to + 1),
+  };
+}
+
+function actionOf(
+  tokens: readonly Token[],
+  names: Names,
+  line: { readonly end: number; readonly isPdCtl: boolean },
+): Action {
+  const words = [...tokens];
+  const client = takeClient(words, names);
+  const word = words.shift();
+  if (word === undefined) return { type: 'nothing' };
+  const verb = word.type === 'word' ? verbOf(word.text.toLowerCase()) : null;
+  if (verb === null) throw new LineProblem(unknownWord(word.text), word);
+  const args = new Args(words, { ...line, usage: verb.usage, names });
+  const action = verb.read(args, client);
+  args.end();
+  return action;
+}
+
+/** `c2:` before the command; c1 where nothing is said. */
+export function takeClient(words: Token[], names: Names): NodeId {
+  const first = words[0];
+  const parts = first?.type === 'word' ? /^([a-z]+\d*):(.*)$/i.exec(first.text) : null;
+  if (first === undefined || parts === null) return 'c1';
+  const name = { ...first, text: parts[1] as string, to: first.from + (parts[1] as string).length };
+  words.shift();
+  const rest = parts[2] as string;
+  if (rest !== '') words.unshift({ ...first, text: rest, from: name.to + 1 });
+  return nodeOf(name, ['client'], names);
+}

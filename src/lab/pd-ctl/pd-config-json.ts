@@ -1,0 +1,119 @@
+// What PD keeps for the whole cluster, as pd-ctl prints it: settings under PD's names, placement rules, limits, schedulers.
+// (PD: server/config, pkg/schedule/{config,placement}, server/api/{config,rule,scheduler,store}.go)
+
+import { KNOBS, type KnobName } from '../../tikv/config.ts';
+import type { SchedulerName } from '../../tikv/pd/schedulers.ts';
+import type { PlacementRule } from '../../tikv/pd/placement-rules.ts';
+import { isPaused } from '../../projections/state/pd.ts';
+import type { World } from '../../projections/state/world.ts';
+import { hex, print } from './pd-json.ts';
+
+/** `500ms`, `1.5s`, `30m0s`: as Go writes durations. */
+function goDuration(ms: number): string {
+  if (ms < 1000) return `${ms}ms`;
+  const [minutes, rest] = [Math.floor(ms / 60_000), (ms % 60_000) / 1000];
+  return minutes === 0 ? `${rest}s` : `${minutes}m${rest}s`;
+}
+
+/** PD has two of them among those of its schedule. */
+const SCHEDULE: Readonly<Partial<Record<KnobName, string>>> = {
+  'pd.max-store-down-time': 'max-store-down-time',
+};
+
+function section({ settings }: World, prefix: string): Record<string, unknown> {
+  const names = Object.keys(KNOBS) as KnobName[];
+  return Object.fromEntries(
+    names.flatMap((name) => {
+      const own = name.startsWith(prefix) ? name.slice(prefix.length) : undefined;
+      const word = own ?? (prefix === 'schedule.' ? SCHEDULE[name] : undefined);
+      const value = settings[name];
+      const isTime = KNOBS[name].unit === 'ms' && typeof value === 'number';
+      return word === undefined ? [] : [[word, isTime ? goDuration(value) : value]];
+    }),
+  );
+}
+
+const replication = (world: World) => ({
+  ...section(world, 'replication.'),
+  'max-replicas': world.pd.maxReplicas ?? world.settings['replication.max-replicas'],
+  'location-labels': world.pd.locationLabels.join(','),
+  'isolation-level': world.pd.isolationLevel,
+  'enable-placement-rules': 'true',
+});
+
+/** Null: both parts. */
+export function configJson(world: World, part: 'replication' | 'schedule' | null): string {
+  const schedule = section(world, 'schedule.');
+  if (part === 'replication') return print(replication(world));
+  return print(part === 'schedule' ? schedule : { replication: replication(world), schedule });
+}
+
+const ruleJson = ({ role, count, constraints }: PlacementRule) => ({
+  role,
+  is_witness: false,
+  count,
+  ...(constraints.length === 0
+    ? {}
+    : {
+        label_constraints: constraints.map(({ key, op, value }) => ({ key, op, values: [value] })),
+      }),
+});
+
+export function placementRulesJson({ pd, settings }: World): string {
+  const labels = pd.locationLabels;
+  const spread = {
+    ...(labels.length === 0 ? {} : { location_labels: labels }),
+    ...(pd.isolationLevel === '' ? {} : { isolation_level: pd.isolationLevel }),
+  };
+  const count = pd.maxReplicas ?? settings['replication.max-replicas'];
+  const own = pd.rules.flatMap((group) =>
+    group.rules.map((rule, i) => ({
+      group_id: group.id,
+      id: `${rule.role}-${i + 1}`,
+      start_key: hex(group.startKey),
+      end_key: hex(group.endKey),
+      ...ruleJson(rule),
+      ...spread,
+    })),
+  );
+  const all = { group_id: 'pd', id: 'default', start_key: '', end_key: '' };
+  return print([
+    ...own,
+    { ...all, ...ruleJson({ role: 'voter', count, constraints: [] }), ...spread },
+  ]);
+}
+
+export const regionLabelsJson = ({ pd }: World): string =>
+  print(
+    pd.pinned.map(({ id, startKey, endKey }) => ({
+      id,
+      labels: [{ key: 'schedule', value: 'deny' }],
+      rule_type: 'key-range',
+      data: [{ start_key: hex(startKey), end_key: hex(endKey) }],
+    })),
+  );
+
+/** By store. One without a limit is left out: in PD each has one. */
+export function storeLimitsJson({ pd }: World): string {
+  const stores = [...new Set(pd.limits.map(({ store }) => store))];
+  const of = (id: number) => pd.limits.filter(({ store }) => store === id);
+  return print(
+    Object.fromEntries(
+      stores.map((id) => [id, Object.fromEntries(of(id).map(({ type, rate }) => [type, rate]))]),
+    ),
+  );
+}
+
+export const schedulersJson = (world: World, onlyPaused: boolean): string =>
+  print(
+    world.pd.schedulers
+      .filter((scheduler) => !onlyPaused || isPaused(scheduler, world.at))
+      .map(({ name }) => name),
+  );
+
+/** The stores that evict-leader or grant-leader run for, with the keys that they are about: all. */
+export function schedulerConfigJson({ pd }: World, name: SchedulerName): string {
+  const stores = pd.schedulers.find((each) => each.name === name)?.stores ?? [];
+  const everything = [{ 'start-key': '', 'end-key': '' }];
+  return print({ 'store-id-ranges': Object.fromEntries(stores.map((id) => [id, everything])) });
+}

@@ -1,0 +1,97 @@
+// A line that begins with `pd-ctl` gets what pd-ctl prints, in PD's own words.
+import { describe, expect, test } from 'vitest';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import type { Lab } from '../lab.ts';
+
+async function ready(...lines: readonly string[]): Promise<Lab> {
+  const lab = await labOf(7, {
+    clients: 1,
+    stores: 4,
+    settings: { 'replication.max-replicas': 3 },
+  });
+  await runAll(lab, ["wait until {leader('r1')}", 'put ann 43', 'wait 2s', ...lines]);
+  return lab;
+}
+
+async function printed(lab: Lab, line: string): Promise<unknown> {
+  const answer = await lab.run(`pd-ctl ${line}`);
+  if (answer.ok && answer.kind === 'text') return JSON.parse(answer.text);
+  return expect.fail(`${line}: ${JSON.stringify(answer)}`);
+}
+
+describe('what PD knows', () => {
+  test('stores and Regions', async () => {
+    const lab = await ready();
+    expect(await printed(lab, 'store 1')).toMatchObject({
+      store: { id: 1, state_name: 'Up' },
+      status: { region_count: 1 },
+    });
+    expect(await printed(lab, 'store check down')).toEqual({ count: 0, stores: [] });
+    const region = {
+      id: 1,
+      start_key: '',
+      epoch: { conf_ver: 1, version: 1 },
+      peers: [1, 2, 3].map((store) => ({ store_id: store, role_name: 'Voter' })),
+      approximate_keys: 1,
+    };
+    expect(await printed(lab, '-u http://127.0.0.1:2379 region 1')).toMatchObject(region);
+    expect(await printed(lab, 'region key ann')).toMatchObject(region);
+    for (const line of ['region', 'region topsize 1', 'region keys a z', 'region store 1'])
+      expect(await printed(lab, line), line).toMatchObject({ count: 1, regions: [{ id: 1 }] });
+    expect(await printed(lab, 'hot write')).toMatchObject({
+      as_leader: { 1: { regions_count: 0 } },
+    });
+    expect(await printed(lab, 'hot store')).toMatchObject({ 'bytes-read-rate': { 1: 0 } });
+  });
+
+  test('settings, placement rules and limits', async () => {
+    const lab = await ready('store limit 1 5', 'config placement-rules set eu voter=2 zone=z1');
+    await runAll(lab, ['wait 100ms']);
+    expect(await printed(lab, 'config show')).toMatchObject({
+      replication: { 'max-replicas': 3, 'location-labels': 'zone,rack,host' },
+      schedule: { 'leader-schedule-limit': 2, 'max-store-down-time': '15s' },
+    });
+    expect(await printed(lab, 'config placement-rules show')).toMatchObject([
+      { group_id: 'eu', role: 'voter', count: 2, label_constraints: [{ key: 'zone', op: 'in' }] },
+      { group_id: 'pd', id: 'default', role: 'voter', count: 3 },
+    ]);
+    expect(await printed(lab, 'store limit')).toEqual({ 1: { 'add-peer': 5, 'remove-peer': 5 } });
+  });
+
+  test('labels of Regions, by which PD leaves them where they are', async () => {
+    const lab = await ready('config region-label set archive schedule=deny --from a --to m');
+    await runAll(lab, ['wait 2s']);
+    expect(await printed(lab, 'config region-label show')).toMatchObject([
+      { id: 'archive', labels: [{ key: 'schedule', value: 'deny' }], rule_type: 'key-range' },
+    ]);
+    expect(await printed(lab, 'region')).toMatchObject({ count: 3 });
+  });
+
+  test('schedulers, and the stores that one runs for', async () => {
+    const lab = await ready(
+      'scheduler add evict-leader-scheduler 1',
+      'scheduler config evict-leader-scheduler add-store 2',
+      'scheduler pause balance-region-scheduler 10',
+      'wait 100ms',
+    );
+    expect(await printed(lab, 'scheduler show')).toContain('balance-leader-scheduler');
+    expect(await printed(lab, 'scheduler show --status paused')).toEqual([
+      'balance-region-scheduler',
+    ]);
+    const ranges = { 'store-id-ranges': { 1: expect.anything(), 2: expect.anything() } };
+    expect(await printed(lab, 'scheduler config evict-leader-scheduler')).toEqual(ranges);
+  });
+});
+
+test('a Region goes where a person says, as whom they say, and the operator says so in PD’s words', async () => {
+  const lab = await ready('operator add transfer-region 1 4 leader 2 follower 3 follower');
+  await runAll(lab, ['wait 100ms']);
+  const words =
+    /admin-move-region \{mv peer: store \[1\] to \[4\]\} .*0:\{add learner peer \d+ on store 4\}/;
+  expect(await printed(lab, 'operator show admin')).toEqual([expect.stringMatching(words)]);
+  expect(await printed(lab, 'operator show waiting')).toEqual([]);
+  expect(await printed(lab, 'operator check 1')).toMatch(/^status: RUNNING, operator: admin-move/);
+  await runAll(lab, ["wait until {leader('r1') == 's4'}", 'wait 1s']);
+  expect(await printed(lab, 'region 1')).toMatchObject({ leader: { store_id: 4 } });
+  expect(await printed(lab, 'operator history')).toContainEqual(expect.stringMatching(words));
+});

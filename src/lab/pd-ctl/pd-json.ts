@@ -1,0 +1,140 @@
+// What pd-ctl prints, with its own names: the answers to lines that begin with `pd-ctl`. Sizes are bytes, where PD says MiB.
+// (PD: pkg/response/{store,region}.go, pkg/statistics/hot_regions_stat.go)
+
+import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import type { Peer } from '../../tikv/raftstore/region.ts';
+import { storeCounts } from '../../projections/state/pd.ts';
+import type { World } from '../../projections/state/world.ts';
+import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
+
+/** As pd-ctl indents it. */
+export const print = (value: unknown): string => JSON.stringify(value, null, 2);
+
+/** Two digits a byte, as pd-ctl shows keys. */
+export const hex = (bytes: string): string =>
+  Array.from({ length: bytes.length }, (_, i) =>
+    bytes.charCodeAt(i).toString(16).padStart(2, '0').toUpperCase(),
+  ).join('');
+
+const peerJson = ({ id, storeId, role }: Peer) => ({
+  id,
+  store_id: storeId,
+  role_name: role,
+  ...(role === 'Learner' ? { is_learner: true } : {}),
+});
+
+function regionJson({ pd }: World, id: RegionId) {
+  const known = pd.regions[id];
+  if (known === undefined) return null;
+  const { region, leader } = known;
+  const flow = pd.flow[id];
+  const { pending = [], down = [] } = flow ?? {};
+  const on = (stores: readonly StoreId[]) =>
+    region.peers.filter(({ storeId }) => stores.includes(storeId)).map(peerJson);
+  return {
+    id,
+    start_key: hex(region.startKey),
+    end_key: hex(region.endKey),
+    epoch: { conf_ver: region.epoch.confVer, version: region.epoch.version },
+    peers: region.peers.map(peerJson),
+    leader: peerJson(leader),
+    ...(down.length === 0 ? {} : { down_peers: on(down).map((peer) => ({ peer })) }),
+    ...(pending.length === 0 ? {} : { pending_peers: on(pending) }),
+    written_bytes: flow?.writtenBytesRate ?? 0,
+    read_bytes: flow?.readBytesRate ?? 0,
+    written_keys: flow?.writtenKeysRate ?? 0,
+    read_keys: flow?.readKeysRate ?? 0,
+    approximate_size: flow?.approximateSize ?? 0,
+    approximate_keys: flow?.approximateKeys ?? 0,
+  };
+}
+
+export const oneRegionJson = (world: World, id: RegionId): string => print(regionJson(world, id));
+
+export const regionsJson = (world: World, ids: readonly RegionId[]): string =>
+  print({ count: ids.length, regions: ids.map((id) => regionJson(world, id)) });
+
+function storeJson({ pd }: World, id: StoreId) {
+  const store = pd.stores[id];
+  const stats = pd.stats[id];
+  const { regions, leaders } = storeCounts(pd, id);
+  return {
+    store: {
+      id,
+      address: storeNode(id),
+      ...(store?.labels.length ? { labels: store.labels } : {}),
+      state_name: store?.state,
+    },
+    status: {
+      ...(stats && {
+        capacity: stats.capacityBytes,
+        available: stats.availableBytes,
+        used_size: stats.usedBytes,
+      }),
+      leader_count: leaders,
+      region_count: regions,
+      ...(stats && {
+        sending_snap_count: stats.sendingSnapCount,
+        receiving_snap_count: stats.receivingSnapCount,
+      }),
+    },
+  };
+}
+
+export const oneStoreJson = (world: World, id: StoreId): string => print(storeJson(world, id));
+
+export function storesJson(world: World, ids: readonly StoreId[]): string {
+  const stores = ids.map((id) => storeJson(world, id));
+  return print({ count: stores.length, stores });
+}
+
+/** What each store writes and reads in a second. */
+export function hotStoresJson(world: World): string {
+  const rates = (name: (typeof RATES)[number][1]) =>
+    Object.fromEntries(
+      Object.values(world.pd.stores).map(({ id }) => [id, storeFlow(world, id)[name]]),
+    );
+  return print(Object.fromEntries(RATES.map(([word, name]) => [word, rates(name)])));
+}
+
+const RATES = [
+  ['bytes-write-rate', 'writtenBytesRate'],
+  ['bytes-read-rate', 'readBytesRate'],
+  ['keys-write-rate', 'writtenKeysRate'],
+  ['keys-read-rate', 'readKeysRate'],
+] as const;
+
+export function hotJson(
+  world: World,
+  { kind, stores }: { readonly kind: FlowKind; readonly stores: readonly StoreId[] },
+): string {
+  const hot = hotRegions(world, kind);
+  const byStore = (isOn: (region: RegionId, store: StoreId) => boolean) =>
+    Object.fromEntries(
+      Object.values(world.pd.stores)
+        .filter(({ id }) => stores.length === 0 || stores.includes(id))
+        .map(({ id: store }) => {
+          const here = hot.filter(({ region }) => isOn(region, store));
+          const statistics = here.map(({ region, bytes, keys }) => ({
+            store_id: store,
+            region_id: region,
+            flow_bytes: bytes,
+            flow_keys: keys,
+          }));
+          return [
+            store,
+            {
+              total_flow_bytes: here.reduce((sum, { bytes }) => sum + bytes, 0),
+              total_flow_keys: here.reduce((sum, { keys }) => sum + keys, 0),
+              regions_count: here.length,
+              statistics,
+            },
+          ];
+        }),
+    );
+  const peers = (id: RegionId) => world.pd.regions[id]?.region.peers ?? [];
+  return print({
+    as_peer: byStore((region, store) => peers(region).some(({ storeId }) => storeId === store)),
+    as_leader: byStore((region, store) => world.pd.regions[region]?.leader.storeId === store),
+  });
+}

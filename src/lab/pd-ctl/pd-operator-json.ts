@@ -1,0 +1,95 @@
+// Operators as pd-ctl prints them: one string each, with PD's own words for the steps. Times are the cluster's.
+// (PD: pkg/schedule/operator/{operator,step,builder}.go String)
+
+import { byType, type ByType } from '../../base/by-type.ts';
+import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
+import type { OperatorStatus, OperatorStep, PeerAt } from '../../tikv/pd/operator-types.ts';
+import type { OperatorState } from '../../projections/state/pd.ts';
+import { clock } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { print } from './pd-json.ts';
+import { operatorsOf, type OperatorWord } from './pd-select.ts';
+
+const changes = (step: {
+  readonly promote: readonly PeerAt[];
+  readonly demote: readonly PeerAt[];
+}): string =>
+  [
+    ...step.promote.map(
+      (at) => `promote learner peer ${at.peerId} on store ${at.storeId} to voter`,
+    ),
+    ...step.demote.map((at) => `demote voter peer ${at.peerId} on store ${at.storeId} to learner`),
+  ]
+    .map((words) => `, ${words}`)
+    .join('');
+
+const STEPS: ByType<OperatorStep, string> = {
+  TransferLeader: (step) => `transfer leader from store ${step.fromStore} to store ${step.toStore}`,
+  AddLearner: (step) => `add learner peer ${step.peerId} on store ${step.toStore}`,
+  PromoteLearner: (step) => `promote learner peer ${step.peerId} on store ${step.toStore} to voter`,
+  RemovePeer: (step) => `remove peer on store ${step.fromStore}`,
+  ChangePeerV2Enter: (step) => `use joint consensus${changes(step)}`,
+  ChangePeerV2Leave: (step) => `leave joint state${changes(step)}`,
+  SplitRegion: (step) => `split region with policy ${step.policy.toUpperCase()}`,
+};
+
+/** `mv peer: store [1] to [4]` */
+function brief({ regionId, steps }: OperatorState['plan']): string {
+  const list = (stores: readonly StoreId[]) => `[${stores.join(',')}]`;
+  const added = steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []));
+  const gone = steps.flatMap((step) => (step.type === 'RemovePeer' ? [step.fromStore] : []));
+  if (added.length > 0)
+    return gone.length > 0
+      ? `mv peer: store ${list(gone)} to ${list(added)}`
+      : `add peer: store ${list(added)}`;
+  if (gone.length > 0) return `rm peer: store ${list(gone)}`;
+  const [first] = steps;
+  if (first?.type === 'TransferLeader')
+    return `transfer leader: store ${first.fromStore} to ${first.toStore}`;
+  if (first?.type === 'PromoteLearner') return `promote peer: store ${list([first.toStore])}`;
+  return first?.type === 'SplitRegion'
+    ? `split: region ${regionId} use policy ${first.policy.toUpperCase()}`
+    : '';
+}
+
+function operatorText({ plan, step, createdAt, startedAt }: OperatorState): string {
+  const { desc, kinds, regionId, regionEpoch, steps } = plan;
+  const words = steps.map((each, i) => `${i}:{${byType(STEPS, each)}}`).join(', ');
+  const times = `createAt:${clock(createdAt)}, startAt:${clock(startedAt ?? createdAt)}`;
+  const region = `region:${regionId}(${regionEpoch.version}, ${regionEpoch.confVer})`;
+  return `${desc} {${brief(plan)}} (kind:${kinds.join(',')}, ${region}, ${times}, currentStep:${step}, steps:[${words}])`;
+}
+
+export const operatorsJson = (world: World, kind: OperatorWord | null): string =>
+  print(operatorsOf(world, kind).map(operatorText));
+
+/** The operator on a Region, or the last one that it had, with its status. */
+export function operatorStatusJson({ pd }: World, region: RegionId): string {
+  const fits = ({ plan }: OperatorState) => plan.regionId === region;
+  const known = Object.values(pd.operators).find(fits) ?? pd.ended.findLast(fits);
+  if (known === undefined) return 'operator not found';
+  return print(`status: ${STATUSES[known.status]}, operator: ${operatorText(known)}`);
+}
+
+/** As they travel between programs. (pdpb.OperatorStatus) */
+const STATUSES: Readonly<Record<OperatorStatus, string>> = {
+  CREATED: 'RUNNING',
+  STARTED: 'RUNNING',
+  SUCCESS: 'SUCCESS',
+  CANCELED: 'CANCEL',
+  REPLACED: 'REPLACE',
+  EXPIRED: 'TIMEOUT',
+  TIMEOUT: 'TIMEOUT',
+};
+
+/** Those that have ended, with how long they took. */
+export const historyJson = ({ pd }: World): string =>
+  print(
+    pd.ended.map((ended) => {
+      const at = ended.endedAt ?? ended.createdAt;
+      const took = seconds(at - (ended.startedAt ?? at));
+      return `${operatorText(ended)} (finishAt:${clock(at)}, duration:${took})`;
+    }),
+  );
+
+const seconds = (time: Micros): string => `${Math.floor(time / 1000) / 1000}s`;

@@ -1,0 +1,142 @@
+// Which Regions a line is about, in pd-ctl's words: those with most flow, size or changes, those that lack something, and
+// neighbors. (PD: server/api/region.go; pkg/statistics/region_collection.go)
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { RegionId, StoreId } from '../../tikv/ids.ts';
+import type { RegionFlow } from '../../tikv/pd/event.ts';
+import type { OperatorState, PdState } from '../../projections/state/pd.ts';
+import type { World } from '../../projections/state/world.ts';
+
+type Known = PdState['regions'][RegionId];
+export type Select = (world: World) => RegionId[];
+
+const inOrder = ({ pd }: World): Known[] =>
+  Object.values(pd.regions).toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1));
+
+const idsOf = (known: readonly Known[]): RegionId[] => known.map(({ region }) => region.id);
+
+const SCORES = {
+  topwrite: (_: Known, flow?: RegionFlow) => flow?.writtenBytesRate ?? 0,
+  topread: (_: Known, flow?: RegionFlow) => flow?.readBytesRate ?? 0,
+  topsize: (_: Known, flow?: RegionFlow) => flow?.approximateSize ?? 0,
+  topkeys: (_: Known, flow?: RegionFlow) => flow?.approximateKeys ?? 0,
+  topconfver: ({ region }: Known) => region.epoch.confVer,
+  topversion: ({ region }: Known) => region.epoch.version,
+} as const;
+type Top = keyof typeof SCORES;
+export const TOPS = Object.keys(SCORES) as Top[];
+
+export const topRegions =
+  (top: Top, limit: number): Select =>
+  (world) =>
+    idsOf(
+      inOrder(world)
+        .map((known) => ({ known, score: SCORES[top](known, world.pd.flow[known.region.id]) }))
+        .toSorted((a, b) => b.score - a.score)
+        .slice(0, limit)
+        .map(({ known }) => known),
+    );
+
+const CHECKS = {
+  'miss-peer': ({ region }: Known, { pd }: World) => region.peers.length < (pd.maxReplicas ?? 0),
+  'extra-peer': ({ region }: Known, { pd }: World) =>
+    region.peers.length > (pd.maxReplicas ?? region.peers.length),
+  'down-peer': ({ region }: Known, { pd }: World) => (pd.flow[region.id]?.down.length ?? 0) > 0,
+  'pending-peer': ({ region }: Known, { pd }: World) =>
+    (pd.flow[region.id]?.pending.length ?? 0) > 0,
+  'learner-peer': ({ region }: Known) => region.peers.some(({ role }) => role === 'Learner'),
+  'offline-peer': ({ region }: Known, { pd }: World) =>
+    region.peers.some(({ storeId }) => pd.stores[storeId]?.state === 'Offline'),
+  'oversized-region': ({ region }: Known, { pd, settings }: World) => {
+    const { approximateSize = 0, approximateKeys = 0 } = pd.flow[region.id] ?? {};
+    return (
+      approximateSize >= settings['coprocessor.region-max-size'] ||
+      approximateKeys >= settings['coprocessor.region-max-keys']
+    );
+  },
+  'empty-region': ({ region }: Known, { pd }: World) =>
+    (pd.flow[region.id]?.approximateSize ?? 0) <= 1,
+} as const;
+type Check = keyof typeof CHECKS;
+export const CHECK_WORDS = Object.keys(CHECKS) as Check[];
+
+export const checkedRegions =
+  (check: Check): Select =>
+  (world) =>
+    idsOf(inOrder(world).filter((known) => CHECKS[check](known, world)));
+
+/** Before and after it. */
+export const siblings =
+  (id: RegionId): Select =>
+  (world) => {
+    const all = idsOf(inOrder(world));
+    const at = all.indexOf(id);
+    return all.filter((_, i) => i === at - 1 || i === at + 1);
+  };
+
+/** From the one that holds `from`, up to the one that holds `to`. */
+export const regionsBetween =
+  (from: Bytes, to: Bytes, limit: number): Select =>
+  (world) =>
+    idsOf(
+      inOrder(world).filter(
+        ({ region }) =>
+          (region.endKey === '' || region.endKey > from) && (to === '' || region.startKey < to),
+      ),
+    ).slice(0, limit);
+
+export const regionsOnStore =
+  (store: StoreId): Select =>
+  (world) =>
+    idsOf(
+      inOrder(world).filter(({ region }) => region.peers.some(({ storeId }) => storeId === store)),
+    );
+
+/** In this state, in small letters; null: all that are not buried. */
+export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
+  Object.values(pd.stores)
+    .filter(({ state }) =>
+      wanted === null ? state !== 'Tombstone' : state.toLowerCase() === wanted,
+    )
+    .map(({ id }) => id);
+
+/** What `operator show` may be narrowed to. */
+export const OPERATOR_WORDS = ['admin', 'leader', 'region', 'waiting'] as const;
+export type OperatorWord = (typeof OPERATOR_WORDS)[number];
+
+/** None ever waits here: operators start at once. */
+export const operatorsOf = ({ pd }: World, word: OperatorWord | null): OperatorState[] =>
+  Object.values(pd.operators).filter(
+    ({ plan }) => word === null || plan.kinds.some((kind) => kind === word),
+  );
+
+/** What the Regions that a store leads read, and what all of its Regions write, in a second. */
+export function storeFlow({ pd }: World, store: StoreId) {
+  const sum = { writtenBytesRate: 0, readBytesRate: 0, writtenKeysRate: 0, readKeysRate: 0 };
+  for (const { region, leader } of Object.values(pd.regions)) {
+    const flow = pd.flow[region.id];
+    if (flow === undefined) continue;
+    if (region.peers.some(({ storeId }) => storeId === store)) {
+      sum.writtenBytesRate += flow.writtenBytesRate;
+      sum.writtenKeysRate += flow.writtenKeysRate;
+    }
+    if (leader.storeId !== store) continue;
+    sum.readBytesRate += flow.readBytesRate;
+    sum.readKeysRate += flow.readKeysRate;
+  }
+  return sum;
+}
+
+export type FlowKind = 'write' | 'read';
+
+/** Hot Regions with their flow in a second, the hottest first. */
+export const hotRegions = ({ pd }: World, kind: FlowKind) =>
+  Object.entries(pd.flow)
+    .filter(([, flow]) => flow.hot)
+    .map(([id, flow]) => ({
+      region: Number(id),
+      bytes: kind === 'write' ? flow.writtenBytesRate : flow.readBytesRate,
+      keys: kind === 'write' ? flow.writtenKeysRate : flow.readKeysRate,
+    }))
+    .filter(({ bytes }) => bytes > 0)
+    .toSorted((a, b) => b.bytes - a.bytes);

@@ -1,0 +1,53 @@
+// The gate that every command of a person passes before it is taken. What a recording cannot hold is refused here, with
+// what would fit, so that whatever is recorded can be read back, saved, shared and run again.
+
+import * as v from 'valibot';
+import { commas } from '../../projections/state/format.ts';
+import type { Command } from '../../sim/command.ts';
+import type { TimedCommand } from '../../sim/recording.ts';
+import { COMMANDS } from '../commands/all.ts';
+import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
+import { issueWords } from './recording-format.ts';
+
+/** Characters of all commands, as the recording writes them: about 400,000 small ones. A load is one command. */
+const ROOM = 64 * 1024 * 1024;
+
+export class Gate {
+  /** Of the commands so far. */
+  #count = 0;
+  #characters = 0;
+
+  /** Why this command cannot be taken after those that are `recorded`; null where it can. */
+  problem(command: Command, recorded: readonly TimedCommand[], regions = 1): string | null {
+    const checked = v.safeParse(COMMANDS.schema, command, { abortEarly: true });
+    if (!checked.success) return fieldWords(checked.issues[0]);
+    if (hasLongKey(command)) return LONG_KEY;
+    if (regions >= SPLIT_REGIONS_MAX && JSON.stringify(command).includes('"type":"split'))
+      return MANY_REGIONS;
+    for (; this.#count < recorded.length; this.#count += 1)
+      this.#characters += JSON.stringify(recorded[this.#count]).length;
+    return this.#characters + JSON.stringify(command).length <= ROOM ? null : FULL;
+  }
+}
+
+const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);
+
+function hasLongKey(value: unknown, isKey = false): boolean {
+  if (typeof value === 'string') return isKey && value.length > KEY_BYTES_MAX;
+  if (typeof value !== 'object' || value === null) return false;
+  if (Array.isArray(value)) return value.some((item) => hasLongKey(item, isKey));
+  return Object.entries(value).some(([name, field]) => hasLongKey(field, KEY_FIELDS.has(name)));
+}
+
+const LONG_KEY = `A key can have at most ${commas(KEY_BYTES_MAX)} bytes. Use a shorter one.`;
+const MANY_REGIONS = `This cluster has reached the limit of ${commas(SPLIT_REGIONS_MAX)} Regions. Continue in a new cluster.`;
+
+const FULL =
+  'This cluster’s recording is full, so it cannot take this command. Save the recording if you need it, and continue in a new cluster.';
+
+/** `` `labels` can have at most 16 entries. `` */
+function fieldWords(issue: v.BaseIssue<unknown>): string {
+  const names = (issue.path ?? []).map(({ key }) => key);
+  const name = names.findLast((key) => typeof key === 'string') ?? 'command';
+  return `\`${name}\` ${issueWords(issue)}.`;
+}

@@ -1,0 +1,112 @@
+// What stands after the mark of a link: a version, data as deflated base64url, and a checksum. A part that is missing or
+// changed is noticed, because chats and mail cut long addresses off.
+//
+//   1.<canonical JSON, deflated, base64url>.<checksum>
+
+import { deflateSync, inflateSync } from 'fflate';
+import { bytesOf, textOf } from '../../base/bytes.ts';
+import { digestOf } from '../../base/hash.ts';
+import { refuse, type Read } from './recording-format.ts';
+
+const FORMAT = 1;
+/** Longer ones are not read. */
+export const LINK_LENGTH_MAX = 200_000;
+/** Characters of JSON in a link; more is neither made nor read. */
+export const JSON_MAX = 8_000_000;
+
+export function writeBody(json: string): string {
+  const packed = deflateSync(unitsOf(bytesOf(json)), { level: 9 });
+  const body = `${FORMAT}.${base64Of(packed)}`;
+  return `${body}.${checksum(body)}`;
+}
+
+/** `what` is in the link, for a person who has to ask for it as a file. Never throws for bad input. */
+export function readBody(text: string, what: string): Read<{ readonly content: unknown }> {
+  const again = copyAgain(what);
+  if (text.length > LINK_LENGTH_MAX)
+    return refuse(
+      `This link has ${text.length} characters, and Loom reads at most ${LINK_LENGTH_MAX}. Ask for ${what} as a file.`,
+    );
+  const [version = '', payload, sum, more] = text.split('.');
+  if (!/^\d{1,6}$/.test(version)) return refuse(`The beginning of this link is damaged. ${again}`);
+  if (payload === undefined || sum === undefined || sum.length < 8)
+    return refuse(`The end of this link is missing. ${again}`);
+  if (more !== undefined || sum !== checksum(`${version}.${payload}`))
+    return refuse(`This link is damaged: its checksum does not match. ${again}`);
+  if (Number(version) !== FORMAT) return refuse(otherFormat(Number(version), what));
+  const content = contentOf(payload);
+  return content === null
+    ? refuse(`This link is damaged: its content cannot be read. ${again}`)
+    : { ok: true, content };
+}
+
+export const copyAgain = (what: string): string => `Copy it again, or ask for ${what} as a file.`;
+
+const otherFormat = (version: number, what: string): string =>
+  version > FORMAT
+    ? `This link has format ${version}, and this version of Loom reads only ${FORMAT}. Open it with a newer version.`
+    : `This link has the older format ${version}, and this version of Loom reads only ${FORMAT}. Open it with the version that made it, and save ${what} as a file.`;
+
+function contentOf(payload: string): unknown {
+  const packed = unitsOfBase64(payload);
+  if (packed === null) return null;
+  try {
+    const units = inflateSync(packed, { out: new Uint8Array(JSON_MAX) });
+    return JSON.parse(textOf(textOfUnits(units)));
+  } catch {
+    return null;
+  }
+}
+
+/** Eight hexadecimal digits. */
+const checksum = (text: string): string => digestOf(text).slice(0, 8);
+
+// ---- bytes ---------------------------------------------------------------------------------------------------
+
+function unitsOf(bytes: string): Uint8Array {
+  const units = new Uint8Array(bytes.length);
+  for (let at = 0; at < units.length; at++) units[at] = bytes.charCodeAt(at);
+  return units;
+}
+
+function textOfUnits(units: Uint8Array): string {
+  let text = '';
+  const piece = 8192;
+  for (let at = 0; at < units.length; at += piece)
+    text += String.fromCharCode(...units.subarray(at, at + piece));
+  return text;
+}
+
+const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+
+function base64Of(units: Uint8Array): string {
+  let out = '';
+  for (let at = 0; at < units.length; at += 3) {
+    const [a = 0, b, c] = units.subarray(at, at + 3);
+    const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0);
+    const digits = b === undefined ? 2 : c === undefined ? 3 : 4;
+    for (let digit = 0; digit < digits; digit++)
+      out += DIGITS[(bits >>> (18 - 6 * digit)) & 63] ?? '';
+  }
+  return out;
+}
+
+/** Null where a character is none of the alphabet's. */
+function unitsOfBase64(text: string): Uint8Array | null {
+  if (text.length % 4 === 1) return null;
+  const units = new Uint8Array(Math.floor((text.length * 3) / 4));
+  let bits = 0;
+  let held = 0;
+  let next = 0;
+  for (const char of text) {
+    const digit = DIGITS.indexOf(char);
+    if (digit < 0) return null;
+    bits = ((bits << 6) | digit) & 0xffffff;
+    held += 6;
+    if (held < 8) continue;
+    held -= 8;
+    units[next] = (bits >>> held) & 0xff;
+    next += 1;
+  }
+  return units;
+}

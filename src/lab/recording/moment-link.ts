@@ -1,0 +1,78 @@
+// A link to a moment: seed, cluster and every command up to it, in the fragment of an address. Nothing is stored
+// anywhere: opening it replays the same history, and its hash shows whether the replay matches.
+//
+//   #m=1.<the recording and the hash, as canonical JSON, deflated, base64url>.<checksum>
+
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { copyAgain, JSON_MAX, readBody, writeBody } from './link-body.ts';
+import {
+  canonicalJson,
+  HASH,
+  readRecording,
+  refuse,
+  writeRecording,
+  type Read,
+} from './recording-format.ts';
+
+/** What a link leads to. */
+export interface Moment {
+  readonly recording: Recording;
+  /** The journal's hash at the recording's end, in the build that made the link. */
+  readonly hash: string;
+  /** The fingerprint of that build's sources. */
+  readonly build: string;
+}
+
+export type LinkMade =
+  /** `at`: the instant that it leads to. */
+  | { readonly ok: true; readonly fragment: string; readonly at: Micros }
+  /** `recording`, as JSON: chats and mail cut long addresses off; as a file it does not suffer from that. */
+  | { readonly ok: false; readonly reason: string; readonly recording: string | null };
+
+export type LinkRead = Read<{ readonly moment: Moment }>;
+
+const MARK = '#m=';
+/** Longer ones are not made. */
+const MADE_MAX = 16_000;
+
+export function writeLink({ recording, hash, build }: Moment): LinkMade {
+  const json = canonicalJson({ build, hash, recording });
+  if (json.length > JSON_MAX) {
+    const reason =
+      'This history is too long for a link. Save the recording as a file and send that.';
+    return { ok: false, reason, recording: writeRecording(recording, hash) };
+  }
+  const fragment = `${MARK}${writeBody(json)}`;
+  if (fragment.length > MADE_MAX) {
+    const reason = `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Save the recording as a file and send that.`;
+    return { ok: false, reason, recording: writeRecording(recording, hash) };
+  }
+  return { ok: true, fragment, at: recording.end?.at ?? 0 };
+}
+
+/** Reads the fragment of an address, or all of the address. Never throws for bad input. */
+export function readLink(link: string): LinkRead {
+  // The query before it may have such a field, too.
+  const at = link.includes('#') ? link.indexOf('#m=') + 1 : link.indexOf('m=');
+  // A run that is handed in may be followed by its challenge.
+  const text = link.startsWith('m=', at)
+    ? link
+        .slice(at + 2)
+        .replace(/&s=.*/s, '')
+        .trim()
+    : '';
+  if (text === '') return refuse('This is not a link to a moment: it has no `#m=`.');
+  const read = readBody(text, 'the recording');
+  return read.ok ? momentOf(read.content) : read;
+}
+
+function momentOf(content: unknown): LinkRead {
+  const { recording, hash, build } = (content ?? {}) as Record<string, unknown>;
+  if (typeof hash !== 'string' || !HASH.test(hash) || typeof build !== 'string')
+    return refuse(`This link is damaged: its hash cannot be read. ${copyAgain('the recording')}`);
+  const read = readRecording(recording);
+  return read.ok
+    ? { ok: true, moment: { recording: read.recording, hash, build } }
+    : refuse(`Loom cannot open the recording in this link. ${read.reason}`);
+}

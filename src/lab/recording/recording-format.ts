@@ -1,0 +1,263 @@
+// Recordings from outside: a file, a link, a paste. Read as a whole or refused as a whole, with the place and the remedy;
+// nothing is half imported. And the one way in which they are written, so that equal recordings are equal texts.
+
+import * as v from 'valibot';
+import { isPlain, type Plain } from '../../base/plain.ts';
+import {
+  CLIENTS_MAX,
+  STORE_NUMBER_MAX,
+  STORES_AT_START,
+  type ClusterConfig,
+} from '../../sim/cluster-config.ts';
+import { compareKeys, type InputKey } from '../../sim/key.ts';
+import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../../sim/recording.ts';
+import { nodesOf } from '../../sim/commands/all.ts';
+import { nodesOfCluster } from '../../sim/simulation.ts';
+import { settingsProblem, type SettingChanges } from '../../tikv/config.ts';
+import type { DiskImage } from '../../tikv/disk.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { COMMANDS } from '../commands/all.ts';
+import { bytes, count, inputKey, labels, listOf, node, time, whole } from '../commands/atoms.ts';
+import { edition, rule } from '../commands/settings.ts';
+
+/** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
+const LONGEST = 256 * 1024 * 1024;
+export const SEED_MAX = 2 ** 32 - 1;
+
+/** What was read; or why it was not, as a sentence. */
+export type Read<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly reason: string };
+
+export const refuse = (reason: string) => ({ ok: false, reason }) as const;
+
+/** A recording, and the hash of its journal that its file states. Files of early versions state none. */
+export interface RecordingFile {
+  readonly recording: Recording;
+  readonly hash: string | null;
+}
+
+/** A recording from JSON text or from data. */
+export function readRecording(given: unknown): Read<RecordingFile> {
+  if (typeof given === 'string' && given.length > LONGEST)
+    return refuse(
+      `The recording has ${given.length} characters, and Loom reads at most ${LONGEST}.`,
+    );
+  const text = typeof given === 'string' ? given : textOfData(given);
+  if (text === null) return refuse('This is not a recording: it is not plain data.');
+  const parsed = parseJson(text);
+  if (!parsed.ok) return parsed;
+  const { value } = parsed;
+  const format =
+    typeof value === 'object' && value !== null
+      ? (value as { format?: unknown }).format
+      : undefined;
+  if (format !== RECORDING_FORMAT) return refuse(formatProblem(format));
+  const newer = newerEditionProblem(value);
+  if (newer !== null) return refuse(newer);
+  const checked = v.safeParse(RecordingSchema, value, { abortEarly: true });
+  if (!checked.success) return refuse(placedWords(checked.issues[0]));
+  const { hash = null, ...recording } = checked.output;
+  const reason = meaningProblem(recording);
+  return reason === null ? { ok: true, recording, hash } : refuse(reason);
+}
+
+/** Data goes through text, so that both doors let in the same. */
+function textOfData(given: unknown): string | null {
+  try {
+    return JSON.stringify(given) ?? null;
+  } catch {
+    return null;
+  }
+}
+
+function parseJson(text: string): Read<{ value: unknown }> {
+  try {
+    return { ok: true, value: JSON.parse(text) };
+  } catch (error) {
+    const detail = error instanceof Error ? error.message : 'it is not JSON';
+    return refuse(
+      `This is not a recording: ${detail}. A recording is the JSON text that Loom saves.`,
+    );
+  }
+}
+
+function formatProblem(format: unknown): string {
+  if (format === undefined || typeof format !== 'string')
+    return `This is not a recording: its \`format\` is missing. A recording begins with {"format":"${RECORDING_FORMAT}"}.`;
+  const version = Number(/^loom-recording\/(\d+)$/.exec(format)?.[1] ?? NaN);
+  const ours = Number(RECORDING_FORMAT.split('/')[1]);
+  if (version > ours)
+    return `This recording has format ${format}, and this version of Loom reads only ${RECORDING_FORMAT}. Open it with a newer version.`;
+  return `format: ${JSON.stringify(format).slice(0, 60)} is not ${RECORDING_FORMAT}, the only format that this version of Loom reads.`;
+}
+
+/** Why this version is too old for a recording that is not checked yet; null if its editions are all known. */
+export function newerEditionProblem(recording: unknown): string | null {
+  const { edition: first, commands } = recording as { edition?: unknown; commands?: unknown };
+  type Loose = { readonly command?: { readonly edition?: unknown } } | null;
+  const upgrades = Array.isArray(commands) ? (commands as Loose[]) : [];
+  const newer = [first, ...upgrades.map((timed) => timed?.command?.edition)].find(
+    (each) => typeof each === 'number' && each > NEWEST_EDITION,
+  );
+  return typeof newer === 'number'
+    ? `This recording needs edition ${newer} of the engine, and this version of Loom has editions up to ${NEWEST_EDITION}. Open it with a newer version.`
+    : null;
+}
+
+// ---- shape ---------------------------------------------------------------------------------------------------
+
+const settings = v.custom<SettingChanges>(
+  (given) => settingsWords(given) === null,
+  ({ input }) => settingsWords(input) ?? '',
+);
+
+/** What is wrong, without the full stop. */
+function settingsWords(given: unknown): string | null {
+  if (typeof given !== 'object' || given === null || Array.isArray(given))
+    return 'must be a record';
+  return settingsProblem(given as Record<string, unknown>)?.replace(/\.$/, '') ?? null;
+}
+
+/** Every field that the type has, the optional ones too: one that is left out does not compile. */
+type FieldsOf<T> = { readonly [Name in keyof T]-?: v.GenericSchema };
+
+const cluster = v.strictObject({
+  stores: whole(1, STORES_AT_START),
+  clients: whole(1, CLIENTS_MAX),
+  joined: v.exactOptional(listOf(v.strictTuple([node, labels]), STORE_NUMBER_MAX)),
+  settings,
+  begins: v.exactOptional(time),
+  broken: v.exactOptional(listOf(rule, 100)),
+  accounts: v.exactOptional(listOf(bytes, 100)),
+} satisfies FieldsOf<ClusterConfig>);
+
+const diskKey = v.union([bytes, count, v.strictTuple([count, count])], 'must be a disk key');
+const diskValue = v.custom<Plain>(isPlain, 'must be plain data with whole numbers');
+const entries = v.exactOptional(v.array(v.strictTuple([diskKey, diskValue])));
+/** Of a column family. */
+const data = v.exactOptional(v.array(v.strictTuple([bytes, bytes])));
+const image = v.strictObject({
+  meta: entries,
+  raft_log: entries,
+  raft_state: entries,
+  apply_state: entries,
+  snap_raft_state: entries,
+  region_state: entries,
+  cf_default: data,
+  cf_lock: data,
+  cf_write: data,
+} satisfies FieldsOf<DiskImage>);
+
+const place = { at: time, after: v.nullable(inputKey) };
+
+export const HASH = /^[0-9a-f]{16}$/;
+const NO_HASH = 'must be 16 hexadecimal digits';
+
+type WithHash = Recording & { readonly hash?: string };
+
+const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
+  format: v.literal(RECORDING_FORMAT),
+  edition: v.optional(edition, FIRST_EDITION),
+  hash: v.exactOptional(v.pipe(v.string(NO_HASH), v.regex(HASH, NO_HASH))),
+  seed: whole(0, SEED_MAX),
+  cluster,
+  base: v.exactOptional(v.array(v.strictTuple([node, image]))),
+  commands: v.array(
+    v.strictObject({ ...place, command: COMMANDS.schema } satisfies FieldsOf<TimedCommand>),
+  ),
+  end: v.nullable(v.strictObject(place)),
+} satisfies FieldsOf<WithHash>);
+
+/** What is wrong with a field; its name stands before it. */
+export function issueWords({ kind, type, received, message }: v.BaseIssue<unknown>): string {
+  const isField = kind === 'schema' && type === 'strict_object';
+  if (isField && received === 'undefined') return 'is missing';
+  // The schema's own words, where it has none of ours.
+  return isField || message.startsWith('Invalid ') ? 'does not belong here' : message;
+}
+
+/** `commands[3].command.node: must name a node, such as s1.` */
+function placedWords(issue: v.BaseIssue<unknown>): string {
+  const path = issue.path ?? [];
+  const where = path
+    .map((item) => (typeof item.key === 'number' ? `[${item.key}]` : `.${String(item.key)}`))
+    .join('')
+    .replace(/^\./, '');
+  return `${where === '' ? 'The recording' : where}: ${issueWords(issue)}.`;
+}
+
+// ---- meaning -------------------------------------------------------------------------------------------------
+
+/** Why a cluster cannot be, as a sentence; null where it can. */
+export function clusterProblem(config: ClusterConfig): string | null {
+  const { stores, clients, settings } = config;
+  if (!isWhole(stores, 1, STORES_AT_START))
+    return `A cluster starts with 1 to ${STORES_AT_START} stores, not ${stores}.`;
+  if (!isWhole(clients, 1, CLIENTS_MAX))
+    return `A cluster has 1 to ${CLIENTS_MAX} clients, not ${clients}.`;
+  return settingsProblem(settings);
+}
+
+/** Why a seed cannot be; null where it can. */
+export const seedProblem = (seed: number): string | null =>
+  isWhole(seed, 0, SEED_MAX)
+    ? null
+    : `A seed must be a whole number from 0 to ${SEED_MAX}, not ${seed}.`;
+
+const isWhole = (value: number, min: number, max: number): boolean =>
+  Number.isSafeInteger(value) && value >= min && value <= max;
+
+function meaningProblem(recording: Recording): string | null {
+  const { cluster: config, base, commands, end } = recording;
+  const known = nodesOfCluster(config);
+  for (const [i, [id]] of (base ?? []).entries())
+    if (!known.includes(id)) return `base[${i}]: there is no node ${id} in this cluster.`;
+  return commandsProblem(commands, [...known]) ?? endProblem(commands, end);
+}
+
+function commandsProblem(commands: Recording['commands'], known: NodeId[]): string | null {
+  let before = { at: 0, after: null as InputKey | null };
+  for (const [i, timed] of commands.entries()) {
+    if (timed.command.type === 'join') known.push(timed.command.node);
+    const stranger = nodesOf(timed.command).find((id) => !known.includes(id));
+    if (stranger !== undefined)
+      return `commands[${i}]: there is no node ${stranger} in this cluster.`;
+    if (isBefore(timed, before)) return `commands[${i}]: its time is before the previous command.`;
+    if (isBeforeInput(timed))
+      return `commands[${i}]: its time is before the input that it follows.`;
+    before = timed;
+  }
+  return null;
+}
+
+function endProblem(commands: Recording['commands'], end: Recording['end']): string | null {
+  const last = commands.at(-1);
+  if (end === null)
+    return last === undefined ? null : 'end: is missing. A recording with commands needs it.';
+  if (last !== undefined && isBefore(end, last)) return 'end: must not be before the last command.';
+  return isBeforeInput(end) ? 'end: its time is before the input that it follows.' : null;
+}
+
+type Place = { readonly at: number; readonly after: InputKey | null };
+
+const isBeforeInput = ({ at, after }: Place): boolean => after !== null && after[0] > at;
+
+const isBefore = (a: Place, b: Place): boolean =>
+  a.at < b.at || (b.after !== null && (a.after === null || compareKeys(a.after, b.after) < 0));
+
+// ---- writing -------------------------------------------------------------------------------------------------
+
+/**
+ * A recording as a file, with the hash of its journal if that is known. The text is canonical (fields in code-unit order,
+ * no spaces), so that equal recordings are equal texts.
+ */
+export const writeRecording = (recording: Recording, hash: string | null = null): string =>
+  canonicalJson(hash === null ? recording : { ...recording, hash });
+
+/** JSON with the fields of every record in code-unit order. */
+export function canonicalJson(value: unknown): string {
+  if (value === null || typeof value !== 'object') return JSON.stringify(value);
+  if (Array.isArray(value)) return `[${value.map(canonicalJson).join(',')}]`;
+  const fields = Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
+  return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${canonicalJson(field)}`).join(',')}}`;
+}

@@ -1,0 +1,473 @@
+// The arguments of a command, taken one by one. Each way of taking knows what it wants and says what exists.
+
+import { closestWord } from '../../base/closest-word.ts';
+import { bytesOf, type Bytes } from '../../base/bytes.ts';
+import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
+import { LineProblem, type Token } from './line-tokens.ts';
+import { usageFor } from './line-usage.ts';
+import { EndOfLine, type Want } from './line-wants.ts';
+
+/** The name of a transaction: a letter, then letters, digits and hyphens. */
+export const TXN_NAME = /^[A-Za-z][A-Za-z0-9-]{0,30}$/;
+
+/** Keys that one request may name. */
+export const KEYS_MAX = 64;
+
+/** Money that one transfer may move. */
+export const AMOUNT_MAX = 999_999_999;
+
+/** What names in a line may mean. */
+export interface Names {
+  /** PD's own number of the timestamp at this position; null: it is too old, or was never issued. */
+  timestamp?(position: number): number | null;
+  /** For a transaction that is begun without a name. */
+  nextTransaction?(): string;
+  readonly nodes: readonly NodeId[];
+  /** Those of the nodes that run. Where nothing is said, all of them do. */
+  readonly running?: readonly NodeId[];
+  readonly regions: readonly number[];
+  /** The text that an expression in braces stands for where a name is wanted: `kill {leader('r1')}`. */
+  value?(expression: string): { readonly text: string } | { readonly problem: string };
+}
+
+const KIND_WORDS: Readonly<Record<NodeKind, readonly [one: string, many: string]>> = {
+  store: ['store', 'Stores'],
+  client: ['client', 'Clients'],
+  pd: ['placement driver', 'Placement drivers'],
+};
+
+export class Args {
+  readonly #tokens: Token[];
+  readonly #end: number;
+  readonly #usage: string;
+  readonly names: Names;
+  /** The line begins with `pd-ctl`: it wants what pd-ctl prints. */
+  readonly isPdCtl: boolean;
+  readonly #wants: Want[] | null;
+  #next = 0;
+  /** The Region that a bare `leader` leads: the one that the command is about, else the first. */
+  #region = 1;
+  /** The Region that the line has named last, also by `leader of r2`; else the first. */
+  regionSoFar = 1;
+
+  /** `wants`: the line is completed at its end; what may stand there is noted in it. */
+  constructor(
+    tokens: readonly Token[],
+    options: { end: number; usage: string; names: Names; wants?: Want[]; isPdCtl?: boolean },
+  ) {
+    this.#tokens = tokens.flatMap(optionParts);
+    this.#end = options.end;
+    const words = tokens.flatMap(({ type, text }) => (type === 'word' ? [text.toLowerCase()] : []));
+    this.#usage = usageFor(options.usage, words);
+    this.names = options.names;
+    this.isPdCtl = options.isPdCtl === true;
+    this.#wants = options.wants ?? null;
+  }
+
+  /** Nothing is left. Where a line is completed, something may always come. */
+  get done(): boolean {
+    return this.#wants === null && this.#next >= this.#tokens.length;
+  }
+
+  #note(want: Want): void {
+    this.#wants?.push(want);
+  }
+
+  get #atEnd(): boolean {
+    return this.#next >= this.#tokens.length;
+  }
+
+  /** The next word, whatever it is. `what` is said where there is none. */
+  take(what: string, want: Want = { type: 'free', what }): Token {
+    const token = this.#tokens[this.#next];
+    if (token === undefined && this.#wants !== null) {
+      this.#note(want);
+      throw new EndOfLine();
+    }
+    if (token === undefined)
+      throw new LineProblem(`Missing ${bare(what)}: ${this.#usage}`, {
+        from: this.#end,
+        to: this.#end,
+      });
+    this.#next += 1;
+    return token;
+  }
+
+  /** Everything that is left; each of it a want. */
+  rest(want: Want): readonly Token[] {
+    this.#note(want);
+    const rest = this.#tokens.slice(this.#next);
+    this.#next = this.#tokens.length;
+    return rest;
+  }
+
+  /** True, and taken, where the next word is this one (without quotes). `means`: here, for who completes the line. */
+  has(word: string, means?: string): boolean {
+    const found = this.isWord(word, means);
+    if (found) this.#next += 1;
+    return found;
+  }
+
+  /**
+   * The word after `--name`, anywhere among the words that are left; both taken out. Null: it is not there. `short` is the
+   * name's one letter in TiKV's own tools: `-r`.
+   */
+  option(name: string, want: Want = { type: 'free', what: name }, short?: string): Token | null {
+    const place = this.#placeOf(name, short);
+    if (place < 0) return null;
+    const [, value] = this.#tokens.splice(place, 2);
+    if (value === undefined && this.#wants !== null) {
+      this.#wants.length = 0;
+      this.#note(want);
+      throw new EndOfLine();
+    }
+    if (value === undefined)
+      throw new LineProblem(`\`--${name}\` needs a value: ${this.#usage}`, {
+        from: this.#end,
+        to: this.#end,
+      });
+    return value;
+  }
+
+  /** Is the next word this one (without quotes)? It stays. */
+  isWord(word: string, means?: string): boolean {
+    if (this.#atEnd)
+      this.#note({
+        type: 'words',
+        words: [word],
+        ...(means !== undefined && { means: () => means }),
+      });
+    const token = this.#tokens[this.#next];
+    return token?.type === 'word' && token.text.toLowerCase() === word;
+  }
+
+  /**
+   * Does the next word look like a Region? `r1` does, and so does a bare `1` where the word after it can be what the
+   * command is about, as in pd-ctl's `transfer-leader 1 2`. It stays.
+   */
+  isRegion(after: RegExp = /^s?\d+$/i): boolean {
+    if (this.#atEnd) this.#note({ type: 'region' });
+    const [token, next] = this.#tokens.slice(this.#next, this.#next + 2);
+    if (token?.type !== 'word') return false;
+    if (/^r[1-9][0-9]*$/i.test(token.text)) return true;
+    return /^[1-9][0-9]*$/.test(token.text) && next?.type === 'word' && after.test(next.text);
+  }
+
+  /** The next word, in small letters, where it is one; it stays, and is not what anything here wants. */
+  peek(): string | null {
+    const token = this.#tokens[this.#next];
+    return token?.type === 'word' ? token.text.toLowerCase() : null;
+  }
+
+  /** Where the next word stands, or the end of the line. */
+  place(): { readonly from: number; readonly to: number } {
+    return this.#tokens[this.#next] ?? { from: this.#end, to: this.#end };
+  }
+
+  /** `--name`, anywhere among the words that are left; taken out. */
+  flag(name: string): boolean {
+    const place = this.#placeOf(name);
+    if (place >= 0) this.#tokens.splice(place, 1);
+    return place >= 0;
+  }
+
+  /** For a command with a list of keys, which would take another command's option for one more key. */
+  refuseOptions(names: readonly string[], remedy: string): void {
+    const token = this.#tokens
+      .slice(this.#next)
+      .find(
+        ({ type, text }) =>
+          type === 'word' && names.some((name) => text.toLowerCase() === `--${name}`),
+      );
+    if (token !== undefined)
+      throw new LineProblem(`\`${token.text}\` does not apply here. ${remedy}`, token);
+  }
+
+  /** Where `--name` stands among the words that are left; −1, and noted as an option, where it does not. */
+  #placeOf(name: string, short = ''): number {
+    const place = this.#tokens.findIndex(
+      ({ type, text }, i) =>
+        i >= this.#next &&
+        type === 'word' &&
+        (text.toLowerCase() === `--${name}` || text === `-${short}`),
+    );
+    if (place < 0) this.#note({ type: 'option', name });
+    return place;
+  }
+
+  /** @throws LineProblem where anything is left. */
+  end(): void {
+    if (this.#wants !== null) throw new EndOfLine();
+    const token = this.#tokens[this.#next];
+    if (token === undefined) return;
+    const isKey = token.type === 'word' && /KEY|VALUE/.test(this.#usage);
+    const spaces = isKey ? '. If a key or a value contains a space, put it in quotes.' : '';
+    throw new LineProblem(`Unexpected \`${token.text}\`: ${this.#usage}${spaces}`, token);
+  }
+
+  bytes(what: string): Bytes {
+    return this.take(what).bytes;
+  }
+
+  /** A key, or where a range of keys begins or ends. */
+  key(what = 'a key'): Token {
+    return this.take(what, { type: 'key' });
+  }
+
+  /** A key that the line could do without. A word such as `--reverse` is far more likely to be meant as an option there. */
+  optionalKey(what = 'a key'): Token {
+    const token = this.key(what);
+    if (token.type !== 'word' || !/^--[a-z]/i.test(token.text)) return token;
+    throw new LineProblem(
+      `Unexpected \`${token.text}\`: ${this.#usage}. If you mean a key, put it in quotes.`,
+      token,
+    );
+  }
+
+  node(kinds: readonly NodeKind[], what = 'a node'): NodeId {
+    const token = this.take(what, { type: 'node', kinds });
+    const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
+    return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#region);
+  }
+
+  /** `remedy`: what to write instead of something that is not even like a Region. */
+  region(remedy?: (text: string) => string): number {
+    return (this.#region = this.#takeRegion(remedy));
+  }
+
+  #takeRegion(remedy?: (text: string) => string): number {
+    const token = this.take('a Region', { type: 'region' });
+    return (this.regionSoFar = regionOf(token, this.names, remedy));
+  }
+
+  /** The next word, read by `read`. If that returns null, `wrong` says what the word is not, and what would work. */
+  value<T>(want: Want, read: (text: string) => T | null, wrong: string): T {
+    const token = this.take(want.type === 'free' ? want.what : `a ${want.type}`, want);
+    const found = read(token.text);
+    if (found !== null) return found;
+    throw new LineProblem(`\`${token.text}\` is not ${wrong}`, token);
+  }
+
+  duration(): Micros {
+    return this.value({ type: 'duration' }, durationOf, DURATIONS);
+  }
+
+  /** Backward too: `-250ms`. */
+  signedDuration(): Micros {
+    const read = (text: string) => {
+      const size = durationOf(text.replace(/^-/, ''));
+      return size !== null && size > 0 && text.startsWith('-') ? -size : size;
+    };
+    return this.value({ type: 'duration' }, read, 'a duration. Try 500ms or -2s.');
+  }
+
+  /** A share as parts per million. */
+  share(): number {
+    const read = (text: string) => {
+      const percent = Number(/^(\d{1,3}(?:\.\d{1,4})?)%$/.exec(text)?.[1] ?? NaN);
+      return percent <= 100 ? Math.round(percent * 10_000) : null;
+    };
+    return this.value({ type: 'share' }, read, 'a share. Use 0% to 100%.');
+  }
+
+  count(what: string, most: number, least = 1): number {
+    const read = (text: string) => {
+      const value = /^-?\d{1,9}$/.test(text) ? Number(text) : NaN;
+      return value >= least && value <= most ? value || 0 : null;
+    };
+    return this.value(
+      { type: 'free', what },
+      read,
+      `${what}. Use a whole number from ${least} to ${most}.`,
+    );
+  }
+
+  /** A message by its number: `s1#42`. */
+  message(): { node: NodeId; n: number } {
+    return this.messageOf(this.take('a message', { type: 'message' }));
+  }
+
+  messageOf(token: Token): { node: NodeId; n: number } {
+    const named = token.type === 'braces' ? meantBy(token, this.names) : token.text;
+    const parts = /^([a-z]+[0-9]*)#([0-9]{1,15})$/i.exec(named);
+    const node = parts?.[1]?.toLowerCase();
+    if (node !== undefined && this.names.nodes.includes(node))
+      return { node, n: Number(parts?.[2]) };
+    throw new LineProblem(
+      `\`${named}\` is not a message in this cluster. Name it by its sender and its number: s1#42`,
+      token,
+    );
+  }
+
+  /** The name of a transaction. */
+  transaction(): string {
+    const read = (text: string) => (TXN_NAME.test(text) ? text : null);
+    const wrong = 'a transaction name. Use a letter, then letters, digits and hyphens: t1';
+    return this.value({ type: 'transaction' }, read, wrong);
+  }
+
+  /** A timestamp by its position among those that PD has issued, as the screen shows it, or by PD's own number. */
+  timestamp(): number {
+    const read = (text: string) => {
+      const number = /^\d{1,16}$/.test(text) ? Number(text) : NaN;
+      if (number > POSITION_MAX && Number.isSafeInteger(number)) return number;
+      return this.names.timestamp?.(number) ?? null;
+    };
+    const wrong = 'a recent timestamp. Use its number from the event list, such as 12.';
+    return this.value({ type: 'free', what: 'a timestamp' }, read, wrong);
+  }
+
+  /** One or more keys, up to `end` or the end of the line. */
+  keys(end?: string): Bytes[] {
+    const keys: Bytes[] = [];
+    const isOver = () =>
+      this.done || keys.length === KEYS_MAX || (end !== undefined && this.isWord(end));
+    do {
+      const token = keys.length === 0 ? this.key() : this.optionalKey('another key');
+      if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
+      keys.push(token.bytes);
+    } while (!isOver());
+    return keys;
+  }
+
+  /** One of these words. */
+  oneOf<Word extends string>(
+    words: readonly Word[],
+    what: string,
+    means?: (word: Word) => string,
+  ): Word {
+    const want = { type: 'words', words } as const;
+    const token = this.take(
+      what,
+      means === undefined ? want : { ...want, means: (word) => means(word as Word) },
+    );
+    const wanted = token.text.toLowerCase();
+    const found = words.find((word) => word === wanted);
+    if (found !== undefined) return found;
+    const near = closestWord(wanted, words);
+    const meant = near === null ? `Use one of: ${words.join(', ')}.` : `Did you mean \`${near}\`?`;
+    throw new LineProblem(`\`${token.text}\` is not ${what}. ${meant}`, token);
+  }
+}
+
+/** PD's own numbers are larger, from its first millisecond on. */
+const POSITION_MAX = 262_143;
+
+/** `a value`, without its article. */
+const bare = (what: string): string => what.replace(/^(?:an?|the) /, '');
+
+/** `--path=lease` is `--path lease`. */
+function optionParts(token: Token): Token[] {
+  const parts = token.type === 'word' ? /^(--[a-z][a-z-]*)=(.*)$/i.exec(token.text) : null;
+  if (parts === null) return [token];
+  const [, name = '', value = ''] = parts;
+  const middle = token.from + name.length;
+  return [
+    { ...token, text: name, to: middle },
+    { ...token, text: value, bytes: bytesOf(value), from: middle + 1 },
+  ];
+}
+
+/** After `` `soon` is not ``. */
+export const DURATIONS = 'a duration. Try 500ms or 2s.';
+
+/** Whole microseconds; null where the text is no duration. */
+export function durationOf(text: string): Micros | null {
+  const parts = /^(\d{1,9}(?:\.\d{1,6})?)(us|µs|ms|s|m)$/i.exec(text);
+  if (parts === null) return null;
+  const unit = DURATION_UNITS[(parts[2] as string).toLowerCase()] as number;
+  const micros = Number(parts[1]) * unit;
+  const whole = Math.round(micros);
+  return Math.abs(micros - whole) < 1e-6 * Math.max(1, whole) && Number.isSafeInteger(whole)
+    ? whole
+    : null;
+}
+
+const DURATION_UNITS: Readonly<Record<string, number>> = {
+  us: 1,
+  µs: 1,
+  ms: 1000,
+  s: 1_000_000,
+  m: 60_000_000,
+};
+
+/** Regions that a refusal names, of all that there are. */
+const NAMED = 12;
+
+export function listedRegions({ regions }: Names): string {
+  const named = regions.slice(0, NAMED).map((id) => `r${id}`);
+  const more = regions.length - named.length;
+  return named.length === 0
+    ? 'none yet'
+    : `${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+}
+
+function meantBy(token: Token, names: Names): string {
+  const value = names.value?.(token.text);
+  if (value === undefined)
+    throw new LineProblem(
+      'An expression works only while a cluster is running. Write the name itself.',
+      token,
+    );
+  if ('problem' in value) throw new LineProblem(value.problem, token);
+  return value.text;
+}
+
+/** `r2` or `2`. `remedy`: what to write instead of something that is not even like a Region. */
+export function regionOf(
+  token: Token,
+  names: Names,
+  remedy: (text: string) => string = () => '',
+): number {
+  const number = /^r?([1-9][0-9]*)$/i.exec(token.text)?.[1];
+  if (number !== undefined && names.regions.includes(Number(number))) return Number(number);
+  throw new LineProblem(
+    `There is no Region ${token.text}. Regions: ${listedRegions(names)}.${number === undefined ? remedy(token.text) : ''}`,
+    token,
+  );
+}
+
+/** Only `r2` is a Region there, not a bare `2`. */
+const NEVER = /(?!)/;
+
+const isLeader = ({ type, text }: Token, kinds: readonly NodeKind[]): boolean =>
+  type === 'word' && text.toLowerCase() === 'leader' && kinds.includes('store');
+
+/** The store that leads a Region at this moment. */
+function leaderNow(region: number, token: Token, names: Names): string {
+  const value = names.value?.(`leader('r${region}')`);
+  if (value !== undefined && 'text' in value) return value.text;
+  throw new LineProblem(
+    `Region ${region} has no leader right now. Name a store instead: s1`,
+    token,
+  );
+}
+
+/** `s1`, `S1` and, where only stores fit, `1`; `pd` for `pd1`; `leader` for the store that leads `region`. */
+export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, region = 1): NodeId {
+  const typed = isLeader(token, kinds)
+    ? leaderNow(region, token, names)
+    : token.type === 'braces'
+      ? meantBy(token, names)
+      : token.text;
+  const text = typed.toLowerCase();
+  const id =
+    /^\d+$/.test(text) && kinds.includes('store') ? `s${text}` : text === 'pd' ? 'pd1' : text;
+  const kind = parseNodeId(id)?.kind;
+  if (names.nodes.includes(id) && kind !== undefined && kinds.includes(kind)) return id;
+  const fitting = (wanted: NodeKind) =>
+    names.nodes.filter((node) => parseNodeId(node)?.kind === wanted);
+  const named = kind !== undefined && kinds.includes(kind) ? kind : (kinds[0] as NodeKind);
+  const [one, many] = KIND_WORDS[named];
+  const there = fitting(named);
+  const numbers = there.map((node) => parseNodeId(node)?.number ?? 0);
+  const isWhole = numbers.every((number, i) => number === (numbers[0] ?? 0) + i);
+  const range = there.length > 2 && isWhole ? `${there[0]} to ${there.at(-1)}` : there.join(', ');
+  const noun = kinds.length === 1 || kind === named ? one : 'node';
+  const all =
+    kinds.length === 1 || kind === named ? `${many}: ${range}` : `Nodes: ${names.nodes.join(', ')}`;
+  throw new LineProblem(`There is no ${noun} ${typed}. ${all}.`, token);
+}
+
+/** The longest that one wait may last: a day. */
+export const WITHIN_MAX: Micros = 86_400_000_000;

@@ -1,0 +1,89 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { Conductor } from '../../sim/conductor.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { causeOf, effectsOf, lineOfRecord, RecordNumbers, wayOf, type Told } from './causes.ts';
+import { foldRecord } from '../fold/fold.ts';
+import { listRecord, newEventList } from '../events/event-list.ts';
+import { lineText, type Glyph, type Line } from '../words/line.ts';
+import { newWorld } from '../state/world.ts';
+
+async function toldOf(): Promise<Told> {
+  const kept: JournalRecord[] = [];
+  const numbers = new RecordNumbers();
+  const world = newWorld();
+  const list = newEventList();
+  const conductor = await Conductor.start({
+    seed: 7,
+    cluster: { stores: 3, clients: 1, settings: {} },
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      for (const record of records) {
+        kept.push(record);
+        numbers.take(record);
+        listRecord(list, world, record);
+        foldRecord(world, record);
+      }
+    },
+  });
+  await conductor.advance(3_000_000);
+  const request = { type: 'put', key: 'a', value: '1' } as const;
+  await conductor.give({ type: 'request', client: 'c1', request });
+  await conductor.advance(4_000_000);
+  return { lines: list.lines, kept, numbers };
+}
+
+describe('cause and effect between lines', async () => {
+  const told = await toldOf();
+  const line = (glyph: Glyph) =>
+    must(
+      told.lines.find((each) => each.glyph === glyph),
+      glyph,
+    );
+  const glyphs = (lines: readonly Line[]) => lines.map(({ glyph }) => glyph);
+
+  test('a candidacy leads to the votes, the votes to the leader, the leader to its first entry', () => {
+    const effects = glyphs(effectsOf(told, line('vote-asked')));
+    expect(effects.filter((glyph) => glyph === 'vote-yes')).toHaveLength(2);
+    const leads = line('leader');
+    const won = must(causeOf(told, leads), 'a cause');
+    expect(won.glyph).toBe('vote-yes');
+    expect(effectsOf(told, won)).toContain(leads);
+    expect(effectsOf(told, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
+  });
+
+  test('from the answer one gets back to the question', () => {
+    let at = line('answer');
+    const way = [lineText(at)];
+    for (let cause = causeOf(told, at); cause !== null; cause = causeOf(told, at)) {
+      expect(cause.n).toBeLessThan(at.n);
+      way.push(lineText(cause));
+      at = cause;
+    }
+    expect(way.length, way.join('\n')).toBeGreaterThan(3);
+    expect(at).toMatchObject({ glyph: 'client', nodes: ['c1'] });
+  });
+
+  test('how an operation went: asked, taken as an entry, on disks, committed, told', () => {
+    const way = wayOf(told, 1);
+    expect([way[0]?.glyph, way.at(-1)?.glyph]).toEqual(['client', 'answer']);
+    const [taken, committed] = (['append', 'commit'] as const).map((glyph) =>
+      way.findIndex((each) => each.glyph === glyph && each.index === 7),
+    );
+    expect(taken).toBeGreaterThan(0);
+    expect(committed).toBeGreaterThan(taken ?? 0);
+    expect(wayOf(told, 99)).toEqual([]);
+  });
+
+  test('an effect has its line as its cause, where one cause is all that it has', () => {
+    for (const each of told.lines)
+      for (const effect of effectsOf(told, each)) expect(causeOf(told, effect)).not.toBeNull();
+  });
+
+  test('a record finds the line that tells of it, and no other', () => {
+    for (const each of told.lines.filter(({ glyph }) => glyph !== 'overdue'))
+      expect(lineOfRecord(told.lines, each.n)?.n).toBe(each.n);
+    expect(lineOfRecord(told.lines, -1)).toBeNull();
+  });
+});

@@ -1,0 +1,183 @@
+// Clients: caches and operations.
+
+import type { SimEvent } from '../../sim/event.ts';
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { microsOf } from '../../tikv/config.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import { isRead } from '../../tikv/client/wait.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import type { Peer } from '../../tikv/raftstore/region.ts';
+import { CALLS_KEPT, ENDED_KEPT, type ClientState, type Operation } from '../state/clients.ts';
+import { unseenBy } from '../facts/unseen.ts';
+import { endWrite, markWrite } from './fold-timeline.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import type { World } from '../state/world.ts';
+
+const leaderNode = (leader: Peer | null): NodeId | null =>
+  leader === null ? null : storeNode(leader.storeId);
+
+const WRITES: readonly ClientRequest['type'][] = ['put', 'delete', 'cas', 'commit', 'move'];
+
+/** What stores are asked to write; the rest only looks, or is noted at the client. */
+export const isWrite = (request: ClientRequest): boolean => WRITES.includes(request.type);
+
+export function foldClient(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  if (client === undefined) return;
+  switch (event.type) {
+    case 'client/region-cached': {
+      const { region, leader } = event;
+      own(world, client, 'cache')[region.id] = { region, leader: leaderNode(leader), since: at };
+      return;
+    }
+    case 'client/region-invalidated':
+      delete own(world, client, 'cache')[event.regionId];
+      return;
+    case 'client/load-started':
+      client.load = { load: event.load, since: at };
+      return;
+    case 'client/load-ended':
+      client.load = null;
+      return;
+    case 'client/trap-set':
+      client.trap = event.step;
+      return;
+    case 'client/op-started':
+      return start(world, client, at, event);
+    case 'client/op-ended':
+      return end(world, client, at, event);
+    case 'client/routed':
+    case 'client/backed-off':
+      return goOn(world, client, at, event);
+    default:
+      return;
+  }
+}
+
+function goOn(
+  world: World,
+  client: Own<ClientState>,
+  at: Micros,
+  event: Extract<ClientEvent, { type: 'client/routed' | 'client/backed-off' }>,
+): void {
+  const operation = ownOperation(world, client, (each) => each.op === event.op);
+  if (operation === undefined) return;
+  if (event.type === 'client/routed') {
+    const { regionId: region, to, cached, attempt: attempts } = event;
+    Object.assign(operation, { region, to, cached, attempts, waiting: null, calling: true });
+  } else {
+    const { kind, error, waitMs } = event;
+    operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
+  }
+}
+
+/** The open operation that this is true of, to be changed. */
+function ownOperation(
+  world: World,
+  client: Own<ClientState>,
+  isMeant: (operation: Operation) => boolean,
+): Own<Operation> | undefined {
+  const place = client.open.findIndex(isMeant);
+  return place < 0 ? undefined : ownEntry(world, own(world, client, 'open'), place);
+}
+
+function start(
+  world: World,
+  client: Own<ClientState>,
+  at: Micros,
+  event: Extract<ClientEvent, { type: 'client/op-started' }>,
+): void {
+  const { op, request } = event;
+  own(world, client, 'open').push({
+    op,
+    client: client.node,
+    request,
+    startedAt: at,
+    region: null,
+    to: null,
+    cached: false,
+    attempts: 0,
+    calls: [],
+    calling: false,
+    served: null,
+    waiting: null,
+    endedAt: null,
+    outcome: null,
+    unseen: [],
+    abandoned: false,
+  });
+  if (!isWrite(request)) return;
+  markWrite(world, { op, client: client.node, startedAt: at, endedAt: null, outcome: null });
+}
+
+export function writesUnlocked(
+  { transactions }: World,
+  { client, request }: Pick<Operation, 'client' | 'request'>,
+): boolean {
+  if (request.type !== 'txn-put' && request.type !== 'txn-delete') return false;
+  const txn = transactions.list.findLast((each) => each.client === client && each.endedAt === null);
+  if (txn?.pessimistic !== true) return false;
+  return !txn.keys.some(
+    ({ key, lockedAt, endedAt }) => key === request.key && lockedAt !== null && endedAt === null,
+  );
+}
+
+function end(
+  world: World,
+  client: Own<ClientState>,
+  at: Micros,
+  event: Extract<ClientEvent, { type: 'client/op-ended' }>,
+): void {
+  const { op, outcome } = event;
+  const place = client.open.findIndex((each) => each.op === op);
+  const operation = client.open[place];
+  if (operation === undefined) return;
+  own(world, client, 'open').splice(place, 1);
+  const ended = own(world, client, 'ended');
+  const unseen = unseenBy(world, operation.request);
+  const unlocked = writesUnlocked(world, operation) && { isUnlocked: true };
+  ended.push({ ...operation, endedAt: at, outcome, unseen, ...unlocked, waiting: null });
+  if (ended.length > ENDED_KEPT) ended.shift();
+  endWrite(world, op, { endedAt: at, outcome: outcome.status });
+}
+
+/** A call of a client is on its way, for the operation that has just chosen that store. */
+export function foldCall(
+  world: World,
+  { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
+): void {
+  if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
+  const client = ownEntry(world, own(world, world, 'clients'), from);
+  const isCalling = (each: Operation) => each.calling && each.to === to;
+  const operation = client && ownOperation(world, client, isCalling);
+  if (operation === undefined) return;
+  operation.calling = false;
+  operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
+  if ('read' in operation.request && isRead(message.request)) operation.readCall = message.id;
+}
+
+/** A store has read for a call. */
+export function foldServed(
+  world: World,
+  store: NodeId,
+  {
+    client,
+    request: call,
+    path,
+    region,
+  }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
+): void {
+  const asked = ownEntry(world, own(world, world, 'clients'), client);
+  const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
+  if (operation === undefined) return;
+  operation.served = { store, path };
+  const read = 'read' in operation.request ? operation.request.read : undefined;
+  if (operation.readCall !== call) return;
+  if (read?.type === 'lease' && path !== 'local')
+    operation.fallback = { store, region, why: 'no-lease' };
+  if (read?.type === 'replica' && storeNode(read.store) !== store) {
+    const hasReplica = world.replicas[storeNode(read.store)]?.[region] !== undefined;
+    operation.fallback = { store, region, why: hasReplica ? 'unavailable' : 'no-replica' };
+  }
+}

@@ -1,0 +1,64 @@
+// The data of a Region, carried forward by the first replica that applies an entry.
+
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import type { EntryContent, RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import type { RegionState } from '../state/cluster.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
+import { entryAt } from '../state/log-window.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import type { Replica } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+import { dataAt, placeOf } from '../state/region-data.ts';
+
+/** `replica` has applied an entry. */
+export function foldRegionData(
+  world: World,
+  replica: Replica,
+  { index, refused }: Extract<RaftstoreEvent, { type: 'raftstore/applied' }>,
+): void {
+  if (index !== (world.regions[replica.region]?.applied ?? index) + 1) return;
+  const region = ownEntry(world, own(world, world, 'regions'), replica.region);
+  if (region === undefined) return;
+  const entry = entryAt(replica.log, index);
+  region.applied = index;
+  if (refused === true) return;
+  if (entry === null) region.whole = false;
+  else apply(world, region, entry.content);
+}
+
+/** The data go with their keys; `parts` are what has become of the Region. */
+export function splitData(world: World, from: RegionState, parts: readonly Region[]): void {
+  const { data, whole } = from;
+  const dataOf = (part: Region) => data.filter(([key]) => regionHolds(part, boundOf('raw', key)));
+  const regions = own(world, world, 'regions');
+  for (const part of parts) {
+    const parted = { region: part, data: dataOf(part) };
+    if (part.id === from.region.id) regions[part.id] = { ...from, ...parted };
+    else regions[part.id] ??= { ...parted, applied: RAFT_INIT_LOG_INDEX, whole };
+  }
+}
+
+function apply(world: World, region: Own<RegionState>, content: EntryContent): void {
+  switch (content.type) {
+    case 'put':
+      return setData(world, region, content.key, content.value);
+    case 'delete':
+      return setData(world, region, content.key, null);
+    case 'cas':
+      if (dataAt(region, content.key) === content.previous)
+        setData(world, region, content.key, content.value);
+      return;
+    default:
+      return;
+  }
+}
+
+function setData(world: World, region: Own<RegionState>, key: string, value: string | null): void {
+  const place = placeOf(region, key);
+  const known = region.data[place]?.[0] === key ? 1 : 0;
+  const data = own(world, region, 'data');
+  if (value === null) data.splice(place, known);
+  else data.splice(place, known, [key, value]);
+}

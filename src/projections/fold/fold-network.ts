@@ -1,0 +1,253 @@
+// Links and messages: what is under way, what is known of its fate, what was lost.
+
+import type { LossReason, SimEvent } from '../../sim/event.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Command } from '../../sim/command.ts';
+import { sameHold } from '../../sim/network.ts';
+import type { RecordId } from '../../sim/record.ts';
+import type { LinkState } from '../state/cluster.ts';
+import {
+  addFlight,
+  copiesOf,
+  endFlight,
+  flightById,
+  flightSentBy,
+  putFlight,
+} from '../state/flights.ts';
+import { isHeartbeat, traitsOf } from '../facts/message-kind.ts';
+import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
+import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write.ts';
+import { isAlive } from '../facts/questions.ts';
+import { linkKey, newLink, type World } from '../state/world.ts';
+
+type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
+type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
+type Moved = Extract<SimEvent, { type: 'network/rescheduled' }>;
+type Sent = Extract<SimEvent, { type: 'network/sent' }>;
+
+export const flightId = (sent: RecordId): string => `${sent.node}#${sent.n}`;
+
+export function foldNetwork(world: World, at: Micros, id: RecordId, event: NetworkEvent): void {
+  switch (event.type) {
+    case 'network/sent':
+      return send(world, at, id, event);
+    case 'network/delivered':
+      return deliver(world, at, event.sent);
+    case 'network/lost':
+      return lose(world, at, event.sent, event.reason);
+    case 'network/duplicated':
+      return duplicate(world, at, event);
+    case 'network/held':
+      return hold(world, at, event.sent);
+    case 'network/rescheduled':
+      return reschedule(world, at, event);
+    case 'network/cut':
+    case 'network/healed': {
+      const link = linkOf(world, event.from, event.to);
+      link.cut = event.type === 'network/cut';
+      link.cutSince = link.cut ? at : null;
+      return;
+    }
+    case 'network/link-set': {
+      const { type: _, ...qualities } = event;
+      markChanged(world, Object.assign(linkOf(world, event.from, event.to), qualities));
+    }
+  }
+}
+
+function linkOf(world: World, from: NodeId, to: NodeId): Own<LinkState> {
+  const key = linkKey(from, to);
+  const known = world.links[key];
+  if (known !== undefined && owns(world, known)) return known;
+  const links = own(world, world, 'links');
+  links[key] ??= newLink(world, from, to);
+  return own(world, links, key);
+}
+
+function markChanged(world: World, link: Own<LinkState>): void {
+  const usual = newLink(world, link.from, link.to);
+  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
+  const unfaithful = lossPerMillion + duplicatePerMillion + reorderPerMillion > 0;
+  link.changed = latency !== usual.latency || jitter !== usual.jitter || unfaithful;
+}
+
+function send(world: World, at: Micros, id: RecordId, event: Sent): void {
+  const { from, to, message, arrivesAt, lostAt } = event;
+  const traits = traitsOf(message);
+  const link = linkOf(world, from, to);
+  link.sent += 1;
+  countRate(link, at);
+  if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
+  addFlight(world, {
+    // Field by field: a spread with so many fields after it would be half of what a fold costs.
+    kind: traits.kind,
+    label: traits.label,
+    region: traits.region,
+    term: traits.term,
+    beads: traits.beads,
+    sign: traits.sign,
+    id: flightId(id),
+    sent: id,
+    from,
+    to,
+    sentAt: at,
+    leg: { at, done: 0 },
+    twinOf: null,
+    arrivesAt,
+    lostAt,
+    moved: null,
+    heldAt: null,
+    doomed: doomAtStart(world, at, link, event),
+    message,
+  });
+}
+
+function doomAtStart(world: World, at: Micros, link: LinkState, event: Sent): Flight['doomed'] {
+  if (event.lostAt !== null) return { reason: link.cut ? 'cut' : 'chance', since: at };
+  return isAlive(world, link.to) ? null : { reason: 'receiver-down', since: at };
+}
+
+/** More copies of one message are not told apart. */
+const COPIES_MAX = 4;
+
+const copyId = (sent: RecordId, n: number): string => `${flightId(sent)}/${n}`;
+
+function duplicate(world: World, at: Micros, event: Doubled): void {
+  const [original] = copiesOf(world, event.sent);
+  if (original === undefined) return;
+  let n = 2;
+  while (n < COPIES_MAX && flightById(world, copyId(event.sent, n)) !== undefined) n += 1;
+  const id = copyId(event.sent, n);
+  const { arrivesAt } = event;
+  const leg = { at, done: doneAt(original, at) };
+  const twinOf = flightId(event.sent);
+  putFlight(world, { ...original, id, leg, twinOf, arrivesAt, lostAt: null, heldAt: null });
+}
+
+/** The part of its way that lies behind a message at `now`, in millionths. */
+export function doneAt(
+  flight: Pick<Flight, 'leg' | 'arrivesAt' | 'lostAt' | 'heldAt'>,
+  now: Micros,
+): number {
+  const { leg } = flight;
+  const end = flight.lostAt ?? flight.arrivesAt;
+  if (flight.heldAt !== null || end === null || now < leg.at) return leg.done;
+  if (now >= end) return 1_000_000;
+  return leg.done + Math.floor(((1_000_000 - leg.done) * (now - leg.at)) / (end - leg.at));
+}
+
+/** Of the copies that have not been moved at this instant, the one that is moved first: held ones, then the soonest. */
+function nextToMove(world: World, at: Micros, sent: RecordId): Flight | undefined {
+  const copies = copiesOf(world, sent);
+  const due = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? 0;
+  const unmoved = copies.filter((flight) => flight.leg.at !== at || flight.heldAt !== null);
+  return (unmoved.length > 0 ? unmoved : copies).toSorted((a, b) => due(a) - due(b))[0];
+}
+
+function hold(world: World, at: Micros, sent: RecordId): void {
+  const copies = copiesOf(world, sent);
+  const flight = copies.find((each) => each.heldAt === null);
+  if (flight === undefined) return;
+  const leg = { at, done: doneAt(flight, at) };
+  putFlight(world, { ...flight, leg, heldAt: at, arrivesAt: null });
+}
+
+function reschedule(world: World, at: Micros, event: Moved): void {
+  const flight = nextToMove(world, at, event.sent);
+  if (flight === undefined) return;
+  const [before, after] = [flight.arrivesAt ?? flight.lostAt, event.arrivesAt ?? event.lostAt];
+  const later = (after ?? 0) >= (before ?? 0);
+  // Delivering it by hand saves it from its link.
+  const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';
+  putFlight(world, {
+    ...flight,
+    moved: flight.heldAt !== null ? 'released' : later ? 'delayed' : 'hurried',
+    leg: { at, done: doneAt(flight, at) },
+    heldAt: null,
+    arrivesAt: event.arrivesAt,
+    lostAt: event.lostAt,
+    doomed: saved ? null : flight.doomed,
+  });
+}
+
+/** What is held as soon as it is sent. */
+export function foldHolds(world: Own<World>, command: Command): void {
+  if (command.type === 'release' && command.message === null) world.holds = [];
+  if (command.type !== 'hold-kind' && command.type !== 'release-kind') return;
+  const { type, ...rule } = command;
+  const others = world.holds.filter((each) => !sameHold(each, rule));
+  world.holds = type === 'hold-kind' ? [...others, rule] : others;
+}
+
+/** Messages a virtual second, by whole seconds. */
+function countRate(link: Own<LinkState>, at: Micros): void {
+  const second = Math.floor(at / 1_000_000);
+  if (second !== link.rateSecond) {
+    link.rateBefore = second === link.rateSecond + 1 ? link.rateNow : 0;
+    link.rateNow = 0;
+    link.rateSecond = second;
+  }
+  link.rateNow += 1;
+}
+
+function deliver(world: World, at: Micros, sent: RecordId): void {
+  const flight = takeFlight(world, at, sent);
+  if (flight === null) return;
+  linkOf(world, flight.from, flight.to).delivered += 1;
+  if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').arrived += 1;
+  if (world.nodes[flight.to]?.status !== 'paused') return hear(world, at, flight);
+  const node = ownNode(world, flight.to);
+  if (node !== undefined) own(world, node, 'waiting').push(flight);
+}
+
+/** The receiver takes the message in. */
+export function hear(world: World, at: Micros, flight: Flight): void {
+  const { message } = flight;
+  if (message.type !== 'raft') return;
+  const { msgType, term, from } = message.message;
+  const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';
+  const replica = fromLeader ? ownReplica(world, flight.to, message.regionId) : undefined;
+  if (replica === undefined || term < replica.term) return;
+  replica.heardAt = at;
+  // A follower that knew no leader of its term learns it in this way, without an event of its own.
+  if (term === replica.term && replica.role === 'follower') {
+    replica.leaderId = from;
+    replica.leader = flight.from;
+  }
+}
+
+function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): void {
+  const flight = takeFlight(world, at, sent);
+  if (flight === null) return;
+  linkOf(world, flight.from, flight.to).lost += 1;
+  if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').lost += 1;
+  const doomed = flight.doomed ?? { reason, since: at };
+  const losses = own(world, world, 'losses');
+  losses.push({ flight: { ...flight, doomed }, at, reason });
+  if (losses.length > LOSSES_KEPT) losses.shift();
+}
+
+/** Of several copies, the one that is due first. */
+function takeFlight(world: World, at: Micros, sent: RecordId): Flight | null {
+  const sooner = (flight: Flight) => flight.arrivesAt ?? flight.lostAt ?? Infinity;
+  let first = flightSentBy(world, sent) ?? null;
+  // No copy can be due before an original that is due now.
+  if (first === null || sooner(first) !== at)
+    for (const flight of copiesOf(world, sent))
+      if (first === null || sooner(flight) < sooner(first)) first = flight;
+  if (first !== null) endFlight(world, first);
+  return first;
+}
+
+/** Messages on their way to a node that has gone down will be lost there, unless it is back in time. */
+export function doomFlightsTo(world: World, node: NodeId, at: Micros): void {
+  for (const flight of world.flights)
+    if (flight.to === node && flight.doomed === null)
+      putFlight(world, { ...flight, doomed: { reason: 'receiver-down', since: at } });
+}
+
+export function saveFlightsTo(world: World, node: NodeId): void {
+  for (const flight of world.flights)
+    if (flight.to === node && flight.doomed?.reason === 'receiver-down')
+      putFlight(world, { ...flight, doomed: null });
+}

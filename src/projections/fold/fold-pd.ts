@@ -1,0 +1,185 @@
+// Records of the placement driver, folded into what it believes and wants.
+
+import { equalPlain } from '../../base/plain.ts';
+import type { SimEvent } from '../../sim/event.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { PdEvent } from '../../tikv/pd/event.ts';
+import type { StoreInfo } from '../../tikv/pd/message.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
+import type { World } from '../state/world.ts';
+
+export function foldPd(world: World, at: Micros, event: PdEvent): void {
+  const pd = own(world, world, 'pd');
+  switch (event.type) {
+    case 'pd/bootstrapped':
+      pd.bootstrapped = true;
+      return;
+    case 'pd/store-changed':
+      noteStore(world, pd, event.store);
+      own(world, pd, 'stores')[event.store.id] = event.store;
+      // It says nothing of itself any more, and holds nothing.
+      if (event.store.state === 'Tombstone') delete own(world, pd, 'stats')[event.store.id];
+      return;
+    case 'pd/store-measured':
+      own(world, pd, 'stats')[event.store] = event.stats;
+      return;
+    case 'pd/region-learned': {
+      const { region, leader, term } = event;
+      own(world, pd, 'regions')[region.id] = { region, leader, term, learnedAt: at };
+      return;
+    }
+    case 'pd/region-measured':
+      own(world, pd, 'flow')[event.regionId] = event.flow;
+      return;
+    case 'pd/regions-replaced':
+      for (const id of event.regions) {
+        delete own(world, pd, 'regions')[id];
+        delete own(world, pd, 'flow')[id];
+      }
+      return;
+    case 'pd/schedulers-changed':
+      pd.schedulers = event.schedulers;
+      return;
+    case 'pd/config-changed':
+      noteConfig(world, pd);
+      pd.maxReplicas = event.maxReplicas;
+      pd.locationLabels = event.locationLabels;
+      pd.isolationLevel = event.isolationLevel;
+      pd.rules = event.rules;
+      pd.pinned = event.pinned ?? [];
+      pd.limits = event.limits;
+      return;
+    case 'pd/command-refused':
+      pd.refused = { at, reason: event.reason };
+      return;
+    case 'pd/tso-bound-saved':
+      pd.boundMs = event.boundMs;
+      return;
+    case 'pd/tso-given':
+      pd.timestamp = event.timestamp;
+      pd.given += event.count;
+      return;
+    case 'pd/safe-point-moved':
+      pd.safePoint = event.txnSafePoint;
+      return;
+    default:
+      return foldOperator(world, pd, at, event);
+  }
+}
+
+function foldOperator(world: World, pd: Own<PdState>, at: Micros, event: PdEvent): void {
+  if (event.type === 'pd/operator-created') {
+    const { operator: plan } = event;
+    own(world, pd, 'operators')[plan.id] = {
+      plan,
+      status: 'CREATED',
+      createdAt: at,
+      startedAt: null,
+      endedAt: null,
+      step: 0,
+      stepsAt: [],
+      rejected: null,
+      why: null,
+    };
+    return;
+  }
+  if (!('operator' in event)) return;
+  const operators = own(world, pd, 'operators');
+  const state = ownEntry(world, operators, event.operator);
+  if (state === undefined) return;
+  if (event.type === 'pd/operator-started')
+    Object.assign(state, { status: 'STARTED', startedAt: at });
+  if (event.type === 'pd/operator-step-finished') {
+    state.step = event.step + 1;
+    state.rejected = null;
+    own(world, state, 'stepsAt').push(at);
+  }
+  if (event.type !== 'pd/operator-ended') return;
+  Object.assign(state, { status: event.status, endedAt: at, why: event.why });
+  delete operators[event.operator];
+  const ended = own(world, pd, 'ended');
+  ended.push(state);
+  if (ended.length > ENDED_OPERATORS_KEPT) ended.shift();
+}
+
+/** What the leader of a Region made of PD's order. */
+export function foldOrder(
+  world: World,
+  store: NodeId,
+  { region, refused }: { readonly region: RegionId; readonly refused: string | null },
+): void {
+  const operator = operatorOn(world.pd, region);
+  if (operator === null) return;
+  const state = ownEntry(world, own(world, own(world, world, 'pd'), 'operators'), operator.plan.id);
+  if (state !== undefined) state.rejected = refused === null ? null : { store, reason: refused };
+}
+
+/** An order can also fail after the leader took it: the target declines the leadership, or the split is not proposed. */
+export function foldLateRefusal(
+  world: World,
+  store: NodeId,
+  { region, command, reason }: Extract<RaftstoreEvent, { type: 'raftstore/admin-refused' }>,
+): void {
+  const operator = operatorOn(world.pd, region);
+  const step = operator?.plan.steps[operator.step];
+  const isOrdered =
+    step?.type === 'TransferLeader'
+      ? command === 'transfer-leader' && store === storeNode(step.toStore)
+      : step?.type === 'SplitRegion' && command === 'batch-split';
+  if (isOrdered) foldOrder(world, store, { region, refused: reason });
+}
+
+function noteConfig(world: World, pd: Own<PdState>): void {
+  const { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits } = pd;
+  const before = { maxReplicas, locationLabels, isolationLevel, rules, pinned, limits };
+  own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
+}
+
+/** PD stores labels and membership, but not whether a member is heard from. */
+function noteStore(world: World, pd: Own<PdState>, store: StoreInfo): void {
+  const before = pd.stores[store.id];
+  const stored = ({ state, labels }: StoreInfo) => [
+    state === 'Offline',
+    state === 'Tombstone',
+    labels,
+  ];
+  if (before !== undefined && !equalPlain(stored(before), stored(store)))
+    own(world, pd, 'unsynced').push({ write: null, durableAt: null, before });
+}
+
+/** A change is stored by the first write that PD starts after it. */
+export function foldPdDisk(world: World, event: SimEvent): void {
+  const { unsynced } = world.pd;
+  if (unsynced.length === 0) return;
+  const pd = own(world, world, 'pd');
+  if (event.type === 'disk/write-started')
+    pd.unsynced = unsynced.map((change) =>
+      change.write === null
+        ? { ...change, write: event.write, durableAt: event.durableAt }
+        : change,
+    );
+  if (event.type === 'disk/durable')
+    pd.unsynced = unsynced.filter(({ write }) => write === null || write > event.write);
+}
+
+/** A paused PD does not hear that its writes have finished, but a power loss keeps them all the same. */
+export function foldPdKilled(world: World, at: Micros): void {
+  const pd = own(world, world, 'pd');
+  pd.unsynced = pd.unsynced.filter(({ durableAt }) => durableAt === null || durableAt > at);
+}
+
+/** PD starts from its disk, which holds no operators and none of the unsynced changes. */
+export function foldPdDown(world: World): void {
+  const pd = own(world, world, 'pd');
+  pd.operators = {};
+  for (const { before } of pd.unsynced.toReversed())
+    if ('id' in before) own(world, pd, 'stores')[before.id] = before;
+    else Object.assign(pd, before);
+  pd.unsynced = [];
+  // Liveness is not on the disk either: a member is disconnected until PD hears from it again.
+  for (const store of Object.values(pd.stores))
+    if (store.state === 'Up' || store.state === 'Down')
+      own(world, pd, 'stores')[store.id] = { ...store, state: 'Disconnected' };
+}

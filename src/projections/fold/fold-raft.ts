@@ -1,0 +1,332 @@
+// What happens in a replica: roles, votes, the timer, the log, the disk, what a leader knows of its peers.
+
+import { mapped } from '../../base/lists.ts';
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { microsOf } from '../../tikv/config.ts';
+import type { RaftEvent } from '../../tikv/raft/event.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import type { Peer, Region } from '../../tikv/raftstore/region.ts';
+import { storeOfPeer } from '../facts/region.ts';
+import { foldRegionData } from './fold-data.ts';
+import { emptyLog, fillEntries, takeEntries, truncateLog } from '../state/log-window.ts';
+import {
+  beginLeadership,
+  endCampaign,
+  endLeadership,
+  markCampaign,
+  termSpan,
+} from './fold-timeline.ts';
+import {
+  createReplica,
+  destroyReplica,
+  foldReplica,
+  forgetReplicas,
+  isNewer,
+  newReplica,
+  putReplica,
+} from './fold-region.ts';
+import { majoritiesOf, membersFrom, membersOf, votersIn } from '../state/membership.ts';
+import { own, ownNode, ownReplica, type Own } from '../state/copy-on-write.ts';
+import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
+import type { World } from '../state/world.ts';
+
+type PeerStarted = Extract<RaftstoreEvent, { type: 'raftstore/peer-started' }>;
+
+export function foldRaftstore(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  event: RaftstoreEvent,
+): void {
+  if (event.type === 'raftstore/peer-started') return startPeer(world, at, store, event);
+  if (event.type === 'raftstore/store-started') {
+    const node = ownNode(world, store);
+    if (node !== undefined) node.tickAt = at + event.firstTickIn;
+    return forgetReplicas(world, store, event.regions);
+  }
+  if (!('region' in event)) return;
+  if (event.type === 'raftstore/peer-created') return createReplica(world, at, store, event);
+  if (event.type === 'raftstore/peer-destroyed') return destroyReplica(world, store, event.region);
+  const replica = ownReplica(world, store, event.region);
+  if (replica === undefined) return;
+  switch (event.type) {
+    case 'raftstore/entries-taken':
+      return fillEntries(world, own(world, replica, 'log'), event.entries);
+    case 'raftstore/hard-state-written': {
+      const { write, term, vote } = event;
+      own(world, replica, 'hardStates').push({ write, term, vote });
+      const node = ownNode(world, store);
+      if (node !== undefined) node.hardStateWrite = write;
+      return;
+    }
+    case 'raftstore/persisted':
+      replica.persistedIndex = event.index;
+      replica.disk = { ...replica.disk, lastIndex: event.index, lastTerm: event.term };
+      return;
+    case 'raftstore/applied':
+      replica.applied = event.index;
+      return foldRegionData(world, replica, event);
+    case 'raftstore/hibernated':
+      replica.sleep = { asleep: true, since: at };
+      return;
+    case 'raftstore/woken':
+      goOnWithTimer(world, at, replica);
+      replica.sleep = { asleep: false, since: at };
+      return;
+    default:
+      return foldReplica(world, at, replica, event);
+  }
+}
+
+function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted): void {
+  const { region, peer, term, vote, commit, applied, lastIndex } = event;
+  rememberRegion(world, region, applied);
+  const log: Own<LogWindow> = emptyLog(event.firstIndex);
+  takeEntries(world, log, event.log);
+  log.lastIndex = lastIndex;
+  const lastTerm = event.log.at(-1)?.term ?? term;
+  putReplica(world, {
+    ...newReplica(store, region.id, peer),
+    described: region,
+    since: at,
+    initialized: true,
+    term,
+    vote,
+    votedFor: storeOfPeer(region, vote),
+    members: membersOf(region),
+    log,
+    persistedIndex: lastIndex,
+    commit,
+    applied,
+    disk: { term, vote, lastIndex, lastTerm },
+  });
+  termSpan(world, { region: region.id, term, at });
+}
+
+function rememberRegion(world: World, region: Region, applied: number): void {
+  const regions = own(world, world, 'regions');
+  const known = regions[region.id];
+  if (known === undefined) {
+    const whole = applied <= RAFT_INIT_LOG_INDEX;
+    regions[region.id] = { region, applied, data: [], whole };
+  } else if (isNewer(region, known.region)) {
+    regions[region.id] = { ...known, region };
+  }
+}
+
+export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEvent): void {
+  const replica = ownReplica(world, store, event.region);
+  if (replica === undefined) return;
+  const region = world.regions[event.region]?.region;
+  switch (event.type) {
+    case 'raft/became-follower':
+      changeTerm(world, replica, event.term, at);
+      changeRole(world, replica, 'follower', at);
+      replica.leaderId = event.leader;
+      replica.leader = storeOfPeer(region, event.leader);
+      return;
+    case 'raft/became-pre-candidate':
+    case 'raft/became-candidate':
+      return campaign(world, at, replica, event);
+    case 'raft/became-leader':
+      changeRole(world, replica, 'leader', at);
+      replica.leaderId = replica.peer;
+      replica.leader = store;
+      replica.progress = [];
+      beginLeadership(world, replica, at);
+      return;
+    case 'raft/voted':
+      if (event.pre || !event.granted) return;
+      replica.vote = event.candidate;
+      replica.votedFor = storeOfPeer(region, event.candidate);
+      return;
+    case 'raft/vote-received':
+      return countVote(replica, event);
+    case 'raft/timeout-set':
+      return setTimer(world, at, replica, event);
+    case 'raft/progress-changed':
+      return changeProgress(world, replica, event);
+    default:
+      return foldLog(world, replica, at, event);
+  }
+}
+
+/** What an entry says is told by a later record. */
+const EMPTY = { type: 'empty' } as const;
+
+function foldLog(world: World, replica: Own<Replica>, at: Micros, event: RaftEvent): void {
+  switch (event.type) {
+    case 'raft/appended':
+      return takeEntries(
+        world,
+        own(world, replica, 'log'),
+        mapped(event.entries, ({ index, term, digest }) => ({
+          index,
+          term,
+          digest,
+          content: EMPTY,
+        })),
+      );
+    case 'raft/truncated':
+      truncateLog(own(world, replica, 'log'), event.from, at);
+      replica.persistedIndex = Math.min(replica.persistedIndex, event.from - 1);
+      return;
+    case 'raft/persisted':
+      replica.persistedIndex = event.index;
+      return;
+    case 'raft/committed':
+      replica.commit = event.index;
+      return;
+    case 'raft/conf-changed':
+      replica.members = membersFrom(event.confState);
+      return;
+    default:
+      return;
+  }
+}
+
+/** A new term forgets the vote and the leader of the old one. */
+function changeTerm(world: World, replica: Own<Replica>, term: number, at: Micros): void {
+  if (term === replica.term) return;
+  if (replica.role === 'leader') endLeadership(world, replica, at);
+  replica.term = term;
+  replica.vote = 0;
+  replica.votedFor = null;
+  termSpan(world, { region: replica.region, term, at });
+}
+
+function changeRole(world: World, replica: Own<Replica>, role: Role, at: Micros): void {
+  if (replica.role === 'leader' && role !== 'leader') endLeadership(world, replica, at);
+  if (replica.campaign !== null) endCampaign(world, replica, wonBy(replica.campaign, role));
+  if (replica.role !== role) replica.since = at;
+  replica.role = role;
+  replica.campaign = null;
+  replica.leaderId = 0;
+  replica.leader = null;
+  aimTimer(world, replica);
+}
+
+const wonBy = (before: Campaign, role: Role): boolean =>
+  role === 'leader' || (before.kind === 'pre-vote' && role === 'candidate');
+
+function campaign(
+  world: World,
+  at: Micros,
+  replica: Own<Replica>,
+  event: Extract<RaftEvent, { type: 'raft/became-pre-candidate' | 'raft/became-candidate' }>,
+): void {
+  const pre = event.type === 'raft/became-pre-candidate';
+  if (!pre) changeTerm(world, replica, event.term, at);
+  changeRole(world, replica, pre ? 'pre-candidate' : 'candidate', at);
+  if (!pre) {
+    replica.vote = replica.peer;
+    replica.votedFor = replica.store;
+  }
+  const voters = votersOf(world, replica);
+  replica.campaign = {
+    kind: pre ? 'pre-vote' : 'vote',
+    term: replica.term + (pre ? 1 : 0),
+    startedAt: at,
+    votes: voters.map(({ id, storeId }) => ({
+      peer: id,
+      store: storeNode(storeId),
+      answer: id === replica.peer ? 'own' : 'coming',
+    })),
+    majorities: majoritiesOf(replica.members),
+  };
+  markCampaign(world, replica, at);
+}
+
+/** Whom it asks, by the membership that it has applied itself. */
+function votersOf(world: World, replica: Replica): Peer[] {
+  const known = world.regions[replica.region]?.region.peers ?? [];
+  const voters = votersIn(replica.members);
+  return known.filter(({ id }) => voters.includes(id)).toSorted((a, b) => a.storeId - b.storeId);
+}
+
+function countVote(
+  replica: Own<Replica>,
+  { from, granted }: Extract<RaftEvent, { type: 'raft/vote-received' }>,
+): void {
+  if (replica.campaign === null) return;
+  const answer: VoteAnswer = granted ? 'granted' : 'refused';
+  const votes = replica.campaign.votes.map((vote) =>
+    vote.peer === from && vote.answer !== 'own' ? { ...vote, answer } : vote,
+  );
+  replica.campaign = { ...replica.campaign, votes };
+}
+
+function setTimer(
+  world: World,
+  at: Micros,
+  replica: Own<Replica>,
+  event: Extract<RaftEvent, { type: 'raft/timeout-set' }>,
+): void {
+  const { randomizedElectionTimeout: ticks, electionElapsed: elapsed } = event;
+  const tickMicros = microsOf(world.settings['raftstore.raft-base-tick-interval']);
+  const before = replica.timer?.setAt ?? replica.since;
+  const ended = replica.timer?.endsAt ?? at;
+  const timer = { setAt: at, before, ended, ticks, elapsed, tickMicros, endsAt: at };
+  timer.endsAt = endOf(world, replica, timer);
+  replica.timer = timer;
+}
+
+/** The last tick of a store at or before an instant. */
+function lastTickAt(world: World, { store }: Replica, at: Micros, tickMicros: Micros): Micros {
+  const phase = world.nodes[store]?.tickAt ?? at;
+  return phase + Math.floor((at - phase) / tickMicros) * tickMicros;
+}
+
+function aimTimer(world: World, replica: Own<Replica>): void {
+  const { timer } = replica;
+  if (timer !== null) replica.timer = { ...timer, endsAt: endOf(world, replica, timer) };
+}
+
+/** When the timer ends depends on whether the replica leads. */
+function endOf(world: World, replica: Replica, timer: NonNullable<Replica['timer']>): Micros {
+  const { role } = replica;
+  const { setAt, tickMicros, elapsed } = timer;
+  const ticks =
+    role === 'leader' ? world.settings['raftstore.raft-election-timeout-ticks'] : timer.ticks;
+  const lastTick = lastTickAt(world, replica, setAt, tickMicros);
+  return lastTick + Math.max(1, ticks - elapsed) * tickMicros;
+}
+
+/** Asleep, no tick counted: the timer goes on from where it stood. */
+function goOnWithTimer(world: World, at: Micros, replica: Own<Replica>): void {
+  const { timer, sleep } = replica;
+  if (timer === null || !sleep.asleep) return;
+  const { setAt, tickMicros } = timer;
+  const tickAt = (when: Micros) => lastTickAt(world, replica, when, tickMicros);
+  const counted = (tickAt(Math.max(setAt, sleep.since)) - tickAt(setAt)) / tickMicros;
+  replica.timer = { ...timer, elapsed: timer.elapsed + counted, setAt: at };
+  aimTimer(world, replica);
+}
+
+function changeProgress(
+  world: World,
+  replica: Own<Replica>,
+  event: Extract<RaftEvent, { type: 'raft/progress-changed' }>,
+): void {
+  const store = storeOfPeer(world.regions[replica.region]?.region, event.peer);
+  if (store === null || event.peer === replica.peer) return;
+  const { peer, matched, nextIdx: next, paused, inflight, pendingSnapshot, recentActive } = event;
+  const state = PROGRESS_STATES[event.state];
+  const progress = {
+    peer,
+    store,
+    matched,
+    next,
+    state,
+    inflight,
+    paused,
+    pendingSnapshot,
+    recentActive,
+  };
+  const all = own(world, replica, 'progress');
+  const known = all.findIndex((each) => each.peer === peer);
+  all[known < 0 ? all.length : known] = progress;
+}
+
+const PROGRESS_STATES = { Probe: 'probe', Replicate: 'replicate', Snapshot: 'snapshot' } as const;

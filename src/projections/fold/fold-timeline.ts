@@ -1,0 +1,101 @@
+// The marks of the tape: terms with their leaders, campaigns, writes, faults, splits.
+
+import type { Micros } from '../../tikv/ids.ts';
+import type { Command } from '../../sim/command.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import type { Replica } from '../state/raft.ts';
+import { mapped } from '../facts/region-map.ts';
+import { addMark, type TermSpan, type Timeline, type WriteMark } from '../state/timeline.ts';
+import type { World } from '../state/world.ts';
+
+type SplitEvent = Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>;
+type Marks = Exclude<keyof Timeline, 'terms'>;
+
+const marksOf = <Name extends Marks>(world: World, name: Name): Own<Timeline[Name]> =>
+  own(world, own(world, world, 'timeline'), name);
+
+/** The span of a term, begun where nobody was in the term before; `change` says what has become of it. */
+export function termSpan(
+  world: World,
+  { region, term, at }: { readonly region: number; readonly term: number; readonly at: Micros },
+  change: (span: TermSpan) => TermSpan = (span) => span,
+): void {
+  const spans = world.timeline.terms[region] ?? [];
+  const place = spans.findLastIndex((span) => span.term <= term);
+  const known = spans[place];
+  const put = (changed: readonly TermSpan[]): void => {
+    own(world, own(world, world, 'timeline'), 'terms')[region] = changed;
+  };
+  if (known?.term === term) {
+    const changed = change(known);
+    if (changed !== known) put(spans.with(place, changed));
+  } else if (place === spans.length - 1) {
+    const longer = [...spans];
+    addMark(longer, change({ term, from: at, leader: null, leaderFrom: null, leaderTo: null }));
+    put(longer);
+  }
+}
+
+export function beginLeadership(world: World, replica: Replica, at: Micros): void {
+  const { region, term, store } = replica;
+  termSpan(world, { region, term, at }, (span) => {
+    return { ...span, leader: store, leaderFrom: at, leaderTo: null };
+  });
+}
+
+export function endLeadership(world: World, replica: Replica, at: Micros): void {
+  const { region, term, store } = replica;
+  termSpan(world, { region, term, at }, (span) =>
+    span.leader === store && span.leaderTo === null ? { ...span, leaderTo: at } : span,
+  );
+}
+
+export function markCampaign(world: World, replica: Replica, at: Micros): void {
+  const { campaign, region, store } = replica;
+  if (campaign === null) return;
+  const { kind, term } = campaign;
+  addMark(marksOf(world, 'campaigns'), { at, region, store, kind, term, won: null });
+}
+
+/** The replica's open campaign was won or lost. */
+export function endCampaign(world: World, replica: Replica, won: boolean): void {
+  const { region, store } = replica;
+  const { campaigns } = world.timeline;
+  const place = campaigns.findLastIndex((each) => each.region === region && each.store === store);
+  const mark = campaigns[place];
+  if (mark?.won === null) marksOf(world, 'campaigns')[place] = { ...mark, won };
+}
+
+export function markWrite(world: World, write: WriteMark): void {
+  addMark(marksOf(world, 'writes'), write);
+}
+
+/** What has become of the write of an operation. */
+export function endWrite(
+  world: World,
+  op: number,
+  end: Pick<WriteMark, 'endedAt' | 'outcome'>,
+): void {
+  const { writes } = world.timeline;
+  const place = writes.findLastIndex((write) => write.op === op);
+  const mark = writes[place];
+  if (mark !== undefined) marksOf(world, 'writes')[place] = { ...mark, ...end };
+}
+
+export function markFault(world: World, at: Micros, command: Command): void {
+  if (command.type !== 'request') addMark(marksOf(world, 'faults'), { at, command });
+}
+
+/** A border for each two neighbours of the parts; the last part keeps the number. */
+export function markSplit(world: World, at: Micros, event: SplitEvent): void {
+  const { region, index, from: before } = event;
+  const inOrder = event.regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
+  for (const [i, part] of inOrder.entries()) {
+    const left = inOrder[i - 1];
+    const key = mapped(part).from;
+    if (left === undefined || key === null) continue;
+    const parts = [left, part] as const;
+    addMark(marksOf(world, 'splits'), { at, region, made: left.id, key, index, before, parts });
+  }
+}

@@ -1,0 +1,302 @@
+// Transactions: what their clients tell, and what stores do with their keys.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
+import { expiryOf } from '../facts/transaction.ts';
+import {
+  MEETINGS_KEPT,
+  READS_KEPT,
+  STEPS_KEPT,
+  TRANSACTIONS_KEPT,
+  type Transaction,
+  type Transactions,
+  type TxnConflict,
+  type TxnKey,
+} from '../state/mvcc.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import type { World } from '../state/world.ts';
+
+type Begun = Extract<ClientEvent, { type: 'client/txn-begun' }>;
+
+const ownTransactions = (world: World): Own<Transactions> => own(world, world, 'transactions');
+const ownList = (world: World): Own<Transactions['list']> =>
+  own(world, ownTransactions(world), 'list');
+
+/** The transaction with this start, to be changed; undefined where it is too old, or was never told of. */
+function ownTxn(world: World, startTs: number | 'max'): Own<Transaction> | undefined {
+  const place = world.transactions.list.findLastIndex((each) => each.startTs === startTs);
+  return place < 0 ? undefined : ownEntry(world, ownList(world), place);
+}
+
+/** What a client tells of its transactions. */
+export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
+  if (event.type === 'client/op-ended') return foldAnswered(world, at, node, event.request);
+  if (!('startTs' in event)) return;
+  if (event.type === 'client/txn-begun') return begin(world, at, node, event);
+  if (event.type === 'client/lock-met' || event.type === 'client/lock-settled')
+    meet(world, at, node, event);
+  const txn = ownTxn(world, event.startTs);
+  if (txn !== undefined) goOn(txn, at, event);
+}
+
+type Met = Extract<ClientEvent, { type: 'client/lock-met' | 'client/lock-settled' }>;
+
+/** Noted at the transaction that holds the lock: whoever met it may be a plain read. */
+function meet(world: World, at: Micros, client: NodeId, event: Met): void {
+  const holder = ownTxn(world, event.lockTs);
+  if (holder === undefined) return;
+  const { op, key } = event;
+  const place = holder.met.findLastIndex((each) => each.op === op && each.key === key);
+  const status = event.type === 'client/lock-settled' ? event.status : null;
+  const before = holder.met[place];
+  if (before === undefined)
+    holder.met = [...holder.met, { client, op, key, at, status }].slice(-MEETINGS_KEPT);
+  else if (status !== null) holder.met = holder.met.with(place, { ...before, status });
+}
+
+function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
+  const { name, startTs, mode } = event;
+  const list = ownList(world);
+  list.push({
+    name,
+    client,
+    startTs,
+    begunAt: at,
+    phase: 'open',
+    buffer: [],
+    reads: [],
+    asked: [],
+    primary: null,
+    keys: [],
+    pessimistic: mode.pessimistic === true,
+    path: mode.onePc ? '1pc' : mode.asyncCommit ? 'async' : '2pc',
+    waits: null,
+    waited: [],
+    deadlock: null,
+    conflict: null,
+    met: [],
+    killedAt: null,
+    commitTs: null,
+    committingAt: null,
+    committedAt: null,
+    endedAt: null,
+  });
+  if (list.length > TRANSACTIONS_KEPT) list.shift();
+}
+
+function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
+  switch (event.type) {
+    case 'client/txn-buffered': {
+      const others = txn.buffer.filter(([key]) => key !== event.key);
+      const all: Transaction['buffer'] = [...others, [event.key, event.value]];
+      txn.buffer = all.toSorted(([a], [b]) => (a < b ? -1 : 1));
+      return;
+    }
+    case 'client/txn-locking':
+      txn.primary = event.primary;
+      ask(txn, at, event.keys);
+      return;
+    case 'client/txn-prewriting':
+      ask(txn, at, event.keys);
+      Object.assign(txn, { phase: 'prewriting', primary: event.primary, path: event.path });
+      return;
+    case 'client/trap-met':
+      txn.killedAt = event.step;
+      return;
+    case 'client/txn-fell-back':
+      txn.path = event.to;
+      return;
+    case 'client/lock-met':
+      wait(txn, at, event);
+      return;
+    case 'client/lock-settled':
+      if (event.status !== 'alive') endWait(txn, at);
+      return;
+    case 'client/txn-committing':
+      endWait(txn, at);
+      Object.assign(txn, { phase: 'committing', commitTs: event.commitTs, committingAt: at });
+      return;
+    case 'client/txn-ended': {
+      endWait(txn, at);
+      Object.assign(txn, { phase: event.status, endedAt: at });
+      if (event.status !== 'undetermined') txn.commitTs = event.commitTs;
+      if (event.status === 'committed' && event.commitTs !== null) txn.committedAt ??= at;
+      return;
+    }
+    default:
+      return;
+  }
+}
+
+function ask(txn: Own<Transaction>, at: Micros, keys: readonly Bytes[]): void {
+  txn.asked = [...txn.asked, { at, keys }].slice(-STEPS_KEPT);
+}
+
+/** It runs into a lock, or into the same one again: a client that waits asks from time to time. */
+function wait(
+  txn: Own<Transaction>,
+  at: Micros,
+  { key, lockTs }: { readonly key: Bytes; readonly lockTs: number | 'max' },
+): void {
+  const holder = Number(lockTs);
+  if (txn.waits?.key === key && txn.waits.lockTs === holder) return;
+  endWait(txn, at);
+  txn.waits = { key, lockTs: holder, since: at };
+}
+
+function endWait(txn: Own<Transaction>, at: Micros): void {
+  if (txn.waits === null) return;
+  txn.waited = [...txn.waited, { ...txn.waits, until: at }].slice(-STEPS_KEPT);
+  txn.waits = null;
+}
+
+/** What a client was asked for has ended, so its transaction waits for nobody. */
+function foldAnswered(world: World, at: Micros, client: NodeId, { type }: ClientRequest): void {
+  if (!WAITING_REQUESTS.includes(type)) return;
+  const place = world.transactions.list.findLastIndex(
+    (txn) => txn.client === client && txn.waits !== null,
+  );
+  const txn = place < 0 ? undefined : ownEntry(world, ownList(world), place);
+  if (txn !== undefined) endWait(txn, at);
+}
+
+const WAITING_REQUESTS: readonly ClientRequest['type'][] = [
+  'lock',
+  'insert',
+  'txn-get',
+  'txn-scan',
+  'commit',
+];
+
+/** What stores do for transactions. Replicas follow their leader: the first to apply a change counts. */
+export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): void {
+  switch (event.type) {
+    case 'mvcc/lock-written': {
+      const txn = ownTxn(world, event.startTs);
+      if (txn === undefined) return;
+      const { key, region } = event;
+      const expiresAt = expiryOf(event);
+      const before = keyOf(txn, key);
+      if (isLocked(txn, key)) {
+        // Its client keeps the lock alive.
+        if (before !== undefined && (before.expiresAt ?? 0) < expiresAt)
+          put(txn, { ...before, expiresAt });
+        return;
+      }
+      put(txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null });
+      if (txn.waits?.key === key) endWait(txn, at);
+      // An async commit is decided when its last key is locked.
+      const isWhole = txn.buffer.every(([each]) => isLocked(txn, each));
+      if (event.useAsyncCommit && isWhole) txn.committedAt ??= at;
+      return;
+    }
+    case 'mvcc/write-written': {
+      const txn = ownTxn(world, event.startTs);
+      if (txn === undefined) return;
+      const { key, region } = event;
+      const before = keyOf(txn, key);
+      if (before?.end === 'committed' || before?.end === 'rolled-back') return;
+      const end = event.writeType === 'Rollback' ? 'rolled-back' : 'committed';
+      const lockedAt = before?.lockedAt ?? null;
+      const expiresAt = before?.expiresAt ?? null;
+      put(txn, { key, region, lockedAt, expiresAt, endedAt: before?.endedAt ?? at, end });
+      if (end === 'rolled-back') return;
+      txn.commitTs ??= Number(event.commitTs);
+      if (key === txn.primary || txn.path === '1pc') txn.committedAt ??= at;
+      return;
+    }
+    case 'mvcc/key-read': {
+      const txn = ownTxn(world, event.readTs);
+      if (txn === undefined) return;
+      const read = { key: event.key, at, commitTs: event.commitTs };
+      txn.reads = [...txn.reads, read].slice(-READS_KEPT);
+      return;
+    }
+    case 'txn/lock-wait-started': {
+      const txn = ownTxn(world, event.startTs);
+      if (txn !== undefined) wait(txn, at, event);
+      return;
+    }
+    case 'txn/lock-wait-ended': {
+      // After a time-out the client asks again at once.
+      const txn = event.reason === 'timeout' ? undefined : ownTxn(world, event.startTs);
+      if (txn !== undefined) endWait(txn, at);
+      return;
+    }
+    case 'txn/deadlock-found': {
+      const txn = ownTxn(world, event.startTs);
+      const circle = event.waitChain.map(({ txn: startTs, waitForTxn: lockTs, key }) => {
+        return { startTs, lockTs, key };
+      });
+      const { key, lockTs } = event;
+      if (txn !== undefined) txn.deadlock = { at, key, lockTs: Number(lockTs), circle };
+      return;
+    }
+    case 'txn/prewrite-rejected':
+    case 'txn/lock-rejected': {
+      const txn = ownTxn(world, event.startTs);
+      const conflict = conflictIn(event);
+      if (txn !== undefined && conflict !== null) txn.conflict = { ...conflict, at };
+      return;
+    }
+    default:
+      return;
+  }
+}
+
+/**
+ * A newer version of a key, or the lock of a transaction that began later and will write one: either way an optimistic
+ * transaction cannot commit any more. A pessimistic statement locks again with a newer timestamp.
+ */
+function conflictIn({
+  startTs,
+  errors,
+}: Extract<RegionTxnEvent, { type: 'txn/prewrite-rejected' | 'txn/lock-rejected' }>): Omit<
+  TxnConflict,
+  'at'
+> | null {
+  for (const error of errors) {
+    if (error.kind === 'WriteConflict')
+      return { key: error.key, startTs: error.conflictStartTs, commitTs: error.conflictCommitTs };
+    if (error.kind === 'KeyIsLocked' && Number(error.lockVersion) > Number(startTs))
+      return { key: error.key, startTs: error.lockVersion, commitTs: null };
+  }
+  return null;
+}
+
+/** A store has removed the lock of this transaction, whatever became of the key. */
+export function foldUnlocked(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
+  const held = world.transactions.list.findLast((each) => each.startTs === startTs);
+  if (held === undefined || keyOf(held, key)?.endedAt !== null) return;
+  const txn = ownTxn(world, startTs);
+  const before = txn && keyOf(txn, key);
+  if (before !== undefined) put(txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
+}
+
+const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
+  keys.find((each) => each.key === key);
+
+const isLocked = (txn: Own<Transaction>, key: Bytes): boolean =>
+  (keyOf(txn, key)?.lockedAt ?? null) !== null;
+
+function put(txn: Own<Transaction> | undefined, row: TxnKey): void {
+  if (txn === undefined) return;
+  const place = txn.keys.findIndex(({ key }) => key === row.key);
+  txn.keys = place < 0 ? [...txn.keys, row] : txn.keys.with(place, row);
+}
+
+/** A client's memory is gone with its transactions. */
+export function foldAbandoned(world: World, at: Micros, node: NodeId): void {
+  const isLeft = (txn: Transaction) => txn.client === node && txn.endedAt === null;
+  const { list } = world.transactions;
+  if (!list.some(isLeft)) return;
+  list.forEach((each, place) => {
+    const txn = isLeft(each) ? ownEntry(world, ownList(world), place) : undefined;
+    if (txn === undefined) return;
+    endWait(txn, at);
+    Object.assign(txn, { phase: 'abandoned', endedAt: at });
+  });
+}

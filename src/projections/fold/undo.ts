@@ -1,0 +1,49 @@
+// Undo: for each command that changed the cluster, the ordinary commands that lead back from it (commands/), as the world
+// was when it was given; or why there are none. Time is not undone: a store that is started again has its disk, not its
+// memory. Giving the inverse by hand undoes the command too.
+
+import { equalPlain } from '../../base/plain.ts';
+import type { Command } from '../../sim/command.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { commandWords } from '../commands/all.ts';
+import { own } from '../state/copy-on-write.ts';
+import type { UndoStep } from '../state/timeline.ts';
+import type { World } from '../state/world.ts';
+
+/** The newest steps kept. */
+const STEPS_KEPT = 50;
+
+/** The command is given: `world` is as it was before. */
+export function foldUndo(world: World, command: Command): void {
+  const n = world.records - 1;
+  const answered = world.undo.findIndex(({ back, done }) => equalPlain(back[done], command));
+  const step = world.undo[answered];
+  if (step !== undefined) {
+    const done = step.done + 1;
+    const steps = own(world, world, 'undo');
+    if (done === step.back.length) steps.splice(answered, 1);
+    else steps[answered] = { ...step, done };
+    return;
+  }
+  const inverse = commandWords(command).back(command, world);
+  if (inverse === null) return;
+  const why = typeof inverse === 'string' ? inverse : null;
+  const back = typeof inverse === 'string' ? [] : inverse;
+  if (why === null && back.length === 0) return;
+  const steps = own(world, world, 'undo');
+  steps.push({ n, at: world.at, command, back, done: 0, why });
+  if (steps.length > STEPS_KEPT) steps.shift();
+}
+
+/** A client came to the step at which it was to be killed: from here on, only a restart leads back. */
+export function foldTrapMet(world: World, node: NodeId): void {
+  const place = world.undo.findLastIndex(
+    ({ command }) => command.type === 'kill-at' && command.node === node,
+  );
+  const step = world.undo[place];
+  if (step === undefined) return;
+  own(world, world, 'undo')[place] = { ...step, back: [{ type: 'restart', node }], done: 0 };
+}
+
+/** What an undo would take back now; null: nothing was broken, changed or mended. */
+export const newestUndo = (world: World): UndoStep | null => world.undo.at(-1) ?? null;

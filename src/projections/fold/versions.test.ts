@@ -1,0 +1,81 @@
+// A snapshot tells no single version: what a store has then is taken from the stores that have it already.
+
+import { beforeEach, expect, test } from 'vitest';
+import { regionOf, HandJournal, type RegionSpec } from '../../testing/fixtures/hand-journal.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { foldRecord } from './fold.ts';
+import { newWorld } from '../state/world.ts';
+
+const STORES = [1, 2, 3, 4];
+const SPEC: RegionSpec = {
+  id: 1,
+  from: null,
+  to: null,
+  stores: [1, 2, 3],
+  leader: 1,
+  term: 6,
+  last: 9,
+};
+const WHOLE = regionOf(SPEC);
+const LEFT = regionOf({ ...SPEC, id: 2, to: 'm', version: 5 });
+const RIGHT = regionOf({ ...SPEC, from: 'm', version: 5 });
+
+let journal: HandJournal;
+beforeEach(() => {
+  journal = new HandJournal({ stores: STORES.length, regions: [SPEC] });
+  for (const store of ['s1', 's2', 's3']) write(store, 1, 'ann', 'old');
+});
+
+function write(node: NodeId, region: number, key: string, shortValue: string): void {
+  const commitTs = journal.records.length;
+  const row = { commitTs, startTs: commitTs, writeType: 'Put', gcFence: null, shortValue } as const;
+  const flags = { protected: false, overlappedRollback: false };
+  journal.tell(node, { type: 'mvcc/write-written', region, key, ...row, ...flags });
+}
+
+function split(node: NodeId): void {
+  const parts = { from: WHOLE, regions: [LEFT, RIGHT], skipped: [] };
+  journal.tell(node, { type: 'raftstore/region-split', region: 1, index: 10, ...parts });
+  journal.begin({ ...SPEC, id: 2, to: 'm', version: 5, last: 5 }, [Number(node.slice(1))]);
+}
+
+function install(node: NodeId, to: Region): void {
+  const peer = to.peers[0]?.id ?? 0;
+  const told = { peer, term: 6, vote: 0, commit: 9, applied: 9, firstIndex: 10, lastIndex: 9 };
+  journal.tell(node, { type: 'raftstore/peer-started', region: to, ...told, log: [] });
+  const snapshot = { to, index: 9, term: 6, state: 0 };
+  journal.tell(node, { type: 'raftstore/snapshot-installed', region: to.id, ...snapshot });
+}
+
+/** What a store has: the Region of each key, and its newest value. */
+function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
+  const world = newWorld();
+  for (const record of journal.records) foldRecord(world, record);
+  const rows = world.transactions.versions[store] ?? [];
+  return rows.map(({ key, region, writes }) => [key, region, writes[0]?.shortValue]);
+}
+
+test('finding 8: a store that left a Region, and comes back after its split, has what the others have', () => {
+  journal.tell('s3', { type: 'raftstore/peer-destroyed', region: 1, peer: 13, reason: 'removed' });
+  expect(rowsOn('s3')).toEqual([]);
+  for (const store of ['s1', 's2']) split(store);
+  for (const store of ['s1', 's2']) write(store, 2, 'ann', 'new');
+  install('s3', LEFT);
+  expect(rowsOn('s3')).toEqual([['ann', 2, 'new']]);
+});
+
+test('a snapshot of before a split that the others have applied brings both parts', () => {
+  for (const store of ['s1', 's2']) write(store, 1, 'zoe', 'old');
+  for (const store of ['s1', 's2']) split(store);
+  install('s4', WHOLE);
+  expect(rowsOn('s4')).toEqual([
+    ['ann', 1, 'old'],
+    ['zoe', 1, 'old'],
+  ]);
+  split('s4');
+  expect(rowsOn('s4').map(([key, region]) => [key, region])).toEqual([
+    ['ann', 2],
+    ['zoe', 1],
+  ]);
+});

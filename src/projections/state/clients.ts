@@ -1,0 +1,83 @@
+// Clients: what each believes of the Regions, what it waits for, and what it was told.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { BackoffKind } from '../../tikv/client/backoff.ts';
+import type { CallError } from '../../tikv/client/failure.ts';
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { Load } from '../../tikv/client/load.ts';
+import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+
+export interface ClientState {
+  readonly node: NodeId;
+  /** Its Region cache: a guess that a store may refuse. */
+  readonly cache: Readonly<Record<RegionId, CachedRegion>>;
+  /** Operations that have not ended, oldest first. */
+  readonly open: readonly Operation[];
+  /** The newest that have, oldest first. */
+  readonly ended: readonly Operation[];
+  /** What it works at on its own; null: nothing. */
+  readonly load: { load: Load; since: Micros } | null;
+  /** The step of its next commit at which it will be killed; null: it is safe. */
+  readonly trap: CommitStep | null;
+}
+
+export interface CachedRegion {
+  readonly region: Region;
+  readonly leader: NodeId | null;
+  readonly since: Micros;
+}
+
+/** A key and its value in the other key space. */
+export type UnseenPair = readonly [key: Bytes, value: Bytes];
+
+/** A store has served a read, or a part of it, by another path than the one that the request named. */
+export interface Fallback {
+  readonly store: NodeId;
+  readonly region: RegionId;
+  readonly why: 'no-lease' | 'no-replica' | 'unavailable';
+}
+
+export interface Operation {
+  /** Its number in the recording. */
+  readonly op: number;
+  readonly client: NodeId;
+  readonly request: ClientRequest;
+  readonly startedAt: Micros;
+  /** Where it was last sent to. */
+  readonly region: RegionId | null;
+  readonly to: NodeId | null;
+  readonly cached: boolean;
+  readonly attempts: number;
+  /** The numbers of its newest calls: each is one message to a store and its answer. */
+  readonly calls: readonly number[];
+  /** It has chosen a store, and the call is not sent yet. */
+  readonly calling: boolean;
+  /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
+  readonly served: { store: NodeId; path: 'local' | 'read-index' | 'replica' } | null;
+  /** Of a read that names its path: its newest call that reads. Its other calls resolve locks, always at a leader. */
+  readonly readCall?: number;
+  readonly fallback?: Fallback;
+  /** It waits before it asks again: why, since when, and until when. */
+  readonly waiting: {
+    kind: BackoffKind;
+    error: CallError;
+    since: Micros;
+    until: Micros;
+  } | null;
+  readonly endedAt: Micros | null;
+  readonly outcome: ClientOutcome | null;
+  /** What the other key space held at the keys that it read, when it ended. */
+  readonly unseen: readonly UnseenPair[];
+  /** It wrote a key in a pessimistic transaction that had not locked that key. */
+  readonly isUnlocked?: boolean;
+  /** The client lost its power before it ended: nobody waits for it any more. */
+  readonly abandoned: boolean;
+}
+
+/** The newest calls kept per operation. */
+export const CALLS_KEPT = 8;
+
+/** The newest ended operations kept per client. */
+export const ENDED_KEPT = 200;

@@ -1,0 +1,232 @@
+// Versions of keys as each store has applied them: the rows of LOCK, WRITE and DEFAULT. And the transactions that clients
+// have begun. Both are bounded: old ones go, and say so.
+
+import { countWhile } from '../../base/sorted.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { ClientTxnEvent } from '../../tikv/client/event.ts';
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
+import type { CommitPath } from '../../tikv/client/request.ts';
+import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
+
+type Written<Type extends RegionTxnEvent['type']> = Omit<
+  Extract<RegionTxnEvent, { type: Type }>,
+  'type' | 'key' | 'region'
+>;
+
+export type LockRow = Written<'mvcc/lock-written'>;
+export type WriteRow = Written<'mvcc/write-written'>;
+export type ValueRow = Written<'mvcc/value-written'>;
+
+export interface KeyVersions {
+  readonly key: Bytes;
+  readonly region: RegionId;
+  readonly lock: LockRow | null;
+  /** Newest first. */
+  readonly writes: readonly WriteRow[];
+  /** Values too long for their records; newest first. */
+  readonly values: readonly ValueRow[];
+  /** Versions that were too many to keep here; a read below them is not answered. */
+  readonly dropped: number;
+  readonly changedAt: Micros;
+}
+
+/** It has neither versions nor a lock. */
+export const isBare = ({ lock, writes, dropped }: KeyVersions): boolean =>
+  lock === null && writes.length === 0 && dropped === 0;
+
+export const valueOf = ({ values }: KeyVersions, { startTs, shortValue }: WriteRow): Bytes | null =>
+  shortValue ?? values.find((each) => each.startTs === startTs)?.value ?? null;
+
+/** What a read of the newest version finds. Null where that is a delete, or there is none. */
+export function newestValue(versions: KeyVersions): Bytes | null {
+  const { writes } = versions;
+  const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
+  return newest?.writeType === 'Put' ? valueOf(versions, newest) : null;
+}
+
+/** In the order of their last change. */
+export type StoreVersions = KeyVersions[];
+
+/** Kept per store, and per key. */
+export const KEYS_KEPT = 512;
+export const VERSIONS_KEPT = 48;
+
+export type TxnPhase =
+  | 'open'
+  | 'prewriting'
+  | 'committing'
+  | 'committed'
+  | 'rolled-back'
+  | 'failed'
+  | 'undetermined'
+  /** Its client lost power: the next client that runs into its locks settles it. */
+  | 'abandoned';
+
+export interface Transaction {
+  readonly name: string;
+  readonly client: NodeId;
+  readonly startTs: number;
+  readonly begunAt: Micros;
+  readonly phase: TxnPhase;
+  /** What it will write, by key; null is a delete. */
+  readonly buffer: readonly (readonly [key: Bytes, value: Bytes | null])[];
+  /** What stores have answered it, oldest first. */
+  readonly reads: readonly TxnRead[];
+  /** When it asked for locks, for which keys, and as what: a statement's, or the commit's. */
+  readonly asked: readonly TxnAsked[];
+  readonly primary: Bytes | null;
+  /** What became of its keys, in the order in which they were locked or written. */
+  readonly keys: readonly TxnKey[];
+  readonly path: CommitPath;
+  /** It locks keys before it writes them. */
+  readonly pessimistic: boolean;
+  /** The lock of another transaction that it has to wait for; null: none. */
+  readonly waits: TxnWait | null;
+  /** Waits that are over, oldest first. */
+  readonly waited: readonly TxnWaited[];
+  /** The lock that it was refused, because the wait for it would never have ended; null: none was. */
+  readonly deadlock: TxnDeadlock | null;
+  /** The change of another transaction that made it fail; null: none did. */
+  readonly conflict: TxnConflict | null;
+  /** Clients that ran into its locks, and what they did about it; the newest last. */
+  readonly met: readonly LockMeeting[];
+  /** The step of its commit at which its client was killed on purpose; null: it was not. */
+  readonly killedAt: CommitStep | null;
+  readonly commitTs: number | null;
+  /** When its client sent the commit of the primary. */
+  readonly committingAt: Micros | null;
+  /** From here on it can no longer fail. */
+  readonly committedAt: Micros | null;
+  /** When its client had the outcome, or died. */
+  readonly endedAt: Micros | null;
+}
+
+export interface TxnRead {
+  readonly key: Bytes;
+  readonly at: Micros;
+  /** The version that it found; null: none. */
+  readonly commitTs: PlainTs | null;
+}
+
+/** Times are those of the first store that applied it. */
+export interface TxnKey {
+  readonly key: Bytes;
+  readonly region: RegionId;
+  /** Null: it was written without a lock. */
+  readonly lockedAt: Micros | null;
+  /** From then on others may remove its lock; null: it was written without one. */
+  readonly expiresAt: Micros | null;
+  /** When its lock was gone. */
+  readonly endedAt: Micros | null;
+  /** `unlocked`: a lock without a change. */
+  readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
+}
+
+export interface TxnWait {
+  readonly key: Bytes;
+  /** Who holds the lock. */
+  readonly lockTs: number;
+  readonly since: Micros;
+}
+
+export interface TxnWaited extends TxnWait {
+  readonly until: Micros;
+}
+
+export interface TxnAsked {
+  readonly at: Micros;
+  readonly keys: readonly Bytes[];
+}
+
+export interface TxnDeadlock {
+  readonly at: Micros;
+  /** The lock that it was refused, and who holds it. */
+  readonly key: Bytes;
+  readonly lockTs: number;
+  /** Each waits for the next one's lock; the last is the one who was refused. */
+  readonly circle: readonly {
+    readonly startTs: number;
+    readonly lockTs: number;
+    readonly key: Bytes;
+  }[];
+}
+
+export interface LockMeeting {
+  readonly client: NodeId;
+  readonly op: number;
+  readonly key: Bytes;
+  readonly at: Micros;
+  /** What its primary said of the transaction; null: not asked yet. */
+  readonly status: Extract<ClientTxnEvent, { type: 'client/lock-settled' }>['status'] | null;
+}
+
+export interface TxnConflict {
+  readonly key: Bytes;
+  readonly at: Micros;
+  /** Who changed the key, or is about to. */
+  readonly startTs: PlainTs;
+  /** Null: it holds the lock, and will commit later. */
+  readonly commitTs: PlainTs | null;
+}
+
+/** The newest kept. */
+export const TRANSACTIONS_KEPT = 200;
+export const READS_KEPT = 64;
+/** Of what it asked for, and of its waits. */
+export const STEPS_KEPT = 16;
+export const MEETINGS_KEPT = 16;
+
+/** A timestamp, and its position among those that PD has issued. */
+export interface GivenTimestamp {
+  readonly timestamp: number;
+  readonly n: number;
+}
+
+/** The newest kept. */
+export const TIMESTAMPS_KEPT = 2048;
+
+export interface Transactions {
+  /** By store. */
+  readonly versions: Readonly<Record<NodeId, StoreVersions>>;
+  /** Oldest first. */
+  readonly list: readonly Transaction[];
+  /** Ascending. */
+  readonly given: readonly GivenTimestamp[];
+}
+
+export const newTransactions = (): Transactions => ({ versions: {}, list: [], given: [] });
+
+/** What a store has applied of a key; null where that is nothing. */
+export function versionsOn(
+  { versions }: Transactions,
+  store: NodeId,
+  key: Bytes,
+): KeyVersions | null {
+  return versions[store]?.find((each) => each.key === key) ?? null;
+}
+
+/** PD's own number of the timestamp at a position. Null if it is too old, or was never issued. */
+export const timestampAt = ({ given }: Transactions, position: number): number | null =>
+  given.find(({ n }) => n === position)?.timestamp ?? null;
+
+/**
+ * The same as a number, for drawings: a commit that a store has timed itself is between two that PD has issued, each such
+ * commit at a place of its own.
+ */
+export function placeOf({ given }: Transactions, ts: PlainTs): number | null {
+  if (ts === 'max') return null;
+  const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+  if (at === undefined) return null;
+  const beyond = ts - at.timestamp;
+  return at.n + Math.min(beyond, 1000) / (Math.min(beyond, 1000) + 1);
+}
+
+/** This timestamp's position among those PD has issued; `12+` means between the 12th and the 13th. Null if unknown. */
+export function ordinalOf({ given }: Transactions, ts: PlainTs): string | null {
+  if (ts === 'max') return 'the newest';
+  const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
+  if (at === undefined) return null;
+  return at.timestamp === ts ? `${at.n}` : `${at.n}+`;
+}

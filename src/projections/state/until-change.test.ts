@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { equalPlain } from '../../base/plain.ts';
+import { weaveStory } from '../../testing/fixtures/weave-stories.ts';
+import { alarmsOf } from '../facts/alarms.ts';
+import { foldRecord } from '../fold/fold.ts';
+import { keepWorld } from './copy-on-write.ts';
+import { changeMark } from './until-change.ts';
+import { newWorld, type World } from './world.ts';
+
+const { records } = await weaveStory();
+
+const blank = <T extends object>(parts: Readonly<Record<string, T>>, fields: object) =>
+  Object.values(parts).map((part) => ({ ...part, ...fields }));
+
+/** All that `untilChange` lets its callers read. */
+const readable = (world: World) => ({
+  ...world,
+  ...{ at: 0, records: 0, flights: 0, heartbeats: 0 },
+  links: blank(world.links, { sent: 0, delivered: 0, rateSecond: 0, rateNow: 0, rateBefore: 0 }),
+  nodes: blank(world.nodes, { waiting: 0 }),
+  clients: blank(world.clients, { open: 0 }),
+  replicas: Object.values(world.replicas).map((held) =>
+    blank(held, { heardAt: 0, leader: 0, leaderId: 0 }),
+  ),
+});
+
+test('while the mark stays, messages have changed nothing else', () => {
+  const world = newWorld();
+  let stayed = 0;
+  for (const record of records) {
+    const before = record.n % 7 === 0 ? keepWorld(world) : null;
+    const mark = changeMark(world);
+    foldRecord(world, record);
+    if (before === null || changeMark(world) !== mark) continue;
+    stayed += 1;
+    expect(equalPlain(readable(world), readable(before)), `record ${record.n}`).toBe(true);
+  }
+  expect(stayed).toBeGreaterThan(100);
+});
+
+test('alarms are those of a world that was never asked before', () => {
+  const world = newWorld();
+  for (const record of records) {
+    foldRecord(world, record);
+    if (record.n % 7 !== 0) continue;
+    expect(alarmsOf(world, world.at)).toEqual(alarmsOf(keepWorld(world), world.at));
+  }
+});

@@ -1,0 +1,103 @@
+// What is true at the cursor: plain data, made from journal records by `foldRecord` (fold.ts) and from nothing else.
+// Who has a world that is being folded sees it change; `keepWorld` (own.ts) gives one that stays as it is.
+
+import { remembering } from '../../base/remember.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { settingsFrom, type Settings } from '../../tikv/config.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Hold } from '../../sim/network.ts';
+import type { ClientState } from './clients.ts';
+import type { LinkState, NodeState, RegionState } from './cluster.ts';
+import { newTransactions, type Transactions } from './mvcc.ts';
+import { newPdState, type PdState } from './pd.ts';
+import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
+import type { Replica } from './raft.ts';
+import type { Timeline, UndoStep } from './timeline.ts';
+import { microsOf } from '../../tikv/config.ts';
+
+export interface World {
+  /** The instant of the newest folded record. The screen may show a later one: selectors take the instant shown. */
+  readonly at: Micros;
+  /** How many records were folded. */
+  readonly records: number;
+  /** How many of them did more than send or deliver a message. */
+  readonly changes: number;
+  readonly seed: number;
+  readonly cluster: ClusterConfig;
+  /** As commands have left them. */
+  readonly settings: Settings;
+  /** Rules that are broken on purpose. */
+  readonly broken: readonly string[];
+  readonly nodes: Readonly<Record<NodeId, NodeState>>;
+  readonly regions: Readonly<Record<RegionId, RegionState>>;
+  /** By store, then by Region. A replica on a store that is down stays, as it last was. */
+  readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
+  readonly pd: PdState;
+  readonly clients: Readonly<Record<NodeId, ClientState>>;
+  /** By `linkKey`; both directions of each pair of nodes. */
+  readonly links: Readonly<Record<string, LinkState>>;
+  /** Messages under way, oldest first. */
+  readonly flights: readonly Flight[];
+  readonly losses: readonly Loss[];
+  /** Messages that are held as soon as they are sent. */
+  readonly holds: readonly Hold[];
+  readonly heartbeats: HeartbeatCounts;
+  readonly transactions: Transactions;
+  readonly timeline: Timeline;
+  /** What can be taken back, the newest last. */
+  readonly undo: readonly UndoStep[];
+}
+
+/** The key of one direction of a link in `World.links`. */
+export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
+
+/** A text that was a key before is found much faster than a new one. */
+const keysFrom = remembering((from) => remembering((to) => `${from}>${to}`));
+
+/** A world of which no record has been folded. */
+export function newWorld(): World {
+  return {
+    at: 0,
+    records: 0,
+    changes: 0,
+    seed: 0,
+    cluster: { stores: 0, clients: 0, settings: {} },
+    settings: settingsFrom({}),
+    broken: [],
+    nodes: {},
+    regions: {},
+    replicas: {},
+    pd: newPdState(),
+    clients: {},
+    links: {},
+    flights: [],
+    losses: [],
+    holds: [],
+    transactions: newTransactions(),
+    heartbeats: { sent: 0, arrived: 0, lost: 0 },
+    timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [] },
+    undo: [],
+  };
+}
+
+/** A link as the cluster's settings make it. */
+export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
+  return {
+    from,
+    to,
+    cut: false,
+    cutSince: null,
+    latency: microsOf(world.settings['network.latency']),
+    jitter: microsOf(world.settings['network.jitter']),
+    lossPerMillion: 0,
+    duplicatePerMillion: 0,
+    reorderPerMillion: 0,
+    changed: false,
+    sent: 0,
+    delivered: 0,
+    lost: 0,
+    rateSecond: 0,
+    rateNow: 0,
+    rateBefore: 0,
+  };
+}

@@ -1,0 +1,103 @@
+// What an author wants to know before anybody plays the scene: every step comes about, every question has an answer, each
+// world shows what it promises, the challenge can be solved, and neither a wrong way nor doing nothing solves it.
+
+import { must } from '../base/assert.ts';
+import { plural } from '../projections/state/format.ts';
+import { playScene, type Played } from './play-scene.ts';
+import type { Referee } from '../lab/referee.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { doubtsOf, type Finding } from './scene-warnings.ts';
+import { failureWords } from './scene-run.ts';
+
+/** Virtual time that a challenge gets to settle after the last line of an attempt. */
+const SETTLES = 30_000_000;
+const STRETCH = 100_000;
+
+/** `played`: the whole scene, where it was played already. */
+export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
+  const { steps, lab } = played ?? (await playScene(scene));
+  const failed = steps.find((step) => !step.ok);
+  if (failed !== undefined && !failed.ok) return [{ ok: false, says: failureWords(failed) }];
+  const questions = scene.script.filter(({ ask }) => ask !== null).length;
+  const count = plural(steps.length, 'step happens', 'steps happen');
+  return [
+    {
+      ok: true,
+      says: questions === 0 ? count : `${count}, ${plural(questions, 'question')} answered`,
+    },
+    ...rightWithWhy(scene, steps),
+    ...doubtsOf(scene, lab.world),
+    ...(await checkWorlds(scene)),
+    ...(await checkChallenge(scene)),
+  ];
+}
+
+/** Only wrong answers show their `why`, so a right one that has it was meant to be wrong. */
+const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>
+  script.flatMap(({ id, ask }, i) => {
+    const step = steps[i];
+    const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
+    if (right === undefined || right.why === null) return [];
+    const says = `step ${id}: the right answer is ${right.id}, but its \`why\` says what is wrong with it. Correct \`answer\`, or remove that \`why\``;
+    return [{ ok: false, says }];
+  });
+
+async function checkWorlds(scene: Scene): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const [i, { id, ask }] of scene.script.entries())
+    for (const option of ask?.options ?? []) {
+      if (option.world === null) continue;
+      const { run } = await playScene(scene, { steps: i });
+      const shown = await run.other(option.world);
+      const name = `the world where ${option.world.name} (step ${id})`;
+      if (!shown.ok) findings.push({ ok: false, says: `${name}: ${failureWords(shown)}` });
+      else if (shown.answer !== option.id)
+        findings.push({
+          ok: false,
+          says: `${name}: the right answer there is ${shown.answer}, not ${option.id}`,
+        });
+      else findings.push({ ok: true, says: `${name} shows it` });
+    }
+  return findings;
+}
+
+async function checkChallenge(scene: Scene): Promise<Finding[]> {
+  if (scene.challenge === null) return [];
+  const { solution, wrong } = scene.challenge;
+  const findings: Finding[] = [];
+  const attempts = [
+    ...solution.map((lines, i) => [`solution ${i + 1}`, lines, true] as const),
+    ...wrong.map((lines, i) => [`wrong way ${i + 1}`, lines, false] as const),
+    ['doing nothing', [], false] as const,
+  ];
+  for (const [name, lines, solves] of attempts) {
+    const { solved, says } = await attemptWith(scene, lines);
+    findings.push({ ok: solved === solves, says: `${name}: ${says}` });
+  }
+  return findings;
+}
+
+/** Plays the scene up to its challenge, then these lines, and lets the cluster come to rest. */
+async function attemptWith(
+  scene: Scene,
+  lines: readonly string[],
+): Promise<{ readonly solved: boolean; readonly says: string }> {
+  const { lab, referee } = await playScene(scene);
+  const judge = must(referee, 'a referee');
+  for (const line of lines) {
+    const answer = await lab.run(line);
+    if (!answer.ok) return { solved: false, says: `\`${line}\` is refused: ${answer.reason}` };
+  }
+  await settle(lab, judge);
+  const { solvedAt, failed, goals, actions } = judge.attempt;
+  if (solvedAt !== null) return { solved: true, says: `solved in ${actions} actions` };
+  const left = scene.challenge?.goals.filter((_, i) => goals[i] === null).map(({ text }) => text);
+  return { solved: false, says: failed ?? `not solved: ${left?.join('; ')}` };
+}
+
+async function settle(lab: Played['lab'], referee: Referee): Promise<void> {
+  for (let passed = 0; passed < SETTLES; passed += STRETCH) {
+    if (referee.attempt.solvedAt !== null || referee.attempt.failed !== null) return;
+    await lab.pass(STRETCH);
+  }
+}

@@ -1,0 +1,61 @@
+// What a handout of a lesson needs: its words as they come out, and the cluster at each question.
+
+import type { World } from '../projections/state/world.ts';
+import { playScene } from './play-scene.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { failureWords, type StepDone } from './scene-run.ts';
+import { sayText } from './scene-words.ts';
+
+export interface HandoutQuestion {
+  /** What happened since the question before. */
+  readonly story: readonly string[];
+  readonly text: string;
+  readonly options: readonly {
+    readonly text: string;
+    readonly note: string | null;
+    readonly right: boolean;
+  }[];
+  readonly answer: string;
+  readonly rule: string | null;
+  /** The cluster when the question is asked. */
+  readonly world: World;
+}
+
+export interface Handout {
+  readonly questions: readonly HandoutQuestion[];
+  /** After the last question. */
+  readonly end: readonly string[];
+}
+
+/** The lesson is played once for each question: a world goes on changing as time passes. */
+export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: Handout }>> {
+  const { steps } = await playScene(scene);
+  const questions: HandoutQuestion[] = [];
+  let story: string[] = [];
+  for (const [i, step] of steps.entries()) {
+    if (!step.ok) return refuse(failureWords(step));
+    const ask = scene.script[i]?.ask ?? null;
+    if (ask === null) {
+      story.push(step.say);
+      continue;
+    }
+    const { lab } = await playScene(scene, { steps: i });
+    const before = steps[i - 1] as StepDone;
+    const say = (text: string) => sayText(text, before.bound);
+    questions.push({
+      story,
+      text: say(ask.question),
+      options: ask.options.map(({ id, text, note }) => ({
+        text: say(text),
+        note: note === null ? null : say(note),
+        right: id === step.answer,
+      })),
+      answer: step.say,
+      rule: ask.rule === null ? null : say(ask.rule),
+      world: lab.world,
+    });
+    story = [];
+  }
+  return { ok: true, handout: { questions, end: story } };
+}

@@ -1,0 +1,70 @@
+// A scene played from its first step to its last over disks in memory, as fast as it goes.
+
+import { Conductor } from '../sim/conductor.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { Lab } from '../lab/lab.ts';
+import type { Referee } from '../lab/referee.ts';
+import { clusterOf, SceneRun, type StepAnswer } from './scene-run.ts';
+
+export interface Played {
+  /** Of the scene's challenge, which begins where the last step ended. */
+  readonly referee: Referee | null;
+  /** The steps that were played; the last one failed, or all came about. */
+  readonly steps: readonly StepAnswer[];
+  /** Of the journal at the end. */
+  readonly hash: string;
+  readonly lab: Lab;
+  readonly run: SceneRun;
+}
+
+export interface PlayOptions {
+  /** Hears of each step as it ends. */
+  readonly told?: (step: StepAnswer) => void;
+  /** Called with each record, right after the lab has taken it. */
+  readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
+  /** So many steps in place of all. */
+  readonly steps?: number;
+  /** The edition of the engine, if not the newest: a hand-in begins as the scene played when it was made. */
+  readonly edition?: number;
+}
+
+export async function playScene(
+  scene: Scene,
+  {
+    told = () => undefined,
+    onRecord,
+    steps: most = scene.script.length,
+    edition = NEWEST_EDITION,
+  }: PlayOptions = {},
+): Promise<Played> {
+  const lab = new Lab({ loom: 'scene', build: '' });
+  const referee = lab.referee(scene);
+  lab.attach(
+    await Conductor.start({
+      edition,
+      seed: scene.seed,
+      cluster: clusterOf(scene),
+      hosts: memoryHosts(),
+      onRecords: (records) => {
+        for (const record of records) {
+          lab.take([record]);
+          onRecord?.(lab, record);
+        }
+      },
+    }),
+  );
+  const run = new SceneRun(scene, lab);
+  const steps: StepAnswer[] = [];
+  const take = (step: StepAnswer): boolean => {
+    steps.push(step);
+    told(step);
+    return step.ok;
+  };
+  const failed = await run.begin();
+  let goesOn = failed === null || take(failed);
+  while (goesOn && run.done < most) goesOn = take(await run.next());
+  return { steps, hash: lab.hash(), lab, run, referee };
+}

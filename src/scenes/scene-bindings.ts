@@ -1,0 +1,42 @@
+// The order of a step's bindings. They run as written, except that one waits for a name that has no value yet. Links from
+// earlier releases list them alphabetically, so the written order alone is not enough.
+
+import { readTokens } from '../base/expression-tokens.ts';
+import type { Step } from '../lab/scene-format.ts';
+
+/** The names in `bind` that an expression reads. */
+export function namesRead(expression: string, bind: Step['bind']): string[] {
+  const read = readTokens(expression);
+  const tokens = read.ok ? read.tokens : [];
+  const parameters = tokens.filter((_, i) => tokens[i + 1]?.text === '=>').map(({ text }) => text);
+  return tokens
+    .filter(({ type }, i) => type === 'word' && tokens[i - 1]?.text !== '.')
+    .map(({ text }) => text)
+    .filter((name) => Object.hasOwn(bind, name) && !parameters.includes(name));
+}
+
+/** The steps with their bindings in the order in which they run. `before`: the names that already have a value. */
+export function orderBindings(steps: readonly Step[], before: Iterable<string> = []): Step[] {
+  const known = new Set(before);
+  return steps.map((step) => {
+    const ask = step.ask && {
+      ...step.ask,
+      options: step.ask.options.map(({ world, ...option }) => ({
+        ...option,
+        world: world && { ...world, script: orderBindings(world.script, known) },
+      })),
+    };
+    const bind: Record<string, string> = {};
+    const visited = new Set<string>();
+    const place = (name: string): void => {
+      if (visited.has(name)) return;
+      visited.add(name);
+      const expression = step.bind[name] ?? '';
+      for (const other of namesRead(expression, step.bind)) if (!known.has(other)) place(other);
+      bind[name] = expression;
+      known.add(name);
+    };
+    for (const name of Object.keys(step.bind)) place(name);
+    return { ...step, ask, bind };
+  });
+}

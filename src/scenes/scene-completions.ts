@@ -1,0 +1,62 @@
+// What may come next in a lesson that is being written: fields where they belong, console lines, conditions.
+
+import type { World } from '../projections/state/world.ts';
+import { completions, type Completion, type Completions } from '../lab/console/completions.ts';
+import { SCENE_FIELDS } from './scene-fields.ts';
+import { HIGHLIGHTS } from './scene-refs.ts';
+
+/** What stands below a field; nothing: the top of the file. */
+const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
+  '': 'scene',
+  ...{ cluster: 'cluster', script: 'step', ask: 'ask', options: 'option', world: 'world' },
+  ...{ challenge: 'challenge', goals: 'goal', never: 'goal', rules: 'rule' },
+};
+
+const LINES: readonly string[] = ['do', 'solution', 'wrong'];
+const CONDITIONS: readonly string[] = ['until', 'expect', 'answer', 'when', 'bind'];
+
+export function sceneCompletions(text: string, cursor: number, world: World): Completions {
+  const start = text.lastIndexOf('\n', cursor - 1) + 1;
+  const line = text.slice(start, cursor);
+  const [, indent = '', field, value = ''] = /^([\s-]*)(?:(\$?\w+): +)?(.*)$/.exec(line) ?? [];
+  const parent = parentOf(text.slice(0, start), indent.length);
+  // In an item of a list the field is the list's: `- put ann 43`.
+  const of = field === undefined || parent === 'bind' ? parent : field;
+  if (LINES.includes(of)) return inside(lastItem(value), cursor, world, '');
+  if (CONDITIONS.includes(of)) return inside(value.replace(/^[["']+/, ''), cursor, world, '{');
+  if (of === 'highlight')
+    return starting(
+      lastItem(value),
+      cursor,
+      HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
+    );
+  const part = field === undefined ? PARTS[parent] : undefined;
+  const fields: Readonly<Record<string, string>> = part === undefined ? {} : SCENE_FIELDS[part];
+  const options = Object.entries(fields).map(([name, means]) => ({ text: `${name}: `, means }));
+  return starting(value, cursor, options);
+}
+
+/** The field that the lines before a column belong to. */
+function parentOf(before: string, column: number): string {
+  for (const line of before.split('\n').toReversed()) {
+    const [, indent = '', field] = /^([\s-]*)(\w+):/.exec(line) ?? [];
+    if (field !== undefined && indent.length < column) return field;
+  }
+  return '';
+}
+
+/** Of `['put ann 1', 'ki` the text `ki`. */
+const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimStart() ?? '';
+
+/** As in the console; a condition is one in braces. */
+function inside(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
+  const line = opens === '' ? typed : `wait until {${typed}`;
+  const found = completions(line, line.length, world);
+  const shift = cursor - line.length;
+  return { ...found, from: found.from + shift, to: found.to + shift };
+}
+
+function starting(typed: string, cursor: number, all: readonly Completion[]): Completions {
+  const options = all.filter(({ text }) => text.startsWith(typed));
+  return { from: cursor - typed.length, to: cursor, options, open: true };
+}

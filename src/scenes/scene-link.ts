@@ -1,0 +1,43 @@
+// A scene of one's own as a link: the whole scene is in the fragment of the address, so nothing has to be stored anywhere.
+//
+//   #s=1.<the scene as canonical JSON, deflated, base64url>.<checksum>
+
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { problemWords, readScene, writeScene } from './scene-reader.ts';
+
+const MARK = '#s=';
+/** Many programs cut longer links off. */
+const MADE_MAX = 16_000;
+
+/** The fragment of an address. */
+export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }> {
+  const fragment = `${MARK}${writeBody(writeScene(scene))}`;
+  return fragment.length <= MADE_MAX
+    ? { ok: true, fragment }
+    : refuse(
+        `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Put the file beside Loom on your server, and use ?scene=lesson.yaml`,
+      );
+}
+
+export const isSceneLink = (fragment: string): boolean => fragment.startsWith(MARK);
+
+/** Never throws for bad input. */
+export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
+  const body = readBody(fragment.slice(MARK.length).trim(), 'the lesson');
+  if (!body.ok) return body;
+  const read = readScene(body.content);
+  return read.ok ? read : refuse(problemWords(read.problem, body.content));
+}
+
+const CARRIED = '&s=';
+
+/** What follows the link to a run, so that it opens where its challenge is not known. Empty if it would be too long. */
+export function carryScene(scene: Scene): string {
+  const made = writeSceneLink(scene);
+  return made.ok ? made.fragment.replace(MARK, CARRIED) : '';
+}
+
+export const carriedScene = (link: string): Read<{ readonly scene: Scene }> =>
+  readSceneLink(`${MARK}${link.split(CARRIED)[1] ?? ''}`);

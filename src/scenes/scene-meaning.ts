@@ -1,0 +1,291 @@
+// Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
+// highlights.
+
+import { parseExpression } from '../base/expression-parser.ts';
+import type { Value, Vocabulary } from '../base/expression.ts';
+import { newWorld } from '../projections/state/world.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
+import { readLine, type LineRead } from '../lab/console/console.ts';
+import { JournalTail } from '../lab/conditions/journal-tail.ts';
+import { durationOf, type Names } from '../lab/syntax/line-args.ts';
+import { nodesOfCluster } from '../sim/simulation.ts';
+import { clusterProblem } from '../lab/recording/recording-format.ts';
+import {
+  LONGEST_WAIT,
+  type Ask,
+  type Scene,
+  type SceneProblem,
+  type ScenePath,
+  type Step,
+} from '../lab/scene-format.ts';
+import { refereeFunctions } from '../lab/referee.ts';
+import { namesRead } from './scene-bindings.ts';
+import { refProblem } from './scene-refs.ts';
+import { boundNames, textProblem } from './scene-words.ts';
+import { VERBS } from '../lab/console/all.ts';
+import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
+
+type Problem = SceneProblem | null;
+
+const REFEREE = refereeFunctions(() => []);
+const VERB_WORDS = VERBS.map(({ word }) => word);
+
+const at = (path: ScenePath, message: string | null): Problem =>
+  message === null ? null : { path, message };
+
+/** The first thing that is wrong; null where the scene can be played. */
+export function meaningProblem(scene: Scene): Problem {
+  return clusterWrong(scene) ?? pictureWrong(scene) ?? steerWrong(scene) ?? scriptWrong(scene);
+}
+
+const ACCOUNTS_SHOWN = 4;
+
+function pictureWrong({ picture, cluster: { accounts } }: Scene): Problem {
+  if (picture !== 'bank' || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
+  return at(
+    ['picture'],
+    `The bank shows 1 to ${ACCOUNTS_SHOWN} accounts, and this cluster has ${accounts.length}. Write them in the cluster: accounts: [ann, bob].`,
+  );
+}
+
+const noRule = (name: string): string =>
+  `There is no rule ${name.slice(0, 40)}. Use a number such as M03, or a name such as raft/vote-log.`;
+
+function clusterWrong({ cluster }: Scene): Problem {
+  const { stores, clients, config, mutations } = cluster;
+  const wrong = mutations.findIndex((name) => ruleIdOf(name) === null);
+  if (wrong >= 0) return at(['cluster', 'mutations', wrong], noRule(mutations[wrong] ?? ''));
+  return at(['cluster'], clusterProblem({ stores, clients, settings: config }));
+}
+
+function steerWrong(scene: Scene): Problem {
+  const check = new Check(scene);
+  for (const [i, steer] of scene.steer.entries()) {
+    for (const line of steerLines(steer)) {
+      const problem = check.line(line);
+      if (problem !== null) return at(['steer', i], problem);
+    }
+  }
+  return null;
+}
+
+/** The console lines that steering is. */
+export function steerLines(steer: Scene['steer'][number]): string[] {
+  if ('electionTimeout' in steer) {
+    const timers = Object.entries(steer.electionTimeout).map(([node, wait]) => `${node} ${wait}`);
+    return [`set-timer r1 ${timers.join(' ')}`];
+  }
+  if ('latency' in steer) {
+    const { from, to, ms } = steer.latency;
+    return [`link ${from} ${to} ${ms}ms`];
+  }
+  if ('drop' in steer) return [`cut ${steer.drop.from} ${steer.drop.to}`];
+  const { kind, from, to } = steer.hold;
+  return [
+    `hold ${kind}${from === undefined ? '' : ` from ${from}`}${to === undefined ? '' : ` to ${to}`}`,
+  ];
+}
+
+function scriptWrong(scene: Scene): Problem {
+  if ((scene.script[0]?.ask ?? null) !== null)
+    return at(
+      ['script', 0, 'ask'],
+      'The first step cannot ask: nothing is on the screen yet. Add a step before it.',
+    );
+  const check = new Check(scene);
+  return stepsWrong(scene.script, ['script'], check) ?? challengeWrong(scene, check);
+}
+
+function stepsWrong(steps: readonly Step[], path: ScenePath, check: Check): Problem {
+  const ids = new Set<string>();
+  for (const [i, step] of steps.entries()) {
+    if (ids.has(step.id))
+      return at(
+        [...path, i, 'id'],
+        `An earlier step already has the id ${step.id}. Give this one another id.`,
+      );
+    ids.add(step.id);
+    const problem = stepWrong(step, [...path, i], check);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+function stepWrong(step: Step, path: ScenePath, check: Check): Problem {
+  const look = (list: readonly string[], field: string, wrong: (text: string) => string | null) => {
+    for (const [i, text] of list.entries()) {
+      const message = wrong(text);
+      if (message !== null) return at([...path, field, i], message);
+    }
+    return null;
+  };
+  const before =
+    (step.ask === null ? null : askWrong(step.ask, [...path, 'ask'], check)) ??
+    look(step.do, 'do', (line) => check.line(line)) ??
+    (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
+  if (before !== null) return before;
+  for (const [name, expression] of Object.entries(step.bind)) {
+    // The bindings are in order by now, so a name that still has no value is part of a circle.
+    const unbound = namesRead(expression, step.bind).find((other) => !check.has(other));
+    const message = unbound === undefined ? check.expression(expression) : circle(name, unbound);
+    if (message !== null) return at([...path, 'bind', name], message);
+    check.bind(name);
+  }
+  return (
+    look(step.expect, 'expect', (text) => check.expression(text)) ??
+    look(step.highlight, 'highlight', (ref) => check.text(ref) ?? refProblem(ref, check.nodes)) ??
+    at([...path, 'title'], check.text(step.title ?? '')) ??
+    at([...path, 'say'], check.text(step.say)) ??
+    (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
+  );
+}
+
+const circle = (name: string, other: string): string =>
+  `${name === other ? `${name} depends on itself` : `${name} and ${other} depend on each other`}. Bind ${other} in an earlier step first.`;
+
+/** What a question says may name only what was bound before it. Each world binds for itself. */
+function askWrong(ask: Ask, path: ScenePath, check: Check): Problem {
+  const wrong = at([...path, 'question'], check.text(ask.question));
+  if (wrong !== null) return wrong;
+  const ids = ask.options.map(({ id }) => id);
+  for (const [i, { id, text, note, why, world }] of ask.options.entries()) {
+    const place = [...path, 'options', i];
+    if (ids.indexOf(id) < i)
+      return at([...place, 'id'], `Another option already has the id ${id}.`);
+    const texts = Object.entries({ text, note, why, name: world?.name });
+    for (const [field, words] of texts) {
+      // What is said of an answer comes after the step.
+      const problem = field === 'why' ? textProblem(words ?? '') : check.text(words ?? '');
+      if (problem !== null) return at([...place, field], problem);
+    }
+    const inside = stepsWrong(world?.script ?? [], [...place, 'world', 'script'], check.apart());
+    if (inside !== null) return inside;
+  }
+  return null;
+}
+
+function challengeWrong({ challenge }: Scene, check: Check): Problem {
+  if (challenge === null) return null;
+  const path = ['challenge'];
+  const condition = ({ when }: { readonly when: string }) => check.expression(when, REFEREE);
+  const { goals, never, allow, rules, solution, wrong } = challenge;
+  for (const [field, list] of Object.entries({ goals, never }))
+    for (const [i, goal] of list.entries()) {
+      const message = condition(goal);
+      if (message !== null) return at([...path, field, i, 'when'], message);
+    }
+  const verb = allow.findIndex((word) => !VERB_WORDS.includes(word));
+  if (verb >= 0)
+    return at([...path, 'allow', verb], `There is no command ${allow[verb]?.slice(0, 40)}.`);
+  const rule = rules.findIndex((each) => ruleIdOf(each.rule) === null);
+  if (rule >= 0) return at([...path, 'rules', rule, 'rule'], noRule(rules[rule]?.rule ?? ''));
+  for (const [field, attempts] of Object.entries({ solution, wrong }))
+    for (const [i, lines] of attempts.entries()) {
+      for (const [j, line] of lines.entries()) {
+        const message = check.line(line, true);
+        if (message !== null) return at([...path, field, i, j], message);
+      }
+    }
+  return null;
+}
+
+/** Regions can appear while a scene runs, so a scene may name any of these. */
+const REGIONS = Array.from({ length: 1000 }, (_, i) => i + 1);
+/** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
+const STAND_INS = ['s1', 's1#1', 'c1', '1'];
+
+/** The store that a line brings into the cluster. */
+const joining = (line: string): string[] => {
+  const name = /^\s*join\s+(s[1-9]\d{0,3})\b/i.exec(line)?.[1];
+  return name === undefined ? [] : [name.toLowerCase()];
+};
+
+const WAITS: readonly string[] = ['wait', 'until', 'step'];
+
+class Check {
+  readonly nodes: readonly string[];
+  readonly #names: Record<string, () => Value>;
+  readonly #vocabulary: Vocabulary;
+
+  readonly #scene: Scene;
+
+  constructor(scene: Scene) {
+    const { cluster, script } = scene;
+    this.#scene = scene;
+    this.nodes = [
+      ...nodesOfCluster(cluster),
+      ...script.flatMap((step) => step.do.flatMap(joining)),
+    ];
+    const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
+    this.#names = { ...known.names };
+    this.#vocabulary = { ...known, names: this.#names };
+  }
+
+  has(name: string): boolean {
+    return Object.hasOwn(this.#names, name);
+  }
+
+  bind(name: string): void {
+    this.#names[name] = () => null;
+  }
+
+  /** The same, for steps that bind only for themselves. */
+  apart(): Check {
+    const other = new Check(this.#scene);
+    for (const name of Object.keys(this.#names)) other.bind(name);
+    return other;
+  }
+
+  /** `more`: functions that only some expressions know. */
+  expression(text: string, more: Vocabulary['functions'] = {}): string | null {
+    const { names, functions } = this.#vocabulary;
+    const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
+    return parsed.ok ? null : `${parsed.problem.message} (at character ${parsed.problem.from + 1})`;
+  }
+
+  /** A duration, or an expression. */
+  until(text: string): string | null {
+    const passes = durationOf(text);
+    if (passes === null) return durationMeant(text) ?? this.expression(text);
+    return passes <= LONGEST_WAIT ? null : 'A step can wait at most 60m.';
+  }
+
+  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. */
+  line(text: string, mayWait = false): string | null {
+    let inside: string | null = null;
+    const readAs = (standIn: string): LineRead => {
+      const value: Names['value'] = (expression) => {
+        inside ??= this.expression(expression);
+        return { text: standIn };
+      };
+      return readLine(text, { nodes: this.nodes, regions: REGIONS, value });
+    };
+    const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
+    const read = first.ok ? first : (others.find((other) => other.ok) ?? first);
+    if (inside !== null) return inside;
+    if (!read.ok)
+      return `${read.reason}${read.from === null ? '' : ` (at character ${read.from + 1})`}`;
+    const { action } = read;
+    if (action.type === 'command') return null;
+    if (!WAITS.includes(action.type)) return 'This line does not change the cluster. Remove it.';
+    if (!mayWait)
+      return 'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.';
+    return action.type === 'until' ? this.expression(action.expression) : null;
+  }
+
+  /** A text with `{{$name}}` in it. */
+  text(text: string): string | null {
+    const problem = textProblem(text);
+    if (problem !== null) return problem;
+    const stranger = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
+    return stranger === undefined
+      ? null
+      : `${stranger} has no value yet. Bind it in this step or an earlier one: bind: { ${stranger}: … }`;
+  }
+}
+
+/** `3 s` and `2 seconds` are 3s and 2s, which an expression would refuse in its own words. */
+function durationMeant(text: string): string | null {
+  const meant = /^\s*(\d+(?:\.\d+)?)\s*(ms|m|s)[a-z]*\s*$/i.exec(text);
+  return meant === null ? null : `Write the duration as ${meant[1]}${meant[2]?.toLowerCase()}.`;
+}

@@ -1,0 +1,371 @@
+// Reading a scene from data: as a whole, or refused with the place, what is wrong and what to do.
+
+import * as v from 'valibot';
+import { closestWord } from '../base/closest-word.ts';
+import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
+import { whole } from '../lab/commands/atoms.ts';
+import { durationOf } from '../lab/syntax/line-args.ts';
+import { SEED_MAX } from '../lab/recording/recording-format.ts';
+import { namesRead, orderBindings } from './scene-bindings.ts';
+import {
+  inLanguage,
+  LONGEST_WAIT,
+  SCENE_FORMAT,
+  type Scene,
+  type ScenePath,
+  type SceneProblem,
+  type Text,
+} from '../lab/scene-format.ts';
+import { meaningProblem } from './scene-meaning.ts';
+
+export type SceneRead =
+  | { readonly ok: true; readonly scene: Scene }
+  | { readonly ok: false; readonly problem: SceneProblem };
+
+/** A scene from data, in the first of these languages that its texts have. Never throws for what it is given. */
+export function readScene(data: unknown, languages: readonly string[] = []): SceneRead {
+  const format = fieldOf(data, 'format');
+  if (format !== SCENE_FORMAT)
+    return { ok: false, problem: { path: ['format'], message: formatProblem(format) } };
+  const checked = v.safeParse(SceneSchema, data, { abortEarly: true });
+  if (!checked.success) return { ok: false, problem: issueProblem(checked.issues[0]) };
+  const given = spoken(checked.output, languages) as Scene;
+  const scene = { ...given, script: orderBindings(given.script) };
+  const problem = meaningProblem(scene);
+  return problem === null ? { ok: true, scene } : { ok: false, problem };
+}
+
+/** The same data, where each text is in one language. */
+function spoken(data: unknown, languages: readonly string[]): unknown {
+  if (Array.isArray(data)) return data.map((each) => spoken(each, languages));
+  if (typeof data !== 'object' || data === null) return data;
+  if ('en' in data) return inLanguage(data as Text, languages);
+  return Object.fromEntries(
+    Object.entries(data).map(([field, value]) => [field, spoken(value, languages)]),
+  );
+}
+
+/** Equal scenes are equal texts: fields are sorted, unless their order means something. */
+export const writeScene = (scene: Scene): string =>
+  JSON.stringify(scene, (field, value: unknown) => {
+    if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+    if (isOrdered(field, value as Record<string, string>)) return value;
+    return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
+  });
+
+/** Timers become one console line in their written order, and bindings may read each other. */
+const isOrdered = (field: string, value: Readonly<Record<string, string>>): boolean =>
+  field === 'electionTimeout' ||
+  (field === 'bind' && Object.values(value).some((text) => namesRead(text, value).length > 0));
+
+/** `script[2] (elected).expect[0]` */
+export function pathWords(path: ScenePath, data: unknown): string {
+  let words = '';
+  let at: unknown = data;
+  for (const key of path) {
+    at = fieldOf(at, key);
+    if (typeof key === 'string') {
+      words += words === '' ? key : `.${key}`;
+      continue;
+    }
+    const id = fieldOf(at, 'id');
+    words += `[${key}]${typeof id === 'string' ? ` (${id.slice(0, 40)})` : ''}`;
+  }
+  return words;
+}
+
+/** The problem as one sentence with its place. */
+export function problemWords({ path, message }: SceneProblem, data: unknown): string {
+  const place = pathWords(path, data);
+  return place === '' ? message : `${place}: ${message}`;
+}
+
+function fieldOf(of: unknown, key: string | number): unknown {
+  if (typeof of !== 'object' || of === null) return undefined;
+  return Object.hasOwn(of, key) ? (of as Record<string | number, unknown>)[key] : undefined;
+}
+
+function formatProblem(format: unknown): string {
+  if (format === undefined)
+    return `This is not a scene: its \`format\` is missing. A scene begins with format: ${SCENE_FORMAT}`;
+  const text = typeof format === 'string' ? format : '';
+  const version = Number(/^loom\/(\d{1,6})$/.exec(text)?.[1] ?? Number.NaN);
+  if (version > 1)
+    return `This scene has format ${text}, and this version of Loom reads only ${SCENE_FORMAT}. Open it with a newer version.`;
+  return `This is not a scene format. Write format: ${SCENE_FORMAT}`;
+}
+
+// ---- shape ---------------------------------------------------------------------------------------------------
+
+export const STEPS_MAX = 60;
+const LINES_MAX = 60;
+const LONGEST_LINE = 4000;
+const LONGEST_SAY = 400;
+
+const slug = v.pipe(
+  v.string('must be a name'),
+  v.regex(
+    /^[a-z][a-z0-9-]{0,39}$/,
+    'must be a name of lowercase letters, digits and hyphens, such as elect',
+  ),
+);
+const text = (longest: number, wrong = 'must be text. Put it in quotes') =>
+  v.pipe(
+    v.string(wrong),
+    v.check((value) => value.trim() !== '', 'is empty. Fill it in or remove it'),
+    v.maxLength(longest, `is longer than ${longest} characters`),
+  );
+const line = text(LONGEST_LINE);
+const DURATION = 'must be a duration of at most 60m, such as 1200ms or 5s';
+const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
+const duration = v.pipe(v.string(DURATION), v.check(isDuration, DURATION));
+/** A list, or its only line. */
+const lines = v.optional(
+  v.pipe(
+    v.union(
+      [
+        v.array(line),
+        v.pipe(
+          line,
+          v.transform((one) => [one]),
+        ),
+      ],
+      'must be a list of lines. If a line contains a colon, put it in quotes',
+    ),
+    v.maxLength(LINES_MAX, `has more than ${LINES_MAX} lines. Divide this step in two`),
+  ),
+  [],
+);
+const node = v.pipe(v.string('must name a node'), v.maxLength(8, 'must name a node, such as s1'));
+
+const steer = v.union(
+  [
+    v.strictObject({ electionTimeout: v.record(node, duration) }),
+    v.strictObject({
+      latency: v.strictObject({ from: node, to: node, ms: whole(1, 60_000) }),
+    }),
+    v.strictObject({
+      hold: v.strictObject({
+        kind: v.pipe(v.string(), v.maxLength(60)),
+        from: v.exactOptional(node),
+        to: v.exactOptional(node),
+      }),
+    }),
+    v.strictObject({ drop: v.strictObject({ from: node, to: node }) }),
+  ],
+  'is not a known way to steer. Write { electionTimeout: { s1: 1200ms } }, { latency: { from: s1, to: s2, ms: 40 } }, { hold: { kind: MsgAppend, from: s1 } } or { drop: { from: s1, to: s2 } }',
+);
+
+const bound = v.pipe(
+  v.string(),
+  v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, 'must be a name that starts with $, such as $term'),
+);
+
+const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
+const LANGUAGES_MAX = 20;
+
+/** Text in one language, or `{ en: …, de: … }`. */
+const words = (longest: number) =>
+  v.union(
+    [
+      text(longest),
+      v.pipe(
+        v.objectWithRest({ en: text(longest) }, text(longest)),
+        v.check(
+          (languages) =>
+            Object.keys(languages).length <= LANGUAGES_MAX &&
+            Object.keys(languages).every((code) => LANGUAGE.test(code)),
+          'must have language codes, such as { en: …, de: … }',
+        ),
+      ),
+    ],
+    (issue) => inner(issue) ?? 'must be text in quotes, or { en: …, de: … }',
+  );
+
+/** What is wrong with a text that was meant as one. */
+function inner({ input, issues }: v.UnionIssue<v.BaseIssue<unknown>>): string | null {
+  return typeof input === 'string' ? (issues?.[0]?.message ?? null) : null;
+}
+
+const plain = {
+  id: slug,
+  do: lines,
+  until: v.optional(
+    v.nullable(text(LONGEST_LINE, 'must be an expression, or a duration such as 500ms')),
+    null,
+  ),
+  within: v.optional(duration, '30s'),
+  bind: v.optional(v.record(bound, line), {}),
+  expect: lines,
+  highlight: lines,
+  title: v.optional(v.nullable(words(80)), null),
+  say: words(LONGEST_SAY),
+};
+
+/** Files and links that teachers have already handed out say `hi` for `highlight`. */
+const orOlder = <Step extends v.GenericSchema>(schema: Step) =>
+  v.pipe(
+    v.unknown(),
+    v.transform((given) => {
+      if (fieldOf(given, 'hi') === undefined) return given;
+      const { hi, ...rest } = given as { hi: unknown };
+      return { highlight: hi, ...rest };
+    }),
+    schema,
+  );
+
+const worldStep = v.strictObject({ ...plain, ask: v.optional(v.null(), null) });
+
+const option = v.strictObject({
+  id: v.pipe(
+    v.string('must be a name'),
+    v.regex(
+      /^[a-z0-9][a-z0-9-]{0,39}$/,
+      'must be a name of lowercase letters, such as s2 or nobody',
+    ),
+  ),
+  text: words(60),
+  note: v.optional(v.nullable(words(120)), null),
+  why: v.optional(v.nullable(words(LONGEST_SAY)), null),
+  world: v.optional(
+    v.nullable(
+      v.strictObject({
+        name: words(80),
+        script: v.pipe(
+          v.array(orOlder(worldStep), 'must be a list of steps'),
+          v.minLength(1, 'is empty. A world needs at least one step'),
+          v.maxLength(8, 'has more than 8 steps'),
+        ),
+      }),
+    ),
+    null,
+  ),
+});
+
+const ask = v.strictObject({
+  question: words(160),
+  options: v.pipe(
+    v.array(option, 'must be a list of options'),
+    v.minLength(2, 'needs at least two options'),
+    v.maxLength(5, 'has more than 5 options'),
+  ),
+  answer: line,
+  rule: v.optional(v.nullable(words(200)), null),
+  tag: v.optional(v.nullable(words(30)), null),
+});
+
+const step = v.strictObject({ ...plain, ask: v.optional(v.nullable(ask), null) });
+
+const goal = { text: words(120), when: line };
+const attempts = v.pipe(
+  v.array(v.pipe(v.array(line, 'must be a list of lines'), v.maxLength(LINES_MAX))),
+  v.maxLength(12, 'has more than 12 attempts'),
+);
+
+const challenge = v.strictObject({
+  task: words(120),
+  solved: words(120),
+  goals: v.pipe(
+    v.array(v.strictObject({ ...goal, end: v.exactOptional(v.literal(true)) })),
+    v.minLength(1, 'is empty. A challenge needs a goal'),
+    v.maxLength(8, 'has more than 8 goals'),
+  ),
+  never: v.optional(v.pipe(v.array(v.strictObject(goal)), v.maxLength(8)), []),
+  allow: v.pipe(v.array(text(40)), v.minLength(1, 'is empty. Allow at least one command')),
+  rules: v.optional(
+    v.pipe(
+      v.array(v.strictObject({ rule: text(60), text: words(120) })),
+      v.maxLength(8, 'has more than 8 rules'),
+    ),
+    [],
+  ),
+  budget: v.optional(
+    v.strictObject({
+      actions: v.optional(v.nullable(whole(1, 100)), null),
+      time: v.optional(v.nullable(duration), null),
+    }),
+    { actions: null, time: null },
+  ),
+  hints: v.optional(v.pipe(v.array(words(200)), v.maxLength(6, 'has more than 6 hints')), []),
+  solution: v.pipe(attempts, v.minLength(1, 'is empty. Show that the challenge can be solved')),
+  wrong: v.optional(attempts, []),
+});
+
+const SceneSchema = v.strictObject({
+  format: v.literal(SCENE_FORMAT),
+  id: slug,
+  title: words(80),
+  minutes: v.optional(v.nullable(whole(1, 120)), null),
+  seed: whole(0, SEED_MAX),
+  cluster: v.strictObject({
+    stores: whole(1, STORES_AT_START),
+    clients: v.optional(whole(1, CLIENTS_MAX), 1),
+    config: v.optional(
+      v.record(
+        v.string(),
+        v.union([v.number(), v.boolean()], 'must be a number, true or false: 1200, not 1200ms'),
+      ),
+      {},
+    ),
+    mutations: v.optional(v.pipe(v.array(v.string('must name a rule')), v.maxLength(40)), []),
+    accounts: v.optional(
+      v.pipe(v.array(text(100), 'must be a list of keys'), v.maxLength(100, 'has more than 100')),
+      [],
+    ),
+  }),
+  start: v.optional(v.nullable(v.literal('empty', 'must be empty, or left out')), null),
+  steer: v.optional(v.pipe(v.array(steer), v.maxLength(40, 'has more than 40 entries')), []),
+  picture: v.optional(
+    v.nullable(v.picklist(['cards', 'bank'], 'must be cards, bank, or left out')),
+    null,
+  ),
+  script: v.pipe(
+    v.array(orOlder(step), 'must be a list of steps'),
+    v.minLength(1, 'is empty. A scene needs at least one step'),
+    v.maxLength(STEPS_MAX, `has more than ${STEPS_MAX} steps. Divide this scene in two`),
+  ),
+  challenge: v.optional(v.nullable(challenge), null),
+});
+
+/** Fields that a later version will read. */
+const LATER =
+  /^(?:exercise|checkpoint|handout|invariants|pace|profile|regions|data|snapshot|mystery)$/;
+
+/** What other formats have a field for. */
+const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
+
+function issueProblem(issue: v.BaseIssue<unknown>): SceneProblem {
+  const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
+  const key = path.at(-1) ?? '';
+  if (issue.kind === 'schema' && issue.type === 'strict_object') {
+    if (issue.received === 'undefined') return { path, message: 'is missing. Add it.' };
+    if (issue.expected === 'never') return { path, message: strangerWords(String(key)) };
+    return { path, message: 'must have fields, such as { id: elect }.' };
+  }
+  return { path, message: `${ownWords(issue).replace(/\.$/, '')}.` };
+}
+
+const SHAPES: Readonly<Record<string, string>> = {
+  record: 'must have names and values, such as { $term: … }',
+  array: 'must be a list',
+  string: 'must be text. Put it in quotes',
+};
+
+/** The schema's own message, or else the shape that it expects. */
+function ownWords({ type, message }: v.BaseIssue<unknown>): string {
+  if (!message.startsWith('Invalid ')) return message;
+  return SHAPES[type] ?? 'does not belong here: see lab/scene-format.ts';
+}
+
+const FIELDS = [SceneSchema, SceneSchema.entries.cluster, step, ask, option, challenge].flatMap(
+  ({ entries }) => Object.keys(entries),
+);
+
+function strangerWords(key: string): string {
+  if (LATER.test(key)) return 'is not supported by this version of Loom yet. Remove it.';
+  if (REMARKS.test(key)) return `is not a field here. Write it as a comment: # ${key}: …`;
+  const near = closestWord(key, FIELDS);
+  return near === null || near === key
+    ? 'is not a field here. Remove it.'
+    : `is not a field here. Did you mean \`${near}\`?`;
+}

@@ -1,0 +1,131 @@
+// A scene as a text file: YAML for people, or JSON, which is YAML too. What is wrong is said with line and column.
+
+import { isAlias, isNode, LineCounter, parseDocument, stringify, visit, type Document } from 'yaml';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { Scene, ScenePath } from '../lab/scene-format.ts';
+import { problemWords, readScene } from './scene-reader.ts';
+
+/** Ten times our longest scene. Some texts keep the parser busy for long, and the page waits for it. */
+const LONGEST = 60_000;
+
+type SceneTextRead = Read<{ readonly scene: Scene }> & {
+  /** Of a refusal that has a place: its line, and the reason without the place. */
+  readonly mistake?: { readonly line: number; readonly message: string };
+};
+
+/** Reads a scene's text. Never throws for what is in it. */
+export function readSceneText(text: string): SceneTextRead {
+  if (text.length > LONGEST)
+    return refuse(`The scene has ${text.length} characters, and Loom reads at most ${LONGEST}.`);
+  try {
+    return readDocument(text);
+  } catch (error) {
+    // The parser runs out of room.
+    if (error instanceof RangeError) return refuse(TOO_DEEP);
+    throw error;
+  }
+}
+
+/** What authors of scenes often get wrong: the parser's code, what it says, and what helps. */
+const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: string])[] = [
+  [
+    'BLOCK_AS_IMPLICIT_KEY',
+    /./,
+    'Text with a colon must be in quotes, such as "Now: an election".',
+  ],
+  ['NON_STRING_KEY', /./, 'Text that starts with { or [ must be in quotes.'],
+  ['MULTILINE_IMPLICIT_KEY', /./, 'A field needs a colon and a value, such as say: Hello.'],
+  ['TAB_AS_INDENT', /./, 'Indent with spaces, not with tabs.'],
+  ['DUPLICATE_KEY', /./, 'This field is here twice. Remove one of them.'],
+  ['BAD_SCALAR_START', /./, 'Text that starts with this sign must be in quotes.'],
+  [
+    'UNEXPECTED_TOKEN',
+    /scalar at node end/,
+    'Text that starts with a quoted word must be in quotes as a whole, such as \'"Two" leaders\'.',
+  ],
+  [
+    'MISSING_CHAR',
+    /Missing , or :/,
+    'Between [ and ], text with quotes in it must be in quotes as a whole. Or write each text on a line of its own, after a hyphen.',
+  ],
+];
+
+const TOO_DEEP =
+  'This is not a scene: it is nested too deeply. A scene has steps, and steps have fields.';
+
+function readDocument(text: string): SceneTextRead {
+  const lines = new LineCounter();
+  const options = { lineCounter: lines, prettyErrors: false, stringKeys: true };
+  const document = parseDocument(text, options);
+  const error = document.errors[0];
+  if (error !== undefined) {
+    const [first = ''] = error.message.slice(0, 200).split('\n');
+    if (/call stack/i.test(first)) return refuse(TOO_DEEP);
+    const parsers = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
+    const known = MISTAKES.find(([code, says]) => code === error.code && says.test(first));
+    const what = known?.[2] ?? `${parsers}. A scene must be valid YAML or JSON.`;
+    return refuseAt(lines.linePos(error.pos[0]), what);
+  }
+  const alias = aliasIn(document);
+  if (alias !== null)
+    return refuseAt(
+      lines.linePos(alias),
+      'A scene cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.',
+    );
+  const data: unknown = document.toJS();
+  const read = readScene(data);
+  if (read.ok) return read;
+  const place = offsetOf(document, read.problem.path);
+  const words = problemWords(read.problem, data);
+  return place === null
+    ? refuse(words)
+    : refuseAt(lines.linePos(place), read.problem.message, words);
+}
+
+/** The scene as its author would write it: without what may be left out. */
+export const writeSceneText = (scene: Scene): string =>
+  stringify(withoutDefaults(scene), { lineWidth: 100 });
+
+function withoutDefaults(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutDefaults);
+  if (typeof value !== 'object' || value === null) return value;
+  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
+    name,
+    withoutDefaults(field),
+  ]);
+  return Object.fromEntries(fields.filter(([name, field]) => !isDefault(name, field)));
+}
+
+const isDefault = (name: string, field: unknown): boolean =>
+  field === null ||
+  (name === 'within' && field === '30s') ||
+  (typeof field === 'object' && Object.keys(field).length === 0);
+
+function aliasIn(document: Document.Parsed): number | null {
+  let found: number | null = null;
+  visit(document, (_, node) => {
+    if (!isNode(node) || (!isAlias(node) && !('anchor' in node && node.anchor !== undefined)))
+      return undefined;
+    found = node.range?.[0] ?? 0;
+    return visit.BREAK;
+  });
+  return found;
+}
+
+/** Where the thing at this path begins; where it is missing, what it is missing in. */
+function offsetOf(document: Document.Parsed, path: ScenePath): number | null {
+  for (let length = path.length; length >= 0; length--) {
+    const found: unknown =
+      length === 0 ? document.contents : document.getIn(path.slice(0, length), true);
+    if (isNode(found) && found.range) return found.range[0];
+  }
+  return null;
+}
+
+function refuseAt(
+  { line, col }: { line: number; col: number },
+  message: string,
+  withPath = message,
+): SceneTextRead {
+  return { ...refuse(`Line ${line}, column ${col}: ${withPath}`), mistake: { line, message } };
+}

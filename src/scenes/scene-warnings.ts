@@ -1,0 +1,47 @@
+// What comes about in a scene, and does not mean what its author thinks.
+
+import { isRaw } from '../tikv/client/request.ts';
+import { operation } from '../projections/facts/questions.ts';
+import { shown } from '../projections/state/format.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Scene } from '../lab/scene-format.ts';
+
+/** What `lab check` says about a scene. */
+export interface Finding {
+  readonly ok: boolean;
+  readonly says: string;
+}
+
+/** `world` is the end of the scene. What may well be meant is only noted. */
+export const doubtsOf = (scene: Scene, world: World): Finding[] => [
+  ...begunOnly(scene, world).map((says) => ({ ok: true, says })),
+  ...rawReads(world).map((says) => ({ ok: false, says })),
+];
+
+/** `begin` has a number too, and ends at once. */
+function begunOnly({ script }: Scene, world: World): string[] {
+  const waits = script.flatMap(({ until }) => [...(until ?? '').matchAll(/\bop\((\d+)\)\.ended/g)]);
+  const numbers = new Set(waits.map(([, number]) => Number(number)));
+  return [...numbers]
+    .filter((number) => operation(world, number)?.request.type === 'begin')
+    .map(
+      (number) =>
+        `op(${number}) is \`begin\`, which ends at once. Every line of a client has a number: count them again, or use client('c1').last`,
+    );
+}
+
+/** Outside a transaction `get` asks for a raw key, which has no locks. */
+function rawReads(world: World): string[] {
+  const versions = Object.values(world.transactions.versions).flat();
+  return Object.values(world.clients)
+    .flatMap((client) => [...client.open, ...client.ended])
+    .flatMap(({ client, request }) => {
+      if (!isRaw(request) || !('key' in request)) return [];
+      const { key } = request;
+      if (!versions.some((each) => each.key === key)) return [];
+      const name = shown(key);
+      return [
+        `${client} uses ${name} as a raw key, but transactions write ${name}, too: these are two different keys. Put ${client}: begin before it`,
+      ];
+    });
+}

@@ -1,0 +1,49 @@
+// Texts of a scene, with `{{$name}}` for a bound value. Nodes are written as they are on the screen.
+
+import type { Value } from '../base/expression.ts';
+import { commas, listed, nodeName } from '../projections/state/format.ts';
+import { parseNodeId } from '../tikv/ids.ts';
+
+const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
+
+/** The names that a text uses. */
+export const boundNames = (text: string): string[] =>
+  [...text.matchAll(PLACE)].map(([, name = '']) => name);
+
+/** What is wrong with a text by itself; null where nothing is. */
+export function textProblem(text: string): string | null {
+  const rest = text.replace(PLACE, '');
+  return rest.includes('{{') || rest.includes('}}')
+    ? 'Put one bound name between {{ and }}, such as {{$term}}.'
+    : null;
+}
+
+/** Characters of one value in a sentence. */
+const LONGEST = 200;
+
+/** The text with its values, as it is said: nodes and numbers as on the screen. */
+export const sayText = (text: string, bound: Readonly<Record<string, Value>>): string =>
+  text.replace(PLACE, (_, name: string) => {
+    const words = spoken(bound[name] ?? null);
+    return words.length <= LONGEST ? words : `${words.slice(0, LONGEST - 1)}…`;
+  });
+
+/** The text with its values as they are, for names of things. */
+export const plainText = (text: string, bound: Readonly<Record<string, Value>>): string =>
+  text.replace(PLACE, (_, name: string) => {
+    const value = bound[name] ?? null;
+    return typeof value === 'string' || typeof value === 'number' ? `${value}` : '';
+  });
+
+function spoken(value: Value): string {
+  if (value === null) return 'nothing';
+  if (typeof value === 'string') return parseNodeId(value) === null ? value : nodeName(value);
+  if (typeof value === 'number')
+    return Number.isSafeInteger(value) ? shortOf(value) : `${Math.round(value * 1000) / 1000}`;
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (Array.isArray(value)) return listed(value.map(spoken));
+  return 'an object';
+}
+
+/** Ids are written without commas, long counts with them. */
+const shortOf = (value: number): string => (Math.abs(value) < 10_000 ? `${value}` : commas(value));

@@ -1,0 +1,68 @@
+// A fingerprint of what a build is made from: equal sources, equal fingerprint, on any machine.
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { root } from './house.mjs';
+
+const ingredients = ['package-lock.json', 'public', 'src', 'vite.config.ts'];
+
+/** Tests, prose and expected answers do not end up in a build. @param {string} path */
+const matters = (path) => !/\.test\.tsx?$|README\.md$|(^|\/)testdata\//.test(path);
+
+/** @returns {string} 16 hexadecimal digits */
+export const fingerprint = () => digestOf(ingredients.flatMap(filesUnder).filter(matters));
+
+/** A checkpoint holds the state of these modules, and of all that they run. */
+const CHECKPOINTED = [
+  'src/sim/conductor.ts',
+  'src/sim/memory-hosts.ts',
+  'src/projections/fold/fold.ts',
+  'src/projections/fold/world-on-disks.ts',
+  'src/lab/conditions/journal-tail.ts',
+  'src/browser/worker/judging.ts',
+  'src/browser/worker/activity.ts',
+];
+/** These put a checkpoint together. What else they import has no state in it. */
+const ASSEMBLING = [
+  'src/lab/lab.ts',
+  'src/browser/storage/checkpoints.ts',
+  'src/browser/worker/running-cluster.ts',
+];
+
+/** The sources that decide what a checkpoint holds and means. @returns {string[]} */
+export function engineSources() {
+  const found = new Set(CHECKPOINTED);
+  // A set visits what is added to it during the loop.
+  for (const path of found) {
+    const source = readFileSync(join(root, path), 'utf8');
+    for (const [, name = ''] of source.matchAll(/^import (?!type )[^']*'(\.[^']+)'/gm))
+      found.add(posix.join(posix.dirname(path), name));
+  }
+  return [...found, ...ASSEMBLING].toSorted();
+}
+
+/** Stamps checkpoints, so that a change to the page, a lesson or the console does not cost a replay. */
+export const engineFingerprint = () => digestOf(engineSources());
+
+/** @param {string[]} paths @returns {string} */
+function digestOf(paths) {
+  const hash = createHash('sha256');
+  for (const path of paths) {
+    const text = readFileSync(join(root, path));
+    hash.update(`${path} ${text.length}\n`).update(text);
+  }
+  return hash.digest('hex').slice(0, 16);
+}
+
+/** @param {string} path relative to the root, with slashes @returns {string[]} in one order everywhere */
+function filesUnder(path) {
+  try {
+    const names = readdirSync(join(root, path)).toSorted();
+    return names.flatMap((name) => filesUnder(`${path}/${name}`));
+  } catch (error) {
+    const code = /** @type {NodeJS.ErrnoException} */ (error).code;
+    if (code === 'ENOTDIR') return [path];
+    if (code === 'ENOENT') return [];
+    throw error;
+  }
+}

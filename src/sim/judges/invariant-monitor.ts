@@ -1,0 +1,209 @@
+// All judges, over one journal. Each looks only at the events that it names; a judge that has found something rests:
+// what follows a broken promise proves nothing.
+
+import { assert } from '../../base/assert.ts';
+import { isReplication } from '../../tikv/raft/message.ts';
+import type { JournalRecord } from '../record.ts';
+import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
+import { sameTotal } from './bank.ts';
+import { Chronicle, type SavedChronicle } from './raft-history.ts';
+import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
+import { electionSafety, termMonotonic } from './elections.ts';
+import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
+import {
+  isUnjudged,
+  restoreMemory,
+  violation as violationOf,
+  type Judge,
+  type Memory,
+  type Violation,
+} from './judge.ts';
+import { onlyGarbage } from './garbage.ts';
+import { leaseExclusivity } from './leases.ts';
+import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
+import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
+import { trueCommit, trueFailure } from './outcomes.ts';
+import { durableAck, persistBeforeReply } from './promises.ts';
+import {
+  epochRange,
+  keyInRegion,
+  leadersDisjoint,
+  noOverlap,
+  splitConservation,
+} from './ranges.ts';
+import { readIndex } from './reads.ts';
+import { noLostLock, noOrphanLock, oneLock, pessimisticLock } from './locks.ts';
+import type { EventType, RecordOf } from './record-of.ts';
+import { routeMonotonic } from './routes.ts';
+import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
+import {
+  commitAfterReads,
+  noLostUpdate,
+  seesAcknowledged,
+  snapshotRead,
+  versionStays,
+} from './versions.ts';
+
+/** Fresh judges, for one journal. */
+export function allJudges(): Judge[] {
+  return [
+    electionSafety(),
+    leaderAppendOnly(),
+    logMatching(),
+    leaderCompleteness(),
+    stateMachineSafety(),
+    commitStable(),
+    currentTermCommit(),
+    quorumDurability(),
+    termMonotonic(),
+    appliedBound(),
+    persistBeforeReply(),
+    singleConfChange(),
+    confConsistency(),
+    leaseExclusivity(),
+    readIndex(),
+    durableAck(),
+    noOverlap(),
+    leadersDisjoint(),
+    epochRange(),
+    epochMonotonic(),
+    routeMonotonic(),
+    splitConservation(),
+    keyInRegion(),
+    noZombie(),
+    peerIdentity(),
+    replicaAgreement(),
+    peerRoles(),
+    oneLock(),
+    noLostLock(),
+    oneOutcome(),
+    primaryDecides(),
+    allOrNothing(),
+    oneCommitTs(),
+    versionStays(),
+    noLostUpdate(),
+    snapshotRead(),
+    commitAfterReads(),
+    pessimisticLock(),
+    asyncCommit(),
+    noOrphanLock(),
+    onlyGarbage(),
+    seesAcknowledged(),
+    sameTotal(),
+    trueFailure(),
+    trueCommit(),
+  ];
+}
+
+export interface Verdict {
+  readonly id: Judge['id'];
+  readonly name: string;
+  readonly says: string;
+  readonly holds: boolean;
+  /** The first one. */
+  readonly violation?: Violation;
+}
+
+/** What all judges know, for a structured clone. */
+export interface SavedBench {
+  readonly past: SavedChronicle;
+  readonly memories: Readonly<Record<Judge['id'], Memory>>;
+  readonly violations: readonly Violation[];
+}
+
+const isWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
+
+export class Bench {
+  readonly #judges: readonly Judge[];
+  readonly #past = new Chronicle();
+  /** Who is still listening, by the type of event. */
+  readonly #listening = new Map<EventType, Judge[]>();
+  readonly #ofReplication: readonly Judge[];
+  readonly #hearsRaftWrites: boolean;
+  readonly #violations = new Map<Judge, Violation>();
+
+  constructor(judges: readonly Judge[] = allJudges()) {
+    this.#judges = judges;
+    for (const judge of judges) {
+      for (const type of judge.reads) {
+        assert(!isUnjudged(type), `${judge.id} reads ${type}, which is not passed to judges`);
+        const others = this.#listening.get(type);
+        if (others === undefined) this.#listening.set(type, [judge]);
+        else others.push(judge);
+      }
+    }
+    this.#hearsRaftWrites = judges.some(
+      ({ reads, skipsReplication }) => reads.some(isWrite) && !skipsReplication,
+    );
+    this.#ofReplication = judges.filter(
+      ({ reads, skipsReplication }) => reads.includes('network/sent') && !skipsReplication,
+    );
+  }
+
+  #judgesOf(type: EventType, record: JournalRecord): readonly Judge[] | undefined {
+    if (type === 'network/sent') {
+      const { message } = (record as RecordOf<typeof type>).event;
+      if (message.type === 'raft' && isReplication(message.message.msgType))
+        return this.#ofReplication;
+    } else if (isWrite(type) && !this.#hearsRaftWrites) {
+      if ((record as RecordOf<typeof type>).event.queue === 'raft') return undefined;
+    }
+    return this.#listening.get(type);
+  }
+
+  /** Takes the next records of the journal, in order and without a gap; returns what was found in them. */
+  observe(records: readonly JournalRecord[]): Violation[] {
+    const found: Violation[] = [];
+    for (const record of records) {
+      const { type } = record.event;
+      if (isUnjudged(type)) continue;
+      const judges = this.#judgesOf(type, record);
+      if (judges !== undefined) {
+        for (let i = 0; i < judges.length; i++) {
+          const judge = judges[i]!;
+          if (this.#violations.size > 0 && this.#violations.has(judge)) continue;
+          const finding = judge.find(record, this.#past);
+          if (finding === null) continue;
+          const violation = violationOf(judge, record, finding);
+          this.#violations.set(judge, violation);
+          found.push(violation);
+        }
+      }
+      this.#past.take(record, type);
+    }
+    return found;
+  }
+
+  save(): SavedBench {
+    const memories = this.#judges.flatMap(({ id, memory }) =>
+      memory === undefined ? [] : [[id, memory] as const],
+    );
+    return {
+      past: this.#past.save(),
+      memories: Object.fromEntries(memories),
+      violations: [...this.#violations.values()],
+    };
+  }
+
+  /** Goes on, in place of fresh judges, from a structured clone of what `save` gave. */
+  load({ past, memories, violations }: SavedBench): void {
+    this.#past.load(past);
+    for (const judge of this.#judges) {
+      const saved = memories[judge.id];
+      if (judge.memory !== undefined && saved !== undefined) restoreMemory(judge.memory, saved);
+      const violation = violations.find((found) => found.judge === judge.id);
+      if (violation !== undefined) this.#violations.set(judge, violation);
+    }
+  }
+
+  /** Every judge's word so far, in the order of the catalogue. */
+  verdicts(): Verdict[] {
+    return this.#judges.map((judge) => {
+      const { id, name, says } = judge;
+      const violation = this.#violations.get(judge);
+      return violation === undefined
+        ? { id, name, says, holds: true }
+        : { id, name, says, holds: false, violation };
+    });
+  }
+}

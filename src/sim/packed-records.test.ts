@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { equalPlain } from '../base/plain.ts';
+import type { JournalRecord } from './record.ts';
+import { labOf, recorded } from '../storm/lab-of.ts';
+import { packRecords, unpackRecords } from './packed-records.ts';
+import { Packer, Unpacker } from './packing.ts';
+
+test('records arrive as they left, from any place in the journal', async () => {
+  const records = await recorded(7, {}, [3, 'put größe 🧵', 'begin', 'put a 1', 'commit', 4]);
+  for (const batch of [records, records.slice(101, 140), []])
+    expect(unpackRecords(packRecords(batch))).toStrictEqual(batch);
+});
+
+test('so do those of a cluster in trouble, whose clock needs more than 32 bits', async () => {
+  const records: JournalRecord[] = [];
+  const cluster = {
+    stores: 5,
+    begins: 2 ** 32 - 9_000_000,
+    settings: { 'raftstore.hibernate-regions': true },
+  };
+  const lab = await labOf(7, cluster, (batch) => records.push(...batch));
+  const script =
+    'wait 6s; load hot 20/s; kill s2; cut s3 s4; wait 5s; restart s2; heal; disk s5 almost-full; disk s4 stuck; wait 2s; isolate s1; wait 3s';
+  for (const line of script.split('; ')) expect((await lab.run(line)).ok, line).toBe(true);
+  const all = JSON.stringify(records);
+  for (const rare of ['"commitTerm"', '"diskUsage"', '"extra"', '"arrivesAt":null', `${2 ** 52}`])
+    expect(all.includes(rare), rare).toBe(true);
+  const arrived = unpackRecords(packRecords(records));
+  expect(records.find((record, i) => !equalPlain(record, arrived[i]))).toBeUndefined();
+});
+
+test('every safe integer arrives, however little room was expected', () => {
+  const edges = [30, 31, 32, 52].flatMap((bits) => [-1, 0, 1].map((by) => 2 ** bits + by));
+  const numbers = [0, ...[1, ...edges, Number.MAX_SAFE_INTEGER].flatMap((n) => [n, -n])];
+  const packed = new Packer(0).list(numbers, (out, n) => out.int(n)).finish();
+  expect(new Unpacker(packed).list((from) => from.int())).toEqual(numbers);
+});

@@ -1,0 +1,275 @@
+// Records on their way between two threads. Nine in ten are the traffic of Raft, which is packed field by field: much
+// faster than JSON or a structured clone. Any other event travels as JSON, so a new one needs nothing here. A new field of
+// a packed event does not compile until `unpack` restores it, or `fits` sends it as JSON and `Carried` leaves it out.
+
+import type { RequiredField, Whole } from '../base/all-fields.ts';
+import { interned } from '../base/remember.ts';
+import type { RecordId } from './record-id.ts';
+import type { JournalRecord, LoomEvent } from './record.ts';
+import type { NodeId } from '../tikv/ids.ts';
+import { Packer, Unpacker, type Packed } from './packing.ts';
+
+type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
+
+/** A Raft message or envelope without optional fields. One that has any is recognized by its count of fields. */
+type Usual<T> = Pick<T, RequiredField<T>>;
+type Envelope = Extract<Of<'network/sent'>['message'], { readonly type: 'raft' }>;
+type Message = Envelope['message'];
+type UsualEnvelope = Omit<Usual<Envelope>, 'message'> & { readonly message: Usual<Message> };
+
+/** The fields that the form of an event must carry: all of them, except those for which it falls back to JSON. */
+type Carried<Event> =
+  Event extends Of<'network/sent'>
+    ? Omit<Event, 'message'> & { readonly message: UsualEnvelope }
+    : Event extends Of<'raftstore/applied'>
+      ? Omit<Event, 'refused'>
+      : Event;
+
+/** How the events of one type travel. */
+interface Form<Event extends LoomEvent, Restored = Whole<Carried<Event>>> {
+  /** False if this event has fields that the form does not carry. It then travels as JSON. */
+  readonly fits?: (event: Event, record: JournalRecord) => boolean;
+  readonly pack: (out: Packer, event: Event) => void;
+  readonly unpack: (
+    from: Unpacker,
+    type: Event['type'],
+    node: NodeId,
+    cause: RecordId | null,
+  ) => Restored;
+}
+
+const countFields = <T>(fields: Record<RequiredField<T>, true>): number =>
+  Object.keys(fields).length;
+
+// oxfmt-ignore
+const MESSAGE_FIELDS = countFields<Message>({
+  msgType: true, to: true, from: true, term: true, logTerm: true, index: true, entries: true, commit: true,
+});
+// oxfmt-ignore
+const ENVELOPE_FIELDS = countFields<Envelope>({
+  type: true, regionId: true, fromPeer: true, toPeer: true, regionEpoch: true, message: true,
+});
+
+const packShared = (out: Packer, item: unknown) => out.shared(item);
+const unpackPart = (from: Unpacker) => from.part();
+
+function packMessage(out: Packer, m: Message): void {
+  if (Object.keys(m).length > MESSAGE_FIELDS) return void out.flag(true).part(m);
+  out.flag(false).shared(m.msgType).int(m.to).int(m.from).int(m.term).int(m.logTerm);
+  out.int(m.index).list(m.entries, packShared).int(m.commit);
+}
+
+function unpackMessage(from: Unpacker): Whole<Usual<Message>> {
+  if (from.flag()) return from.part();
+  return {
+    msgType: from.part(),
+    to: from.int(),
+    from: from.int(),
+    term: from.int(),
+    logTerm: from.int(),
+    index: from.int(),
+    entries: from.list(unpackPart),
+    commit: from.int(),
+  };
+}
+
+const PERSISTED = {
+  pack: (out: Packer, e: { region: number; index: number; term: number }) =>
+    out.int(e.region).int(e.index).int(e.term),
+  unpack: <Type>(from: Unpacker, type: Type) => ({
+    type,
+    region: from.int(),
+    index: from.int(),
+    term: from.int(),
+  }),
+};
+
+const FORMS: { readonly [Event in LoomEvent as Event['type']]?: Form<Event> } = {
+  'network/sent': {
+    fits: ({ from, message, arrivesAt, lostAt }, { id }) =>
+      from === id.node &&
+      arrivesAt !== null &&
+      lostAt === null &&
+      message.type === 'raft' &&
+      Object.keys(message).length === ENVELOPE_FIELDS,
+    pack(out, e) {
+      const m = e.message as Envelope;
+      out.shared(e.to).int(m.regionId).shared(m.fromPeer).shared(m.toPeer).shared(m.regionEpoch);
+      packMessage(out, m.message);
+      out.int(e.arrivesAt as number);
+    },
+    unpack: (from, type, node) => ({
+      type,
+      from: node,
+      to: from.part(),
+      message: {
+        type: 'raft',
+        regionId: from.int(),
+        fromPeer: from.part(),
+        toPeer: from.part(),
+        regionEpoch: from.part(),
+        message: unpackMessage(from),
+      },
+      arrivesAt: from.int(),
+      lostAt: null,
+    }),
+  },
+  'network/delivered': {
+    fits: ({ sent }, { cause }) => sent === cause,
+    pack: (out, e) => out.shared(e.to),
+    unpack: (from, type, _node, cause) => ({
+      type,
+      sent: cause as Whole<RecordId>,
+      to: from.part(),
+    }),
+  },
+  'disk/write-started': {
+    pack: (out, e) => out.shared(e.queue).int(e.write).int(e.ops).int(e.durableAt),
+    unpack: (from, type) => ({
+      type,
+      queue: from.part(),
+      write: from.int(),
+      ops: from.int(),
+      durableAt: from.int(),
+    }),
+  },
+  'disk/durable': {
+    pack: (out, e) => out.shared(e.queue).int(e.write),
+    unpack: (from, type) => ({ type, queue: from.part(), write: from.int() }),
+  },
+  'raft/timeout-set': {
+    pack: (out, e) => out.int(e.region).int(e.randomizedElectionTimeout).int(e.electionElapsed),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      randomizedElectionTimeout: from.int(),
+      electionElapsed: from.int(),
+    }),
+  },
+  'raft/progress-changed': {
+    pack(out, e) {
+      out.int(e.region).int(e.peer).int(e.matched).int(e.nextIdx).shared(e.state);
+      out.flag(e.paused).int(e.inflight).int(e.pendingSnapshot).flag(e.recentActive);
+    },
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      peer: from.int(),
+      matched: from.int(),
+      nextIdx: from.int(),
+      state: from.part(),
+      paused: from.flag(),
+      inflight: from.int(),
+      pendingSnapshot: from.int(),
+      recentActive: from.flag(),
+    }),
+  },
+  'raft/appended': {
+    pack(out, e) {
+      out.int(e.region).int(e.from);
+      out.list(e.entries, (_, { index, term, digest }) => out.int(index).int(term).int(digest));
+    },
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      from: from.int(),
+      entries: from.list(() => ({ index: from.int(), term: from.int(), digest: from.int() })),
+    }),
+  },
+  'raft/committed': {
+    pack: (out, e) => out.int(e.region).int(e.index).int(e.term).shared(e.by).shared(e.verdicts),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      index: from.int(),
+      term: from.int(),
+      by: from.part(),
+      verdicts: from.part(),
+    }),
+  },
+  'raft/persisted': PERSISTED,
+  'raftstore/persisted': PERSISTED,
+  'raftstore/entries-taken': {
+    pack: (out, e) =>
+      out.int(e.region).list(e.entries, (_, { index, term, digest, content }) => {
+        out.int(index).int(term).int(digest).shared(content);
+      }),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      entries: from.list(() => ({
+        index: from.int(),
+        term: from.int(),
+        digest: from.int(),
+        content: from.part(),
+      })),
+    }),
+  },
+  'raftstore/applied': {
+    fits: ({ refused }) => refused === undefined,
+    pack: (out, e) => out.int(e.region).int(e.index).int(e.term).int(e.digest).int(e.state),
+    unpack: (from, type) => ({
+      type,
+      region: from.int(),
+      index: from.int(),
+      term: from.int(),
+      digest: from.int(),
+      state: from.int(),
+    }),
+  },
+};
+
+const NUMBERED = Object.entries(FORMS).map(([type, form], number) => {
+  const { fits, pack, unpack } = form as Form<LoomEvent, LoomEvent>;
+  return { type: type as LoomEvent['type'], number, fits, pack, unpack };
+});
+const BY_TYPE = new Map(NUMBERED.map((form) => [form.type, form]));
+const AS_JSON = NUMBERED.length;
+
+/** In place of a cause's number: there is no cause, or it is the same as for the record before. */
+const NO_CAUSE = -1;
+const SAME_CAUSE = -2;
+const WORDS_PER_RECORD = 14;
+
+/** The records follow each other in the journal. */
+export function packRecords(records: readonly JournalRecord[]): Packed {
+  const out = new Packer(records.length * WORDS_PER_RECORD);
+  out.int(records[0]?.n ?? 0).int(records.length);
+  let before: RecordId | null = null;
+  for (const record of records) {
+    const { at, id, cause, event } = record;
+    out.int(at).shared(id.node).int(id.n);
+    if (cause === before) out.int(SAME_CAUSE);
+    else if (cause === null) out.int(NO_CAUSE);
+    else out.int(cause.n).shared(cause.node);
+    before = cause;
+    const form = BY_TYPE.get(event.type);
+    if (form === undefined || form.fits?.(event, record) === false) out.int(AS_JSON).part(event);
+    else form.pack(out.int(form.number), event);
+  }
+  return out.finish();
+}
+
+export function unpackRecords(packed: Packed): JournalRecord[] {
+  const from = new Unpacker(packed);
+  const first = from.int();
+  const end = first + from.int();
+  const records: JournalRecord[] = [];
+  let cause: RecordId | null = null;
+  for (let n = first; n < end; n++) {
+    const at = from.int();
+    const id: Whole<RecordId> = { node: from.part(), n: from.int() };
+    const causeN = from.int();
+    if (causeN !== SAME_CAUSE)
+      cause = causeN === NO_CAUSE ? null : { node: from.part(), n: causeN };
+    const form = NUMBERED[from.int()];
+    const event = form?.unpack(from, form.type, id.node, cause) ?? fromJson(from.part());
+    records.push({ n, at, id, cause, event } satisfies Required<JournalRecord>);
+  }
+  return records;
+}
+
+function fromJson(event: { type: string }): LoomEvent {
+  event.type = interned(event.type);
+  return event as LoomEvent;
+}

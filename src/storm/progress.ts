@@ -1,0 +1,115 @@
+// Judges of progress. Once the weather has passed, every operation ends, every Region gets a leader and the replicas that its rules
+// ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for each thing that is stuck.
+
+import { leaderOf, openOperations } from '../projections/facts/questions.ts';
+import type { OperatorState } from '../projections/state/pd.ts';
+import type { World } from '../projections/state/world.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../tikv/ids.ts';
+import { isJoint } from '../tikv/pd/operator.ts';
+import {
+  meetsLabels,
+  rulesOf,
+  type KeyRange,
+  type PlacementRule,
+} from '../tikv/pd/placement-rules.ts';
+import type { Region } from '../tikv/raftstore/region.ts';
+
+/** In calm weather, one step of an operator takes about a second, even if it sends a snapshot. */
+const STEP_WITHIN: Micros = 12_000_000;
+
+export const operationsLeft = (world: World): string[] =>
+  openOperations(world).map(
+    ({ op, client, request }) =>
+      `progress:operations: operation ${op} of ${client} (${request.type}) has not ended`,
+  );
+
+/** Everything that keeps the cluster from being at rest. */
+export const unfinished = (world: World): string[] => [
+  ...operationsLeft(world),
+  ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
+  ...Object.values(world.pd.operators).map((each) => `progress:operators: ${named(each)} is left`),
+  ...Object.values(world.pd.stores)
+    .filter(({ state }) => state === 'Offline')
+    .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
+];
+
+/** Operators that make no progress although it has been calm since `calmSince`. A timeout would remove them, but far too late. */
+export const stalledOperators = (world: World, calmSince: Micros): string[] =>
+  Object.values(world.pd.operators)
+    .filter(
+      ({ createdAt, stepsAt }) =>
+        world.at - Math.max(calmSince, createdAt, ...stepsAt) > STEP_WITHIN,
+    )
+    .map(
+      (each) =>
+        `progress:operators: ${named(each)} has not moved for ${STEP_WITHIN / 1e6} s of calm`,
+    );
+
+function named({ plan, step, rejected }: OperatorState): string {
+  const why = rejected === null ? '' : `, refused: ${rejected.reason}`;
+  return `${plan.desc} on Region ${plan.regionId} (at ${plan.steps[step]?.type}${why})`;
+}
+
+function regionProblem(world: World, region: Region): string | null {
+  const { id, peers } = region;
+  const has = peers.map(({ storeId, role }) => `${role} on S${storeId}`).join(', ');
+  if (leaderOf(world, id) === null) return `progress:leaders: Region ${id} (${has}) has no leader`;
+  const wrong = (text: string) => `progress:replicas: Region ${id} (${has}) ${text}`;
+  if (isJoint(region)) return wrong('is still joint');
+  const serving = servingStores(world);
+  for (const { storeId, id: peer } of peers) {
+    if (!serving.includes(storeId))
+      return wrong(`still counts on S${storeId}, which is gone or deleted`);
+    const replica = world.replicas[storeNode(storeId)]?.[id];
+    if (replica?.peer !== peer || !replica.initialized) return wrong(`has no data on S${storeId}`);
+  }
+  const seats = seatsIn(world, region);
+  if (seats.length === 0) return wrong('is not split at the bounds of its placement rules');
+  const isLearner = (store: StoreId) =>
+    peers.some(({ storeId, role }) => storeId === store && role === 'Learner');
+  const fits = (rule: PlacementRule, store: StoreId) =>
+    isLearner(store) === (rule.role === 'learner') && allows(world, rule, store);
+  const stores = peers.map(({ storeId }) => storeId);
+  return seats.length === peers.length && canSeat(seats, stores, fits)
+    ? null
+    : wrong(`should have: ${seats.map(seatName).join(', ')}`);
+}
+
+const seatName = ({ role, constraints }: PlacementRule): string =>
+  [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
+
+/** PD does not let such a store start again, so what its disk holds stays as it is. */
+export const isTombstone = ({ nodes, pd }: World, store: NodeId): boolean =>
+  pd.stores[nodes[store]?.number ?? 0]?.state === 'Tombstone';
+
+/** The stores that exist and that PD may put replicas on. */
+export const servingStores = ({ nodes, pd }: World): StoreId[] =>
+  Object.values(nodes)
+    .filter(({ kind, status }) => kind === 'store' && status !== 'destroyed')
+    .map(({ number }) => number)
+    .filter((id) => pd.stores[id]?.state !== 'Offline' && pd.stores[id]?.state !== 'Tombstone');
+
+/** Whether the serving stores are enough for every rule that applies to this range. */
+export const canPlace = (world: World, range: KeyRange): boolean =>
+  canSeat(seatsIn(world, range), servingStores(world), (rule, store) => allows(world, rule, store));
+
+/** One entry for each replica that the rules ask for. */
+const seatsIn = ({ pd }: World, range: KeyRange): PlacementRule[] =>
+  rulesOf(pd.rules, range, pd.maxReplicas ?? 0).flatMap((rule) =>
+    Array.from({ length: rule.count }, () => rule),
+  );
+
+const allows = ({ pd }: World, { constraints }: PlacementRule, store: StoreId): boolean =>
+  meetsLabels(pd.stores[store]?.labels ?? [], constraints);
+
+/** Whether each seat can get a store of its own. This does not use PD's own fit, which is one of the things on trial. */
+function canSeat(
+  [seat, ...others]: readonly PlacementRule[],
+  stores: readonly StoreId[],
+  fits: (seat: PlacementRule, store: StoreId) => boolean,
+): boolean {
+  if (seat === undefined) return true;
+  if (others.length >= stores.length) return false;
+  const without = (store: StoreId) => stores.filter((each) => each !== store);
+  return stores.some((store) => fits(seat, store) && canSeat(others, without(store), fits));
+}

@@ -1,0 +1,302 @@
+// One storm: a cluster, its weather, the calm after it, the judgement, and the same recording once more.
+
+import type { Lab } from '../lab/lab.ts';
+import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
+import type { World } from '../projections/state/world.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import type { Conductor } from '../sim/conductor.ts';
+import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { ClientHistory } from '../sim/judges/history.ts';
+import type { Violation } from '../sim/judges/judge.ts';
+import { checkLinearizable } from '../sim/judges/linearizable.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { Recording } from '../sim/recording.ts';
+import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../tikv/ids.ts';
+import type { Region } from '../tikv/raftstore/region.ts';
+import { labOf } from './lab-of.ts';
+import { isTombstone, operationsLeft } from './progress.ts';
+import { replayProblem } from './replays.ts';
+import { shortcutProblem } from './shortcuts.ts';
+
+/** A broken promise, in one sentence. */
+export type Breach = string;
+
+/**
+ * Two promises break in TiKV too: a late MsgTimeoutNow elects a leader while the old one holds its lease, and a pessimistic
+ * transaction loses an update to a key that it did not lock.
+ */
+export const KNOWN_CAUSES = ['lateTimeoutNow', 'missingLock'] as const;
+export type KnownCause = (typeof KNOWN_CAUSES)[number];
+
+export interface StormKind {
+  readonly cluster: ClusterConfig;
+  /** Hears of every record. */
+  readonly watch?: (records: readonly JournalRecord[]) => void;
+  /** Lets a little time pass, and does something. */
+  act(storm: Storm): Promise<void>;
+  isOver(storm: Storm): boolean;
+  /** Its recording is not run again. */
+  readonly isRunOnce?: boolean;
+  /** The storm is cut off, and fails, at this many records. */
+  readonly recordsMax?: number;
+  /** A violation with a known cause is counted, and does not fail the storm. */
+  readonly knownCause?: (violation: Violation) => KnownCause | null;
+  /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
+  readonly clear?: (storm: Storm) => Promise<void>;
+  /** Ends what is open and would stay open, while the weather passes. */
+  readonly finish?: (storm: Storm) => Promise<void>;
+  /** What is wrong when the weather has passed, besides what no storm may leave behind. */
+  afterwards(storm: Storm): Promise<readonly Breach[]>;
+}
+
+export interface StormResult {
+  readonly breaches: readonly Breach[];
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly counts: StormCounts;
+}
+
+export class StormCounts {
+  records = 0;
+  /** Virtual microseconds. */
+  time = 0;
+  commands = 0;
+  regions = 0;
+  kills = 0;
+  elections = 0;
+  /** What PD has moved from store to store. */
+  leaderMoves = 0;
+  regionMoves = 0;
+  /** Histories of clients with too many possible orders to try them all: neither right nor wrong. */
+  undecided = 0;
+  ok = 0;
+  failed = 0;
+  undetermined = 0;
+  lateTimeoutNow = 0;
+  missingLock = 0;
+}
+
+/** So long everything may take to go on after the weather has passed. */
+const CALM = 120_000_000;
+/** Checking the shortcuts on every record would make a storm about a third slower. */
+const BATCHES_PER_SAMPLE = 11;
+
+/** Plays a storm to its end and judges it. */
+export async function playStorm(seed: number, kind: StormKind): Promise<StormResult> {
+  const storm = await Storm.start(seed, kind.cluster, kind.watch);
+  storm.recordsMax = kind.recordsMax ?? Infinity;
+  if (kind.knownCause !== undefined) storm.knownCause = kind.knownCause;
+  while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
+  // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
+  if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
+  await kind.clear?.(storm);
+  const stuck = await storm.calm(async () => kind.finish?.(storm));
+  const found = stuck === null ? await kind.afterwards(storm) : [stuck];
+  return storm.judged([...found, await storm.level()], kind.isRunOnce);
+}
+
+/** Whether the weather alone breaks a promise: the first one, and nothing after it. */
+export async function firstBreach(seed: number, kind: StormKind): Promise<Breach | null> {
+  const storm = await Storm.start(seed, kind.cluster, kind.watch);
+  while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
+  return storm.verdict()[0] ?? null;
+}
+
+/** A cluster with everybody who watches it. What must hold of it is read from its journal alone. */
+export class Storm {
+  readonly counts = new StormCounts();
+  /** What every judge says, and bugs of ours. */
+  readonly breaches: Breach[] = [];
+  readonly #bench = new Bench();
+  readonly #history = new ClientHistory();
+  /**
+   * Stores that have asked for a snapshot. Until it has come they acknowledge nothing, and Raft keeps the question through
+   * elections: a leader that has restarted may need their word before it can make one. Only their restart ends that.
+   */
+  readonly #asking = new Set<NodeId>();
+
+  recordsMax = Infinity;
+  knownCause: (violation: Violation) => KnownCause | null = () => null;
+
+  #lab!: Lab;
+  #batches = 0;
+
+  /** `watch` hears of every record too. */
+  static async start(
+    seed: number,
+    cluster: ClusterConfig,
+    watch: (records: readonly JournalRecord[]) => void = () => undefined,
+  ): Promise<Storm> {
+    const storm = new Storm();
+    storm.#lab = await labOf(seed, cluster, (records) => {
+      storm.#take(records);
+      watch(records);
+    });
+    return storm;
+  }
+
+  get conductor(): Conductor {
+    return this.#lab.conductor;
+  }
+
+  get world(): World {
+    return this.#lab.world;
+  }
+
+  /** A promise is broken, or stale reads are possible, so whatever follows proves nothing. */
+  get isSpoiled(): boolean {
+    return this.breaches.length > 0 || this.counts.lateTimeoutNow > 0;
+  }
+
+  get isCutOff(): boolean {
+    return this.conductor.records >= this.recordsMax;
+  }
+
+  #take(records: readonly JournalRecord[]): void {
+    this.#history.observe(records);
+    for (const violation of this.#bench.observe(records)) {
+      const { judge, record, text } = violation;
+      const cause = this.knownCause(violation);
+      if (cause === null) this.breaches.push(`${judge} at record ${record}: ${text}`);
+      else this.counts[cause] += 1;
+    }
+    const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
+    if (lost !== null) this.breaches.push(lost);
+    const { counts } = this;
+    for (const { n, event, id } of records) {
+      if (event.type === 'node/panicked')
+        this.breaches.push(`record ${n}: ${event.node} stopped with a bug: ${event.message}`);
+      else if (event.type === 'node/killed') counts.kills += 1;
+      else if (event.type === 'node/booted') this.#asking.delete(event.node);
+      else if (event.type === 'raft/became-leader') counts.elections += 1;
+      else if (event.type === 'raft/snapshot-requested') this.#asking.add(id.node);
+      else if (event.type === 'client/op-ended') counts[event.outcome.status] += 1;
+      else if (event.type === 'pd/operator-ended' && event.status === 'SUCCESS') {
+        if (event.desc === 'balance-leader-scheduler') counts.leaderMoves += 1;
+        if (event.desc === 'balance-region-scheduler') counts.regionMoves += 1;
+      }
+    }
+  }
+
+  /** The weather passes: nothing is broken from here on, and all operations end. Null, or what is wrong. */
+  async calm(finish?: () => Promise<void>): Promise<Breach | null> {
+    await this.mend();
+    const left = await this.settle('', () => operationsLeft(this.world).length === 0, finish);
+    return left === null ? null : `${operationsLeft(this.world).join('; ')}${left}`;
+  }
+
+  /** Undoes every fault and stops every load. The nodes in `leftDown` are not restarted. */
+  async mend(leftDown: readonly NodeId[] = []): Promise<void> {
+    const { conductor, world } = this;
+    for (const node of this.#asking) await conductor.give({ type: 'kill', node });
+    for (const { id, status } of Object.values(world.nodes)) {
+      await conductor.give({ type: 'disk', node: id, fault: { type: 'none' } });
+      if (status === 'paused') await conductor.give({ type: 'resume', node: id });
+      if (status === 'down' && !leftDown.includes(id))
+        await conductor.give({ type: 'restart', node: id });
+    }
+    await conductor.give({ type: 'heal', node: null });
+    await conductor.give({ type: 'release', message: null });
+    for (const { from, to, changed } of Object.values(world.links))
+      if (changed) await conductor.give(usualLink(from, to));
+    for (const [client, { load }] of Object.entries(world.clients))
+      if (load !== null) await conductor.give({ type: 'load-stop', client });
+  }
+
+  /** Moves time until it is so. Null; or, where it takes longer than calm may, what is wrong. */
+  async settle(
+    wrong: string,
+    isSo: () => boolean,
+    meanwhile?: () => Promise<void>,
+  ): Promise<Breach | null> {
+    const { conductor } = this;
+    const limit = conductor.now + CALM;
+    for (;;) {
+      await meanwhile?.();
+      if (isSo()) return null;
+      if (this.isCutOff) return `${wrong} when the storm was cut off`;
+      if (conductor.now >= limit) return `${wrong} after ${CALM / 1_000_000} s of calm`;
+      await conductor.advance(conductor.now + 100_000);
+    }
+  }
+
+  /** A client asks for one thing after the other, each when the one before it has ended. The last outcome; null: none came. */
+  async ask(client: NodeId, requests: readonly ClientRequest[]): Promise<ClientOutcome | null> {
+    let last: ClientOutcome | null = null;
+    for (const request of requests) {
+      const given = await this.conductor.give({ type: 'request', client, request });
+      const op = given.ok ? given.op : null;
+      const find = () => this.world.clients[client]?.ended.find((each) => each.op === op);
+      if ((await this.settle('it stays open', () => find() !== undefined)) !== null) return null;
+      last = find()?.outcome ?? null;
+    }
+    return last;
+  }
+
+  /** Until all replicas are equal and the Regions cover the key space, each key once. Null, or why they do not. */
+  async level(): Promise<Breach | null> {
+    const { world } = this;
+    const regions = () => Object.values(world.regions).map(({ region }) => region.id);
+    const isLevel = () => regions().every((region) => isRegionLevel(world, region));
+    const led = () => regions().flatMap((region) => leaderOf(world, region)?.described ?? []);
+    return (
+      (await this.settle('the replicas are not equal', isLevel)) ??
+      ((await this.settle('', () => tilingOf(led()) === null)) === null ? null : tilingOf(led()))
+    );
+  }
+
+  /** What is known to be broken, with one order that explains what the clients were told, or none. */
+  verdict(): readonly Breach[] {
+    const order = checkLinearizable(this.#history.entries());
+    this.counts.undecided = Number(order.verdict === 'undecided');
+    return order.verdict === 'violated' ? [...this.breaches, order.text] : this.breaches;
+  }
+
+  async judged(found: readonly (Breach | null)[], isRunOnce = false): Promise<StormResult> {
+    const { conductor, counts } = this;
+    const verdict = this.verdict();
+    const recording = conductor.recording();
+    const hash = conductor.hash();
+    Object.assign(counts, {
+      commands: recording.commands.length,
+      regions: Object.keys(this.world.regions).length,
+      records: conductor.records,
+      time: conductor.now,
+    });
+    const again = isRunOnce ? null : await replayProblem(recording, hash);
+    const cutOff = this.isCutOff ? `the storm was cut off at ${this.recordsMax} records` : null;
+    const all = [...verdict, ...found, cutOff, again];
+    return { breaches: all.filter((breach) => breach !== null), recording, hash, counts };
+  }
+}
+
+export const usualLink = (from: string, to: string) =>
+  ({
+    type: 'link',
+    ...{ from, to, latency: 30_000, jitter: 10_000 },
+    ...{ lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
+  }) as const;
+
+/** Every replica on a store that lives has applied the leader's whole log. */
+function isRegionLevel(world: World, region: RegionId): boolean {
+  const leader = leaderOf(world, region);
+  if (leader === null) return false;
+  return replicasOf(world, region).every(
+    (replica) =>
+      world.nodes[replica.store]?.status !== 'up' ||
+      isTombstone(world, replica.store) ||
+      replica.applied === leader.log.lastIndex,
+  );
+}
+
+/** Null, or where these ranges leave a gap or lie over each other. */
+export function tilingOf(regions: readonly Region[]): Breach | null {
+  const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
+  let at: string | null = '';
+  for (const { id, startKey, endKey } of sorted) {
+    if (at !== startKey) return `Region ${id} begins where no other one ends`;
+    at = endKey === '' ? null : endKey;
+  }
+  return at === null ? null : 'nobody owns the end of the key space';
+}

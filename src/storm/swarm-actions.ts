@@ -1,0 +1,349 @@
+// How a mixed storm carries out each fault and each act of an administrator. All of them aim at a target, so that several hit the
+// same node, Region or client at the same moment.
+
+import { below, between, luck, pick, type Chance } from '../base/rng.ts';
+import { leaderOf, storesOf } from '../projections/facts/questions.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Command } from '../sim/command.ts';
+import { nextStore } from '../sim/commands/nodes.ts';
+import type { DiskFault } from '../sim/disk.ts';
+import { kindOf } from '../sim/network.ts';
+import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
+import {
+  PD_NODE,
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+  type StoreId,
+} from '../tikv/ids.ts';
+import type { PdCommand, RegionTarget } from '../tikv/pd/command.ts';
+import type { StoreLabel } from '../tikv/pd/message.ts';
+import type { PlacementRule, RuleRole } from '../tikv/pd/placement-rules.ts';
+import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../tikv/pd/schedulers.ts';
+import { HELD_CALLS } from './bank-storm.ts';
+import type { FaultKind, Profile } from './storm-profiles.ts';
+import { usualLink } from './storm-run.ts';
+import { admin, faultOfKind, type Weather } from './nemesis.ts';
+import type { Action, IngredientName } from './swarm-mix.ts';
+
+/** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
+export const forceRetry = ({ client, region }: Scene): readonly Command[] => [
+  { type: 'drop-kind', kind: null, from: null, to: client },
+  ...pd({ type: 'split-region', region, policy: 'scan', keys: [], space: 'txn' })[0],
+];
+
+/** What an action knows, and what it aims at. */
+export interface Scene {
+  readonly world: World;
+  readonly chance: Chance;
+  readonly has: (name: IngredientName) => boolean;
+  /** The keys in use, in each key space in use. */
+  readonly keys: readonly string[];
+  readonly spaces: readonly ('raw' | 'txn')[];
+  /** Stores that stay down until the weather has passed. An action may add to it. */
+  readonly lost: NodeId[];
+  readonly store: NodeId;
+  readonly client: NodeId;
+  readonly region: RegionId;
+}
+
+/** The commands that begin an action, and those that end it later: after `lasts`, or else after a random time. */
+export type Blow = readonly [begin: readonly Command[], end?: readonly Command[], lasts?: Micros];
+
+const NOTHING: Blow = [[]];
+
+/** Regions cost time, and a few are enough to have keys on both sides of a boundary. */
+const REGIONS_MAX = 6;
+const STORES_MAX = 7;
+
+export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
+  'store-crashes': (scene) => (canSpare(scene) ? crash(scene.store) : NOTHING),
+  'pd-crashes': () => crash(PD_NODE),
+  'client-crashes': ({ chance, client: node }) =>
+    luck(chance, 400_000)
+      ? crash(node)
+      : [[{ type: 'kill-at', node, step: pick(chance, COMMIT_STEPS) }]],
+  pauses(scene) {
+    const node = pick(scene.chance, [
+      scene.client,
+      PD_NODE,
+      ...(canSpare(scene) ? [scene.store] : []),
+    ]);
+    return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
+  },
+  partitions: (scene) => [[borrowed(scene, 'network', 'cut')], [{ type: 'heal', node: null }]],
+  'cut-links'(scene) {
+    const [a, b] = [leaderIn(scene), storeNode(memberOf(scene))];
+    return cut(
+      pick(scene.chance, [
+        [[a, b]],
+        [[b, a]],
+        [
+          [a, b],
+          [b, a],
+        ],
+        [
+          [a, b],
+          [b, a],
+        ],
+      ] as const),
+    );
+  },
+  // Half of the time the leader is only deaf, and the others still hear it.
+  'cut-off-leaders'(scene) {
+    const [leader, stores] = [leaderIn(scene), storesOf(scene.world)];
+    const inward = stores.map((store) => [store, leader] as const);
+    const outward = stores.map((store) => [leader, store] as const);
+    return cut(luck(scene.chance, 500_000) ? inward : [...inward, ...outward]);
+  },
+  'cut-off-pd': ({ world, chance, store }) =>
+    cut(
+      pick(chance, [
+        [[store, PD_NODE]] as const,
+        storesOf(world).map((to) => [PD_NODE, to] as const),
+      ]),
+    ),
+  'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
+  'lost-answers': ({ world, chance, client }) =>
+    luck(chance, 700_000)
+      ? cut(storesOf(world).map((store) => [store, client]))
+      : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
+  'bad-links'(scene) {
+    const link = borrowed(scene, pick(scene.chance, ['network', 'routes', 'elections']), 'link');
+    return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
+  },
+  'stray-messages': (scene) => [[1, 2, 3].map(() => borrowed(scene, 'messages', 'message'))],
+  'late-calls': ({ chance, client }) => hold(pick(chance, [...HELD_CALLS, ...MORE_CALLS]), client),
+  'late-raft'({ world, chance, store }) {
+    const inFlight = world.flights.map(({ message }) => kindOf(message));
+    const rare = RAFT_KINDS.filter(
+      (kind) => inFlight.includes(kind) && !/Append|Heartbeat/.test(kind),
+    );
+    return hold(pick(chance, rare.length > 0 ? rare : RAFT_KINDS), pick(chance, [store, null]));
+  },
+  'late-pd': ({ chance }) => hold(pick(chance, PD_KINDS), null),
+  'slow-disks': ({ chance, store }) =>
+    disk(
+      luck(chance, 800_000) ? store : PD_NODE,
+      luck(chance, 300_000)
+        ? { type: 'stuck' }
+        : { type: 'slow', by: between(chance, 1, 40) * 50_000 },
+    ),
+  'full-disks': ({ chance, store }) => disk(store, { type: pick(chance, ['almost-full', 'full']) }),
+  'clock-drift': ({ world, chance, store: node }) => {
+    const offset = world.nodes[node]?.clock.offset ?? 0;
+    return [[{ type: 'skew', node, offset, ppm: between(chance, -50, 50) }]];
+  },
+  'clock-jumps': jump,
+  // A lease counts on followers that wait out their election timeout.
+  campaigns: (scene) =>
+    scene.has('lease-reads')
+      ? NOTHING
+      : [[{ type: 'campaign', node: storeNode(memberOf(scene)), region: scene.region }]],
+  transfers(scene) {
+    const others = membersOf(scene).filter((store) => storeNode(store) !== leaderIn(scene));
+    if (others.length === 0) return NOTHING;
+    const request = { type: 'transfer-leader', to: pick(scene.chance, others) } as const;
+    return [[{ type: 'admin', node: leaderIn(scene), region: scene.region, request }]];
+  },
+  // The leader gives a transfer up after one election timeout.
+  'stalled-transfers'(scene) {
+    const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(scene));
+    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 30) * 100_000];
+  },
+  splits({ world, chance, keys, spaces }) {
+    if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
+    const [key, space] = [pick(chance, keys), pick(chance, spaces)];
+    return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
+  },
+  members: (scene) => [[admin(weatherOf(scene, 'raft'), scene.world, scene.region)]],
+  operators: (scene) => pd(operator(scene)),
+  schedulers: scheduler,
+  'placement-rules': placementRules,
+  'replica-counts': ({ chance }) => [
+    [{ type: 'config-set', name: 'replication.max-replicas', value: between(chance, 2, 5) }],
+  ],
+  joins: ({ world, chance }) =>
+    storesOf(world).length < STORES_MAX && luck(chance, 300_000) ? [[joining(world)]] : NOTHING,
+  // Half of the time the administrator has begun to replace the store's replica by hand.
+  'deleted-stores'(scene) {
+    const { world, chance, lost, region } = scene;
+    const store = world.nodes[pick(chance, [...lost, ...lost, scene.store])]?.number ?? 0;
+    if (luck(chance, 150_000)) return pd({ type: 'cancel-delete-store', store });
+    const [learner] = luck(chance, 500_000)
+      ? pd({ type: 'add-learner', region, store: freeStore(scene) })
+      : NOTHING;
+    return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
+  },
+  'lost-stores'({ lost, store: node }) {
+    if (lost.length > 0) return NOTHING;
+    lost.push(node);
+    return [[{ type: 'kill', node }]];
+  },
+};
+
+const MORE_CALLS = [
+  'kv-resolve-lock',
+  'kv-resolve-lock-lite',
+  'kv-check-secondary-locks',
+  'kv-scan-lock',
+];
+const RAFT_KINDS = [
+  ...[
+    'MsgTimeoutNow',
+    'MsgTimeoutNow',
+    'MsgTransferLeader',
+    'MsgRequestVote',
+    'MsgRequestVoteResponse',
+  ],
+  ...[
+    'MsgAppend',
+    'MsgAppendResponse',
+    'MsgHeartbeatResponse',
+    'MsgReadIndexResp',
+    'snapshot-chunk',
+  ],
+];
+const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
+
+/** The profiles' faults draw from the mixed storm's stream. */
+const weatherOf = ({ chance, keys }: Scene, profile: Profile): Weather => ({
+  ...{ chance, profile, keys },
+  ...{ writes: 0, destroyed: 0 },
+});
+
+const borrowed = (scene: Scene, profile: Profile, kind: FaultKind): Command =>
+  faultOfKind(kind, weatherOf(scene, profile), scene.world);
+
+const leaderIn = ({ world, region, store }: Scene): NodeId =>
+  leaderOf(world, region)?.store ?? store;
+
+const membersOf = ({ world, region }: Scene): StoreId[] =>
+  world.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [1];
+
+const memberOf = (scene: Scene): StoreId => pick(scene.chance, membersOf(scene));
+
+/** Mostly only one store is away at a time, because a cluster without a majority shows little. */
+const canSpare = ({ world, chance }: Scene): boolean =>
+  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(chance, 300_000);
+
+const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
+
+const pd = (request: PdCommand): Blow => [[{ type: 'pd', request }]];
+
+function cut(links: readonly (readonly [from: NodeId, to: NodeId])[]): Blow {
+  const all = (type: 'cut' | 'mend') =>
+    links.filter(([from, to]) => from !== to).map(([from, to]) => ({ type, from, to }));
+  return [all('cut'), all('mend')];
+}
+
+const hold = (kind: string, from: NodeId | null): Blow => [
+  [{ type: 'hold-kind', kind, from, to: null }],
+  [{ type: 'release-kind', kind, from, to: null }],
+];
+
+const disk = (node: NodeId, fault: DiskFault): Blow => [
+  [{ type: 'disk', node, fault }],
+  [{ type: 'disk', node, fault: { type: 'none' } }],
+];
+
+/** A clock that is set back stands still, so it goes back only a little. Leases count on the stores' clocks. */
+function jump({ world, chance, has, store, client }: Scene): Blow {
+  const node = pick(chance, [PD_NODE, PD_NODE, client, ...(has('lease-reads') ? [] : [store])]);
+  const by = luck(chance, 200_000) ? between(chance, 15, 25) : between(chance, -2, 6);
+  const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
+  return [[{ type: 'skew', node, offset, ppm: 0 }]];
+}
+
+export const zoneOf = (store: StoreId): StoreLabel[] => [
+  { key: 'zone', value: `z${1 + (store % 3)}` },
+];
+
+export function joining(world: World): Command {
+  const stores = storesOf(world);
+  const isLabeled = Object.values(world.pd.stores).some(({ labels }) => labels.length > 0);
+  return {
+    type: 'join',
+    node: nextStore(stores),
+    labels: isLabeled ? zoneOf(stores.length + 1) : [],
+  };
+}
+
+/** A store without a replica of the Region, if there is one. */
+function freeStore(scene: Scene): StoreId {
+  const members = membersOf(scene);
+  const all = Object.values(scene.world.pd.stores).map(({ id }) => id);
+  const free = all.filter((id) => !members.includes(id));
+  return pick(scene.chance, free.length > 0 ? free : members);
+}
+
+function operator(scene: Scene): PdCommand {
+  const { world, chance, region } = scene;
+  const members = membersOf(scene);
+  const [member, other] = [memberOf(scene), freeStore(scene)];
+  switch (below(chance, 10)) {
+    case 0:
+      return { type: 'transfer-leader', region, store: member };
+    case 1:
+    case 2:
+      return { type: pick(chance, ['add-peer', 'add-learner']), region, store: other };
+    case 3:
+      return { type: 'remove-peer', region, store: member };
+    case 4:
+    case 5:
+      return { type: 'transfer-peer', region, from: member, to: other };
+    case 6:
+      return { type: pick(chance, ['scatter-region', 'remove-operator']), region };
+    default: {
+      const stores = [...new Set(luck(chance, 300_000) ? [...members, other] : members)];
+      const demoted = luck(chance, 500_000) ? world.nodes[leaderIn(scene)]?.number : member;
+      const target = (store: StoreId): RegionTarget => ({
+        store,
+        role: store === demoted ? 'learner' : 'voter',
+      });
+      return { type: 'transfer-region', region, peers: stores.map(target) };
+    }
+  }
+}
+
+function scheduler({ world, chance, store: node }: Scene): Blow {
+  const store = world.nodes[node]?.number ?? 0;
+  if (luck(chance, 200_000)) {
+    const duration = between(chance, 1, 5) * 1_000_000;
+    return pd({ type: 'pause-scheduler', name: pick(chance, SCHEDULER_NAMES), duration });
+  }
+  if (luck(chance, 200_000))
+    return pd({ type: 'store-limit', store, limit: null, rate: pick(chance, [null, 1, 15]) });
+  const type = luck(chance, 600_000) ? 'add-scheduler' : 'remove-scheduler';
+  return pd({ type, name: pick(chance, STORE_SCHEDULERS), store });
+}
+
+/** Rules may overlap, and may ask for more than the stores can give. */
+function placementRules({ chance, keys, spaces }: Scene): Blow {
+  const group = `g${between(chance, 1, 2)}`;
+  if (luck(chance, 250_000)) return pd({ type: 'remove-rules', group });
+  const zone = (op: 'in' | 'notIn') => zoneOf(below(chance, 3)).map((label) => ({ ...label, op }));
+  const rule = (role: RuleRole, count: number, constraints: PlacementRule['constraints'] = []) => ({
+    role,
+    count,
+    constraints,
+  });
+  const rules = pick(chance, [
+    [rule('voter', between(chance, 2, 4))],
+    [rule('voter', 2, zone(pick(chance, ['in', 'notIn'])))],
+    [rule('learner', 1, luck(chance, 500_000) ? zone('in') : [])],
+    [rule('voter', 1, zone('in')), rule('voter', 2)],
+    [rule('voter', 2), rule('learner', 1, zone('in'))],
+    [rule('leader', 1, zone('in')), rule('follower', 2)],
+  ]);
+  // Only two bounds, because each one makes a Region.
+  const [low = '', high = ''] = [keys[1], keys[3]];
+  const [from, to] = pick(chance, [
+    [null, null],
+    [low, null],
+    [null, high],
+    [low, high],
+  ] as const);
+  return pd({ type: 'set-rules', group, rules, from, to, space: spaces[0] ?? 'raw' });
+}

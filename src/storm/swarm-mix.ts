@@ -1,0 +1,165 @@
+// What one mixed storm is made of. Each storm draws its own subset of features, faults and settings from its seed, so that nobody has
+// to think of the combination (Groce et al., "Swarm Testing", 2012). Leaving things out matters as much: a cluster that is always
+// partitioned never gets far enough to show other bugs.
+
+import { below, between, newChance, pick } from '../base/rng.ts';
+import type { SettingChanges } from '../tikv/config.ts';
+import { SHORT_LOGS } from './storm-profiles.ts';
+
+const CHAPTERS = ['transactions', 'garbage', 'placement', 'raft'] as const;
+export type Chapter = (typeof CHAPTERS)[number];
+
+interface Ingredient {
+  /** A storm about one of these chapters draws it much more often. */
+  readonly in: readonly Chapter[];
+  /** Percent of all storms that draw it, whatever their chapter. */
+  readonly percent?: number;
+  readonly settings?: SettingChanges;
+}
+
+const [T, G, P, R] = CHAPTERS;
+
+/** What clients do. */
+const WORK = {
+  raw: { in: [R, P] },
+  '2pc': { in: [T, G] },
+  async: { in: [T, G] },
+  '1pc': { in: [T] },
+  pessimistic: { in: [T, G] },
+  'follower-reads': { in: [T, R] },
+  'old-reads': { in: [G] },
+  'long-transactions': { in: [G] },
+  gc: { in: [G] },
+  'unlocked-keys': { in: [], percent: 4 },
+} as const satisfies Record<string, Ingredient>;
+
+/** What goes wrong, and what an administrator does meanwhile. */
+const ACTIONS = {
+  'store-crashes': { in: [R, P] },
+  'pd-crashes': { in: [T, G, P] },
+  'client-crashes': { in: [T, G] },
+  pauses: { in: [R, G] },
+  partitions: { in: [R] },
+  'cut-links': { in: [R, P] },
+  'cut-off-leaders': { in: [R] },
+  'cut-off-pd': { in: [P] },
+  'cut-off-clients': { in: [T] },
+  'lost-answers': { in: [T] },
+  'bad-links': { in: [R] },
+  'stray-messages': { in: [R] },
+  'late-calls': { in: [T, G] },
+  'late-raft': { in: [R] },
+  'late-pd': { in: [P] },
+  'slow-disks': { in: [R] },
+  'full-disks': { in: [] },
+  'clock-drift': { in: [] },
+  'clock-jumps': { in: [G] },
+  campaigns: { in: [R, P] },
+  transfers: { in: [R, P, T] },
+  'stalled-transfers': { in: [R] },
+  splits: { in: [T, G, P] },
+  members: { in: [R, P] },
+  operators: { in: [P] },
+  schedulers: { in: [P] },
+  'placement-rules': { in: [P] },
+  'replica-counts': { in: [] },
+  // A spare store hides most mistakes in a repair.
+  joins: { in: [] },
+  'deleted-stores': { in: [P] },
+  'lost-stores': { in: [P] },
+} as const satisfies Record<string, Ingredient>;
+
+/** How the storm aims. */
+const TACTICS = {
+  'hounded-retries': { in: [T] },
+  // Its Regions are often without a leader, which leaves little time for anything else.
+  'shrinking-regions': { in: [], percent: 12 },
+} as const satisfies Record<string, Ingredient>;
+
+const SETTINGS = {
+  'short-backoff': { in: [T], settings: { 'client.max-backoff': 1000 } },
+  'short-timeout': { in: [T], settings: { 'client.rpc-timeout': 700 } },
+  hibernation: { in: [], percent: 60, settings: { 'raftstore.hibernate-regions': true } },
+  'lease-reads': { in: [R], settings: { 'client.lease-reads': true } },
+  'short-logs': { in: [R], settings: SHORT_LOGS },
+  'small-regions': {
+    in: [],
+    settings: { 'coprocessor.region-split-keys': 8, 'coprocessor.region-max-keys': 12 },
+  },
+  'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
+  'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
+  // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
+  'coarse-timestamps': {
+    in: [T],
+    settings: { 'pd.tso-update-physical-interval': 2000, 'pd.lease': 4000 },
+  },
+  'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
+  'no-balancing': {
+    in: [T, G, P],
+    settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
+  },
+} as const satisfies Record<string, Ingredient>;
+
+export type Action = keyof typeof ACTIONS;
+export type IngredientName =
+  | keyof typeof WORK
+  | Action
+  | keyof typeof TACTICS
+  | keyof typeof SETTINGS;
+
+const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
+  IngredientName,
+  Ingredient
+>;
+export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
+
+/** Percent of storms that draw an ingredient of their own chapter, and one of another chapter. */
+const [OWN, OTHER] = [60, 14];
+
+export interface Mix {
+  readonly chapter: Chapter;
+  readonly stores: number;
+  readonly clients: number;
+  /** Virtual seconds of weather. */
+  readonly seconds: number;
+  /** Mean microseconds between two strikes. */
+  readonly pace: number;
+  readonly drawn: readonly IngredientName[];
+}
+
+export function drawMix(seed: number): Mix {
+  const chance = newChance(seed, 'mix');
+  const chapter = pick(chance, [T, T, T, G, P, P, P, R, R]);
+  // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
+  const isDrawn = (name: IngredientName): boolean => {
+    const { in: chapters, percent } = INGREDIENTS[name];
+    const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
+    return below(newChance(seed, `mix ${name}`), 100) < share;
+  };
+  const drawn = INGREDIENT_NAMES.filter(isDrawn);
+  const hasWork = drawn.some((name) =>
+    ['raw', '2pc', 'async', '1pc', 'pessimistic'].includes(name),
+  );
+  return {
+    chapter,
+    stores: pick(chance, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    clients: between(chance, chapter === P ? 2 : 3, 4),
+    // Garbage has to be 20 s old.
+    seconds: chapter === G ? 36 : 12,
+    pace: pick(chance, [300_000, 600_000, 1_200_000]),
+    drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
+  };
+}
+
+export const actionsOf = ({ drawn }: Mix): Action[] =>
+  drawn.filter((name): name is Action => name in ACTIONS);
+
+export const settingsOf = ({ drawn }: Mix): SettingChanges =>
+  Object.assign(
+    // Heartbeats are most of the journal, and so most of a storm's cost.
+    { 'replication.max-replicas': 3, 'raftstore.raft-heartbeat-ticks': 4 },
+    ...drawn.map((name) => INGREDIENTS[name].settings),
+  ) as SettingChanges;
+
+export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
+  `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;

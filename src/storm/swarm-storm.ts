@@ -1,0 +1,344 @@
+// A mixed storm: the clients, faults and settings that its seed drew, then the calm, and the judges of progress.
+
+import { between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { openOperations, storesOf } from '../projections/facts/questions.ts';
+import type { World } from '../projections/state/world.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import type { Violation } from '../sim/judges/judge.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { TxnMode } from '../tikv/client/request.ts';
+import type { Micros, NodeId } from '../tikv/ids.ts';
+import type { Habits } from './bank-counter.ts';
+import { TXN_STEPS } from './bank-storm.ts';
+import { Tellers } from './bank-tellers.ts';
+import { ReplicaReads } from './replica-reads.ts';
+import {
+  playStorm,
+  type Breach,
+  type KnownCause,
+  type Storm,
+  type StormKind,
+  type StormResult,
+} from './storm-run.ts';
+import { Strikes, type Step } from './storm-strikes.ts';
+import { newWeather, OPEN_MAX, request, unreadable, type Weather } from './nemesis.ts';
+import { BLOWS, forceRetry, zoneOf, type Scene } from './swarm-actions.ts';
+import { comeToRest, makeProgressPossible } from './swarm-calm.ts';
+import {
+  actionsOf,
+  drawMix,
+  settingsOf,
+  type Action,
+  type Chapter,
+  type IngredientName,
+  type Mix,
+} from './swarm-mix.ts';
+import { Shrinks } from './swarm-shrinks.ts';
+
+/** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
+const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
+  transactions: {
+    frequent: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
+    rare: ['client/txn-fell-back', 'txn/secondaries-checked'],
+  },
+  garbage: { frequent: TXN_STEPS, rare: ['pd/safe-point-moved'] },
+  placement: {
+    frequent: ['raftstore/order-received', 'raft/conf-changed', 'raftstore/peer-created'],
+    rare: ['pd/operator-step-finished', 'raft/snapshot-sent'],
+  },
+  raft: {
+    frequent: [
+      ...([
+        'raft/voted',
+        'raft/conf-changed',
+        'raft/read-index-requested',
+        'raftstore/region-split',
+      ] as const),
+      ...(['raftstore/hibernated', 'raftstore/woken', 'raftstore/snapshot-installing'] as const),
+    ],
+    rare: ['raft/transfer-timeout-now-sent', 'raft/became-leader', 'raftstore/admin-proposed'],
+  },
+};
+
+/** The end of a fault is a delicate moment too, so some targets are struck again this long before it. */
+const ENCORE_BEFORE: Micros = 50_000;
+
+/** A message that was held for long does most harm when its sender cannot hear the answers. */
+const isCut = (action: Action): boolean =>
+  ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
+
+const stopsClient = (action: Action): boolean => ['cut-off-clients', 'pd-crashes'].includes(action);
+
+/** Longer than a client's timeout. */
+const RETRY_WITHIN: Micros = 2_500_000;
+
+const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
+
+/** Several times what the busiest storm needs, and a few seconds of real time. */
+const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
+
+/** The first broken promise. The storm is not replayed. */
+export async function swarmBreach(seed: number, broken: readonly string[]): Promise<Breach | null> {
+  const kind = new SwarmStorm(seed, drawMix(seed), broken);
+  kind.isRunOnce = true;
+  return (await playStorm(seed, kind)).breaches[0] ?? null;
+}
+
+export const runSwarm = (
+  seed: number,
+  mix: Mix,
+  broken: readonly string[] = [],
+): Promise<StormResult> => playStorm(seed, new SwarmStorm(seed, mix, broken));
+
+class SwarmStorm implements StormKind {
+  readonly cluster: ClusterConfig;
+  readonly recordsMax: number;
+  isRunOnce = false;
+  readonly #mix: Mix;
+  readonly #chance: Chance;
+  readonly #strikes = new Strikes();
+  /** Null in a storm without transactions. */
+  readonly #tellers: Tellers | null;
+  /** Null unless the storm drew `shrinking-regions`. */
+  readonly #shrinks: Shrinks | null;
+  readonly #raw: Weather;
+  readonly #rawClients: readonly NodeId[];
+  readonly #replicaReads = new ReplicaReads();
+  readonly #misrouted: Breach[] = [];
+  readonly #lost: NodeId[] = [];
+  /** Null until the clients have started. */
+  #endsAt: Micros | null = null;
+  #strikeAt: Micros = 0;
+  #struckAt: Micros = 0;
+  #encores: { readonly at: Micros; readonly scene: Scene; readonly actions: readonly Action[] }[] =
+    [];
+  #hounded: { readonly scene: Scene; readonly until: Micros } | null = null;
+  /** The faults against a hounded client may outlast its patience. */
+  #noEndBefore: Micros = 0;
+  #calmSince: Micros = 0;
+
+  constructor(seed: number, mix: Mix, broken: readonly string[]) {
+    const { stores, clients } = mix;
+    this.#mix = mix;
+    this.#chance = newChance(seed, 'swarm storm');
+    this.recordsMax = recordsMax(mix);
+    this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
+    // The profile `elections` is the one whose reads go to replicas too.
+    this.#raw = {
+      ...newWeather(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
+      keys: KEYS,
+    };
+    const habits = habitsOf(mix);
+    const tellers = habits === null ? 0 : Math.max(1, clients - Number(this.#has('raw')));
+    this.#tellers = habits && new Tellers({ seed, accounts: KEYS, habits, clients: tellers });
+    this.#rawClients = Array.from({ length: clients - tellers }, (_, i) => `c${tellers + i + 1}`);
+    this.cluster = {
+      ...{ stores, clients, settings: settingsOf(mix) },
+      ...(habits === null ? {} : { accounts: KEYS }),
+      ...(broken.length === 0 ? {} : { broken }),
+    };
+  }
+
+  readonly #has = (name: IngredientName): boolean => this.#mix.drawn.includes(name);
+
+  readonly knownCause = ({ judge, facts }: Violation): KnownCause | null => {
+    if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
+    return judge === 'inv:M8' && facts.missingLock === true ? 'missingLock' : null;
+  };
+
+  readonly watch = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      this.#strikes.note(record);
+      this.#tellers?.note(record);
+      const wrong = this.#replicaReads.find(record);
+      if (wrong !== null) this.#misrouted.push(wrong);
+    }
+  };
+
+  isOver({ conductor, isSpoiled }: Storm): boolean {
+    return isSpoiled || conductor.now >= (this.#endsAt ?? Infinity);
+  }
+
+  async act(storm: Storm): Promise<void> {
+    const { conductor, world } = storm;
+    const [chance, strikes, shrinks] = [this.#chance, this.#strikes, this.#shrinks];
+    if (this.#endsAt === null) await this.#begin(storm);
+    await this.#tellers?.work(storm);
+    if (
+      this.#rawClients.length > 0 &&
+      luck(chance, 80_000) &&
+      openOperations(world).length < OPEN_MAX
+    )
+      await conductor.give(request(this.#raw, world, this.#rawClients));
+    const reached = await strikes.advance(
+      conductor,
+      conductor.now + between(chance, 1, 40_000),
+      shrinks === null ? undefined : () => shrinks.isDue(world),
+    );
+    await shrinks?.act(storm);
+    if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
+    for (const { id: node, status } of Object.values(world.nodes))
+      if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
+        strikes.endAt(this.#later(storm), node, { type: 'restart', node });
+    await strikes.endDue(conductor);
+    for (const node of this.#lost)
+      if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
+    storm.breaches.push(...this.#misrouted.splice(0), ...(this.#tellers?.wrong.splice(0) ?? []));
+  }
+
+  async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
+    const { conductor, world } = storm;
+    const [chance, strikes] = [this.#chance, this.#strikes];
+    // A strike that is due waits a while for a step, and comes anyway if none is taken.
+    if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
+      await this.#strike(storm, this.#sceneAt(world, reached));
+    const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
+    this.#encores = this.#encores.filter((encore) => !due.includes(encore));
+    for (const { scene, actions } of due) await this.#strike(storm, scene, actions);
+    const { frequent, rare } = STEPS[this.#mix.chapter];
+    strikes.wanted = [
+      ...(conductor.now >= this.#strikeAt ? [pick(chance, frequent)] : []),
+      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(chance, 300_000)) : []),
+    ];
+  }
+
+  /** Forces a prewrite to be retried, and strikes its client again in the middle of that. True while it is doing so. */
+  async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
+    const { conductor, world } = storm;
+    const hounded = this.#hounded;
+    if (hounded === null) {
+      if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
+      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#chance, 300_000))
+        return false;
+      const scene = this.#sceneAt(world, reached);
+      for (const command of forceRetry(scene)) await conductor.give(command);
+      this.#hounded = { scene, until: conductor.now + RETRY_WITHIN };
+    } else if (reached?.id.node === hounded.scene.client) {
+      this.#hounded = null;
+      this.#noEndBefore = conductor.now + between(this.#chance, 1, 5) * 1_000_000;
+      await this.#strike(storm, hounded.scene, actionsOf(this.#mix).filter(stopsClient));
+    } else if (conductor.now >= hounded.until) this.#hounded = null;
+    this.#strikes.wanted =
+      this.#hounded === null ? [] : ['client/region-invalidated', 'client/txn-fell-back'];
+    return true;
+  }
+
+  async #begin(storm: Storm): Promise<void> {
+    const { conductor } = storm;
+    await conductor.advance(2_000_000);
+    if (this.#has('placement-rules'))
+      for (let store = 1; store <= this.#mix.stores; store++)
+        await conductor.give({
+          type: 'pd',
+          request: { type: 'label-store', store, labels: zoneOf(store) },
+        });
+    await this.#tellers?.open(storm);
+    this.#strikeAt = conductor.now;
+    this.#endsAt = conductor.now + this.#mix.seconds * 1_000_000;
+  }
+
+  /** One to three actions at once, all at the same target. */
+  async #strike(
+    storm: Storm,
+    scene: Scene,
+    actions: readonly Action[] = actionsOf(this.#mix),
+  ): Promise<void> {
+    const { conductor } = storm;
+    const chance = this.#chance;
+    this.#struckAt = conductor.now;
+    this.#strikeAt = conductor.now + between(chance, 0, this.#mix.pace);
+    for (let left = actions.length === 0 ? 0 : between(chance, 1, 3); left > 0; left--) {
+      const [begin, end = [], lasts] = BLOWS[pick(chance, actions)](scene);
+      for (const command of begin)
+        if ((await conductor.give(command)).ok && command.type === 'kill-at')
+          this.#tellers?.trapped.add(command.node);
+      const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
+      for (const command of end) this.#strikes.endAt(at, null, command);
+      if (lasts !== undefined) {
+        // Other faults would end the stall early, so the next strike is the one at its end.
+        this.#encores.push({ at, scene, actions: actions.filter(isCut) });
+        this.#strikeAt = this.#struckAt = at;
+        return;
+      }
+      if (end.length > 0 && luck(chance, 150_000)) this.#encores.push({ at, scene, actions });
+    }
+  }
+
+  /** Most faults are over before a timeout notices them. Some last longer than any timeout. */
+  #later({ conductor }: Storm): Micros {
+    const most = pick(this.#chance, [500_000, 2_000_000, 2_000_000, 6_000_000]);
+    return Math.max(this.#noEndBefore, conductor.now + between(this.#chance, 1000, most));
+  }
+
+  /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
+  #sceneAt(world: World, step: JournalRecord | null): Scene {
+    const chance = this.#chance;
+    const [stores, node] = [storesOf(world), step?.id.node ?? ''];
+    const open = openOperations(world);
+    const waiting = open.filter(({ client, to }) => client === node || to === node);
+    const committing = waiting.filter(
+      ({ request: { type } }) => type === 'commit' || type === 'move',
+    );
+    const [operations = []] = [committing, waiting, open].filter((some) => some.length > 0);
+    const operation = operations.length === 0 ? null : pick(chance, operations);
+    const regions = Object.values(world.regions).map(({ region }) => region.id);
+    return {
+      ...{ world, chance, has: this.#has, keys: KEYS, lost: this.#lost },
+      spaces: [
+        ...(this.#tellers === null ? [] : (['txn'] as const)),
+        ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
+      ],
+      store: stores.includes(node) && luck(chance, 700_000) ? node : pick(chance, stores),
+      client: operation?.client ?? pick(chance, Object.keys(world.clients)),
+      region: regionOf(step) ?? pick(chance, regions.length === 0 ? [1] : regions),
+    };
+  }
+
+  readonly clear = async (storm: Storm): Promise<void> => {
+    this.#strikes.wanted = [];
+    await makeProgressPossible(storm, this.#lost);
+    for (const [node, { trap }] of Object.entries(storm.world.clients))
+      if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
+    this.#calmSince = storm.conductor.now;
+  };
+
+  readonly finish = async (storm: Storm): Promise<void> => this.#tellers?.finish(storm);
+
+  async afterwards(storm: Storm): Promise<readonly Breach[]> {
+    const stuck = await comeToRest(storm, this.#calmSince);
+    if (stuck.length > 0) return stuck;
+    return [
+      ...((await this.#tellers?.afterwards(storm)) ?? []),
+      ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
+    ];
+  }
+}
+
+function regionOf(step: JournalRecord | null): number | null {
+  const event = step?.event ?? {};
+  const named = 'regionId' in event ? event.regionId : 'region' in event ? event.region : null;
+  return typeof named === 'number' ? named : null;
+}
+
+/** Null if the storm drew no transactions. */
+function habitsOf({ drawn, stores }: Mix): Habits | null {
+  const has = (name: IngredientName) => drawn.includes(name);
+  const optimistic: TxnMode[] = [
+    ...(has('2pc') ? [{}] : []),
+    ...(has('async') ? [{ asyncCommit: true } as const] : []),
+    ...(has('1pc') ? [{ onePc: true } as const] : []),
+    ...(has('1pc') && has('async') ? [{ onePc: true, asyncCommit: true } as const] : []),
+  ];
+  const locking = (optimistic.length === 0 ? [{}] : optimistic).map(
+    (mode) => ({ ...mode, pessimistic: true }) as const,
+  );
+  const modes = [...optimistic, ...(has('pessimistic') ? locking : [])];
+  if (modes.length === 0) return null;
+  return {
+    ...{ modes, adds: 8, shops: 0, notes: has('unlocked-keys') },
+    collects: has('gc') ? 12 : 0,
+    looksBack: has('old-reads') ? 15 : 0,
+    thinks: has('long-transactions') ? 25 : 0,
+    ...(has('follower-reads') ? { replicas: stores } : {}),
+  };
+}

@@ -1,0 +1,192 @@
+// What whole clusters cost in Node, over disks in memory: idle and loaded, with all judges watching; with many idle
+// Regions; and what a step back costs in a long session.
+
+import { below, newChance } from '../../base/rng.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { Past, recordsUntil } from '../../projections/fold/past.ts';
+import { leaderOf, storesOf } from '../../projections/facts/questions.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import { Conductor } from '../../sim/conductor.ts';
+import { Bench } from '../../sim/judges/invariant-monitor.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { medians, percentile, timed, type Figure } from './figures.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+
+const SECOND: Micros = 1_000_000;
+
+const start = (
+  seed: number,
+  stores: number,
+  onRecords: (records: readonly JournalRecord[]) => void,
+  settings: SettingChanges = {},
+): Promise<Conductor> =>
+  Conductor.start({
+    seed,
+    cluster: { stores, clients: 1, settings },
+    hosts: memoryHosts(),
+    onRecords,
+  });
+
+/** A minute of five stores, idle, and under a put every 20 virtual milliseconds. */
+export const measureCluster = (rounds: number): Promise<Figure[]> =>
+  medians(rounds, async (seed) => {
+    const bench = new Bench();
+    let judging = 0;
+    const conductor = await start(seed, 5, (records) => {
+      const began = performance.now();
+      bench.observe(records);
+      judging += performance.now() - began;
+    });
+    await conductor.advance(5 * SECOND);
+    const idle = await minute(conductor, 'idle', () =>
+      conductor.advance(conductor.now + 60 * SECOND),
+    );
+    judging = 0;
+    const loaded = await minute(conductor, '50 puts a virtual second', () =>
+      putOften(conductor, 60 * 50, SECOND / 50),
+    );
+    const share = (100 * judging) / loaded.wall;
+    return [
+      ...idle.figures,
+      ...loaded.figures,
+      { name: 'all judges over it, of the time it takes', value: share, unit: '%' },
+    ];
+  });
+
+async function minute(conductor: Conductor, how: string, work: () => Promise<unknown>) {
+  const before = conductor.records;
+  const { wall } = await timed(work);
+  const name = `five stores in Node, ${how}`;
+  const records = (conductor.records - before) / 60;
+  const figures = [
+    { name, value: 60_000 / wall, unit: 'virtual s/s' },
+    { name, value: records, unit: 'records/virtual s' },
+  ];
+  return { wall, figures };
+}
+
+async function putOften(conductor: Conductor, times: number, every: Micros): Promise<void> {
+  for (let i = 0; i < times; i++) {
+    const request = { type: 'put', key: `k${i % 100}`, value: `v${i}` } as const;
+    await conductor.give({ type: 'request', client: 'c1', request });
+    await conductor.advance(conductor.now + every);
+  }
+}
+
+/** Every interval of a sleeping store ends in this time a whole number of times. */
+const STRETCH = 4;
+/** Keys of one split. */
+const BATCH = 50;
+
+/**
+ * What idle Regions cost three stores, asleep and awake. One Region is among them, so that the cost of the stores can be
+ * told from that of the Regions. A sleeping Region is not silent: its leader tells PD and its followers now and then that
+ * it is there, as in TiKV.
+ */
+export async function measureRegions(rounds: number): Promise<Figure[]> {
+  const figures: Figure[] = [];
+  for (const regions of [1, 10, 100, 1000])
+    for (const sleeps of [true, false]) {
+      const conductor = await idleRegions(regions, sleeps);
+      const name = `three stores, idle Regions ${sleeps ? 'asleep' : 'awake'}: ${regions}`;
+      const cost = async () => {
+        const before = conductor.records;
+        const { wall } = await timed(() => conductor.advance(conductor.now + STRETCH * SECOND));
+        const records = (conductor.records - before) / STRETCH;
+        return [
+          { name, value: (wall * 1000) / STRETCH, unit: 'µs/virtual s' },
+          { name, value: records, unit: 'records/virtual s' },
+        ];
+      };
+      figures.push(...(await medians(rounds, cost)));
+    }
+  return figures;
+}
+
+/** Three stores whose only Region was split into so many, once they have led and applied them, and sleep or not. */
+async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor> {
+  const world = newWorld();
+  let isWatched = true;
+  const watch = (records: readonly JournalRecord[]) => {
+    if (isWatched) for (const record of records) foldRecord(world, record);
+  };
+  const settings = { ...QUIET_PD, ...NO_SPLITS, 'raftstore.hibernate-regions': sleeps };
+  const conductor = await start(7, 3, watch, settings);
+  const until = async (what: string, holds: () => boolean): Promise<void> => {
+    const end = conductor.now + 300 * SECOND;
+    while (!holds()) {
+      if (conductor.now >= end) throw new Error(`${what}: not in 300 virtual seconds`);
+      await conductor.advance(conductor.now + SECOND);
+    }
+  };
+  const replicas = () => storesOf(world).flatMap((id) => Object.values(world.replicas[id] ?? {}));
+  const areLed = (count: number) => () =>
+    replicas().length === 3 * count &&
+    Object.values(world.regions).every(({ region }) => leaderOf(world, region.id) !== null);
+  await until('a leader', areLed(1));
+  for (let made = 1; made < regions;) {
+    const count = Math.min(BATCH, regions - made);
+    const keys = Array.from({ length: count }, (_, i) =>
+      boundOf('raw', `k${`${made + i}`.padStart(6, '0')}`),
+    );
+    const node = leaderOf(world, 1)?.store ?? 's1';
+    const request = { type: 'split', policy: 'usekey', keys } as const;
+    await conductor.give({ type: 'admin', node, region: 1, request });
+    made += count;
+    await until('a split', areLed(made));
+  }
+  if (sleeps) await until('sleep', () => replicas().every(({ sleep }) => sleep.asleep));
+  isWatched = false;
+  return conductor;
+}
+
+const SEEKS = 200;
+
+/**
+ * Ten virtual minutes of three stores under puts and kills, folded as the page folds them; then somebody drags over the
+ * whole tape, to and fro, and jumps about. Only the world of the past is made here, no picture is drawn.
+ */
+export async function measurePast(): Promise<Figure[]> {
+  const records: JournalRecord[] = [];
+  const conductor = await start(7, 3, (batch) => records.push(...batch));
+  for (let ten = 0; ten < 60; ten++) {
+    // Every minute a store is dead for ten seconds.
+    if (ten % 6 === 3) await conductor.give({ type: 'kill', node: 's1' });
+    if (ten % 6 === 4) await conductor.give({ type: 'restart', node: 's1' });
+    await putOften(conductor, 100, SECOND / 10);
+  }
+  const past = new Past();
+  const world = newWorld();
+  for (const record of records) {
+    foldRecord(world, record);
+    past.note(world);
+  }
+  const times: { readonly wall: number; readonly thread: number }[] = [];
+  let from: World | null = null;
+  for (const at of places(conductor.now))
+    times.push(
+      await timed(() => (from = past.worldAfter(records, recordsUntil(records, at), from))),
+    );
+  const name = `looking back in ten minutes, ${records.length} records: a seek, p95`;
+  const p95 = (of: 'wall' | 'thread') =>
+    percentile(
+      times.map((time) => time[of]),
+      95,
+    );
+  return [
+    { name, value: p95('wall'), unit: 'ms' },
+    { name: `${name}, on the processor`, value: p95('thread'), unit: 'ms' },
+  ];
+}
+
+/** Back over all of it, forth again, and here and there. */
+function places(end: Micros): Micros[] {
+  const back = Array.from({ length: SEEKS }, (_, i) => Math.floor((end * (SEEKS - i)) / SEEKS));
+  const chance = newChance(5, 'seeks');
+  const anywhere = Array.from({ length: SEEKS }, () => below(chance, end));
+  return [...back, ...back.toReversed(), ...anywhere];
+}

@@ -1,0 +1,117 @@
+// How the cost of reads, scans and commits grows with keys and versions. Through `executeCommand`, without Raft and disk:
+// what is measured is the transaction layer and the sorted maps under it.
+
+import { newChance, below } from '../../base/rng.ts';
+import { KvEngine } from '../../tikv/kv/engine.ts';
+import { appendTs, encodeKey } from '../../tikv/mvcc/key.ts';
+import { encodeWrite, newWrite } from '../../tikv/mvcc/write.ts';
+import { timed, type Figure } from './figures.ts';
+import { LocalStore } from '../model/local-store.ts';
+import { getRequest, mutation, prewriteRequest, scanRequest } from '../model/must-store.ts';
+
+/** [keys, versions of each]. */
+const SIZES: readonly (readonly [number, number])[] = [
+  [10, 1],
+  [10, 10],
+  [10, 100],
+  [1_000, 1],
+  [1_000, 10],
+  [1_000, 100],
+  [100_000, 1],
+  [100_000, 10],
+  [1_000_000, 1],
+  [100_000, 100],
+  [1_000_000, 10],
+];
+const STRETCHES = 12;
+const STRETCH_MS = 15;
+const SCAN_KEYS = 100;
+
+const keyOf = (n: number) => `key${String(n).padStart(7, '0')}`;
+
+/**
+ * One store in memory, commands one after the other, values of 8 bytes inside the records. Each figure is the best of 12
+ * stretches of 15 ms. 1,000,000 keys with 100 versions are left out: they need more memory than a tab has.
+ */
+export async function measureMvcc(): Promise<Figure[]> {
+  await measure(1_000, 3);
+  const figures: Figure[] = [];
+  for (const [keys, versions] of SIZES) figures.push(...(await measure(keys, versions)));
+  return figures;
+}
+
+async function measure(keys: number, versions: number): Promise<Figure[]> {
+  const chance = newChance(keys, `bench ${versions}`);
+  let store = new LocalStore();
+  const filling = await timed(() => (store = new LocalStore(filled(keys, versions))));
+  const newest = versions * 10;
+  const someKey = () => keyOf(below(chance, keys));
+  const someTs = () => 10 + below(chance, newest);
+  const scan = () => store.execute(scanRequest(someKey(), someTs(), { limit: SCAN_KEYS }));
+  let ts = newest;
+  const commit = () => {
+    const key = someKey();
+    const startTs = (ts += 2);
+    const mutations = [mutation('Put', key, { value: 'value678' })];
+    store.execute(prewriteRequest({ primary: key, startTs, mutations }));
+    store.execute({ type: 'commit', keys: [key], startTs, commitTs: startTs + 1 });
+  };
+  const name = `${keys} keys with ${versions} versions`;
+  return [
+    { name: `${name}: filled in`, value: filling.wall, unit: 'ms' },
+    {
+      name: `${name}: reads`,
+      value: rate(() => store.execute(getRequest(someKey(), someTs()))),
+      unit: '/s',
+    },
+    // A scan from a random key finds on average what a whole range of that many keys would.
+    { name: `${name}: scanned keys`, value: rate(scan) * meanScan(keys), unit: '/s' },
+    { name: `${name}: snapshots`, value: rate(() => store.engine.snapshot()), unit: '/s' },
+    { name: `${name}: prewrites with their commits`, value: rate(commit), unit: '/s' },
+  ];
+}
+
+/** Keys that a scan of at most 100 finds from a random key on, in the mean. */
+function meanScan(keys: number): number {
+  let sum = 0;
+  for (let from = Math.max(0, keys - SCAN_KEYS); from < keys; from++) sum += keys - from;
+  return (sum + Math.max(0, keys - SCAN_KEYS) * SCAN_KEYS) / keys;
+}
+
+/** Committed versions at 10, 20, … for every key, written in order. */
+function filled(keys: number, versions: number): KvEngine {
+  const engine = new KvEngine();
+  const records = Array.from({ length: versions }, (_, i) =>
+    encodeWrite(newWrite('Put', (versions - i) * 10 - 5, 'value678')),
+  );
+  for (let n = 0; n < keys; n++) {
+    const encoded = encodeKey(keyOf(n));
+    engine.write(
+      records.map((value, i) => ({
+        type: 'put',
+        cf: 'write',
+        key: appendTs(encoded, (versions - i) * 10),
+        value,
+      })),
+    );
+  }
+  return engine;
+}
+
+/** Times a second, in the best of several short stretches: others use the machine too. */
+function rate(act: () => unknown): number {
+  for (let i = 0; i < 20; i++) act();
+  let best = 0;
+  for (let stretch = 0; stretch < STRETCHES; stretch++) {
+    const begun = performance.now();
+    let times = 0;
+    let spent = 0;
+    do {
+      for (let i = 0; i < 10; i++) act();
+      times += 10;
+      spent = performance.now() - begun;
+    } while (spent < STRETCH_MS);
+    best = Math.max(best, (times / spent) * 1000);
+  }
+  return best;
+}

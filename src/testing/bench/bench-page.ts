@@ -1,0 +1,233 @@
+// What the page costs in Chromium: the cluster live, a worker and an IndexedDB database for each node, as fast as it goes,
+// beside what IndexedDB itself can do in the same page at the same time of day; and a frame of the Weave.
+
+import { spawn, type ChildProcess } from 'node:child_process';
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Browser, chromium as Chromium } from 'playwright';
+import type { BrowserLab } from '../../browser/page/page-lab.ts';
+import { medians, percentile, type Figure } from './figures.ts';
+import { busyStory } from '../fixtures/weave-stories.ts';
+
+const PORT = 4197;
+
+/** @throws Error where there is no Chromium, or no page to serve. */
+async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
+  const found = await findChromium();
+  if (found === null) throw new Error('Chromium was not found.');
+  const server = await serve();
+  // By a name that the bundler does not follow: Playwright does not live in a bundle.
+  const name = 'playwright';
+  const { chromium } = (await import(/* @vite-ignore */ name)) as { chromium: typeof Chromium };
+  const args = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run'];
+  const browser = await chromium.launch({ executablePath: found, args });
+  try {
+    return await work(browser);
+  } finally {
+    await browser.close();
+    server.kill();
+  }
+}
+
+async function findChromium(): Promise<string | null> {
+  const path = pathToFileURL(resolve('src/scripts/chromium.mjs')).href;
+  const found = (await import(/* @vite-ignore */ path)) as {
+    findChromium(): Promise<string | null>;
+  };
+  return found.findChromium();
+}
+
+/** The page as `npm start` serves it, built first where the sources have changed. */
+async function serve(): Promise<ChildProcess> {
+  const args = ['src/scripts/start.mjs', '--port', `${PORT}`, '--host', '127.0.0.1', '--exact'];
+  const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  await new Promise<void>((settle, refuse) => {
+    server.on('close', () => refuse(new Error('The page could not be served.')));
+    server.stdout.on('data', (text: Buffer) => {
+      if (text.toString().includes('Loom is at')) settle();
+    });
+  });
+  return server;
+}
+
+export const measurePage = (rounds: number): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const page = await browser.newPage();
+    await page.goto(`http://127.0.0.1:${PORT}/`);
+    await page.waitForFunction(() => 'lab' in window, undefined, { polling: 50 });
+    const name = `five stores in Chromium ${browser.version()} on IndexedDB`;
+    return medians(rounds, async () => {
+      const { idle, loaded, transactions } = await page.evaluate(measureInPage);
+      return [
+        { name: `${name}, idle`, value: idle, unit: 'virtual s/s' },
+        { name: `${name}, 50 puts a virtual second`, value: loaded, unit: 'virtual s/s' },
+        { name: 'IndexedDB there, one put a transaction', value: transactions, unit: '/s' },
+      ];
+    });
+  });
+
+/** Runs in the page, and knows nothing but it. Each is a number a second of the wall. */
+async function measureInPage() {
+  const { lab } = window as unknown as { lab: BrowserLab };
+  const rate = async (times: number, work: () => Promise<unknown>): Promise<number> => {
+    const began = performance.now();
+    await work();
+    return (times * 1000) / (performance.now() - began);
+  };
+  await lab.clusters.create({ stores: 5, clients: 1, seed: 7, settings: {} });
+  await lab.stop();
+  await lab.until("leader('r1')");
+  const idle = await rate(120, () => lab.run('wait 2m'));
+  // This load only writes.
+  await lab.run('load hot 50/s');
+  const loaded = await rate(20, () => lab.run('wait 20s'));
+  const database = await new Promise<IDBDatabase>((settle, refuse) => {
+    const request = indexedDB.open('bench', 1);
+    request.addEventListener('upgradeneeded', () => request.result.createObjectStore('rows'));
+    request.addEventListener('success', () => settle(request.result));
+    request.addEventListener('error', () => refuse(new Error('no database for the bench')));
+  });
+  const put = (i: number) =>
+    new Promise<void>((settle, refuse) => {
+      const transaction = database.transaction('rows', 'readwrite', { durability: 'relaxed' });
+      transaction.objectStore('rows').put({ value: `v${i}` }, i % 100);
+      transaction.addEventListener('complete', () => settle());
+      transaction.addEventListener('error', () => refuse(new Error('a put of the bench failed')));
+    });
+  const transactions = await rate(500, async () => {
+    for (let i = 0; i < 500; i++) await put(i);
+  });
+  database.close();
+  return { idle, loaded, transactions };
+}
+
+/** From the start of a reload until the cluster has answered a read, after a busy hour and after an idle day. */
+export const measureReload = (rounds: number): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const figures: Figure[] = [];
+    const histories = [
+      ['a virtual hour at 20 operations a second', 'load uniform 20/s', 60],
+      ['an idle virtual day', null, 24 * 60],
+    ] as const;
+    for (const [name, load, minutes] of histories) {
+      const context = await browser.newContext();
+      const page = await context.newPage();
+      const goes = () =>
+        page.waitForFunction(() => window.lab?.status().phase.name === 'running', undefined, {
+          polling: 20,
+        });
+      await page.goto(`http://127.0.0.1:${PORT}/`);
+      await goes();
+      await page.evaluate(async (line) => {
+        await window.lab.clusters.create({ stores: 3, clients: 1, seed: 7, settings: {} });
+        await window.lab.until("leader('r1')");
+        await window.lab.run('put ann 100');
+        if (line !== null) await window.lab.run(line);
+      }, load);
+      for (let i = 0; i < minutes; i++) await page.evaluate(() => window.lab.run('wait 1m'));
+      figures.push(
+        ...(await medians(rounds, async () => {
+          const began = performance.now();
+          await page.reload();
+          await goes();
+          await page.evaluate(async () => {
+            const answer = await window.lab.run('get ann');
+            if (!answer.ok || answer.kind !== 'command') throw new Error('The read was refused.');
+            await window.lab.until(`op(${answer.op ?? 0}).ended`);
+          });
+          const seconds = (performance.now() - began) / 1000;
+          return [{ name: `reload after ${name}`, value: seconds, unit: 's' }];
+        })),
+      );
+      await context.close();
+    }
+    return figures;
+  });
+
+const MESSAGES = 2000;
+const TRANSACTIONS = 50;
+/** Microseconds of virtual time for a second of the wall. */
+const SPEED = 20_000;
+const WATCHED_MS = 10_000;
+
+/**
+ * What a frame of the Weave costs: 300 Regions on five stores, 2,000 messages always under way, 1440 × 900, folded and
+ * drawn as they come; once with nothing chosen, once with a Region under the fisheye, each without and with 50 transactions under way. The script of a frame is what its
+ * animation callbacks take, to the end of the microtasks that they leave: there React draws again what has changed.
+ * Chromium's trace tells it, on the clock of the wall and as processor time; tracing has a small price of its own.
+ */
+export const measureWeave = (): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const state = { playing: true, speed: SPEED, autoPace: false };
+    const stills = [0, TRANSACTIONS].map((paying) => {
+      const story = busyStory(MESSAGES, (2 * WATCHED_MS * SPEED) / 1e9, paying);
+      return { records: story.records, at: 44_200_000, runs: true, state };
+    });
+    const figures: Figure[] = [];
+    const cases = ['nothing', 'a Region'].flatMap((chosen) =>
+      stills.map((still, i) => [chosen, still, i > 0] as const),
+    );
+    for (const [chosen, still, pays] of cases) {
+      const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+      // A first visit has no Weave.
+      await page.addInitScript(() => localStorage.setItem('loom.tools', '{"all":true}'));
+      await page.goto(`http://127.0.0.1:${PORT}/?still`);
+      await page.waitForFunction(() => 'loomStill' in window);
+      await page.evaluate((picture) => {
+        (window as unknown as { loomStill(still: unknown): void }).loomStill(JSON.parse(picture));
+      }, JSON.stringify(still));
+      const cells = page.locator('[role=gridcell]');
+      await cells.first().waitFor({ state: 'attached' });
+      if (chosen === 'a Region') await cells.nth(40).dispatchEvent('click');
+      await browser.startTracing(page, { categories: ['devtools.timeline'] });
+      await page.waitForTimeout(WATCHED_MS);
+      const trace = await browser.stopTracing();
+      const nodes = await page.evaluate(() => document.querySelectorAll('*').length);
+      const caption = await page.locator('.weave-caption').textContent();
+      const messages = /([\d,]+) messages in flight/.exec(caption ?? '')?.[1]?.replace(',', '');
+      const payments = pays ? `, ${TRANSACTIONS} transactions` : '';
+      const name = `300 Regions, ${chosen} chosen${payments}`;
+      figures.push(
+        ...frameFigures(trace, name),
+        { name: `${name}: DOM nodes`, value: nodes, unit: 'nodes' },
+        { name: `${name}: under way`, value: Number(messages ?? 0), unit: 'messages' },
+      );
+      await page.close();
+    }
+    return figures;
+  });
+
+/** One thing in Chromium's trace; microseconds. */
+interface TraceEvent {
+  readonly name: string;
+  readonly ph: string;
+  readonly ts: number;
+  readonly dur?: number;
+  /** Of the thread. */
+  readonly tdur?: number;
+}
+
+function frameFigures(trace: Buffer, name: string): Figure[] {
+  const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: TraceEvent[] };
+  const all = traceEvents
+    .filter((event) => event.name === 'FireAnimationFrame' && event.ph === 'X')
+    .toSorted((a, b) => a.ts - b.ts);
+  // The first fifth warms up.
+  const frames = all.slice(Math.floor(all.length / 5));
+  const ms = (of: 'dur' | 'tdur', rank: number) =>
+    percentile(
+      frames.map((frame) => (frame[of] ?? 0) / 1000),
+      rank,
+    );
+  const late = frames.filter(({ ts }, i) => ts - (frames[i - 1]?.ts ?? ts) > 34_000).length;
+  return [
+    { name: `${name}: script of a frame, median`, value: ms('dur', 50), unit: 'ms' },
+    {
+      name: `${name}: script of a frame, p95 of ${frames.length}`,
+      value: ms('dur', 95),
+      unit: 'ms',
+    },
+    { name: `${name}: of it on the processor, p95`, value: ms('tdur', 95), unit: 'ms' },
+    { name: `${name}: frames over 34 ms`, value: (100 * late) / frames.length, unit: '%' },
+  ];
+}

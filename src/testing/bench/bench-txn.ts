@@ -1,0 +1,131 @@
+// One transfer after another, committed in each way that TiKV has: how many a second, and whether a client needs more round
+// trips and messages than the protocol does.
+
+import { assert, must } from '../../base/assert.ts';
+import { clientOf } from '../../lab/client/ask.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { medians, percentile, timed, type Figure } from './figures.ts';
+import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
+
+interface Way {
+  readonly name: string;
+  /** The words after `move 1 ann bob`. */
+  readonly mode: string;
+  /** Both accounts lie in one Region. */
+  readonly isNear: boolean;
+  /**
+   * The least until the client has its answer: a timestamp to begin, the reads, and then what the protocol needs. Both keys
+   * are read, locked and committed at the same time, but the primary's commit goes first, and its pessimistic lock too.
+   */
+  readonly roundTrips: number;
+  /** The least between the client, PD and the stores, also after the answer: one to and one from each Region. */
+  readonly messages: number;
+}
+
+const WAYS: readonly Way[] = [
+  { name: 'two phases', mode: '', isNear: false, roundTrips: 5, messages: 16 },
+  { name: 'async', mode: ' async', isNear: false, roundTrips: 4, messages: 16 },
+  { name: 'one phase', mode: ' 1pc', isNear: true, roundTrips: 4, messages: 8 },
+  { name: 'pessimistic', mode: ' pessimistic', isNear: false, roundTrips: 7, messages: 18 },
+];
+
+const SETTINGS = {
+  ...{ ...QUIET_PD, ...NO_SPLITS, 'client.lease-reads': true },
+  ...{ 'network.jitter': 0, 'disk.fsync-jitter': 0 },
+} as const;
+const PATIENCE: Micros = 60_000_000;
+/** Of each way, in one round. */
+const TRANSFERS = 100;
+
+export const measureTxn = (rounds: number): Promise<Figure[]> =>
+  medians(rounds, async (seed) => {
+    const figures: Figure[] = [];
+    for (const way of WAYS) figures.push(...(await measureWay(way, seed)));
+    return figures;
+  });
+
+async function measureWay(way: Way, seed: number): Promise<Figure[]> {
+  const records: JournalRecord[] = [];
+  const lab = await startInMemory({
+    seed,
+    cluster: { settings: SETTINGS },
+    onRecords: (more) => void records.push(...more),
+  });
+  await openBank(lab, way);
+  const trips: number[] = [];
+  const waits: number[] = [];
+  let messages = 0;
+  for (let i = 0; i < TRANSFERS / 10; i++) {
+    records.length = 0;
+    const { answeredAt, took } = await transfer(lab, way, records);
+    // What the client does after its answer.
+    await lab.pass(1_000_000);
+    const calls = records.filter(isCall);
+    const sent = calls.filter(({ id, at }) => id.node === 'c1' && at < answeredAt);
+    trips.push(new Set(sent.map(({ at }) => at)).size);
+    waits.push(took / 1000);
+    messages += calls.length;
+  }
+  records.length = 0;
+  const { thread } = await timed(async () => {
+    for (let i = 0; i < TRANSFERS; i++) await transfer(lab, way, records);
+  });
+  const { name } = way;
+  return [
+    { name, value: (1000 * TRANSFERS) / thread, unit: 'transfers/s of one core' },
+    { name: `${name}: until the answer`, value: percentile(waits, 50), unit: 'virtual ms' },
+    {
+      name: `${name}: round trips until the answer`,
+      value: percentile(trips, 50),
+      unit: `of at least ${way.roundTrips}`,
+    },
+    {
+      name: `${name}: messages`,
+      value: messages / waits.length,
+      unit: `of at least ${way.messages}`,
+    },
+  ];
+}
+
+async function openBank(lab: Lab, { isNear }: Way): Promise<void> {
+  const run = async (line: string) => {
+    const answer = await lab.run(line);
+    if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
+  };
+  await run("wait until {leader('r1')}");
+  await run('wait 1s');
+  if (!isNear) await run('split bob --txn');
+  await run('wait 2s');
+  const txn = await clientOf(lab).begin();
+  if (!txn.ok) throw new Error(txn.error.message);
+  for (const key of ['ann', 'bob']) await txn.value.set(key, '1000000');
+  await txn.value.commit();
+  await run('wait 1s');
+}
+
+async function transfer(lab: Lab, { mode }: Way, records: readonly JournalRecord[]) {
+  const begun = lab.conductor.now;
+  const given = await lab.run(`move 1 ann bob${mode}`);
+  const op = given.ok && given.kind === 'command' ? given.op : null;
+  let seen = records.length;
+  let answeredAt = 0;
+  await lab.conductor.advance(begun + PATIENCE, () => {
+    for (; seen < records.length; seen++) {
+      const { event, at } = must(records[seen], 'a record');
+      if (event.type === 'client/op-ended' && event.op === op) answeredAt = at;
+    }
+    return answeredAt > 0;
+  });
+  assert(answeredAt > 0, 'a transfer ends');
+  return { answeredAt, took: answeredAt - begun };
+}
+
+const CALLS = ['pd-request', 'pd-response', 'txn-request', 'txn-response'];
+
+const isCall = ({ event }: JournalRecord): boolean =>
+  event.type === 'network/sent' &&
+  (event.from === 'c1' || event.to === 'c1') &&
+  CALLS.includes(event.message.type);

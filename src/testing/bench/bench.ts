@@ -1,0 +1,87 @@
+// `npm run bench`: the figures of this machine, as a table and as JSON.
+
+import { writeFileSync } from 'node:fs';
+import { cpus } from 'node:os';
+import { parseArgs } from 'node:util';
+import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
+import { measureMvcc } from './bench-mvcc.ts';
+import { measureTxn } from './bench-txn.ts';
+import { measurePage, measureReload, measureWeave } from './bench-page.ts';
+import { compareRaft, measureRaft } from './bench-raft.ts';
+import type { Figure } from './figures.ts';
+import { runProgram, say, wholeNumber } from '../../cli/program.ts';
+import { Ended } from '../../cli/exit-error.ts';
+
+const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
+  core: measureRaft,
+  cluster: measureCluster,
+  page: measurePage,
+  raft: compareRaft,
+  mvcc: measureMvcc,
+  txn: measureTxn,
+  reload: measureReload,
+  weave: measureWeave,
+  regions: measureRegions,
+  past: measurePast,
+};
+
+const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
+
+  core       the Raft core: three peers, 64 proposals in flight
+  cluster    a cluster in Node, idle and under load
+  page       a cluster in Chromium on IndexedDB
+             (without a PART: core, cluster and page)
+  raft       the Raft core compared with another library, which is installed first
+  mvcc       the transaction layer with more and more keys and versions
+  txn        transfers between two accounts, committed in each way, beside what the protocol needs
+  reload     a reload after a busy virtual hour, and after an idle day
+  weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
+  regions    idle Regions, asleep and awake
+  past       one step back in a ten-minute session
+
+  --rounds N    measure N times and report the median (5)
+  --json FILE   write the figures to FILE
+`;
+
+function printTable(figures: readonly Figure[]): void {
+  const width = Math.max(...figures.map(({ name }) => name.length));
+  for (const { name, value, unit } of figures) {
+    const short = value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
+    say(`${name.padEnd(width)}  ${short.toLocaleString('en').padStart(11)} ${unit}`);
+  }
+}
+
+await runProgram(USAGE, async (args) => {
+  const { values: options, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: { rounds: { type: 'string', default: '5' }, json: { type: 'string' } },
+  });
+  const rounds = wholeNumber('rounds', options.rounds, 1);
+  const parts = positionals.length === 0 ? ['core', 'cluster', 'page'] : positionals;
+  const unknown = parts.find((part) => !(part in PARTS));
+  if (unknown !== undefined)
+    throw new Ended(
+      2,
+      `Unknown part \`${unknown}\`. Use one of: ${Object.keys(PARTS).join(', ')}.`,
+    );
+  const machine = `Node ${process.versions.node}, ${cpus().length} × ${cpus()[0]?.model.trim() ?? 'unknown'}`;
+  say(`${machine}, medians of ${rounds} rounds`);
+  const figures: Figure[] = [];
+  let missed = 0;
+  for (const part of parts) {
+    try {
+      const measured = (await PARTS[part]?.(rounds)) ?? [];
+      say(`\n${part}`);
+      printTable(measured);
+      figures.push(...measured);
+    } catch (error) {
+      missed += 1;
+      process.stderr.write(`\nCould not measure ${part}: ${String(error)}\n`);
+    }
+  }
+  const text = JSON.stringify({ machine, rounds, figures });
+  if (options.json === undefined) say(`\n${text}`);
+  else writeFileSync(options.json, `${text}\n`);
+  return missed === 0 ? 0 : 1;
+});

@@ -1,0 +1,149 @@
+// The transaction layer as the outside cases address it: names and defaults are translated, nothing is decided here.
+
+import { bytesOfHex, hexOf } from '../../base/bytes.ts';
+import { appendTs, encodeBytes } from '../../tikv/mvcc/key.ts';
+import { plainTs, TS_MAX } from '../../tikv/mvcc/timestamp.ts';
+import { isProtected } from '../../tikv/mvcc/write.ts';
+import type { TxnError } from '../../tikv/txn/error.ts';
+import type { PessimisticAction, TxnRequest } from '../../tikv/txn/request.ts';
+import type { TxnResponse } from '../../tikv/txn/response.ts';
+import { LocalStore } from '../model/local-store.ts';
+import {
+  getRequest,
+  lockRequest,
+  mutation,
+  prewriteRequest,
+  scanRequest,
+  statusRequest,
+} from '../model/must-store.ts';
+
+// oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
+type Case = any;
+
+/** A refusal as the cases expect one: thrown, with TiKV's name and its fields. */
+class Refused extends Error {
+  readonly kind: string;
+  readonly fields: object;
+
+  constructor(error: TxnError) {
+    super(error.kind);
+    const { kind, ...fields } = error;
+    this.kind = kind;
+    this.fields = fields;
+  }
+}
+
+const SKIP = 'SKIP_PESSIMISTIC_CHECK';
+const ACTIONS: Record<string, PessimisticAction> = {
+  [SKIP]: 'SkipPessimisticCheck',
+  DO_PESSIMISTIC_CHECK: 'DoPessimisticCheck',
+  DO_CONSTRAINT_CHECK: 'DoConstraintCheck',
+};
+
+/** The name that the engine has for where a read looks. */
+const readAt = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = [] }: Case) => ({
+  isolation: isolationLevel,
+  resolvedLocks,
+  committedLocks,
+});
+
+export class TxnStore {
+  readonly #store = new LocalStore();
+
+  #ask(request: TxnRequest): Case {
+    const response: TxnResponse = this.#store.execute(request).response;
+    if (response.type === 'refused') throw new Refused(response.errors[0] as TxnError);
+    return response;
+  }
+
+  prewrite({ mutations, ...request }: Case) {
+    const named = mutations.map(({ op, key, pessimisticAction, ...more }: Case) =>
+      mutation(op, key, { ...more, pessimisticAction: ACTIONS[pessimisticAction ?? SKIP] }),
+    );
+    return this.#ask(prewriteRequest({ ...request, mutations: named }));
+  }
+
+  commit(request: Case) {
+    return this.#ask({ type: 'commit', ...request });
+  }
+
+  rollback(request: Case) {
+    return this.#ask({ type: 'rollback', ...request });
+  }
+
+  cleanup({ currentTs, ...request }: Case) {
+    return this.#ask({ type: 'cleanup', ...request, currentTs: plainTs(currentTs) });
+  }
+
+  pessimisticLock({ mutations, startTs, wakeUpMode, ...request }: Case) {
+    const keys = mutations.map(({ key, assertion }: Case) => ({
+      key,
+      shouldNotExist: assertion === 'NotExist',
+    }));
+    const isForced = wakeUpMode === 'WakeUpModeForceLock';
+    const more = { ...request, keys, wakeUpMode: isForced ? 'ForceLock' : 'Normal' };
+    return this.#ask(lockRequest([], startTs, more));
+  }
+
+  pessimisticRollback(request: Case) {
+    return this.#ask({ type: 'pessimistic-rollback', ...request });
+  }
+
+  txnHeartBeat(request: Case) {
+    return this.#ask({ type: 'txn-heart-beat', ...request });
+  }
+
+  checkTxnStatus({ primary, lockTs, callerStartTs, currentTs, ...more }: Case) {
+    const times = { callerStartTs: plainTs(callerStartTs), currentTs: plainTs(currentTs) };
+    return this.#ask(statusRequest(primary, lockTs, { ...more, ...times }));
+  }
+
+  checkSecondaryLocks(request: Case) {
+    return this.#ask({ type: 'check-secondary-locks', ...request });
+  }
+
+  resolveLock({ keys, ...txn }: Case) {
+    if (keys !== undefined) return this.#ask({ type: 'resolve-lock-lite', keys, ...txn });
+    return this.#ask({ type: 'resolve-lock', txns: [txn], scanKey: null, keys: null });
+  }
+
+  get(request: Case) {
+    return this.#ask(getRequest(request.key, request.version, readAt(request)));
+  }
+
+  scan({ startKey, version, endKey = null, limit, reverse = false, ...request }: Case) {
+    const more = { endKey, limit, reverse, ...readAt(request) };
+    const { pairs } = this.#ask(scanRequest(startKey, version, more));
+    return {
+      pairs: pairs.map(({ key, value, error }: Case) =>
+        error === null ? { key, value } : { key, error },
+      ),
+    };
+  }
+
+  gc(request: Case) {
+    return this.#ask({ type: 'gc', ...request, scanKey: null });
+  }
+
+  mvcc({ key }: Case) {
+    const { lock, writes, values } = this.#ask({ type: 'mvcc-get-by-key', key });
+    return {
+      lock: lock && { ...lock, lockedWithConflict: lock.isLockedWithConflict },
+      writes: writes.map(({ commitTs, write }: Case) => ({
+        commitTs,
+        startTs: write.startTs,
+        type: write.type,
+        protected: isProtected(write),
+        overlappedRollback: write.hasOverlappedRollback,
+        gcFence: write.gcFence,
+      })),
+      values,
+    };
+  }
+}
+
+/** 2^64 − 1 arrives as the nearest number there is. */
+export function encodeKeyHex(keyHex: string, ts: number): string {
+  const at = ts >= 2 ** 64 ? TS_MAX : ts;
+  return hexOf(appendTs(encodeBytes(bytesOfHex(keyHex) ?? ''), at));
+}

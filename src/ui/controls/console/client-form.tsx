@@ -1,0 +1,146 @@
+// What a client asks for: a verb, its words, Send. The answer is shown at the client in the ring and in the line below.
+
+import { Fragment, useEffect, useState, type FormEvent } from 'react';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { by } from '../../../lab/commands/clients.ts';
+import { nextClient } from '../../../sim/commands/nodes.ts';
+import { Button } from '../../kit/button.tsx';
+import { Choice } from '../../kit/choice.tsx';
+import { PathSelect, USUAL } from '../raft/path-select.tsx';
+import { useModel, useSession } from '../../session/live.ts';
+import { act, runLine } from '../../session/tools.ts';
+import { useViewer, type ViewerState } from '../../session/viewer-store.ts';
+import { requestLine, type Verb } from './request-line.ts';
+import './client.css';
+
+/** An input: its name, its label, what it says while it is empty, and a word before it. */
+type Input = readonly [name: string, label: string, hint: string, before?: string];
+
+const KEY: Input = ['key', 'Key', 'key'];
+const CONDITION = 'Only if the value is (empty: no such key)';
+
+/** Each verb with what it does, and its inputs in order. */
+const VERBS: readonly (readonly [Verb, string, readonly Input[]])[] = [
+  ['put', 'write a value', [KEY, ['value', 'Value', 'value']]],
+  ['get', 'read a value', [KEY]],
+  ['delete', 'remove a key', [KEY]],
+  [
+    'scan',
+    'read a range',
+    [
+      ['key', 'From key', 'from'],
+      ['to', 'To key, not included', 'to'],
+    ],
+  ],
+  [
+    'cas',
+    'compare and swap',
+    [KEY, ['previous', CONDITION, 'was'], ['value', 'New value', 'becomes']],
+  ],
+  [
+    'move',
+    'move money in a transaction',
+    [
+      ['amount', 'Amount', 'amount'],
+      ['payer', 'From account', 'from', 'from'],
+      ['payee', 'To account', 'to', 'to'],
+    ],
+  ],
+];
+
+const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob' };
+
+const makeClients = (world: World): string[] => Object.keys(world.clients);
+
+/** The id of the first input: key W goes there. */
+export const FIRST_INPUT = 'client-key';
+
+/** Begins anew with the two accounts of a transfer that somebody puts together on the stage. */
+export function ClientForm({ stacked = false }: { stacked?: boolean }) {
+  const draft = useViewer((viewer) => viewer.draft);
+  const key = draft === null ? '' : `${draft.from} ${draft.to} ${draft.asks}`;
+  return <RequestForm key={key} stacked={stacked} draft={draft} />;
+}
+
+interface RequestFormProps {
+  readonly stacked: boolean;
+  readonly draft: ViewerState['draft'];
+}
+
+function RequestForm({ stacked, draft }: RequestFormProps) {
+  const session = useSession();
+  const clients = useModel(makeClients);
+  const [client, setClient] = useState('c1');
+  const [verb, setVerb] = useState<Verb>(draft === null ? 'put' : 'move');
+  const [words, setWords] = useState<Record<string, string>>(() =>
+    draft === null ? AT_FIRST : { ...AT_FIRST, payer: shown(draft.from), payee: shown(draft.to) },
+  );
+  const [path, setPath] = useState(USUAL);
+  const [, , inputs = []] = VERBS.find(([each]) => each === verb) ?? [];
+  // The amount is what is left to say.
+  const asks = draft?.asks ?? false;
+  useEffect(() => {
+    const input = asks ? document.getElementById(FIRST_INPUT) : null;
+    if (input instanceof HTMLInputElement) input.select();
+  }, [asks]);
+  const next = nextClient(clients);
+  const more = next === null ? [] : [[next, next, 'joins when you send'] as const];
+  const send = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const line = requestLine(verb, words, path);
+    if (line === null)
+      return event.currentTarget.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
+    if (client === next) await act(session, { type: 'join', node: client, labels: [] });
+    void runLine(session, `${by(client)}${line}`);
+    if (verb === 'put') setWords((old) => ({ ...old, value: nextValue(old['value'] ?? '') }));
+  };
+  return (
+    <form
+      className={stacked ? 'client-form client-stacked' : 'client-form'}
+      aria-label={`Client ${client}`}
+      onSubmit={(event) => void send(event)}
+    >
+      <Choice
+        label="Client"
+        className="client-choice"
+        value={client}
+        options={[...clients.map((each) => [each, each, ''] as const), ...more]}
+        onChoose={setClient}
+      />
+      <Choice
+        label="Operation"
+        value={verb}
+        options={VERBS.map(([each, means]) => [each, each, means])}
+        onChoose={setVerb}
+      />
+      {inputs.map(([name, label, hint, before], i) => (
+        <Fragment key={name}>
+          {before !== undefined && <span className="client-word">{before}</span>}
+          <input
+            {...(i === 0 ? { id: FIRST_INPUT } : {})}
+            className="input client-input"
+            name={name}
+            aria-label={label}
+            title={label}
+            placeholder={hint}
+            autoComplete="off"
+            autoCapitalize="off"
+            spellCheck={false}
+            maxLength={64}
+            value={words[name] ?? ''}
+            onChange={({ target }) => setWords((old) => ({ ...old, [name]: target.value }))}
+          />
+        </Fragment>
+      ))}
+      {(verb === 'get' || verb === 'scan') && <PathSelect path={path} onChoose={setPath} />}
+      <Button icon="send" type="submit" look="primary">
+        Send
+      </Button>
+    </form>
+  );
+}
+
+/** The next number after a number: so that one can press Send again and see the value change. */
+const nextValue = (value: string): string =>
+  /^\d{1,9}$/.test(value) ? String(Number(value) + 1) : value;

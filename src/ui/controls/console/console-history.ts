@@ -1,0 +1,32 @@
+// The lines that the console's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
+// Like a shell's history, it forgets the oldest lines.
+
+import { forget, itemsOf, recall, remember } from '../../session/memory.ts';
+
+const KIND = 'console';
+const LINES_MAX = 100;
+const CLUSTERS_MAX = 12;
+
+/** Histories that storage refused. They last until the page closes. */
+const unstored = new Map<string, readonly string[]>();
+
+/** Newest last. */
+export function linesOf(cluster: string): readonly string[] {
+  const lines: unknown =
+    unstored.get(cluster) ??
+    recall('localStorage', `${KIND}.${cluster}`)?.['lines'] ??
+    // Earlier releases stored all clusters under the bare key.
+    recall('localStorage', KIND)?.[cluster];
+  return Array.isArray(lines) ? lines.filter((line) => typeof line === 'string') : [];
+}
+
+export function addLine(cluster: string, line: string): void {
+  const lines = [...linesOf(cluster).filter((each) => each !== line), line].slice(-LINES_MAX);
+  if (remember('localStorage', `${KIND}.${cluster}`, { lines, at: Date.now() }))
+    unstored.delete(cluster);
+  else unstored.set(cluster, lines);
+  const byAge = itemsOf(KIND)
+    .map(({ key }) => ({ key, at: Number(recall('localStorage', key)?.['at']) || 0 }))
+    .toSorted((one, other) => other.at - one.at);
+  for (const { key } of byAge.slice(CLUSTERS_MAX)) forget(key);
+}

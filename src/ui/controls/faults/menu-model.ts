@@ -1,0 +1,269 @@
+// What the menu of a store, a link or a message offers, made from the world: each entry has its commands, or the reason why it cannot be used.
+
+import { flightById } from '../../../projections/state/flights.ts';
+import { keyMenu, tellerEntries } from './bank-entries.ts';
+import { newLink } from '../../../projections/state/world.ts';
+import { txnOf } from '../../../projections/facts/transaction.ts';
+import { isAlive, storesOf } from '../../../projections/facts/questions.ts';
+import { duration, longName, nodeName, percent } from '../../../projections/state/format.ts';
+import { rpcName } from '../../../projections/facts/rpc-name.ts';
+import { linkKey, type World } from '../../../projections/state/world.ts';
+import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { IconName } from '../../kit/icon.tsx';
+import type { MenuEntry, MenuModel } from '../../session/menu-entry.ts';
+import { raftEntries } from '../raft/raft-entries.ts';
+import { isCut, isIsolated } from '../../session/readings.ts';
+import type { Target, Tool } from '../../session/viewer-store.ts';
+import {
+  commandsOf,
+  cutCommands,
+  DELAY,
+  LOSS,
+  SKEW,
+  SLOW_DISK,
+  SLOW_LINK,
+  toolKind,
+} from './tool-work.ts';
+
+/** Null where the target is gone. */
+export function menuOf(world: World, region: RegionId, target: Target): MenuModel | null {
+  switch (target.type) {
+    case 'node':
+      return nodeMenu(world, region, target);
+    case 'link':
+      return linkMenu(world, target);
+    case 'message':
+      return messageMenu(world, target.id);
+    case 'transaction':
+      return txnMenu(world, target);
+    case 'key':
+      return keyMenu(world, target.key);
+  }
+}
+
+/** What a tool does to a target, as an entry; `word` says it where the tool's own name does not. */
+function toolEntry(world: World, tool: Tool, target: Target, more: Partial<MenuEntry> = {}) {
+  const { word, icon, key } = toolKind(tool);
+  const commands = commandsOf(world, tool, target) ?? [];
+  return { word, icon, ...(key && { key }), commands, ...more };
+}
+
+function nodeMenu(
+  world: World,
+  focused: RegionId,
+  target: Extract<Target, { type: 'node' }>,
+): MenuModel | null {
+  const { node, region = focused } = target;
+  const state = world.nodes[node];
+  if (state === undefined) return null;
+  const { status, kind, diskFault, clock } = state;
+  const me = nodeName(node);
+  const down = status === 'down' || status === 'destroyed';
+  const why = down ? `${me} is ${status}` : null;
+  const gone = status === 'destroyed' ? `${me} lost its disk` : null;
+  const by = (tool: Tool, more?: Partial<MenuEntry>) => toolEntry(world, tool, target, more);
+  const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', more: Partial<MenuEntry> = {}) =>
+    by(`disk-${fault}`, {
+      ...more,
+      ...(diskFault.type === fault && { word: 'Repair the disk' }),
+      why: gone,
+    });
+  const almostFull: MenuEntry = {
+    ...disk('full'),
+    word: diskFault.type === 'almost-full' ? 'Repair the disk' : 'Almost full disk',
+    commands: [
+      {
+        type: 'disk',
+        node,
+        fault: { type: diskFault.type === 'almost-full' ? 'none' : 'almost-full' },
+      },
+    ],
+  };
+  const skew = (word: string, offset: number, ppm: number): MenuEntry => ({
+    word,
+    icon: 'clock',
+    commands: [{ type: 'skew', node, offset, ppm }],
+  });
+  const offered = kind === 'client' ? tellerEntries(world, node) : [];
+  return {
+    title: target.region === undefined ? longName(node) : `${longName(node)}, Region ${region}`,
+    groups: [
+      ...(offered.length === 0 ? [] : [offered]),
+      [
+        down ? by('restart', { key: 'R', why: gone }) : by('kill'),
+        by('pause', status === 'paused' ? { word: 'Resume', icon: 'play' } : { why }),
+        by(
+          'cut',
+          isIsolated(world, node)
+            ? { word: 'Heal its links', icon: 'heal' }
+            : { word: 'Cut off from all' },
+        ),
+      ],
+      [
+        under('Disk', 'disk', [
+          disk('slow', { word: `Slow disk: ${duration(SLOW_DISK)} more` }),
+          ...(kind === 'store' ? [disk('full'), almostFull] : []),
+          disk('stuck'),
+          disk('lying'),
+        ]),
+        under('Clock', 'clock', [
+          { ...skew(`Clock ${duration(SKEW)} ahead`, SKEW, 0), key: 'J' },
+          skew(`Clock ${duration(SKEW)} behind`, -SKEW, 0),
+          skew(`Clock gains ${duration(10_000)} a second`, clock.offset, 10_000),
+          ...(clock.offset === 0 && clock.ppm === 0 ? [] : [skew('Correct the clock', 0, 0)]),
+        ]),
+      ],
+      ...(down ? [] : raftEntries(world, region, node)),
+      storesOf(world).flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
+      [
+        ...(kind === 'store' ? [campaign(node, region, why)] : []),
+        {
+          word: 'Destroy node and disk',
+          icon: 'trash',
+          commands: [{ type: 'destroy', node }],
+          why: gone,
+        },
+        INSPECT,
+      ],
+    ],
+  };
+}
+
+const under = (word: string, icon: IconName, more: readonly MenuEntry[]): MenuEntry => ({
+  word,
+  icon,
+  commands: [],
+  more,
+});
+
+function linkEntry(world: World, from: NodeId, to: NodeId): MenuEntry {
+  const verb = isCut(world, from, to) && isCut(world, to, from) ? 'Reconnect' : 'Cut';
+  const commands = cutCommands(world, { type: 'link', from, to, both: true });
+  return { word: `${verb} the link to ${nodeName(to)}`, icon: 'cut', commands };
+}
+
+const INSPECT: MenuEntry = { word: 'Inspect', icon: 'list', commands: [], opens: 'inspector' };
+
+const campaign = (node: NodeId, region: RegionId, why: string | null): MenuEntry => ({
+  word: 'Start an election now',
+  icon: 'target',
+  key: 'E',
+  commands: [{ type: 'campaign', node, region }],
+  why,
+});
+
+function linkMenu(world: World, target: Extract<Target, { type: 'link' }>): MenuModel {
+  const { from, to } = target;
+  const ways = [target, ...(target.both ? [{ ...target, from: to, to: from }] : [])];
+  const cutBoth = isCut(world, from, to) && isCut(world, to, from);
+  const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
+  return {
+    title: `${nodeName(from)} ${target.both ? '–' : 'to'} ${nodeName(to)}`,
+    groups: [
+      [
+        ...ways.map((way): MenuEntry => {
+          const verb = isCut(world, way.from, way.to) ? 'Reconnect' : 'Cut';
+          return {
+            word: `${verb} ${nodeName(way.from)} to ${nodeName(way.to)}`,
+            icon: 'cut',
+            commands: cutCommands(world, { ...way, both: false }),
+          };
+        }),
+        toolEntry(
+          world,
+          'cut',
+          { ...target, both: true },
+          cutBoth ? { word: 'Reconnect both ways', icon: 'heal' } : { word: 'Cut both ways' },
+        ),
+      ],
+      [
+        toolEntry(world, 'slow', target, {
+          word: link.latency >= SLOW_LINK ? 'Normal latency' : `Slow: ${duration(SLOW_LINK)}`,
+        }),
+        toolEntry(world, 'lossy', target, {
+          word: link.lossPerMillion > 0 ? 'Stop losing messages' : `Lossy: ${percent(LOSS)}`,
+        }),
+        { word: 'Latency, jitter, loss …', icon: 'list', commands: [], opens: 'link' },
+      ],
+    ],
+  };
+}
+
+/** Its client is killed, it is given up, or it is looked at. */
+function txnMenu(world: World, target: Extract<Target, { type: 'transaction' }>): MenuModel | null {
+  const txn = txnOf(world, target.startTs);
+  if (txn === null) return null;
+  const { name, client, phase, endedAt } = txn;
+  const isDown = !isAlive(world, client);
+  const why =
+    endedAt !== null
+      ? `${name} is over`
+      : phase === 'open'
+        ? null
+        : `The commit of ${name} is under way, and only its client can stop it`;
+  return {
+    title: `Transaction ${name} of ${nodeName(client)}`,
+    groups: [
+      [
+        toolEntry(world, 'kill', target, {
+          word: `Kill its client, ${nodeName(client)}`,
+          why: isDown ? `${nodeName(client)} is down` : null,
+        }),
+        {
+          word: 'Roll back',
+          icon: 'undo',
+          commands: [{ type: 'request', client, request: { type: 'rollback', name } }],
+          why,
+        },
+      ],
+      [{ word: 'Show in Chronicle', icon: 'versions', commands: [], opens: 'chronicle' }, INSPECT],
+    ],
+  };
+}
+
+function messageMenu(world: World, id: string): MenuModel | null {
+  const flight = flightById(world, id);
+  if (flight === undefined) return null;
+  const { sent: message, from, to } = flight;
+  const name = rpcName(flight.message);
+  const kind = kindOf(flight.message);
+  const holdKind = (whose: string, ends: Pick<Hold, 'from' | 'to'>): MenuEntry => {
+    const hold = { kind, ...ends };
+    return world.holds.some((rule) => sameHold(rule, hold))
+      ? { word: `Release ${whose}`, icon: 'play', commands: [{ type: 'release-kind', ...hold }] }
+      : { word: `Hold ${whose}`, icon: 'hold', commands: [{ type: 'hold-kind', ...hold }] };
+  };
+  return {
+    title: `${name}, ${nodeName(from)} to ${nodeName(to)}`,
+    groups: [
+      [
+        toolEntry(world, 'drop', { type: 'message', id }),
+        { word: 'Deliver now', icon: 'send', commands: [{ type: 'deliver', message }] },
+        {
+          word: `Delay by ${duration(DELAY)}`,
+          icon: 'clock',
+          commands: [{ type: 'delay', message, by: DELAY }],
+        },
+        {
+          word: 'Duplicate',
+          icon: 'twin',
+          commands: [{ type: 'duplicate', message }],
+          why:
+            flight.message.type === 'raft'
+              ? null
+              : 'Only Raft messages can be duplicated. A request has its own connection',
+        },
+        flight.heldAt !== null
+          ? { word: 'Release', icon: 'play', commands: [{ type: 'release', message }] }
+          : { word: 'Hold', icon: 'hold', commands: [{ type: 'hold', message }] },
+      ],
+      [
+        holdKind(`every ${kind}`, { from: null, to: null }),
+        holdKind(`${kind} from ${nodeName(from)}`, { from, to: null }),
+        holdKind(`${kind} to ${nodeName(to)}`, { from: null, to }),
+      ],
+      [INSPECT],
+    ],
+  };
+}

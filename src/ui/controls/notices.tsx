@@ -1,0 +1,268 @@
+// Things that should be learnt once: they stand over the stage until they are closed.
+
+import { Button } from '../kit/button.tsx';
+import { ORIGINAL, type NewHistory, type Notice } from '../../browser/protocol/session-types.ts';
+import { divergenceWords } from '../../lab/recording/divergence-words.ts';
+import { editionWords } from '../../projections/words/edition-words.ts';
+import { clock, listed, longName, plural } from '../../projections/state/format.ts';
+import { CloseButton } from '../kit/close-button.tsx';
+import { copy } from '../session/copy.ts';
+import { saveHistory } from '../session/say-done.ts';
+import { useSession, useSessionState } from '../session/live.ts';
+import { act } from '../session/tools.ts';
+import { useOffline } from '../session/offline.ts';
+import { useUpdates } from '../session/updates.ts';
+import { setViewer, useViewer } from '../session/viewer-store.ts';
+import { useState, type ReactNode } from 'react';
+import type { Micros } from '../../tikv/ids.ts';
+
+const SKIPPED =
+  'The cluster goes on from its disks. You can replay the history later, under All clusters.';
+
+export function Notices() {
+  const session = useSession();
+  const { notices, storage, phase, linking, violations, edition, cluster } = useSessionState();
+  const refused = useViewer((viewer) => viewer.refusedFile);
+  const offline = useOffline();
+  const { updated } = useUpdates();
+  return (
+    <div className="notices" role="status">
+      {phase.name === 'rerunning' && (
+        <Box head="Replaying the history:" progress={phase} label="Replayed">
+          <Button
+            look="small"
+            title={phase.whose === 'own' ? SKIPPED : undefined}
+            onClick={() => session.skipRerun()}
+          >
+            {phase.whose === 'own' ? 'Skip the history' : 'Cancel'}
+          </Button>
+        </Box>
+      )}
+      {/* A link to a past moment says the hash there: on a long history that takes a while. */}
+      {linking !== null && (
+        <Box head="Making a link. Replayed:" progress={linking} label="Progress of the link">
+          <Button look="small" onClick={() => session.cancel()}>
+            Cancel
+          </Button>
+        </Box>
+      )}
+      {refused !== null && (
+        <Box
+          head={`Loom could not open ${refused.name}.`}
+          text={refused.reason}
+          onClose={() => setViewer({ refusedFile: null })}
+        />
+      )}
+      {updated && (
+        <Box head="Loom was updated." text="Some parts will not open until you reload the page.">
+          <Button look="small" onClick={() => location.reload()}>
+            Reload the page
+          </Button>
+        </Box>
+      )}
+      {offline.gone && offline.works !== 'always' && (
+        <Box
+          head="There is no network."
+          text="Loom goes on without it, but do not load this page again until the network is back."
+        />
+      )}
+      {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
+      {storage.kind === 'memory' && <MemoryOnly reason={storage.reason} />}
+      {notices.map((notice) => (
+        <NoticeRow key={notice.id} notice={notice} onClose={() => session.dismiss(notice.id)} />
+      ))}
+    </div>
+  );
+}
+
+interface BoxProps {
+  readonly head: string;
+  readonly text?: string;
+  /** Lines under the text. */
+  readonly list?: readonly string[];
+  readonly title?: string;
+  /** Something long is under way, `done` of `of`; `label` names its bar. */
+  readonly progress?: { readonly done: Micros; readonly of: Micros };
+  readonly label?: string;
+  readonly onClose?: () => void;
+  readonly children?: ReactNode;
+}
+
+const Box = ({ head, text, list = [], title, progress, label, onClose, children }: BoxProps) => (
+  <div className="notice" title={title}>
+    <p>
+      <strong>{head}</strong>{' '}
+      {progress === undefined ? text : `${clock(progress.done)} of ${clock(progress.of)} s.`}
+    </p>
+    {list.length > 0 && (
+      <ul className="notice-list" tabIndex={0}>
+        {list.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    )}
+    {progress && (
+      <progress
+        className="notice-progress"
+        max={progress.of || 1}
+        value={progress.of === 0 ? 1 : progress.done}
+        aria-label={label}
+      />
+    )}
+    {children}
+    {onClose && <CloseButton closes="Close this notice" onClose={onClose} />}
+  </div>
+);
+
+function MemoryOnly({ reason }: { reason: string }) {
+  const [closed, setClosed] = useState(false);
+  if (closed) return null;
+  return (
+    <Box
+      head="This cluster is only in memory."
+      text="Everything works, but a reload starts over."
+      title={reason}
+      onClose={() => setClosed(true)}
+    />
+  );
+}
+
+/** A broken rule in an old history may be a mistake that Loom no longer makes. */
+function EarlierEdition({ edition }: { edition: number }) {
+  const [closed, setClosed] = useState(false);
+  const lacks = editionWords(edition);
+  if (closed || lacks === null) return null;
+  return (
+    <Box
+      head={`This history began with edition ${edition} of the engine, which may be why a rule broke.`}
+      text={lacks}
+      onClose={() => setClosed(true)}
+    />
+  );
+}
+
+function NoticeRow({ notice, onClose }: { notice: Notice; onClose: () => void }) {
+  const session = useSession();
+  const reports = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
+  const dropped = 'divergence' in notice ? notice.divergence.dropped : [];
+  const report = reports ? notice.reason : null;
+  return (
+    <Box {...noticeWords(notice)} list={dropped} onClose={onClose}>
+      {'divergence' in notice && (
+        <Button look="small" onClick={() => void saveHistory(session, notice.cluster, ORIGINAL)}>
+          Save the original
+        </Button>
+      )}
+      {notice.kind === 'node-died' && (
+        <Button
+          look="small"
+          onClick={() => {
+            void act(session, { type: 'restart', node: notice.node });
+            onClose();
+          }}
+        >
+          Restart {longName(notice.node)}
+        </Button>
+      )}
+      {report !== null && (
+        <Button look="small" onClick={() => void copy({ text: report, title: 'Bug report' })}>
+          Copy report
+        </Button>
+      )}
+    </Box>
+  );
+}
+
+const NEW_HISTORY: Record<NewHistory, string> = {
+  'other-build':
+    'Another version of Loom recorded the old history, and this one replays it differently.',
+  'disks-differ': 'Replaying the old history did not give the data that is on the disks.',
+  unreadable: 'The recording of this cluster is damaged.',
+  skipped: 'You skipped the replay.',
+};
+
+function lostWords({ nodes, data }: Extract<Notice, { kind: 'disks-lost' }>) {
+  const who = listed(nodes.map(longName));
+  if (data === 'none')
+    return {
+      head: 'All disks of this cluster are gone.',
+      text: 'Nothing was left to recover, so the cluster started over, empty.',
+    };
+  const head = `${who} lost ${nodes.length === 1 ? 'its disk' : 'their disks'}.`;
+  if (data === 'all')
+    return {
+      head,
+      text: 'The database was gone or damaged, so the store counts as destroyed. The other stores still have all data.',
+    };
+  return {
+    head,
+    text: 'Some data is out of reach: too few of its replicas are left to elect a leader.',
+  };
+}
+
+function noticeWords(notice: Notice): { head: string; text: string } {
+  switch (notice.kind) {
+    case 'node-died':
+      return {
+        head: `${longName(notice.node)} stopped because of a bug in Loom.`,
+        text: 'Its disk is intact, so you can restart it.',
+      };
+    case 'storage-full':
+      return {
+        head: 'The browser’s storage is full.',
+        text: `${longName(notice.node)} reports a full disk, as a real one would. Delete clusters to free space.`,
+      };
+    case 'nothing-stored':
+      return notice.full
+        ? {
+            head: 'The browser’s storage is full, so the cluster is waiting.',
+            text: 'Nothing is lost. The cluster continues when you delete other clusters to free space.',
+          }
+        : {
+            head: 'The browser does not save any data, so the cluster is waiting.',
+            text: 'Nothing is lost. If the cluster does not continue soon, reload the page.',
+          };
+    case 'history-begins-anew':
+      return {
+        head: 'Your data is intact. The event history starts over.',
+        text: `${NEW_HISTORY[notice.why]} The old history is kept under All clusters.`,
+      };
+    case 'disks-lost':
+      return lostWords(notice);
+    case 'disks-restored':
+      return {
+        head: `${listed(notice.nodes.map(longName))}: disk repaired.`,
+        text: 'It was gone or damaged. Loom wrote it again, and nothing is lost.',
+      };
+    case 'clusters-found':
+      return {
+        head: `Loom found ${plural(notice.count, 'cluster')} missing from the list.`,
+        text: 'The data was still in this browser. The names were lost, so there are new ones.',
+      };
+    case 'tab-was-hidden':
+      return { head: 'Time was stopped while this tab was hidden.', text: '' };
+    case 'thread-replaced':
+      return {
+        head: 'The cluster crashed and started again.',
+        text: notice.inMemory
+          ? 'It was only in memory, so it started over.'
+          : 'It restarted from its disks, as after a power cut. Every acknowledged write is still there.',
+      };
+    case 'link-refused':
+      return {
+        head: 'Loom could not open this link.',
+        text: `${notice.reason} Your own clusters have not changed.`,
+      };
+    case 'link-differs':
+    case 'recording-differs':
+      return {
+        head: `This ${notice.kind === 'link-differs' ? 'link' : 'recording'} may show a different history here.`,
+        text: divergenceWords(notice.divergence),
+      };
+    case 'recording-not-stored':
+      return {
+        head: 'Loom cannot save the recording.',
+        text: `A reload may lose the newest events. ${notice.reason}`,
+      };
+  }
+}

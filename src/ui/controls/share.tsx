@@ -1,0 +1,131 @@
+// Sharing: copies a link to the moment on the screen. If the history is too long for a link, a dialog offers the recording.
+
+import { create } from 'zustand';
+import { Button } from '../kit/button.tsx';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import type { Scene } from '../../lab/scene-format.ts';
+import { clock } from '../../projections/state/format.ts';
+import { Window } from '../kit/window.tsx';
+import { offerFile } from '../session/say-done.ts';
+import { saveScene } from '../player/scene-file.ts';
+import { placeNow } from '../player/scene-places.ts';
+import { useScene } from '../session/scene-store.ts';
+import { copy } from '../session/copy.ts';
+import { useSession } from '../session/live.ts';
+import { addressOf } from '../session/page-link.ts';
+import { tell } from '../session/viewer-store.ts';
+
+interface TooLongProps {
+  readonly reason: string;
+  readonly recording: string;
+}
+
+const useTooLong = create<{ tooLong: TooLongProps | null }>()(() => ({ tooLong: null }));
+
+const RECORDING_FILE = 'moment.loom.json';
+
+export function showLessonLink(scene: Scene, address: string): void {
+  void copy({
+    text: address,
+    title: 'Link to this lesson',
+    about: 'This link opens the lesson where it is now.',
+    link: { save: () => saveScene(scene) },
+    feedback: 'dialog',
+  });
+}
+
+/** Copies a link to a moment. Its file is the recording in the link, however far the cluster has run since. */
+export function copyMoment(
+  fragment: string,
+  at: number,
+  feedback: 'note' | 'caller',
+): Promise<boolean> {
+  const save = async () => {
+    const [{ readLink }, { writeRecording }] = await Promise.all([
+      import('../../lab/recording/moment-link.ts'),
+      import('../../lab/recording/recording-format.ts'),
+    ]);
+    const read = readLink(fragment);
+    if (read.ok) offerFile(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
+    else tell('share', read.reason, true);
+  };
+  return copy({
+    text: addressOf(fragment),
+    title: `Link to ${clock(at)}\u00a0s`,
+    about: `This link opens the cluster at ${clock(at)}\u00a0s.`,
+    link: { save: () => void save() },
+    feedback,
+  });
+}
+
+/** Copies a link to the open lesson, unless the visitor has changed its cluster; otherwise to the moment that is shown. */
+export async function share(session: Session): Promise<void> {
+  const state = useScene.getState();
+  if (state.scene !== null && !state.touched && state.handIn === null) {
+    const { sceneAddress } = await import('../player/scene-address.ts');
+    const lesson = sceneAddress(state.scene, placeNow(state));
+    if (lesson.ok) return showLessonLink(state.scene, lesson.address);
+  }
+  const made = await session.link();
+  if (!made.ok) {
+    const { reason, recording } = made;
+    if (recording === null) return tell('share', reason, true);
+    return useTooLong.setState({ tooLong: { reason, recording } });
+  }
+  const { at, fragment } = made;
+  if (await copyMoment(fragment, at, 'caller'))
+    tell(
+      'share',
+      `Copied a link to ${clock(at)}\u00a0s (${addressOf(fragment).length} characters). It opens this cluster at that moment.`,
+    );
+}
+
+export function ShareButton() {
+  const session = useSession();
+  return (
+    <Button
+      look="plain"
+      icon="upload"
+      hint="Copy a link to the moment on the screen"
+      shortcut="C"
+      aria-label="Copy a link to this moment"
+      onClick={() => void share(session)}
+    >
+      Share
+    </Button>
+  );
+}
+
+const close = () => useTooLong.setState({ tooLong: null });
+
+export function ShareDialog() {
+  const { tooLong } = useTooLong();
+  return (
+    <Window
+      className="dialog-narrow"
+      title="Too long for a link"
+      closes="Close"
+      open={tooLong !== null}
+      onClose={close}
+    >
+      {tooLong !== null && <TooLong {...tooLong} />}
+    </Window>
+  );
+}
+
+function TooLong({ reason, recording }: TooLongProps) {
+  const save = () => {
+    offerFile(recording, RECORDING_FILE);
+    close();
+  };
+  return (
+    <>
+      <p className="dialog-text">{reason}</p>
+      <div className="dialog-actions">
+        <Button look="primary" icon="download" onClick={save}>
+          Save the recording
+        </Button>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+// The toast: what was just broken or thrown away, with its undo. Ctrl Z is the same without looking.
+
+import { useEffect, useRef } from 'react';
+import { create } from 'zustand';
+import { Button } from '../kit/button.tsx';
+import { newestUndo } from '../../projections/fold/undo.ts';
+import type { World } from '../../projections/state/world.ts';
+import { CloseButton } from '../kit/close-button.tsx';
+import { undoStartOver } from '../session/say-done.ts';
+import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
+import { doneWords, runLine } from '../session/tools.ts';
+
+interface Toast {
+  readonly words: string;
+  /** Null: the newest fault, by the lab's own `undo`. */
+  readonly undo: (() => Promise<void>) | null;
+}
+
+const useToast = create<{ toast: Toast | null }>()(() => ({ toast: null }));
+
+export const offerUndo = (toast: Toast): void => useToast.setState({ toast });
+const closeToast = (): void => useToast.setState({ toast: null });
+
+const SHOWN_MS = 9000;
+
+function newest(world: World) {
+  const step = newestUndo(world);
+  if (step === null || step.why !== null || step.done > 0) return null;
+  // The bank's panel shows this one and takes it back. A toast would cover the transfer.
+  if (step.command.type === 'kill-at') return null;
+  return { n: step.n, words: doneWords(step.command) };
+}
+
+export function UndoToast() {
+  const live = useLive();
+  const { toast } = useToast();
+  const isPast = useIsPast();
+  useFaults();
+  useEffect(() => {
+    if (toast === null) return undefined;
+    const timer = setTimeout(closeToast, SHOWN_MS);
+    return () => clearTimeout(timer);
+  }, [toast]);
+  if (toast === null || isPast) return null;
+  return (
+    <div className="toast" role="group" aria-label="Undo">
+      <span>{toast.words}</span>
+      <Button look="small" icon="undo" onClick={() => void undoNewest(live)}>
+        Undo
+        <kbd className="key">Ctrl Z</kbd>
+      </Button>
+      <CloseButton closes="Close" onClose={closeToast} />
+    </div>
+  );
+}
+
+/** Each fault is offered once, from the moment on that the cluster runs before us. */
+function useFaults(): void {
+  const { phase, cluster } = useSessionState();
+  const step = useLiveModel(newest);
+  const seen = useRef<{ cluster: string; n: number } | null>(null);
+  const id = phase.name === 'running' ? (cluster?.id ?? null) : null;
+  useEffect(() => {
+    if (id === null) {
+      seen.current = null;
+      return;
+    }
+    const n = step?.n ?? -1;
+    const before = seen.current;
+    seen.current = { cluster: id, n: Math.max(n, before?.cluster === id ? before.n : -1) };
+    if (before?.cluster === id && step !== null && n > before.n)
+      offerUndo({ words: step.words, undo: null });
+    else if (useToast.getState().toast?.undo === null) closeToast();
+  }, [id, step]);
+}
+
+/** What the toast offers, else the newest fault, else the start over. */
+export async function undoNewest({ session, source }: Live): Promise<void> {
+  const { toast } = useToast.getState();
+  closeToast();
+  if (toast?.undo) return toast.undo();
+  if (newestUndo(source.live) === null && session.state().cluster?.canUndo === true)
+    return undoStartOver(session);
+  await runLine(session, 'undo');
+}

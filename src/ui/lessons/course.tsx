@@ -1,0 +1,185 @@
+// All lessons in their groups, and the challenges. Each lesson is the question that one can answer after it.
+
+import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
+import { CHALLENGES, COURSE, type Group } from '../../lessons/catalogue.ts';
+import { goToBank } from '../views/bank/open-bank.ts';
+import { Icon } from '../kit/icon.tsx';
+import { closeScene, openSceneNamed } from '../player/scene-player.ts';
+import { useLive } from '../session/live.ts';
+import { setViewer } from '../session/viewer-store.ts';
+import { OwnLessons } from './teach/own-lessons.tsx';
+import { Teachers } from './teach/teachers.tsx';
+import { LearnBar } from './learn/learn-bar.tsx';
+import { progressOf, useProgress, type Progress } from './learn/progress.ts';
+import './course.css';
+
+const LESSONS = COURSE.flatMap(({ lessons }) => lessons);
+
+/** A lesson counts once all its questions were answered, right or wrong; one that asks nothing, once it was seen. */
+function isDone(progress: Progress, { id, script }: SceneSource): boolean {
+  const { answered, done } = progressOf(progress, id);
+  const asked = script.filter(({ ask }) => ask !== undefined);
+  return asked.length === 0 ? done : asked.every((step) => answered.includes(step.id));
+}
+
+/** The first open lesson of the group in which somebody was last; else of all. */
+function nextOf(progress: Progress): { lesson: SceneSource; group: Group } | null {
+  const isIn = ({ lessons }: Group) => lessons.some(({ id }) => id === progress.last);
+  const inOrder = [...COURSE.filter(isIn), ...COURSE];
+  for (const group of inOrder) {
+    const lesson = group.lessons.find((each) => !isDone(progress, each));
+    if (lesson !== undefined) return { lesson, group };
+  }
+  return null;
+}
+
+function open(id: string): void {
+  setViewer({ courseOpen: false });
+  void openSceneNamed(id);
+}
+
+export function Course() {
+  const progress = useProgress();
+  const done = LESSONS.filter((lesson) => isDone(progress, lesson)).length;
+  const next = nextOf(progress);
+  return (
+    <div className="course-page">
+      <LearnBar
+        back="Your cluster"
+        onBack={() => {
+          setViewer({ courseOpen: false });
+          void closeScene();
+        }}
+        title="Lessons"
+      />
+      <main className="course">
+        <h1>{headline(done)}</h1>
+        {next !== null && (
+          <button type="button" className="course-next" onClick={() => open(next.lesson.id)}>
+            <span>
+              <small>
+                Next · {next.group.title}
+                {next.lesson.minutes === undefined ? '' : ` · ${minutes(next.lesson.minutes)}`}
+              </small>
+              <strong>{inLanguage(next.lesson.title)}</strong>
+            </span>
+            <span className="course-start">
+              <Icon name="play" /> Start
+            </span>
+          </button>
+        )}
+        <div className="course-groups">
+          {COURSE.map((group) => (
+            <GroupColumn
+              key={group.title}
+              group={group}
+              progress={progress}
+              next={next?.lesson.id ?? null}
+            />
+          ))}
+        </div>
+        <More />
+        <OwnLessons />
+      </main>
+      <Challenges progress={progress} />
+    </div>
+  );
+}
+
+const headline = (done: number): string => {
+  if (done === LESSONS.length) return `You can answer all ${done} questions.`;
+  return done === 0
+    ? `${LESSONS.length} questions. The first takes 3 minutes.`
+    : `You can answer ${done} of ${LESSONS.length} questions.`;
+};
+
+const minutes = (count: number): string => (count === 1 ? '1 minute' : `${count} minutes`);
+
+interface GroupProps {
+  readonly group: Group;
+  readonly progress: Progress;
+  readonly next: string | null;
+}
+
+function GroupColumn({ group, progress, next }: GroupProps) {
+  const done = group.lessons.filter((lesson) => isDone(progress, lesson)).length;
+  return (
+    <section className="course-group" aria-label={group.title}>
+      <h2>
+        {group.title}
+        <small>
+          {done} of {group.lessons.length}
+        </small>
+      </h2>
+      {group.lessons.map((lesson) => {
+        const isOver = isDone(progress, lesson);
+        return (
+          <button
+            key={lesson.id}
+            type="button"
+            className="course-lesson"
+            data-state={isOver ? 'done' : lesson.id === next ? 'next' : 'open'}
+            onClick={() => open(lesson.id)}
+          >
+            <span>{inLanguage(lesson.title)}</span>
+            <small>
+              {isOver && <Icon name="check" />}
+              {lesson.minutes === undefined ? '' : `${lesson.minutes} min`}
+              {isOver && <span className="unseen">, done</span>}
+            </small>
+          </button>
+        );
+      })}
+    </section>
+  );
+}
+
+/** What goes on from a lesson. */
+function More() {
+  const live = useLive();
+  return (
+    <section className="course-more" aria-label="More questions">
+      <h2>More questions</h2>
+      <button type="button" className="lesson-link" onClick={() => goToBank(live)}>
+        Try it yourself: move money between two accounts
+      </button>
+      {COURSE.flatMap(({ more }) => more).map(({ id, title }) => (
+        <button key={id} type="button" className="lesson-link" onClick={() => open(id)}>
+          {inLanguage(title)}
+        </button>
+      ))}
+    </section>
+  );
+}
+
+function Challenges({ progress }: { progress: Progress }) {
+  return (
+    <aside className="course-side" aria-label="Challenges">
+      <h2>Challenges</h2>
+      <p>Try to break the cluster. Loom is the referee.</p>
+      <ul>
+        {CHALLENGES.map(({ id, title, minutes: long }) => {
+          const actions = progress.challenges[id];
+          return (
+            <li key={id}>
+              <button type="button" className="course-challenge" onClick={() => open(id)}>
+                <i data-done={actions !== undefined || undefined}>
+                  {actions !== undefined && <Icon name="check" />}
+                </i>
+                <span>
+                  <strong>{inLanguage(title)}</strong>
+                  <small>
+                    {actions === undefined
+                      ? `${long ?? 5} min`
+                      : `Solved in ${actions} ${actions === 1 ? 'action' : 'actions'}`}
+                  </small>
+                </span>
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+      <Teachers />
+    </aside>
+  );
+}

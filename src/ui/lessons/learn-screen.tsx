@@ -1,0 +1,222 @@
+// The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
+// click away.
+
+import { useMemo } from 'react';
+import type { Challenge } from '../../lab/scene-format.ts';
+import { canDecide, isAlive, leaderOf } from '../../projections/facts/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { Button } from '../kit/button.tsx';
+import { later } from '../kit/later.ts';
+import { useScreenKind } from '../kit/use-size.ts';
+import { answer } from '../player/scene-player.ts';
+import { useInScene, useScene, type SceneState } from '../session/scene-store.ts';
+import { refusedVote } from '../../projections/facts/refused-vote.ts';
+import { useLive, useModel } from '../session/live.ts';
+import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
+import { Notices } from '../controls/notices.tsx';
+import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
+import { FirstVisit } from './learn/first-visit.tsx';
+import { LearnBar } from './learn/learn-bar.tsx';
+import { useLearnTime } from './learn/learn-time.ts';
+import { useAttempt } from '../player/referee-store.ts';
+import './learn/learn.css';
+import './learn/learn-phone.css';
+
+const BrokenChip = later(
+  () => import('./learn/challenge-tools.tsx'),
+  (m) => m.BrokenChip,
+);
+const ChallengeColumn = later(
+  () => import('./learn/challenge-column.tsx'),
+  (m) => m.ChallengeColumn,
+);
+const ChallengeTools = later(
+  () => import('./learn/challenge-tools.tsx'),
+  (m) => m.ChallengeTools,
+);
+const ChosenThing = later(
+  () => import('./learn/chosen-thing.tsx'),
+  (m) => m.ChosenThing,
+);
+const HandInColumn = later(
+  () => import('./teach/hand-in-column.tsx'),
+  (m) => m.HandInColumn,
+);
+const LessonBar = later(
+  () => import('./learn/lesson-bar.tsx'),
+  (m) => m.LessonBar,
+);
+const LessonColumn = later(
+  () => import('./learn/lesson-column.tsx'),
+  (m) => m.LessonColumn,
+);
+const PastBanner = later(
+  () => import('../views/timeline/past-banner.tsx'),
+  (m) => m.PastBanner,
+);
+const RefereeChip = later(
+  () => import('./learn/challenge-tools.tsx'),
+  (m) => m.RefereeChip,
+);
+const Stage = later(
+  () => import('../stage/stage.tsx'),
+  (m) => m.Stage,
+);
+const StoryList = later(
+  () => import('../stage/story-list.tsx'),
+  (m) => m.StoryList,
+);
+const TapeDeck = later(
+  () => import('../views/timeline/timeline-deck.tsx'),
+  (m) => m.TapeDeck,
+);
+
+/** Nobody leads the visitor's cluster, and somebody will. */
+const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>
+  leaderOf(world, region) === null && canDecide(world, region, (store) => isAlive(world, store));
+
+export function LearnScreen() {
+  const scene = useScene((state) => state.scene);
+  const running = useScene((state) => state.phase === 'running');
+  const leaderless = useModel(isLeaderless);
+  useLearnTime(scene === null ? leaderless : running);
+  const { phone } = useScreenKind();
+  const tape = useViewer((viewer) => viewer.tapeOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  const selection = useViewer((viewer) => viewer.selection);
+  const challenge = useOpenChallenge();
+  const world = useScene((state) => state.world !== null);
+  return (
+    <div
+      className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
+      data-tape={tape || undefined}
+    >
+      {scene === null ? <PlainBar /> : <LessonBar />}
+      {scene === null ? <FirstVisit /> : <SceneColumn />}
+      <main className="learn-picture" aria-label="Cluster">
+        <Notices />
+        {challenge === null ? world && <BrokenChip /> : <RefereeChip />}
+        {scene === null ? <CardStage /> : <LessonPicture phone={phone} />}
+        {events && (
+          <div className="learn-events">
+            {selection === null ? <StoryList /> : <ChosenThing selection={selection} />}
+          </div>
+        )}
+        <div className="learn-past">
+          <PastBanner short />
+        </div>
+        {!phone && <Parts />}
+        {challenge !== null && <ChallengeTools challenge={challenge} />}
+      </main>
+      {phone && <Parts />}
+      {tape && <TapeDeck phone={phone} />}
+    </div>
+  );
+}
+
+/** The script has led to where the visitor takes over. */
+function useOpenChallenge(): Challenge | null {
+  const attempt = useAttempt((state) => state.attempt);
+  const { scene, phase } = useScene();
+  return attempt === null || phase === 'coming' ? null : (scene?.challenge ?? null);
+}
+
+/** The words of a lesson, of its challenge, or of a run that was handed in. */
+export function SceneColumn() {
+  const scene = useScene((state) => state.scene);
+  const challenge = useOpenChallenge();
+  const handIn = useScene((state) => state.handIn);
+  if (scene !== null && handIn !== null) return <HandInColumn scene={scene} handIn={handIn} />;
+  return scene === null || challenge === null ? (
+    <LessonColumn />
+  ) : (
+    <ChallengeColumn scene={scene} challenge={challenge} />
+  );
+}
+
+function PlainBar() {
+  return (
+    <LearnBar>
+      <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
+        Lessons
+      </Button>
+    </LearnBar>
+  );
+}
+
+/** What is closed, and one click away. */
+function Parts() {
+  const scene = useInScene();
+  const tape = useViewer((viewer) => viewer.tapeOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  return (
+    <div className="learn-parts">
+      <Button
+        look="plain"
+        icon="clock"
+        aria-pressed={tape}
+        onClick={() => setViewer({ tapeOpen: !tape })}
+      >
+        Timeline
+      </Button>
+      <Button
+        look="plain"
+        icon="list"
+        aria-pressed={events}
+        onClick={() => setViewer({ panelOpen: !events, selection: null })}
+      >
+        Events
+      </Button>
+      <Button
+        look="plain"
+        icon="panels"
+        onClick={() => (scene ? setViewer({ lessonTools: true }) : setAllTools(true))}
+      >
+        All tools
+      </Button>
+    </div>
+  );
+}
+
+/** Large cards where the lesson is about who has which write; else the picture of Raft, or of all Regions. */
+function LessonPicture({ phone }: { phone: boolean }) {
+  const state = useScene();
+  const parts = useMemo(() => partsOf(state), [state]);
+  const { session, source } = useLive();
+  // Drawn once more where the visitor reads about it: the vote that was refused.
+  const refusal = useMemo(() => {
+    const answered = (state.steps.at(-1)?.answer ?? null) !== null && state.world === null;
+    // On a phone there is no room between the cards.
+    if (phone || !answered || state.asking || state.phase !== 'standing' || state.touched)
+      return null;
+    const from = (state.steps.at(-2)?.at ?? 0) * 1000;
+    return refusedVote(source.live, session.kept(), from);
+  }, [phone, state, session, source]);
+  return state.scene?.picture === 'cards' ? (
+    <CardStage parts={parts} refusal={refusal} onAnswer={state.asking ? answer : undefined} />
+  ) : (
+    <Stage headline={false} phone={phone} />
+  );
+}
+
+/** Stores that are answers are ringed: to be clicked, and afterwards which was chosen and which was right. */
+function partsOf({ scene, steps, asking, phase, answers, world }: SceneState): Parts {
+  const next = scene?.script[steps.length];
+  if (asking || phase === 'running')
+    return Object.fromEntries(
+      (next?.ask?.options ?? []).map(({ id }) => {
+        const chosen = !asking && next !== undefined && answers[next.id] === id;
+        return [id, { part: chosen ? 'chosen' : 'option', tag: chosen ? 'your answer' : null }];
+      }),
+    );
+  const step = steps.at(-1);
+  if (step === undefined || step.answer === null || world !== null) return {};
+  const chosen = answers[step.id] ?? null;
+  return {
+    ...(chosen === null || chosen === step.answer
+      ? {}
+      : { [chosen]: { part: 'chosen' as const, tag: 'your answer' } }),
+    [step.answer]: { part: 'right', tag: scene?.script[steps.length - 1]?.ask?.tag ?? null },
+  };
+}

@@ -1,0 +1,250 @@
+// The words of a challenge: its goals, the rule that may be broken, hints, and in the end the result to hand in.
+
+import { useEffect, useState } from 'react';
+import { revisionOf } from '../../../scenes/challenge-revision.ts';
+import { handInQuery, writeHandIn } from '../../../scenes/hand-in.ts';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import { inLanguage, type Challenge, type Scene } from '../../../lab/scene-format.ts';
+import { carryScene } from '../../../scenes/scene-link.ts';
+import { CHALLENGES } from '../../../lessons/catalogue.ts';
+import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { offerFile } from '../../session/say-done.ts';
+import { copy } from '../../session/copy.ts';
+import { addressOf } from '../../session/page-link.ts';
+import { useSession } from '../../session/live.ts';
+import { act } from '../../session/tools.ts';
+import { backTo, openSceneNamed } from '../../player/scene-player.ts';
+import { isOwn } from '../../player/own-scenes.ts';
+import { LinkNote } from '../../player/link-note.tsx';
+import { useViewer } from '../../session/viewer-store.ts';
+import { Budget } from './challenge-tools.tsx';
+import { CloseTools } from './close-tools.tsx';
+import { noteSolved, useProgress } from './progress.ts';
+import { useAttempt } from '../../player/referee-store.ts';
+import './challenge.css';
+
+interface Props {
+  readonly scene: Scene;
+  readonly challenge: Challenge;
+}
+
+export function ChallengeColumn({ scene, challenge }: Props) {
+  const attempt = useAttempt((state) => state.attempt);
+  const tools = useViewer((viewer) => viewer.lessonTools);
+  const solved = attempt !== null && attempt.solvedAt !== null;
+  const failed = attempt?.failed ?? null;
+  const session = useSession();
+  useEffect(() => {
+    if (!solved) return;
+    noteSolved(scene.id, attempt.actions);
+    session.stop();
+  }, [solved, scene.id, attempt?.actions, session]);
+  // Nobody has to start time: in a challenge the cluster lives.
+  useEffect(() => session.play(), [session]);
+  const isOver = solved || failed !== null;
+  useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
+  return (
+    <section className="lesson challenge" aria-label={`Challenge: ${scene.title}`}>
+      <LinkNote />
+      <h2 className="lesson-head">{solved ? challenge.solved : challenge.task}</h2>
+      <Goals
+        goals={challenge.goals}
+        met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
+      />
+      {failed !== null && <Over reason={failed} />}
+      {solved ? (
+        <Result scene={scene} challenge={challenge} />
+      ) : (
+        failed === null && (
+          <>
+            {tools && <Budget most={challenge.budget.actions} />}
+            <SolvedBefore id={scene.id} />
+            <Rules challenge={challenge} off={attempt?.rule ?? null} />
+            <Hints hints={challenge.hints} />
+          </>
+        )
+      )}
+      <p className="lesson-foot">
+        {solved ? 'The link replays your whole run.' : 'This challenge has a cluster of its own.'}
+      </p>
+      <CloseTools />
+    </section>
+  );
+}
+
+interface GoalsProps {
+  readonly goals: Challenge['goals'];
+  readonly met: readonly boolean[];
+}
+
+export function Goals({ goals, met }: GoalsProps) {
+  return (
+    <ul className="goals" aria-label="Goals">
+      {goals.map((goal, i) => (
+        <li key={goal.text} data-met={met[i] || undefined}>
+          <i aria-hidden="true">{met[i] === true && <Icon name="check" />}</i>
+          {goal.text}
+          <span className="unseen">{met[i] === true ? ', done' : ', not yet'}</span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** A run does not outlast a reload; that it was solved does. */
+function SolvedBefore({ id }: { id: string }) {
+  const before = useProgress(({ challenges }) => Object.hasOwn(challenges, id));
+  const fresh = useAttempt(({ attempt }) => attempt?.actions === 0);
+  if (!before || !fresh) return null;
+  return (
+    <p className="lesson-rule">
+      You solved this before. This is a new attempt: solve it again if you need a link to hand in.
+    </p>
+  );
+}
+
+function Over({ reason }: { reason: string }) {
+  return (
+    <div role="status">
+      <p className="lesson-say">{reason}</p>
+      <button type="button" className="big-button big-primary" onClick={() => backTo(Infinity)}>
+        <Icon name="restart" />
+        <strong>Try again</strong>
+      </button>
+    </div>
+  );
+}
+
+function Rules({ challenge, off }: { challenge: Challenge; off: string | null }) {
+  const session = useSession();
+  if (challenge.rules.length === 0) return null;
+  const choose = async (id: string | null) => {
+    if (off !== null) await act(session, { type: 'mutate', rule: off, on: false });
+    if (id !== null && id !== off) await act(session, { type: 'mutate', rule: id, on: true });
+  };
+  return (
+    <fieldset className="break-rules">
+      <legend>You may break one rule. Which?</legend>
+      {challenge.rules.map(({ rule, text }) => {
+        const id = ruleIdOf(rule);
+        const isOff = id !== null && id === off;
+        return (
+          <label key={rule} data-off={isOff || undefined}>
+            <input type="checkbox" checked={isOff} onChange={() => void choose(id)} />
+            <span>{isOff ? <s>{text}</s> : text}</span>
+            {isOff && <b>off</b>}
+          </label>
+        );
+      })}
+    </fieldset>
+  );
+}
+
+function Hints({ hints }: { hints: readonly string[] }) {
+  const read = useAttempt((state) => state.hints);
+  const next = () => useAttempt.setState({ hints: read + 1 });
+  if (hints.length === 0) return null;
+  if (read === 0)
+    return (
+      <button type="button" className="lesson-link" onClick={next}>
+        Show a hint
+      </button>
+    );
+  return (
+    <div className="lesson-rule hint" role="status">
+      <p>
+        <strong>
+          Hint {read} of {hints.length}.
+        </strong>{' '}
+        {hints[read - 1]}
+      </p>
+      {read < hints.length && (
+        <button type="button" className="lesson-link" onClick={next}>
+          Next hint
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Result({ scene, challenge }: Props) {
+  const { attempt, hints } = useAttempt();
+  const session = useSession();
+  const [name, setName] = useState('');
+  const [said, setSaid] = useState<string | null>(null);
+  if (attempt === null) return null;
+  const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
+  const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
+  const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
+  const copyLink = async () => {
+    const made = await session.link();
+    if (!made.ok) return setSaid(made.reason);
+    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
+    const copied = await copy({
+      text: address,
+      title: 'Link to hand in',
+      link: { save: () => void save() },
+      feedback: 'caller',
+    });
+    return setSaid(copied ? `Copied. The link has ${address.length} characters.` : null);
+  };
+  const save = async () => {
+    const read = readRecording(await session.exportRecording());
+    if (!read.ok) return setSaid(read.reason);
+    const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
+    const file = `${name.trim() || 'run'}-${scene.id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
+    return offerFile(writeHandIn({ ...handedIn, moment }), `${file}.loom.json`);
+  };
+  return (
+    <>
+      <dl className="result">
+        {rule !== undefined && (
+          <>
+            <dt>Rule off</dt>
+            <dd>{rule.text}</dd>
+          </>
+        )}
+        <dt>Actions</dt>
+        <dd>
+          {attempt.actions}
+          {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
+        </dd>
+        <dt>Hints</dt>
+        <dd>
+          {hints} of {challenge.hints.length}
+        </dd>
+      </dl>
+      <label className="result-name">
+        Your name
+        <input
+          className="input"
+          value={name}
+          maxLength={60}
+          autoComplete="name"
+          onChange={({ target }) => setName(target.value)}
+        />
+      </label>
+      <button type="button" className="big-button big-primary" onClick={() => void copyLink()}>
+        <Icon name="link" />
+        <strong>Copy the link to hand in</strong>
+      </button>
+      <button type="button" className="lesson-link" onClick={() => void save()}>
+        Save a file to hand in
+      </button>
+      {said !== null && (
+        <p className="result-said" role="status">
+          {said}
+        </p>
+      )}
+      <button type="button" className="big-button" onClick={() => backTo(Infinity)}>
+        <strong>{rule === undefined ? 'Try again' : 'Try it with another rule'}</strong>
+      </button>
+      {next !== undefined && (
+        <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
+          Next challenge: {inLanguage(next.title)}
+        </button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,242 @@
+// What may be done in a challenge, and how often still.
+
+import { Fragment, useState } from 'react';
+import { bytesOf } from '../../../base/bytes.ts';
+import type { Challenge } from '../../../lab/scene-format.ts';
+import { recentWrites } from '../../../projections/facts/writes.ts';
+import { brokenWords } from '../../../projections/words/broken-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon, type IconName } from '../../kit/icon.tsx';
+import { isOwn } from '../../player/own-scenes.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { useLive, useModel, useSession, useSessionState } from '../../session/live.ts';
+import { act, runLine } from '../../session/tools.ts';
+import { useViewer, type Tool } from '../../session/viewer-store.ts';
+import { takeTool } from '../../controls/faults/touch.ts';
+import { useAttempt } from '../../player/referee-store.ts';
+
+/** Tools that are pointed at a store or a link. */
+const POINTED: readonly {
+  readonly verb: string;
+  readonly tool: Tool;
+  readonly word: string;
+  readonly icon: IconName;
+}[] = [
+  { verb: 'kill', tool: 'kill', word: 'Kill', icon: 'kill' },
+  { verb: 'restart', tool: 'restart', word: 'Restart', icon: 'restart' },
+  { verb: 'pause', tool: 'pause', word: 'Freeze', icon: 'freeze' },
+  { verb: 'cut', tool: 'cut', word: 'Cut', icon: 'cut' },
+  { verb: 'campaign', tool: 'campaign', word: 'Start election', icon: 'target' },
+];
+
+const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
+
+/** What each client can be asked for with one press: to write, to read, to move money. */
+function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
+  const clients = Object.keys(world.clients);
+  const asked = Object.values(world.clients)
+    .flatMap(({ ended, open }) => [...ended, ...open])
+    .toSorted((a, b) => a.op - b.op)
+    .flatMap(({ request }) => (request.type === 'put' ? [request] : []));
+  const stored = recentWrites(world, region, NAMES.length);
+  const last = asked.at(-1) ?? stored.at(-1);
+  const known = new Set([...stored, ...asked].map(({ key }) => key));
+  const next = NAMES.find((name) => !known.has(name)) ?? 'ann';
+  return clients.map((client) => {
+    // Two clients are there to meet at one key.
+    const alone = clients.length === 1;
+    const key = alone ? next : (last?.key ?? 'ann');
+    const value = alone ? '30' : `${Number(last?.value ?? 0) + 100}`;
+    return { client, alone, write: { type: 'put', key, value }, read: last?.key ?? 'ann' };
+  });
+}
+
+interface Asks {
+  readonly client: NodeId;
+  /** It need not be named. */
+  readonly alone: boolean;
+  readonly write: { readonly type: 'put'; readonly key: string; readonly value: string };
+  readonly read: string;
+}
+
+const ACCOUNTS = ['ann', 'bob'] as const;
+
+export function ChallengeTools({ challenge }: { challenge: Challenge }) {
+  const live = useLive();
+  const { session } = live;
+  const { playing } = useSessionState();
+  const inHand = useViewer((viewer) => viewer.tool);
+  const { allow } = challenge;
+  const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
+  return (
+    <div className="challenge-tools" role="toolbar" aria-label="What you may do">
+      <Button
+        icon={playing ? 'pause' : 'play'}
+        onClick={() => (playing ? session.stop() : session.play())}
+      >
+        {playing ? 'Pause' : 'Run'}
+      </Button>
+      <span className="top-line" aria-hidden="true" />
+      {POINTED.filter(({ verb }) => allow.includes(verb)).map(({ tool, word, icon }) => (
+        <Button
+          key={tool}
+          icon={icon}
+          data-on={inHand === tool}
+          aria-pressed={inHand === tool}
+          onClick={() => takeTool(live, tool)}
+        >
+          {word}
+        </Button>
+      ))}
+      {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
+      <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+      <Budget most={challenge.budget.actions} />
+    </div>
+  );
+}
+
+const isKeyed = (verb: string): boolean => verb === 'put' || verb === 'get';
+
+/** Loom's challenges are made for the keys that the buttons suggest. A teacher's may need any key and value. */
+function KeyTools({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const clients = useModel(asksOf);
+  const [name, setName] = useState(clients[0]?.read ?? 'ann');
+  const [value, setValue] = useState('1');
+  const key = bytesOf(name.trim());
+  const requests = [
+    { type: 'put', key, value: bytesOf(value.trim()) },
+    { type: 'get', key },
+  ] as const;
+  return (
+    <>
+      <label>
+        Key{' '}
+        <input className="input" value={name} onChange={({ target }) => setName(target.value)} />
+      </label>
+      {allow.includes('put') && (
+        <label>
+          Value{' '}
+          <input
+            className="input"
+            value={value}
+            onChange={({ target }) => setValue(target.value)}
+          />
+        </label>
+      )}
+      {clients.flatMap(({ client, alone }) =>
+        requests
+          .filter(({ type }) => allow.includes(type))
+          .map((request) => (
+            <Button
+              key={`${client} ${request.type}`}
+              icon={request.type === 'put' ? 'send' : 'eye'}
+              disabled={key === ''}
+              onClick={() => void act(session, { type: 'request', client, request })}
+            >
+              {alone ? '' : `${client}: `}
+              {request.type === 'put' ? 'Write' : 'Read'}
+            </Button>
+          )),
+      )}
+    </>
+  );
+}
+
+function ClientTools({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const clients = useModel(asksOf);
+  return clients.map(({ client, alone, write, read }) => {
+    const who = alone ? '' : `${client}: `;
+    const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
+    const [from, to] = ACCOUNTS;
+    return (
+      <Fragment key={client}>
+        {allow.includes('put') && (
+          <Button icon="send" onClick={() => ask(write)}>
+            {who}Write {write.key}
+            {alone ? '' : ` = ${write.value}`}
+          </Button>
+        )}
+        {allow.includes('get') && (
+          <Button icon="eye" onClick={() => ask({ type: 'get', key: read })}>
+            {who}Read {read}
+          </Button>
+        )}
+        {allow.includes('move') && (
+          <Button
+            icon="send"
+            onClick={() => void runLine(session, `${client}: move 30 ${from} ${to}`)}
+          >
+            {who}Move 30
+          </Button>
+        )}
+        {allow.includes('read') && (
+          <Button icon="eye" onClick={() => ask({ type: 'read', keys: ACCOUNTS, at: null })}>
+            {who}Read both
+          </Button>
+        )}
+      </Fragment>
+    );
+  });
+}
+
+export function Budget({ most }: { most: number | null }) {
+  const actions = useAttempt((state) => state.attempt?.actions ?? 0);
+  const endsAt = useAttempt((state) => state.attempt?.endsAt ?? null);
+  const left = useModel(
+    (_world, now) =>
+      endsAt === null ? null : Math.max(0, Math.ceil((endsAt - now / 1000) / 1000)),
+    [endsAt],
+  );
+  const time = left !== null && <span>{left} s left</span>;
+  if (most === null) return time && <div className="budget">{time}</div>;
+  return (
+    <div className="budget">
+      <span>
+        {actions} of {most} actions{time && <>, {time}</>}
+      </span>
+      <span className="lesson-dots" aria-hidden="true">
+        {Array.from({ length: most }, (_, i) => (
+          <i key={i} data-done={i < actions} />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+/** What the watched rules say: they are the referee. */
+export function RefereeChip() {
+  const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
+  const [first] = broken;
+  const { source } = useLive();
+  const found = useSessionState().violations.find(({ violation }) => violation.name === first);
+  return (
+    <p className="referee" data-broken={broken.length > 0 || undefined} role="status">
+      <Icon name={first === undefined ? 'check' : 'close'} />
+      Referee: {first === undefined ? 'no promise is broken' : brokenWords(first)}
+      {found !== undefined && (
+        <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>
+          Show
+        </button>
+      )}
+    </p>
+  );
+}
+
+/** What went wrong in the world without a rule. */
+export function BrokenChip() {
+  const [first] = useSessionState().violations;
+  if (first === undefined) return null;
+  return (
+    <p className="referee" data-broken role="status">
+      <Icon name="close" />
+      {brokenWords(first.violation.name)}
+    </p>
+  );
+}
+
+const NONE: readonly string[] = [];

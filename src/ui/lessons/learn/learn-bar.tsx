@@ -1,0 +1,69 @@
+// The bar above a lesson, the list of lessons, and the plain cluster.
+
+import type { ReactNode } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { Icon, Logo } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { beginTalk } from '../../player/talk.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { ShareButton } from '../../controls/share.tsx';
+import { setTheme, setViewer, useViewer } from '../../session/viewer-store.ts';
+
+interface Props {
+  readonly back?: string;
+  readonly onBack?: () => void;
+  /** Of a lesson, before its title. */
+  readonly group?: string | undefined;
+  readonly title?: string;
+  readonly share?: boolean;
+  readonly children?: ReactNode;
+}
+
+export function LearnBar({ back, onBack, group, title, share = false, children }: Props) {
+  const theme = useViewer((viewer) => viewer.theme);
+  const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const { phone } = useScreenKind();
+  return (
+    <header className="top-bar learn-bar">
+      <div className="top-left">
+        <Logo />
+        <span className="top-name">Loom</span>
+        {back === undefined ? (
+          <span className="learn-about">a TiKV cluster in your browser</span>
+        ) : (
+          <>
+            <span className="top-line" aria-hidden="true" />
+            <button type="button" className="learn-back" onClick={onBack}>
+              <Icon name="left" />
+              {back}
+            </button>
+          </>
+        )}
+      </div>
+      <div className="learn-title">
+        {group !== undefined && <span>{group} · </span>}
+        {title !== undefined && <strong>{title}</strong>}
+      </div>
+      <div className="top-right">
+        {children}
+        {!phone && !challenge && (share || back === undefined) && (
+          <Button look="plain" icon="stage" onClick={beginTalk}>
+            Present
+          </Button>
+        )}
+        {share && <ShareButton />}
+        <Button
+          look="bare"
+          icon={theme === 'dark' ? 'sun' : 'moon'}
+          hint={theme === 'dark' ? 'Light' : 'Dark'}
+          shortcut="Shift D"
+          aria-label={theme === 'dark' ? 'Light theme' : 'Dark theme'}
+          onClick={() => setTheme(theme === 'dark' ? 'light' : 'dark')}
+        />
+        <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
+          Help
+        </Button>
+      </div>
+    </header>
+  );
+}

@@ -1,0 +1,29 @@
+// The bar above a lesson.
+
+import { COURSE } from '../../../lessons/catalogue.ts';
+import { closeScene } from '../../player/scene-player.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { useHandIns } from '../../player/hand-in-store.ts';
+import { LearnBar } from './learn-bar.tsx';
+
+export function LessonBar() {
+  const scene = useScene((state) => state.scene);
+  const group = COURSE.find(({ lessons, more }) =>
+    [...lessons, ...more].some(({ id }) => id === scene?.id),
+  );
+  const fromTable = useHandIns(({ runs }) => runs.length > 0);
+  const isHandIn = useScene((state) => state.handIn !== null) && fromTable;
+  return (
+    <LearnBar
+      back={isHandIn ? 'Hand-ins' : 'Lessons'}
+      onBack={() => {
+        setViewer(isHandIn ? { teaching: 'hand-ins' } : { courseOpen: true });
+        void closeScene();
+      }}
+      group={scene?.challenge ? 'Challenges' : group?.title}
+      title={scene?.title ?? ''}
+      share
+    />
+  );
+}

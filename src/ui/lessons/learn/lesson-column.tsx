@@ -1,0 +1,402 @@
+// The words of a lesson: what happens, the question before it is shown, the answer with its reason, and the world in which
+// another answer is right. One black button is always the next thing to do.
+
+import { useEffect } from 'react';
+import type { Ask, Option, Step } from '../../../lab/scene-format.ts';
+import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
+import { sayText } from '../../../scenes/scene-words.ts';
+import { SCENES } from '../../../lessons/catalogue.ts';
+import { capital } from '../../../projections/state/format.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { listenToPages } from '../../player/page-keys.ts';
+import {
+  answer,
+  backTo,
+  nextStep,
+  openSceneNamed,
+  playWorld,
+  previousStep,
+} from '../../player/scene-player.ts';
+import { useScene, type SceneState } from '../../session/scene-store.ts';
+import { LinkNote } from '../../player/link-note.tsx';
+import { CloseTools } from './close-tools.tsx';
+import { noteAnswer, noteDone } from './progress.ts';
+import { Terms } from './terms.tsx';
+import { setViewer } from '../../session/viewer-store.ts';
+import './learn.css';
+
+export function LessonColumn() {
+  const state = useScene();
+  const { scene, steps } = state;
+  useEffect(() => listenToPages(), []);
+  useNoted(state);
+  if (scene === null) return null;
+  return (
+    <section
+      className="lesson"
+      aria-label={`Lesson: ${scene.title}`}
+      data-phase={state.hastens ? 'ending' : state.phase}
+      data-step={steps.length}
+    >
+      <Count {...state} />
+      <LinkNote />
+      <div className="lesson-words" role="status" aria-live="polite">
+        <Words {...state} />
+      </div>
+      <p className="lesson-foot">{footOf(state, steps.length === scene.script.length)}</p>
+      <CloseTools />
+    </section>
+  );
+}
+
+/** What was answered and seen counts, also where the lesson is left in the middle. */
+function useNoted({ scene, steps, phase }: SceneState): void {
+  useEffect(() => {
+    if (scene === null) return;
+    for (const { id, answer: right } of steps) if (right !== null) noteAnswer(scene.id, id);
+    if (steps.length === scene.script.length && phase === 'standing') noteDone(scene.id);
+  }, [scene, steps, phase]);
+}
+
+const footOf = ({ asking, phase, touched }: SceneState, ended: boolean): string => {
+  if (touched) return 'This lesson has a cluster of its own. Yours is safe.';
+  if (asking) return 'Time is paused until you answer.';
+  if (phase === 'running') return 'Time is running.';
+  return ended ? '' : 'Time is paused while you read.';
+};
+
+const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
+
+/** `Question 2 of 4` where one is open or has its answer; else how far the lesson is. */
+function Count({ scene, steps, asking, phase, world }: SceneState) {
+  if (scene === null) return null;
+  const asked = scene.script.filter(({ ask }) => ask !== null);
+  const done = steps.filter(({ answer: right }) => right !== null).length;
+  const isOpen =
+    asking || (phase === 'running' && world === null && isAsked(scene.script[steps.length]));
+  const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
+  const at = Math.max(1, steps.length + Number(isOpen));
+  return (
+    <div className="lesson-count">
+      <span>
+        {isOpen || hasAnswer
+          ? `Question ${Math.min(asked.length, done + Number(isOpen))} of ${asked.length}`
+          : `Step ${at} of ${scene.script.length}`}
+      </span>
+      <span className="lesson-dots" aria-hidden="true">
+        {scene.script.map(({ id }, i) => (
+          <i key={id} data-done={i < steps.length} data-now={i === at - 1} />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+function Words(state: SceneState) {
+  const { scene, steps, phase, asking, failure, touched, world, answers } = state;
+  const step = steps.at(-1);
+  const next = scene?.script[steps.length];
+  if (scene === null) return null;
+  if (failure !== null) return <Failed failure={failure} steps={steps} />;
+  if (touched) return <Exploring at={Math.max(1, steps.length)} asking={asking} />;
+  if (world !== null) return <World {...state} />;
+  if (phase === 'coming' && step === undefined)
+    return <p className="lesson-say">The lesson’s cluster is starting.</p>;
+  if (next?.ask && (asking || phase === 'running'))
+    return <Question step={next} ask={next.ask} premise={premiseOf(state)} />;
+  const source = scene.script[steps.length - 1];
+  if (step !== undefined && source?.ask && step.answer !== null)
+    return <Answer state={state} ask={source.ask} chosen={answers[step.id] ?? null} />;
+  return (
+    <>
+      {step?.title && <h2 className="lesson-head">{step.title}</h2>}
+      <p className="lesson-say">
+        <Terms>{step?.say ?? ''}</Terms>
+      </p>
+      <Onward state={state} />
+    </>
+  );
+}
+
+/** What was said last, unless it was an answer that has been read. */
+function premiseOf({ steps }: SceneState): string | null {
+  const step = steps.at(-1);
+  return step === undefined || step.answer !== null ? null : step.say;
+}
+
+/** Texts with the values that were bound up to there. */
+const sayer = (step: StepDone | undefined) => (text: string) => sayText(text, step?.bound ?? {});
+
+function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: string | null }) {
+  const { answers, asking, steps, phase } = useScene();
+  const say = sayer(steps.at(-1));
+  useAnswerKeys(ask, asking);
+  const chosen = answers[step.id];
+  return (
+    <>
+      {premise !== null && (
+        <p className="lesson-premise">
+          <Terms>{premise}</Terms>
+        </p>
+      )}
+      <h2 className="lesson-head">{say(ask.question)}</h2>
+      <div className="answers" role="group" aria-label={say(ask.question)}>
+        {ask.options.map((option, i) => (
+          <button
+            key={option.id}
+            type="button"
+            className="answer"
+            data-chosen={chosen === option.id || undefined}
+            disabled={!asking}
+            onClick={() => answer(option.id)}
+          >
+            <strong>{say(option.text)}</strong>
+            {option.note !== null && <span>{say(option.note)}</span>}
+            <kbd className="key" aria-hidden="true">
+              {keyOf(ask, option, i)}
+            </kbd>
+          </button>
+        ))}
+      </div>
+      {asking && (
+        <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
+          I don’t know, show me
+        </button>
+      )}
+      {phase === 'running' && (
+        <button
+          type="button"
+          className="lesson-link scene-next"
+          aria-keyshortcuts="PageDown"
+          onClick={nextStep}
+        >
+          Speed up
+        </button>
+      )}
+    </>
+  );
+}
+
+const numberOf = ({ id }: Option): string | null => /^s(\d)$/.exec(id)?.[1] ?? null;
+
+/** A store has its own number, and the one answer beside stores has 0; else options are counted. */
+function keyOf({ options }: Ask, option: Option, i: number): string {
+  const others = options.filter((each) => numberOf(each) === null).length;
+  return others > 1 || others === options.length ? `${i + 1}` : (numberOf(option) ?? '0');
+}
+
+const FIELDS = 'input, textarea, select, [contenteditable="true"]';
+
+/** The keys beside the answers, before all others: 2 chooses S2. */
+function useAnswerKeys(ask: Ask, asking: boolean): void {
+  useEffect(() => {
+    if (!asking) return undefined;
+    const onKey = (event: KeyboardEvent) => {
+      if (event.ctrlKey || event.metaKey || event.altKey) return;
+      const { target } = event;
+      if (target instanceof Element && target.closest(FIELDS) !== null) return;
+      const option = ask.options.find((each, i) => keyOf(ask, each, i) === event.key);
+      if (option === undefined) return;
+      event.preventDefault();
+      event.stopPropagation();
+      answer(option.id);
+    };
+    addEventListener('keydown', onKey, { capture: true });
+    return () => removeEventListener('keydown', onKey, { capture: true });
+  }, [ask, asking]);
+}
+
+interface AnswerProps {
+  readonly state: SceneState;
+  readonly ask: Ask;
+  readonly chosen: string | null;
+}
+
+function Answer({ state, ask, chosen }: AnswerProps) {
+  const step = state.steps.at(-1);
+  if (step === undefined) return null;
+  const own = ask.options.find(({ id }) => id === chosen);
+  const right = chosen === step.answer;
+  const say = sayer(step);
+  const wrongWay = right || own === undefined || own.why === null ? null : say(own.why);
+  const wantsWorld = !right && own !== undefined && own.world !== null;
+  const other = wantsWorld ? own : ask.options.find(({ world }) => world !== null);
+  return (
+    <>
+      <p className="lesson-asked">{say(ask.question)}</p>
+      <h2 className="lesson-head">
+        {right && !/^(?:yes|no)\b/i.test(step.title ?? '')
+          ? `Right. ${step.title ?? ''}`
+          : step.title}
+      </h2>
+      {wrongWay !== null && (
+        <p className="lesson-asked">
+          Not quite. You said: {say(own?.text ?? '')}
+          {own?.note ? `. ${say(own.note)}` : ''}.
+        </p>
+      )}
+      <p className="lesson-say">
+        <Terms>{wrongWay ?? step.say}</Terms>
+      </p>
+      {ask.rule !== null && (
+        <div className="lesson-rule">
+          <small>The rule</small>
+          <Terms>{say(ask.rule)}</Terms>
+        </div>
+      )}
+      {other !== undefined && wantsWorld && <PlayWorld option={other} primary />}
+      <Onward state={state} quiet={wantsWorld} />
+      {other !== undefined && !wantsWorld && <PlayWorld option={other} primary={false} />}
+    </>
+  );
+}
+
+function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
+  const isRule = option.world?.script.some((step) =>
+    step.do.some((line) => line.startsWith('mutate')),
+  );
+  return (
+    <button
+      type="button"
+      className={primary ? 'big-button big-primary' : 'lesson-link'}
+      onClick={() => playWorld(option.id)}
+    >
+      {primary && <Icon name="play" />}
+      <span>
+        <strong>Play the world where {option.world?.name}</strong>
+        {primary && (
+          <small>The same run{isRule === true ? ', without this rule' : ', changed'}</small>
+        )}
+      </span>
+    </button>
+  );
+}
+
+function World({ scene, steps, world }: SceneState) {
+  const ask = scene?.script[steps.length - 1]?.ask ?? null;
+  const step = world?.step ?? null;
+  const option = ask?.options.find(({ id }) => id === world?.option);
+  const isOff = option?.world?.script.some(({ do: lines }) =>
+    lines.some((line) => line.startsWith('mutate')),
+  );
+  if (step === null)
+    return <p className="lesson-say">The same run again, where {option?.world?.name}.</p>;
+  return (
+    <>
+      <h2 className="lesson-head">{step.title}</h2>
+      <p className="lesson-say">
+        <Terms>{step.say}</Terms>
+      </p>
+      {isOff === true && ask?.rule && (
+        <div className="lesson-rule lesson-rule-off">
+          <small>Switched off in this world</small>
+          <s>{ask.rule}</s>
+        </div>
+      )}
+      <button type="button" className="big-button big-primary" onClick={nextStep}>
+        <strong>{steps.length === scene?.script.length ? 'Continue' : 'Next question'}</strong>
+        <Icon name="right" />
+      </button>
+      <button type="button" className="big-button" onClick={() => backTo(steps.length)}>
+        <Icon name="left" />
+        <strong>Back to the real world</strong>
+      </button>
+    </>
+  );
+}
+
+/** Back and Next; after the last step the next lesson. */
+function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }) {
+  const { scene, steps, phase, hastens } = state;
+  if (scene === null) return null;
+  const ended = steps.length === scene.script.length && phase !== 'running';
+  const asked = (scene.script[steps.length]?.ask ?? null) !== null;
+  const look = quiet ? 'big-button' : 'big-button big-primary';
+  return (
+    <div className="lesson-turns">
+      <button
+        type="button"
+        className="big-button"
+        disabled={steps.length < 2 || phase === 'coming'}
+        onClick={previousStep}
+      >
+        <Icon name="left" />
+        <strong>Back</strong>
+      </button>
+      {ended ? (
+        <Ended id={scene.id} look={look} />
+      ) : (
+        <button
+          type="button"
+          className={`${look} scene-next`}
+          aria-keyshortcuts="PageDown"
+          disabled={phase === 'coming'}
+          onClick={nextStep}
+        >
+          <strong>
+            {phase === 'running' || hastens ? 'Speed up' : asked ? 'Next question' : 'Next'}
+          </strong>
+          <Icon name="right" />
+        </button>
+      )}
+    </div>
+  );
+}
+
+function Ended({ id, look }: { id: string; look: string }) {
+  const at = SCENES.findIndex((scene) => scene.id === id);
+  // A lesson of one's own is not in that order.
+  const next = at < 0 ? undefined : SCENES[at + 1];
+  return (
+    <button
+      type="button"
+      className={look}
+      onClick={() =>
+        next === undefined ? setViewer({ courseOpen: true }) : void openSceneNamed(next.id)
+      }
+    >
+      <strong>{next === undefined ? 'All lessons' : 'Next lesson'}</strong>
+      <Icon name="right" />
+    </button>
+  );
+}
+
+function Exploring({ at, asking }: { at: number; asking: boolean }) {
+  return (
+    <>
+      <h2 className="lesson-head">You are exploring.</h2>
+      <p className="lesson-say">
+        The lesson waits at {asking ? 'its question' : `step ${at}`}. Go back whenever you like.
+      </p>
+      <button type="button" className="big-button big-primary" onClick={() => backTo(at)}>
+        <Icon name="undo" />
+        <strong>Back to the {asking ? 'question' : 'lesson'}</strong>
+      </button>
+    </>
+  );
+}
+
+function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepDone[] }) {
+  const { id, place, text, reason, values } = failure;
+  return (
+    <>
+      <h2 className="lesson-head">This lesson cannot go on.</h2>
+      <p className="lesson-say">
+        {id === null ? 'It could not start' : `Step ${id} failed`}: {place} is <code>{text}</code>.{' '}
+        {capital(reason)}
+      </p>
+      {values.map((part) => (
+        <p key={part.text} className="lesson-foot">
+          <code>{part.text}</code> is {part.value}.
+        </p>
+      ))}
+      <button
+        type="button"
+        className="big-button big-primary"
+        onClick={() => backTo(Math.max(1, steps.length))}
+      >
+        <strong>{steps.length > 0 ? 'Back' : 'Start again'}</strong>
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,156 @@
+// What was answered and solved in this browser.
+//
+// Progress only grows, so it is a set of facts, and each new fact gets a key of its own that no other tab can overwrite.
+// `loom.progress` sums them up in the form that every release reads. Two tabs can overwrite each other's summary, so a tab
+// that finds a fact missing there writes it again.
+
+import { create } from 'zustand';
+import {
+  forget,
+  isRecord,
+  itemsOf,
+  NO_ROOM,
+  parseJson,
+  readText,
+  remember,
+  watchOtherTabs,
+  writeText,
+  type Unreadable,
+} from '../../session/memory.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { askToPersist } from '../../session/persistence.ts';
+
+export interface Progress {
+  /** By lesson: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */
+  readonly lessons: Readonly<Record<string, LessonProgress>>;
+  /** By challenge: the fewest actions that solved it. */
+  readonly challenges: Readonly<Record<string, number>>;
+  /** The lesson that was opened last. */
+  readonly last: string | null;
+}
+
+export interface LessonProgress {
+  readonly answered: readonly string[];
+  readonly done: boolean;
+}
+
+/** Ids contain no dots. */
+type Fact = `answered.${string}.${string}` | `done.${string}` | `solved.${string}.${number}`;
+
+const KEY = 'progress';
+const NONE: LessonProgress = { answered: [], done: false };
+
+export const progressOf = ({ lessons }: Pick<Progress, 'lessons'>, id: string): LessonProgress =>
+  (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NONE;
+
+/** The same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
+function withFacts(progress: Progress, facts: readonly string[]): Progress {
+  return facts.reduce((sum, fact) => {
+    const [kind, id = '', detail = ''] = fact.split('.');
+    const lesson = progressOf(sum, id);
+    const changed = (change: Partial<LessonProgress>): Progress => ({
+      ...sum,
+      lessons: { ...sum.lessons, [id]: { ...lesson, ...change } },
+    });
+    if (kind === 'answered' && !lesson.answered.includes(detail))
+      return changed({ answered: [...lesson.answered, detail] });
+    if (kind === 'done' && !lesson.done) return changed({ done: true });
+    const best = Object.hasOwn(sum.challenges, id) ? sum.challenges[id] : undefined;
+    if (kind === 'solved' && Number(detail) < (best ?? Infinity))
+      return { ...sum, challenges: { ...sum.challenges, [id]: Number(detail) } };
+    return sum;
+  }, progress);
+}
+
+const isLesson = (data: unknown): data is LessonProgress =>
+  isRecord(data) &&
+  typeof data['done'] === 'boolean' &&
+  Array.isArray(data['answered']) &&
+  data['answered'].every((step) => typeof step === 'string');
+
+const isCount = (data: unknown): data is number => typeof data === 'number';
+
+/** The parts of the summary that can be read, and the whole of it as `unreadable` if any part cannot. */
+function readSummary(): { summary: Progress; unreadable: Unreadable | null } {
+  const text = readText('localStorage', KEY) ?? '{}';
+  const data = parseJson(text);
+  const fields = isRecord(data) ? data : {};
+  const problems = isRecord(data) ? [] : ['It is not a JSON object.'];
+  function entriesOf<T>(field: string, isValid: (value: unknown) => value is T): Record<string, T> {
+    const found = fields[field] ?? {};
+    if (!isRecord(found)) problems.push(`Its field “${field}” has an unknown form.`);
+    const valid: [string, T][] = [];
+    for (const [id, value] of Object.entries(isRecord(found) ? found : {}))
+      if (isValid(value)) valid.push([id, value]);
+      else problems.push(`Its entry for “${id.slice(0, 40)}” has an unknown form.`);
+    return Object.fromEntries(valid);
+  }
+  const summary = {
+    // Fields of a later release are written back as they are.
+    ...fields,
+    lessons: entriesOf('lessons', isLesson),
+    challenges: entriesOf('challenges', isCount),
+    last: typeof fields['last'] === 'string' ? fields['last'] : null,
+  };
+  const [reason] = problems;
+  const unreadable = reason === undefined ? null : { key: KEY, text, name: 'Progress', reason };
+  return { summary, unreadable };
+}
+
+/** Facts that storage refused. They count in this tab, and are offered again with the next change. */
+let unstored: Fact[] = [];
+
+export const useProgress = create<Progress>()(() => ({ lessons: {}, challenges: {}, last: null }));
+
+/** An unreadable summary is never overwritten. New facts are still stored under their own keys. */
+export const useUnreadableProgress = create<{ readonly unreadable: Unreadable | null }>()(() => ({
+  unreadable: null,
+}));
+
+function refresh(last?: string): void {
+  const { summary, unreadable } = readSummary();
+  const facts = itemsOf(KEY).map(({ key }) => key.slice(KEY.length + 1));
+  const sum = withFacts(summary, facts);
+  const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
+  if (stored !== summary && unreadable === null) remember('localStorage', KEY, stored);
+  const shown = withFacts(stored, unstored);
+  useProgress.setState({ lessons: shown.lessons, challenges: shown.challenges, last: shown.last });
+  useUnreadableProgress.setState({ unreadable });
+}
+
+refresh();
+watchOtherTabs(KEY, () => refresh());
+
+function note(fact: Fact, lesson?: string): void {
+  const known = useProgress.getState();
+  if (withFacts(known, [fact]) !== known) {
+    const failedBefore = unstored.length > 0;
+    unstored = [...unstored, fact].filter(
+      (each) => !writeText('localStorage', `${KEY}.${each}`, ''),
+    );
+    if (unstored.length === 0) askToPersist();
+    else if (!failedBefore)
+      showNote({
+        topic: 'progress',
+        text: `Your new progress is not stored. ${NO_ROOM} It lasts until you close this tab.`,
+      });
+  }
+  refresh(lesson);
+}
+
+export const noteAnswer = (id: string, step: string): void => note(`answered.${id}.${step}`, id);
+
+export const noteDone = (id: string): void => note(`done.${id}`, id);
+
+export const noteSolved = (id: string, actions: number): void => note(`solved.${id}.${actions}`);
+
+/** Removes what cannot be read, and keeps the rest. Returns a function that undoes it. */
+export function removeUnreadableProgress(): () => void {
+  const { summary, unreadable } = readSummary();
+  if (unreadable !== null && !remember('localStorage', KEY, summary)) forget(KEY);
+  refresh();
+  return () => {
+    if (unreadable !== null) writeText('localStorage', KEY, unreadable.text);
+    refresh();
+  };
+}

@@ -1,0 +1,232 @@
+// The page on a projector: one sentence, large cards, and nothing else. The buttons come when the mouse goes to the lower
+// edge, into the margin below the picture.
+
+import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { bankOf } from '../../../projections/facts/bank.ts';
+import { storesOf } from '../../../projections/facts/questions.ts';
+import { bankHeadline } from '../../../projections/words/account-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { usePinned } from '../../session/pins.ts';
+import { Button } from '../../kit/button.tsx';
+import type { Box } from '../../kit/geometry.ts';
+import { useSize, type Size } from '../../kit/use-size.ts';
+import { CardsPicture, type Parts } from '../../views/cards/card-stage.tsx';
+import { plainVisit } from '../learn/first-visit.tsx';
+import { useLearnTime } from '../learn/learn-time.ts';
+import { SceneMarks } from '../../player/scene-marks.tsx';
+import { useScene, type SceneState } from '../../session/scene-store.ts';
+import { useLive, useModel, useStageModel } from '../../session/live.ts';
+import { BankWall } from './bank-wall.tsx';
+import {
+  arrangePresent,
+  fitted,
+  LINE_GAP,
+  LINE_HEIGHT,
+  unitOf,
+  wordsAboveBank,
+  type Saying,
+} from '../../player/present-layout.ts';
+import { isQuestionShown, markedOf, sayingOf } from '../../player/sayings.ts';
+import { listenInTalk } from './talk-keys.ts';
+import {
+  back,
+  choose,
+  endTalk,
+  onward,
+  toggleBlack,
+  toggleSpot,
+  useTalk,
+} from '../../player/talk.ts';
+import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
+import './present.css';
+
+/** How long the buttons stay after the mouse has rested. */
+const BUTTONS_MS = 3000;
+
+export function Present() {
+  const live = useLive();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const { black, spot } = useTalk();
+  const { scene, phase, hastens } = useScene();
+  useLearnTime(phase === 'running');
+  useEffect(() => listenInTalk(live), [live]);
+  return (
+    <main
+      className="present stage"
+      aria-label="Cluster"
+      ref={ref}
+      style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
+      data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
+    >
+      <SceneMarks />
+      {size !== null && size.height > 0 && <Wall size={size} />}
+      {scene !== null && phase === 'running' && <p className="present-runs">Running …</p>}
+      <TalkButtons />
+      {spot && <Spotlight />}
+      {black && <div className="present-black" aria-label="Black screen" onClick={toggleBlack} />}
+    </main>
+  );
+}
+
+const namesOf = (world: World): string => storesOf(world).join(' ');
+
+function Wall({ size }: { size: Size }) {
+  const names = useModel(namesOf);
+  const pinned = usePinned();
+  const scene = useScene();
+  const { chosen } = useTalk();
+  const plain = useModel(plainVisit);
+  const money = useModel(
+    (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
+    [pinned],
+  );
+  const live = {
+    head: money ?? plain.head,
+    lines: money !== null || plain.say === null ? [] : [plain.say],
+  };
+  const saying = sayingOf(scene, chosen, live);
+  const accounts = scene.scene?.cluster.accounts ?? pinned;
+  const { unit, words, picture } = useMemo(
+    () => arrangePresent(size, names === '' ? [] : names.split(' ')),
+    [size, names],
+  );
+  if (accounts.length > 0)
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={wordsAboveBank(size)} />
+        <BankWall keys={accounts} />
+      </>
+    );
+  const isOpen = isQuestionShown(scene) && scene.asking;
+  return (
+    <>
+      <CardsPicture
+        width={picture.width}
+        height={picture.height}
+        layout={picture}
+        lines={false}
+        make={wallModelOf(scene.scene)}
+        parts={partsOf(scene, chosen)}
+        onAnswer={isOpen ? choose : undefined}
+      />
+      <Words saying={saying} unit={unit} box={words} />
+      <Foot />
+    </>
+  );
+}
+
+function Foot() {
+  const make = useScene(({ scene }) => wallModelOf(scene));
+  const { clients, dashes } = useStageModel(
+    (world, now, region) => footOf(world, make(world, now, region)),
+    [make],
+  );
+  return (
+    <p className="present-foot">
+      <span>{clients}</span>
+      {dashes && <small>not committed</small>}
+    </p>
+  );
+}
+
+/** In the largest type that fits. */
+function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
+  const type = fitted(saying, box);
+  const style = {
+    left: box.x * unit,
+    top: box.y * unit,
+    width: box.width * unit,
+    lineHeight: LINE_HEIGHT,
+    '--head': `${type.head * unit}px`,
+    '--line': `${type.line * unit}px`,
+    '--gap': `${LINE_GAP}em`,
+  } as CSSProperties;
+  return (
+    <div className="present-words" role="status" aria-live="polite" style={style}>
+      {saying.head !== null && <h1>{saying.head}</h1>}
+      {saying.lines.map((line, i) => (
+        <p key={line} data-chosen={i === saying.marked || undefined}>
+          {line}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** Stores that are answers are framed; what the class chose has dashes, and the right one is green. */
+function partsOf(state: SceneState, chosen: string | null): Parts {
+  const { scene, steps, phase, world } = state;
+  const ask = scene?.script[steps.length]?.ask;
+  if (ask && isQuestionShown(state)) {
+    const marked = markedOf(state, chosen);
+    return Object.fromEntries(
+      ask.options.map(({ id }) => [id, { part: id === marked ? 'chosen' : 'option', tag: null }]),
+    );
+  }
+  const right = steps.at(-1)?.answer ?? null;
+  if (right === null || world !== null || phase !== 'standing') return {};
+  return { [right]: { part: 'right', tag: null } };
+}
+
+/** Shown for a moment when the mouse comes to the lower edge, or while one of them has the focus. */
+function TalkButtons() {
+  const live = useLive();
+  const [shown, setShown] = useState(false);
+  const timer = useRef(0);
+  useEffect(() => {
+    const onMove = ({ clientY }: PointerEvent) => {
+      if (clientY < innerHeight * 0.85) return;
+      setShown(true);
+      clearTimeout(timer.current);
+      timer.current = window.setTimeout(() => setShown(false), BUTTONS_MS);
+    };
+    addEventListener('pointermove', onMove);
+    return () => {
+      removeEventListener('pointermove', onMove);
+      clearTimeout(timer.current);
+    };
+  }, []);
+  return (
+    <div
+      className="present-buttons"
+      role="toolbar"
+      aria-label="Talk"
+      data-shown={shown || undefined}
+    >
+      <Button look="small" icon="left" aria-keyshortcuts="PageUp" onClick={() => back(live)}>
+        Back
+      </Button>
+      <Button
+        look="small primary"
+        icon="right"
+        aria-keyshortcuts="PageDown"
+        onClick={() => onward(live)}
+      >
+        Next
+      </Button>
+      <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
+        Black screen
+      </Button>
+      <Button look="small" aria-keyshortcuts="Z" onClick={toggleSpot}>
+        Spotlight
+      </Button>
+      <Button look="small" icon="close" aria-keyshortcuts="Escape" onClick={endTalk}>
+        End the talk
+      </Button>
+    </div>
+  );
+}
+
+/** All but a circle around the pointer is dimmed. */
+function Spotlight() {
+  const ref = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const onMove = ({ clientX, clientY }: PointerEvent) => {
+      ref.current?.style.setProperty('--x', `${clientX}px`);
+      ref.current?.style.setProperty('--y', `${clientY}px`);
+    };
+    addEventListener('pointermove', onMove);
+    return () => removeEventListener('pointermove', onMove);
+  }, []);
+  return <div className="present-spot" ref={ref} aria-hidden="true" />;
+}

@@ -1,0 +1,138 @@
+// Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
+
+import { useMemo, useState } from 'react';
+import type { Scene } from '../../../lab/scene-format.ts';
+import { Button } from '../../kit/button.tsx';
+import { LearnBar } from '../learn/learn-bar.tsx';
+import { useKnownGroups } from '../../player/known-scenes.ts';
+import { saveScene } from '../../player/scene-file.ts';
+import { openScene } from '../../player/scene-player.ts';
+import { sceneAddress } from '../../player/scene-address.ts';
+import { SAY_MAX, type Place } from '../../player/scene-places.ts';
+import { copy } from '../../session/copy.ts';
+import { usePublicAddress } from '../../session/public-address.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { LinkAdvice } from '../../controls/link-advice.tsx';
+import { useHandouts } from './use-handouts.ts';
+import './teach.css';
+
+export function ClassLinks() {
+  const groups = useKnownGroups();
+  const [id, setId] = useState('');
+  const scenes = groups.flatMap((group) => group.scenes);
+  const chosen = scenes.find((scene) => scene.id === id) ?? scenes[0];
+  const [question, setQuestion] = useState(0);
+  const [say, setSay] = useState('');
+  if (chosen === undefined) return null;
+  const place: Place = {
+    ...(question > 0 && { question }),
+    ...(say.trim() !== '' && { say: say.trim() }),
+  };
+  const choose = (next: string) => {
+    setId(next);
+    setQuestion(0);
+  };
+  return (
+    <div className="teach-page">
+      <LearnBar
+        back="Lessons"
+        onBack={() => setViewer({ teaching: null, courseOpen: true })}
+        title="Class links"
+      />
+      <main className="teach class-links">
+        <h1>Open a lesson at any question.</h1>
+        <p>
+          Everybody who opens the link sees the same cluster, paused, with your sentence beside it.
+        </p>
+        <label>
+          Lesson or challenge
+          <select
+            className="input"
+            value={chosen.id}
+            onChange={({ target }) => choose(target.value)}
+          >
+            {groups.map(({ title, scenes }) => (
+              <optgroup key={title} label={title}>
+                {scenes.map((scene) => (
+                  <option key={scene.id} value={scene.id}>
+                    {scene.title}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
+        </label>
+        <label>
+          Begins
+          <select
+            className="input"
+            value={question}
+            onChange={({ target }) => setQuestion(Number(target.value))}
+          >
+            <option value={0}>at the beginning</option>
+            <Questions scene={chosen} />
+          </select>
+        </label>
+        <label>
+          Your sentence
+          <input
+            className="input"
+            value={say}
+            maxLength={SAY_MAX}
+            placeholder="Discuss it with your neighbor for two minutes."
+            onChange={({ target }) => setSay(target.value)}
+          />
+        </label>
+        <TheLink scene={chosen} place={place} />
+      </main>
+    </div>
+  );
+}
+
+function TheLink({ scene, place }: { scene: Scene; place: Place }) {
+  usePublicAddress();
+  const [copied, setCopied] = useState<string | null>(null);
+  const made = sceneAddress(scene, place);
+  const address = made.ok ? made.address : '';
+  const save = () => saveScene(scene);
+  const copyLink = async () => {
+    const link = { text: address, title: 'Class link', link: { save } };
+    setCopied((await copy({ ...link, feedback: 'caller-warns' })) ? address : null);
+  };
+  return (
+    <>
+      <label>
+        The link
+        <textarea
+          className="input"
+          readOnly
+          rows={3}
+          value={made.ok ? address : made.reason}
+          onFocus={({ target }) => target.select()}
+        />
+      </label>
+      <div className="teach-line">
+        <Button look="primary" icon="link" disabled={!made.ok} onClick={() => void copyLink()}>
+          Copy the link
+        </Button>
+        <Button icon="play" onClick={() => void openScene(scene, place)}>
+          Try it
+        </Button>
+        <span role="status">{copied === address && 'Copied.'}</span>
+      </div>
+      {made.ok && <LinkAdvice link={address} save={save} />}
+    </>
+  );
+}
+
+function Questions({ scene }: { scene: Scene }) {
+  const made = useHandouts(useMemo(() => [scene], [scene]))[scene.id];
+  const texts = made?.ok
+    ? made.handout.questions.map(({ text }) => text)
+    : scene.script.flatMap(({ ask }) => ask?.question.replaceAll(/\{\{.*?\}\}/g, '…') ?? []);
+  return texts.map((text, i) => (
+    <option key={i} value={i + 1}>
+      at question {i + 1}: {text}
+    </option>
+  ));
+}

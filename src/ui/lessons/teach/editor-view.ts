@@ -1,0 +1,119 @@
+// The editor of lessons: completion in context, and what is wrong right below its line.
+
+import { autocompletion, completionKeymap, type CompletionContext } from '@codemirror/autocomplete';
+import {
+  defaultKeymap,
+  history,
+  historyKeymap,
+  indentLess,
+  insertNewlineAndIndent,
+} from '@codemirror/commands';
+import { EditorState, Prec, StateEffect, StateField } from '@codemirror/state';
+import {
+  Decoration,
+  EditorView,
+  keymap,
+  lineNumbers,
+  tooltips,
+  WidgetType,
+} from '@codemirror/view';
+import { sceneCompletions } from '../../../scenes/scene-completions.ts';
+import type { World } from '../../../projections/state/world.ts';
+
+export interface EditorWishes {
+  world(): World;
+  changed(text: string): void;
+  play(): void;
+}
+
+/** What is wrong, and on which line, counted from 1. */
+export interface Wrong {
+  readonly line: number;
+  readonly message: string;
+}
+
+const setWrong = StateEffect.define<Wrong | null>();
+
+class Message extends WidgetType {
+  readonly #words: string;
+
+  constructor(words: string) {
+    super();
+    this.#words = words;
+  }
+
+  override eq(other: Message): boolean {
+    return other.#words === this.#words;
+  }
+
+  override toDOM(): HTMLElement {
+    const place = document.createElement('div');
+    place.className = 'editor-message';
+    place.textContent = this.#words;
+    return place;
+  }
+}
+
+const wrong = StateField.define({
+  create: () => Decoration.none,
+  update(marks, { effects, changes, state }) {
+    const effect = effects.findLast((each) => each.is(setWrong));
+    if (effect === undefined) return marks.map(changes);
+    if (effect.value === null) return Decoration.none;
+    const line = state.doc.line(Math.min(Math.max(1, effect.value.line), state.doc.lines));
+    return Decoration.set([
+      Decoration.line({ class: 'editor-wrong' }).range(line.from),
+      Decoration.widget({
+        widget: new Message(effect.value.message),
+        block: true,
+        side: 1,
+      }).range(line.to),
+    ]);
+  },
+  provide: (field) => EditorView.decorations.from(field),
+});
+
+const source = (wishes: EditorWishes) => (context: CompletionContext) => {
+  const { state, pos, explicit } = context;
+  const { from, to, options } = sceneCompletions(state.doc.toString(), pos, wishes.world());
+  if (options.length === 0 || (from === to && !explicit)) return null;
+  return {
+    ...{ from, to, filter: false },
+    options: options.map(({ text, means }) => ({ label: text, detail: means })),
+  };
+};
+
+export function newLessonEditor(
+  parent: HTMLElement,
+  text: string,
+  wishes: EditorWishes,
+): EditorView {
+  const play = { key: 'Mod-Enter', run: () => (wishes.play(), true) };
+  const extensions = [
+    Prec.highest(keymap.of([play])),
+    // Tab leaves the editor, as everywhere. Enter keeps the indent.
+    keymap.of([
+      ...completionKeymap,
+      { key: 'Enter', run: insertNewlineAndIndent },
+      { key: 'Mod-[', run: indentLess },
+      ...defaultKeymap,
+      ...historyKeymap,
+    ]),
+    ...[history(), lineNumbers(), wrong, EditorView.lineWrapping],
+    tooltips({ parent: document.body }),
+    autocompletion({
+      override: [source(wishes)],
+      icons: false,
+      optionClass: () => 'console-option',
+      tooltipClass: () => 'console-options',
+    }),
+    EditorView.updateListener.of((update) => {
+      if (update.docChanged) wishes.changed(update.state.doc.toString());
+    }),
+    EditorView.contentAttributes.of({ 'aria-label': 'Lesson', spellcheck: 'false' }),
+  ];
+  return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
+}
+
+export const showWrong = (view: EditorView, found: Wrong | null): void =>
+  view.dispatch({ effects: setWrong.of(found) });

@@ -1,0 +1,122 @@
+// Writing a lesson beside the cluster that plays it.
+
+import type { EditorView } from '@codemirror/view';
+import { useCallback, useEffect, useRef, useState } from 'react';
+import { readSceneText } from '../../../scenes/scene-text.ts';
+import guide from '../../../lessons/for-authors.md?raw';
+import { Button } from '../../kit/button.tsx';
+import { offerFile } from '../../session/say-done.ts';
+import { openSceneText } from '../../player/scene-player.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { useLive } from '../../session/live.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { useEditor, writeLesson } from './editor-store.ts';
+import { newLessonEditor, showWrong, type Wrong } from './editor-view.ts';
+import '../../controls/console/console.css';
+import './editor.css';
+
+/** The guide's example is where one begins. */
+const EXAMPLE = /```yaml\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
+
+/** After the last key, so that nobody is corrected in the middle of a word. */
+const PATIENCE_MS = 500;
+
+export function LessonEditor() {
+  const { source } = useLive();
+  const place = useRef<HTMLDivElement>(null);
+  const view = useRef<EditorView>(null);
+  const [wrong, setWrong] = useState<Wrong | null>(null);
+  const failure = useScene((state) => state.failure);
+  const play = useCallback(() => {
+    if (view.current === null) return;
+    const text = view.current.state.doc.toString();
+    const found = wrongIn(text);
+    setWrong(found);
+    if (found !== null) return;
+    const { main } = view.current.state.selection;
+    void openSceneText(text, { step: stepAt(text, main.head) });
+  }, []);
+  useEffect(() => {
+    if (place.current === null) return undefined;
+    let timer = 0;
+    const text = useEditor.getState().text ?? EXAMPLE;
+    const editor = newLessonEditor(place.current, text, {
+      world: () => source.world,
+      play,
+      changed: (now) => {
+        writeLesson(now);
+        clearTimeout(timer);
+        timer = window.setTimeout(() => setWrong(wrongIn(now)), PATIENCE_MS);
+      },
+    });
+    view.current = editor;
+    setWrong(wrongIn(text));
+    return () => {
+      clearTimeout(timer);
+      editor.destroy();
+    };
+  }, [source, play]);
+  useEffect(() => {
+    if (view.current === null) return;
+    const text = view.current.state.doc.toString();
+    const failed = failure === null ? null : { ...failure, line: lineOf(text, failure) };
+    const message =
+      failed &&
+      [failed.reason, ...failed.values.map(({ text: part, value }) => `${part} is ${value}.`)].join(
+        ' ',
+      );
+    showWrong(view.current, wrong ?? (failed && message ? { line: failed.line, message } : null));
+  }, [wrong, failure]);
+  return (
+    <section className="editor" aria-label="Write a lesson">
+      <div className="editor-bar">
+        <Button look="primary" icon="play" aria-keyshortcuts="Control+Enter" onClick={play}>
+          Play up to the cursor
+        </Button>
+        <Button
+          icon="download"
+          onClick={() => offerFile(useEditor.getState().text ?? EXAMPLE, 'lesson.yaml')}
+        >
+          Save
+        </Button>
+        <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
+          Guide
+        </Button>
+        <Button
+          look="bare"
+          icon="close"
+          hint="Close the editor"
+          onClick={() => useEditor.setState({ open: false })}
+        />
+      </div>
+      <div className="editor-text" ref={place} />
+      <p className="editor-said" role="status">
+        {wrong === null
+          ? 'No mistakes. Press Ctrl Enter to play.'
+          : `Line ${wrong.line} has a mistake.`}
+      </p>
+    </section>
+  );
+}
+
+/** The first mistake, with its line. */
+function wrongIn(text: string): Wrong | null {
+  const read = readSceneText(text);
+  if (read.ok) return null;
+  return read.mistake ?? { line: 1, message: read.reason };
+}
+
+/** How many steps begin before the cursor; at least one. */
+function stepAt(text: string, cursor: number): number {
+  const script = text.indexOf('\nscript:');
+  const indent = /\n( *)- id:/.exec(text.slice(script))?.[1] ?? '';
+  const steps = text.slice(script, cursor).split(`\n${indent}- id:`).length - 1;
+  return Math.max(1, steps);
+}
+
+/** Where a step's field is: the first line of the step if it cannot be found. */
+function lineOf(text: string, { id, place }: { id: string | null; place: string }): number {
+  const step = Math.max(0, text.indexOf(`- id: ${id}`));
+  const field = text.indexOf(`${/^\w+/.exec(place)?.[0]}:`, step);
+  return text.slice(0, field < 0 ? step : field).split('\n').length;
+}

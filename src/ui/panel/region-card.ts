@@ -1,0 +1,145 @@
+// What the panel says of the Weave: which Regions ask for attention, the selected Region, and what PD
+// knows and wants. Plain data, made from a world.
+
+import { alarmsOf } from '../../projections/facts/alarms.ts';
+import { rangeWords } from '../../projections/facts/region.ts';
+import { votersWho, votesOf } from '../../projections/facts/vote.ts';
+import { operatorOn } from '../../projections/state/pd.ts';
+import {
+  candidatesOf,
+  commitOf,
+  leadersOf,
+  newestTerm,
+  replicasOf,
+} from '../../projections/facts/questions.ts';
+import type { Campaign, Replica } from '../../projections/state/raft.ts';
+import {
+  mapped,
+  reaches,
+  reachesMajority,
+  type MappedRegion,
+} from '../../projections/facts/region-map.ts';
+import { wordedAlarm, type WordedAlarm } from '../../projections/words/alarm-words.ts';
+import {
+  progressWords,
+  reasonWords,
+  rejectionWords,
+} from '../../projections/words/operator-words.ts';
+import {
+  capital,
+  commas,
+  duration,
+  nodeName,
+  nodeNames,
+  plural,
+} from '../../projections/state/format.ts';
+import { neededCount } from '../../projections/words/quorum-words.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { RegionFlow } from '../../tikv/pd/event.ts';
+
+/** A refusal of PD is news for so long, in virtual time. */
+const REFUSAL_SHOWN: Micros = 10_000_000;
+
+/** The most urgent; the rest is counted. */
+const LISTED = 6;
+
+export function attentionOf(world: World, now: Micros): { list: WordedAlarm[]; more: number } {
+  const alarms = alarmsOf(world, now);
+  return {
+    list: alarms.slice(0, LISTED).map((alarm) => wordedAlarm(world, alarm)),
+    more: Math.max(0, alarms.length - LISTED),
+  };
+}
+
+type Row = readonly [name: string, value: string];
+
+/** What is known of a Region; nothing where there is no such Region. */
+export function regionRows(world: World, id: RegionId): Row[] {
+  const state = world.regions[id];
+  if (state === undefined) return [];
+  const { region } = state;
+  const last = Math.max(0, ...replicasOf(world, id).map((replica) => replica.log.lastIndex));
+  const flow = world.pd.flow[id];
+  const operator = operatorOn(world.pd, id);
+  const log = `last ${commas(last)}, commit ${commas(commitOf(world, id))}, term ${newestTerm(world, id)}`;
+  return [
+    ['Keys', rangeWords(region)],
+    ['Epoch', `version ${region.epoch.version}, members ${region.epoch.confVer}`],
+    ...leaderRows(world, mapped(region)),
+    ...candidatesOf(world, id).map((candidate) => voteRow(world, candidate)),
+    ['Log', log],
+    ...(flow === undefined ? [] : flowRows(flow)),
+    ...(operator === null
+      ? []
+      : [['Operator', `${operator.plan.desc}: ${progressWords(operator)}`] as const]),
+  ];
+}
+
+/** Who holds it; of two leaders, which of them can still write. */
+function leaderRows(world: World, { id, voters, stores }: MappedRegion): Row[] {
+  const leaders = leadersOf(world, id);
+  const [leader] = leaders;
+  if (leaders.length > 1)
+    return leaders.map(({ store, term, log, commit }) => {
+      const reached = voters.filter((voter) => reaches(world, store, voter)).length;
+      const serves = reachesMajority(world, id, store) ? 'can write' : 'cannot write';
+      const reach = `reaches ${reached} of ${voters.length} voters, ${serves}`;
+      const ends = `log to ${commas(log.lastIndex)}, commit ${commas(commit)}`;
+      return [`Leader ${nodeName(store)}`, `term ${term}: ${reach}; ${ends}`];
+    });
+  const others = nodeNames(stores.filter((store) => store !== leader?.store));
+  return leader === undefined
+    ? [['Replicas', `${others}; no leader`]]
+    : [['Replicas', `${nodeName(leader.store)} (leader, term ${leader.term}), ${others}`]];
+}
+
+/** The votes of a candidate, and what is still on its way. */
+function voteRow(world: World, candidate: Replica): Row {
+  const votes = votesOf(world, candidate) ?? [];
+  const { kind, term, majorities } = candidate.campaign as Campaign;
+  const coming = votersWho(votes, 'coming');
+  const refused = votersWho(votes, 'refused');
+  const parts = [
+    `${nodeName(candidate.store)} has ${votersWho(votes, 'has').length} of ${votes.length}, needs ${neededCount(majorities)}`,
+    ...(coming.length === 0 ? [] : [`${nodeNames(coming)}’s yes is on its way`]),
+    ...(refused.length === 0 ? [] : [`${nodeNames(refused)} refused`]),
+  ];
+  return [kind === 'vote' ? 'Votes' : 'Pre-votes', `${parts.join('; ')} (term ${term})`];
+}
+
+/** What the heartbeats of its leader told PD. */
+function flowRows(flow: RegionFlow): Row[] {
+  const size = `about ${plural(flow.approximateKeys, 'key')}, ${commas(flow.approximateSize)} bytes`;
+  const heat = `${commas(flow.writtenBytesRate)} bytes written a second, ${commas(flow.readBytesRate)} read`;
+  return [
+    ['Size', size],
+    ['Heat', `${heat}${flow.hot ? ': hot' : ''}`],
+  ];
+}
+
+export function pdCard(world: World, now: Micros) {
+  const { pd } = world;
+  const operators = Object.values(pd.operators);
+  return {
+    operators: operators.slice(0, LISTED).map((operator) => ({
+      id: operator.plan.id,
+      region: operator.plan.regionId,
+      desc: operator.plan.desc,
+      why: `${capital(reasonWords(operator.plan.reason))}.`,
+      progress: progressWords(operator),
+      rejected: rejectionWords(operator),
+    })),
+    moreOperators: Math.max(0, operators.length - LISTED),
+    schedulers: pd.schedulers.map(({ name, pausedUntil }) =>
+      pausedUntil === null || pausedUntil <= now
+        ? name
+        : `${name}, paused for ${duration(pausedUntil - now)}`,
+    ),
+    timestamps: pd.given === 0 ? 'none issued yet' : `${commas(pd.given)} issued`,
+    refused:
+      pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN
+        ? null
+        : `PD refused: ${pd.refused.reason}`,
+  };
+}

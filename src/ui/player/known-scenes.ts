@@ -1,0 +1,64 @@
+// The scenes that this page can open by their names.
+
+import { useMemo, useState } from 'react';
+import type { Scene, SceneSource } from '../../lab/scene-format.ts';
+import { problemWords, readScene } from '../../scenes/scene-reader.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { CHALLENGES, COURSE, SCENES } from '../../lessons/catalogue.ts';
+import { RETIRED } from '../../lessons/challenges/retired.ts';
+import { useOwnScenes } from './own-scenes.ts';
+
+/** A scene by its id, read; or which ones there are. */
+export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
+  const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
+  if (own !== undefined) return { ok: true, scene: own };
+  const source = [...SCENES, ...CHALLENGES].find((each) => each.id === id);
+  if (source !== undefined) return sceneOf(source);
+  const known = SCENES.map((each) => each.id).join(', ');
+  return refuse(`There is no scene \`${id.slice(0, 40)}\`. Use one of: ${known}.`);
+}
+
+function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
+  const read = readScene(source);
+  return read.ok ? read : refuse(problemWords(read.problem, source));
+}
+
+const readAll = (sources: readonly SceneSource[]): Scene[] =>
+  sources.map(sceneOf).flatMap((read) => (read.ok ? [read.scene] : []));
+
+/** All challenges that runs may be graded by, earlier revisions first. */
+export const knownChallenges = (): Scene[] =>
+  [...readAll([...RETIRED, ...CHALLENGES]), ...useOwnScenes.getState().scenes].filter(
+    ({ challenge }) => challenge !== null,
+  );
+
+/** The revisions of a challenge, oldest first. Only a built-in one has earlier ones. */
+export const revisionsOf = (scene: Scene): Scene[] => [
+  ...readAll(RETIRED.filter(({ id }) => id === scene.id)),
+  scene,
+];
+
+interface Known {
+  readonly title: string;
+  readonly scenes: readonly Scene[];
+}
+
+function builtInGroups(): Known[] {
+  return [
+    ...COURSE.map(({ title, lessons, more }) => ({
+      title,
+      scenes: readAll([...lessons, ...more]),
+    })),
+    { title: 'Challenges', scenes: readAll(CHALLENGES) },
+  ];
+}
+
+/** Everything that can be opened, grouped as in the list of lessons. It follows changes in other tabs. */
+export function useKnownGroups(): readonly Known[] {
+  const [builtIn] = useState(builtInGroups);
+  const scenes = useOwnScenes((own) => own.scenes);
+  return useMemo(
+    () => (scenes.length === 0 ? builtIn : [...builtIn, { title: 'Your own', scenes }]),
+    [builtIn, scenes],
+  );
+}

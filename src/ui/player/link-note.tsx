@@ -1,0 +1,15 @@
+// The teacher's sentence that came with a class link, until its question is answered.
+
+import { useScene } from '../session/scene-store.ts';
+import '../lessons/teach/teach.css';
+
+export function LinkNote() {
+  const { note, steps } = useScene();
+  if (note === null || steps.length > note.until) return null;
+  return (
+    <div className="lesson-rule teacher-note">
+      <small>From your teacher</small>
+      {note.text}
+    </div>
+  );
+}

@@ -1,0 +1,127 @@
+// Lessons and challenges that came by link, by file, or from what the visitor did. All tabs of this browser share them.
+
+import { create } from 'zustand';
+import type { Scene } from '../../lab/scene-format.ts';
+import { readScene, writeScene } from '../../scenes/scene-reader.ts';
+import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
+import { NO_ROOM, watchOtherTabs, type Item, type Unreadable } from '../session/memory.ts';
+import { showNote } from '../session/page-notes.ts';
+import { askToPersist } from '../session/persistence.ts';
+import { KIND, readStored, removeItem, storeText } from './stored-scenes.ts';
+
+const STORED_MAX = 60;
+
+interface OwnScenes {
+  /** Newest first, with the unstored ones. */
+  readonly scenes: readonly Scene[];
+  /** Those that storage refused. They can be played and saved as files until this tab closes. */
+  readonly unstored: readonly Scene[];
+  readonly unreadable: readonly Unreadable[];
+}
+
+function current(unstored: readonly Scene[]): OwnScenes {
+  const { stored, unreadable } = readStored();
+  const others = stored
+    .map(({ scene }) => scene)
+    .filter(({ id }) => unstored.every((scene) => scene.id !== id));
+  return { scenes: [...unstored, ...others], unstored, unreadable };
+}
+
+export const useOwnScenes = create<OwnScenes>()(() => current([]));
+
+const refresh = (unstored = useOwnScenes.getState().unstored): void =>
+  useOwnScenes.setState(current(unstored));
+
+const unstoredExcept = (id: string): Scene[] =>
+  useOwnScenes.getState().unstored.filter((scene) => scene.id !== id);
+
+watchOtherTabs(KIND, () => refresh());
+
+/** The keys that this tab wrote. An author who plays a lesson again and again need not hear that it was replaced. */
+const storedHere = new Set<string>();
+
+/** Stores it in place of an older one with its id. A built-in scene is not stored; a changed copy gets an id of its own. */
+export function keepScene(given: Scene): Scene {
+  const ours = [...SCENES, ...CHALLENGES].find(({ id }) => id === given.id);
+  const builtIn = ours === undefined ? null : readScene(ours);
+  if (builtIn?.ok === true && isSame(builtIn.scene, given)) return given;
+  const scene = ours === undefined ? given : { ...given, id: `my-${given.id}`.slice(0, 40) };
+  const problem = store(scene);
+  refresh([...(problem === null ? [] : [scene]), ...unstoredExcept(scene.id)]);
+  if (problem !== null)
+    showNote({
+      topic: 'lesson',
+      text: `“${scene.title}” is not stored. ${problem} It works until you close this tab. To keep it, save it as a file under Lessons, or remove another lesson and open it again.`,
+    });
+  return scene;
+}
+
+/** Null if it is stored now; otherwise the reason why not. */
+function store(scene: Scene): string | null {
+  const { stored } = readStored();
+  const old = stored.find((each) => each.scene.id === scene.id);
+  if (old !== undefined && isSame(old.scene, scene)) return null;
+  if (old === undefined && stored.length >= STORED_MAX)
+    return `Loom stores at most ${STORED_MAX} of your own lessons.`;
+  const key = storeText(JSON.stringify(scene));
+  if (key === null) return NO_ROOM;
+  storedHere.add(key);
+  askToPersist();
+  if (old === undefined) return null;
+  for (const item of old.items) removeItem(item);
+  if (!old.items.some((item) => storedHere.has(item.key)))
+    showNote({
+      topic: 'lesson',
+      text: `This lesson replaced your stored “${old.scene.title}”, because both have the id ${scene.id}.`,
+      actions: [{ label: 'Keep both', run: () => keepBeside(old.scene) }],
+    });
+  return null;
+}
+
+const keepBeside = (old: Scene): void =>
+  void keepScene({ ...old, id: freeSceneId(`${old.id.slice(0, 30)}-older`) });
+
+const isSame = (one: Scene, other: Scene): boolean => writeScene(one) === writeScene(other);
+
+/** `stem-1`, or the next number that no own lesson has. */
+export function freeSceneId(stem: string): string {
+  for (let number = 1; ; number++) if (!isOwn(`${stem}-${number}`)) return `${stem}-${number}`;
+}
+
+/** Whether a different lesson is kept under its id. */
+export const wouldReplace = (given: Scene): boolean =>
+  useOwnScenes.getState().scenes.some((scene) => scene.id === given.id && !isSame(scene, given));
+
+/** Removes the lesson as this tab lists it, not a newer version from another tab. Returns a function that undoes it. */
+export function removeScene(id: string): () => void {
+  const { scenes, unstored } = useOwnScenes.getState();
+  const listed = scenes.find((scene) => scene.id === id);
+  if (listed === undefined) return () => undefined;
+  if (unstored.includes(listed)) {
+    refresh(unstoredExcept(id));
+    return () => refresh([listed, ...unstoredExcept(id)]);
+  }
+  const found = readStored().stored.find(({ scene }) => isSame(scene, listed));
+  return removeItems(found?.items ?? []);
+}
+
+/** Returns a function that undoes it. */
+export function removeItems(items: readonly Item[]): () => void {
+  for (const item of items) removeItem(item);
+  refresh();
+  const restore = (): void => {
+    const [item] = items;
+    if (item !== undefined && storeText(item.text) === null)
+      showNote({
+        topic: 'lesson',
+        text: `Loom could not restore the lesson. ${NO_ROOM} Remove another lesson, then try again.`,
+        actions: [{ label: 'Try again', run: restore }],
+      });
+    refresh();
+  };
+  return restore;
+}
+
+/** Whether this browser knows it only because it was opened here. */
+export const isOwn = (id: string): boolean =>
+  useOwnScenes.getState().scenes.some((scene) => scene.id === id);

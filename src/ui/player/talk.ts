@@ -1,0 +1,104 @@
+// A talk: what stands on the wall beside the lesson's own state, and how it goes on and back.
+
+import { create } from 'zustand';
+import { answer, nextStep, previousStep } from './scene-player.ts';
+import { setScene, useScene } from '../session/scene-store.ts';
+import { isEmbedded, needs, noteBlocked } from '../session/embedding.ts';
+import type { Live } from '../session/live.ts';
+import { useViewer } from '../session/viewer-store.ts';
+import { lookAtPrevious, runToNext } from '../session/run-on.ts';
+import { isQuestionShown } from './sayings.ts';
+
+interface Talk {
+  readonly on: boolean;
+  readonly black: boolean;
+  /** The pointer is a spotlight. */
+  readonly spot: boolean;
+  /** What the class has chosen, by the id of the option. */
+  readonly chosen: string | null;
+}
+
+/** `?present` in the page's address, as links for talks have it. */
+const isAsked = (): boolean => {
+  const wanted = new URLSearchParams(location.search).get('present');
+  return wanted !== null && wanted !== '0';
+};
+
+export const useTalk = create<Talk>()(() => ({
+  on: isAsked(),
+  black: false,
+  spot: false,
+  chosen: null,
+}));
+
+const setTalk = useTalk.setState;
+
+/** The address says it too, so that loading the page again does not end the talk. */
+function noteInAddress(on: boolean): void {
+  const address = new URL(location.href);
+  if (on) address.searchParams.set('present', '1');
+  else address.searchParams.delete('present');
+  history.replaceState(null, '', address);
+}
+
+export function beginTalk(): void {
+  removeEventListener('keydown', resume);
+  noteInAddress(true);
+  setTalk({ on: true, black: false, spot: false, chosen: null });
+  fullScreen();
+}
+
+/** One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always. */
+function resume(event: KeyboardEvent): void {
+  const { courseOpen, teaching } = useViewer.getState();
+  if (event.key !== 'F5' || event.ctrlKey || courseOpen || teaching !== null) return;
+  if (useScene.getState().scene?.challenge) return;
+  event.preventDefault();
+  beginTalk();
+}
+
+export function endTalk(): void {
+  addEventListener('keydown', resume);
+  noteInAddress(false);
+  setTalk({ on: false, black: false, spot: false });
+  if (document.fullscreenElement !== null) void document.exitFullscreen();
+}
+
+export function fullScreen(): void {
+  if (isEmbedded() && !document.fullscreenEnabled)
+    noteBlocked(`Full screen is blocked here. ${needs('allow="fullscreen"')}`, { seconds: 12 });
+  else if (document.fullscreenElement === null)
+    document.documentElement.requestFullscreen?.().catch(() => undefined);
+}
+
+export const toggleBlack = (): void => setTalk({ black: !useTalk.getState().black });
+export const toggleSpot = (): void => setTalk({ spot: !useTalk.getState().spot });
+
+/** Marks the class's choice; the answer comes with the next step on. */
+export function choose(option: string): void {
+  const { asking } = useScene.getState();
+  if (asking) setTalk({ chosen: useTalk.getState().chosen === option ? null : option });
+}
+
+/** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
+export function onward(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return void runToNext(live);
+  const { chosen } = useTalk.getState();
+  if (!scene.asking || scene.touched) return nextStep();
+  setTalk({ chosen: null });
+  if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
+  answer(chosen);
+}
+
+export function back(live: Live): void {
+  const scene = useScene.getState();
+  if (scene.scene === null) return lookAtPrevious(live);
+  setTalk({ chosen: null });
+  const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
+  if (scene.asking && scene.heard === scene.steps.length && !wasRead)
+    return setScene({ heard: null });
+  // Behind an answer is its question.
+  if (scene.phase !== 'running') setScene({ heard: scene.steps.length - 1 });
+  previousStep();
+}

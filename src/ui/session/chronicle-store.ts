@@ -1,0 +1,49 @@
+// What the viewer of the Chronicle has chosen: the timestamp of the read, the timestamps in sight, hidden keys.
+
+import { create } from 'zustand';
+import type { Bytes } from '../../base/bytes.ts';
+import { setViewer } from './viewer-store.ts';
+
+/** Timestamps by their places: the n-th that PD has issued. */
+export interface Range {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** What was asked for: the place of a timestamp with a key, or a timestamp to read at. */
+export type Sought =
+  | { readonly at: number; readonly key: Bytes | null }
+  | { readonly timestamp: number };
+
+interface ChronicleStore {
+  /** The place of the timestamp that is read at; null: always the newest. */
+  readonly read: number | null;
+  /** Null: the newest timestamps, as many as have room. */
+  readonly range: Range | null;
+  readonly hidden: readonly Bytes[];
+  /** The line was pulled against the safe point. */
+  readonly stopped: boolean;
+  /** The picture moves there. */
+  readonly sought: Sought | null;
+}
+
+const FIRST: ChronicleStore = {
+  read: null,
+  range: null,
+  hidden: [],
+  stopped: false,
+  sought: null,
+};
+
+export const useChronicle = create<ChronicleStore>()(() => FIRST);
+
+export const setChronicle = useChronicle.setState;
+
+/** Opens the Chronicle with the line at this timestamp. */
+export function showSnapshot(timestamp: number): void {
+  setChronicle({ sought: { timestamp } });
+  setViewer({ view: 'chronicle', selection: null, sheet: 'stage' });
+}
+
+/** For another history: nothing of the old one is there. */
+export const resetChronicle = (): void => setChronicle(FIRST);

@@ -1,0 +1,62 @@
+// What the page knows of the scene that is open: which one, its steps so far, which is shown, and how it stands.
+
+import { create } from 'zustand';
+import type { HandIn } from '../../scenes/hand-in.ts';
+import type { Scene } from '../../lab/scene-format.ts';
+import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
+import type { Live } from './live.ts';
+
+/** `coming`: its cluster starts, or is brought back; `running`: a step; `standing`: between two; `failed`: it did not come about. */
+export type ScenePhase = 'coming' | 'running' | 'standing' | 'failed';
+
+export interface SceneState {
+  /** Null: none is open, and the visitor's cluster is drawn. */
+  readonly scene: Scene | null;
+  readonly live: Live | null;
+  /** A run of the scene's challenge that was handed in is shown in place of the scene. */
+  readonly handIn: HandIn | null;
+  /** A sentence that came with the link, until so many steps have come about. */
+  readonly note: { readonly text: string; readonly until: number } | null;
+  readonly phase: ScenePhase;
+  /** A long step has just ended: what is pressed now was still meant to hurry it. */
+  readonly hastens: boolean;
+  /** The steps that have come about. */
+  readonly steps: readonly StepDone[];
+  readonly failure: StepFailed | null;
+  /** You gave a command or moved time, not the scene. */
+  readonly touched: boolean;
+  /** Time stands at the question of the next step. */
+  readonly asking: boolean;
+  /** In a talk: after so many steps, what led to the question has been read. */
+  readonly heard: number | null;
+  /** What was answered, by the id of the step; null: "I don't know". */
+  readonly answers: Readonly<Record<string, string | null>>;
+  /** The world in which this answer to the last question is right is shown in place of what happened. */
+  readonly world: { readonly option: string; readonly step: StepDone | null } | null;
+}
+
+export const NO_SCENE: SceneState = {
+  scene: null,
+  live: null,
+  handIn: null,
+  note: null,
+  phase: 'coming',
+  hastens: false,
+  steps: [],
+  failure: null,
+  touched: false,
+  asking: false,
+  heard: null,
+  answers: {},
+  world: null,
+};
+
+export const useScene = create<SceneState>()(() => NO_SCENE);
+
+export const setScene = useScene.setState;
+
+/** What was done last was done by the visitor, not by a scene. */
+export const useVisitorActs = (): boolean =>
+  useScene((state) => state.scene === null || state.touched);
+
+export const useInScene = (): boolean => useScene((state) => state.scene !== null);

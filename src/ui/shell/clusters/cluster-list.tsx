@@ -1,0 +1,177 @@
+// All clusters of this browser, with what they take, to open and to delete.
+
+import { useCallback, useEffect, useState } from 'react';
+import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/session-types.ts';
+import { plural } from '../../../projections/state/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { Window } from '../../kit/window.tsx';
+import { useSession, useSessionState } from '../../session/live.ts';
+import { offerUndo } from '../../controls/undo-toast.tsx';
+import { KeptHistories } from './kept-histories.tsx';
+import { say } from '../../session/say-done.ts';
+import { bytesWords } from './size-words.ts';
+import './clusters.css';
+
+/** Nobody answers: there is nothing to offer. */
+const NOTHING: Listed = { clusters: [], usage: null, quota: null };
+
+type Listed = Awaited<ReturnType<Clusters['list']>>;
+
+interface ClusterListProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  readonly onNew: () => void;
+}
+
+export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
+  return (
+    <Window title="Clusters in this browser" open={open} onClose={onClose}>
+      <ClusterRows onOpened={onClose} />
+      <div className="dialog-actions">
+        <Button icon="add" onClick={onNew}>
+          New cluster
+        </Button>
+        <Button look="primary" onClick={onClose}>
+          Done
+        </Button>
+      </div>
+    </Window>
+  );
+}
+
+export function ClusterRows({ onOpened }: { onOpened: () => void }) {
+  const session = useSession();
+  const [listed, setListed] = useState<Listed | null>(null);
+  const refresh = useCallback(() => {
+    void session.clusters.list().then(setListed, () => setListed(NOTHING));
+  }, [session]);
+  useEffect(refresh, [refresh]);
+  if (listed === null) return <p className="dialog-text">Loading the list.</p>;
+  return (
+    <>
+      <ul className="cluster-rows">
+        {listed.clusters.map((row) => (
+          <li key={row.id}>
+            <Row row={row} onChanged={refresh} onOpened={onOpened} />
+            <KeptHistories row={row} onChanged={refresh} onOpened={onOpened} />
+          </li>
+        ))}
+      </ul>
+      <Deleted onChanged={refresh} />
+      {listed.usage !== null && (
+        <p className="dialog-text">
+          Loom uses {bytesWords(listed.usage)}
+          {listed.quota !== null && ` of the ${bytesWords(listed.quota)} that this browser allows`}.
+        </p>
+      )}
+    </>
+  );
+}
+
+/** There is always a cluster: where the open one goes, a fresh one takes its place, under its own name. */
+const deletedWords = ({ open }: ClusterRow, now: string | undefined): string =>
+  open === 'here'
+    ? `Deleted. ${now ?? 'A new cluster'} with the same stores and seed takes its place. Undo brings the old one back.`
+    : 'Deleted. You can undo this until you delete another cluster.';
+
+async function bringBack(session: Session, name: string): Promise<void> {
+  const done = await session.clusters.undoRemove();
+  say(`bring back ${name}`, done, `${name} is back, with all its data.`);
+}
+
+/** What was deleted last and is still there. */
+function Deleted({ onChanged }: { onChanged: () => void }) {
+  const session = useSession();
+  const { deleted } = useSessionState();
+  if (deleted === null) return null;
+  const { name, bytes } = deleted;
+  return (
+    <div className="cluster-row cluster-deleted">
+      <div className="cluster-about">
+        <strong>{name}</strong>
+        <span className="cluster-facts">
+          deleted, can be restored{bytes !== null && `, ${bytesWords(bytes)}`}
+        </span>
+      </div>
+      <Button
+        look="small"
+        icon="undo"
+        onClick={() => void bringBack(session, name).then(onChanged)}
+      >
+        Restore
+      </Button>
+      <Button
+        look="small danger"
+        onClick={() => void session.clusters.forgetDeleted().then(onChanged)}
+      >
+        Delete for good
+      </Button>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: ClusterRow;
+  readonly onChanged: () => void;
+  readonly onOpened: () => void;
+}
+
+function Row({ row, onChanged, onOpened }: RowProps) {
+  const session = useSession();
+  const [asking, setAsking] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const remove = () =>
+    void session.clusters.remove(row.id).then((done) => {
+      say(`delete ${row.name}`, done, deletedWords(row, session.state().cluster?.name));
+      if (done.ok)
+        offerUndo({
+          words: `${row.name} was deleted.`,
+          undo: () => bringBack(session, row.name),
+        });
+      else setProblem(done.reason);
+      setAsking(false);
+      onChanged();
+    });
+  const open = () =>
+    void session.clusters.open(row.id).then((done) => {
+      say(`open ${row.name}`, done, `${plural(row.stores, 'store')}, seed ${row.seed}.`);
+      if (done.ok) onOpened();
+      else setProblem(done.reason);
+    });
+  return (
+    <div className="cluster-row">
+      <div className="cluster-about">
+        <strong>{row.name}</strong>
+        <span className="cluster-facts">
+          {plural(row.stores, 'store')}, seed {row.seed}
+          {row.bytes !== null && `, ${bytesWords(row.bytes)}`}
+          {row.open === 'elsewhere' && ', open in another tab'}
+        </span>
+        {problem !== null && <span className="dialog-problem">{problem}</span>}
+      </div>
+      {asking ? (
+        <>
+          <Button look="small" onClick={() => setAsking(false)}>
+            Cancel
+          </Button>
+          <Button look="small danger" onClick={remove}>
+            Delete
+          </Button>
+        </>
+      ) : (
+        <>
+          <Button look="small" disabled={row.open !== 'no'} onClick={open}>
+            {row.open === 'here' ? 'Open here' : 'Open'}
+          </Button>
+          <Button
+            look="small"
+            icon="trash"
+            aria-label={`Delete ${row.name}`}
+            disabled={row.open === 'elsewhere'}
+            onClick={() => setAsking(true)}
+          />
+        </>
+      )}
+    </div>
+  );
+}

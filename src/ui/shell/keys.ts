@@ -1,0 +1,178 @@
+// The keyboard: single keys act where no field has the focus and no dialog is open. What they do in words: keys.md.
+
+import { regionNow } from '../session/use-view.ts';
+import { mapRegions } from '../../projections/facts/region-map.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
+import { askWhy } from '../controls/console/ask-why.tsx';
+import { openConsole } from '../controls/console/console-log.ts';
+import { FAULT_KEYS, putDown } from '../controls/faults/fault-keys.ts';
+import { pointAtNumber } from '../controls/faults/touch.ts';
+import { lookAtPrevious, runToNext } from '../session/run-on.ts';
+import { share } from '../controls/share.tsx';
+import { undoNewest } from '../controls/undo-toast.tsx';
+import { stepped } from '../session/speed.ts';
+import { moveByKey } from '../views/timeline/timeline-scrub.tsx';
+import type { Live } from '../session/live.ts';
+import { TIMER_GESTURES } from '../controls/raft/timers.ts';
+import { nodesOf } from '../session/readings.ts';
+import { act, runLine } from '../session/tools.ts';
+import { setTheme, setViewer, useViewer, type StageView } from '../session/viewer-store.ts';
+
+type Act = (live: Live) => void;
+
+const toggle = (session: Session) => (session.state().playing ? session.stop() : session.play());
+
+/** RaftScope's letters; its R is in faults/fault-keys.ts. */
+const TIMER_KEYS: Readonly<Record<string, Act>> = {
+  ...Object.fromEntries(
+    TIMER_GESTURES.map(({ key, line }): [string, Act] => [
+      key.toLowerCase(),
+      (live) => void runLine(live.session, `${line} r${regionNow(live)}`),
+    ]),
+  ),
+  e: (live) => {
+    const { session, source } = live;
+    const { selection } = useViewer.getState();
+    if (selection?.type !== 'node' || source.world.nodes[selection.node]?.kind !== 'store') return;
+    void act(session, { type: 'campaign', node: selection.node, region: regionNow(live) });
+  },
+};
+
+const ACTIONS: Readonly<Record<string, Act>> = {
+  ' ': ({ session, source }) =>
+    source.looking === null ? toggle(session) : source.lookBack.toggleReplay(),
+  '.': ({ session, source }) =>
+    source.looking === null ? void session.step() : source.lookBack.step(1),
+  ',': ({ source }) => source.lookBack.step(-1),
+  n: (live) => void runToNext(live),
+  N: (live) => lookAtPrevious(live),
+  '-': ({ session }) => session.setSpeed(stepped(session.state().speed, -1)),
+  '−': ({ session }) => session.setSpeed(stepped(session.state().speed, -1)),
+  '+': ({ session }) => session.setSpeed(stepped(session.state().speed, 1)),
+  '=': ({ session }) => session.setSpeed(stepped(session.state().speed, 1)),
+  S: ({ session }) => session.setAutoPace(!session.state().autoPace),
+  ...FAULT_KEYS,
+  ...TIMER_KEYS,
+  m: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveMoney(live)),
+  M: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveTogether(live)),
+  c: ({ session }) => void share(session),
+  y: askWhy,
+  w: () => document.getElementById('client-key')?.focus(),
+  '/': openConsole,
+  '\\': () => setViewer({ railOpen: !railIsOpen() }),
+  l: () => setViewer({ logOpen: !useViewer.getState().logOpen }),
+  g: () => setViewer({ legendOpen: document.getElementById('legend-marks') === null }),
+  D: () => setTheme(useViewer.getState().theme === 'dark' ? 'light' : 'dark'),
+  T: () => {
+    const { weaveShows } = useViewer.getState();
+    setViewer({ view: 'weave', weaveShows: weaveShows === 'stores' ? 'transactions' : 'stores' });
+  },
+  '[': (live) => turnRegion(live, -1),
+  ']': (live) => turnRegion(live, 1),
+  '?': () => setViewer({ helpOpen: true }),
+  Escape: putDown,
+};
+
+const railIsOpen = (): boolean =>
+  useViewer.getState().railOpen ?? document.querySelector('.rail') !== null;
+
+function chooseNumber(live: Live, digit: string): void {
+  const node = `s${digit}`;
+  if (!nodesOf(live.source.world, 'store').some((store) => store.id === node)) return;
+  pointAtNumber(live, node);
+}
+
+/** Where arrows move something else than time. */
+const MOVES_BY_ARROWS =
+  '[role="slider"], [role="tree"], [role="grid"], [role="tablist"], [role="radiogroup"], [role="toolbar"], [role="feed"], .event-rows';
+
+/** True where a key belongs to the element that has the focus. */
+function isTaken(target: EventTarget | null, key: string): boolean {
+  if (!(target instanceof HTMLElement) && !(target instanceof SVGElement)) return false;
+  if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]') !== null) return true;
+  if (target.closest('input, textarea, select, [contenteditable="true"]') !== null) return true;
+  // Answers are read and copied: what is typed there is meant for the line below them.
+  if (target.closest('.console-out') !== null) return key !== '/';
+  if (/^(?:Arrow|Home|End)/.test(key) && target.closest(MOVES_BY_ARROWS) !== null) return true;
+  // A button's own keys, a slider's own keys.
+  if (key === ' ') return target.closest('button, [role="button"], [role="combobox"]') !== null;
+  return target.closest('[role="slider"]') !== null && (key === '+' || key === '-');
+}
+
+/** A thing in the picture that is chosen by a press, though it is no real button. */
+const THINGS = '[role="button"]:not(button), [role="gridcell"]';
+
+/**
+ * Runs or stops time by Space, also where a click has left the focus on a thing of the picture: there Space would only
+ * choose it again. Where the Tab key led to it, Space is its own.
+ */
+function listenToSpace(live: Live, signal: AbortSignal): void {
+  let clicked = false;
+  const onKey = (event: KeyboardEvent) => {
+    if (/^(?:Tab|Arrow)/.test(event.key)) clicked = false;
+    if (event.key !== ' ' || !clicked || !(event.target instanceof Element)) return;
+    if (!event.target.matches(THINGS)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    ACTIONS[' ']?.(live);
+  };
+  const options = { capture: true, signal };
+  document.addEventListener('pointerdown', () => (clicked = true), options);
+  document.addEventListener('keydown', onKey, options);
+}
+
+const isUndo = (event: KeyboardEvent): boolean =>
+  event.key === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
+
+/** In a field Ctrl Z is the field's own. */
+function takeBack(live: Live, event: KeyboardEvent): void {
+  if (event.defaultPrevented || isTaken(event.target, event.key)) return;
+  event.preventDefault();
+  void undoNewest(live);
+}
+
+/** To the Region before or behind, in the order of the keyspace. */
+function turnRegion({ source }: Live, by: 1 | -1): void {
+  const ids = mapRegions(source.world).map(({ id }) => id);
+  if (ids.length < 2) return;
+  const { region } = useViewer.getState();
+  const at = region === null ? (by > 0 ? -1 : 0) : ids.indexOf(region);
+  setViewer({ region: ids[(at + by + ids.length) % ids.length] ?? null });
+}
+
+const VIEW_KEYS: Readonly<Record<string, StageView>> = {
+  Digit1: 'ring',
+  Digit2: 'weave',
+  Digit3: 'chronicle',
+};
+
+/** Alt with a number changes the view. */
+function showView(event: KeyboardEvent): boolean {
+  const view = VIEW_KEYS[event.code];
+  if (view === undefined) return false;
+  event.preventDefault();
+  setViewer({ view });
+  return true;
+}
+
+/** Listens until the answer is called. */
+export function listenToKeys(live: Live): () => void {
+  const onKey = (event: KeyboardEvent) => {
+    if (isUndo(event)) return takeBack(live, event);
+    if (event.altKey && !event.ctrlKey && !event.metaKey && showView(event)) return;
+    if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (isTaken(event.target, event.key)) return;
+    if (/^[1-9]$/.test(event.key)) return chooseNumber(live, event.key);
+    const moves = /^(?:ArrowLeft|ArrowRight|Home|End)$/.test(event.key);
+    const action = moves
+      ? () => moveByKey(live.source, event.key, event.shiftKey)
+      : (ACTIONS[event.key] ?? ACTIONS[event.shiftKey ? '' : event.key.toLowerCase()]);
+    if (action === undefined) return undefined;
+    event.preventDefault();
+    return action(live);
+  };
+  const stop = new AbortController();
+  document.addEventListener('keydown', onKey, { signal: stop.signal });
+  listenToSpace(live, stop.signal);
+  return () => stop.abort();
+}

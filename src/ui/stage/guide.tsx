@@ -1,0 +1,117 @@
+// The left rail: what happened in two sentences, and what is worth trying now.
+
+import { memo } from 'react';
+import { openBank } from '../views/bank/open-bank.ts';
+import { Button } from '../kit/button.tsx';
+import { replicasOf } from '../../projections/facts/questions.ts';
+import type { World } from '../../projections/state/world.ts';
+import { narrate, type Narration } from '../../projections/events/narrate.ts';
+import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { Icon } from '../kit/icon.tsx';
+import { useLive, useModel } from '../session/live.ts';
+import { StoryList } from './story-list.tsx';
+import { act } from '../session/tools.ts';
+import { setAllTools, setViewer } from '../session/viewer-store.ts';
+import { Hint } from '../kit/hint.tsx';
+import { tryNext, type Suggestion } from './try-next.ts';
+import '../shell/shell.css';
+
+export const makeNarration = (world: World, now: Micros, region: RegionId): Narration =>
+  narrate(world, region, now);
+function whyNothing(world: World, _now: Micros, region: RegionId): string {
+  if (replicasOf(world, region).length > 0)
+    return 'Suggestions return when the client has its answer.';
+  return world.nodes[PD_NODE]?.status === 'destroyed'
+    ? 'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.'
+    : 'Suggestions return when the stores have started.';
+}
+const makeSuggestions = (world: World, _now: Micros, region: RegionId): Suggestion[] =>
+  tryNext(world, region);
+
+export const Guide = memo(function Guide() {
+  return (
+    <aside className="rail" aria-label="Guide">
+      <section aria-labelledby="guide-now">
+        <header className="rail-head">
+          <h2 className="panel-heading" id="guide-now">
+            Now
+          </h2>
+          <Button
+            look="bare small"
+            icon="left"
+            hint="Close the guide"
+            shortcut="\"
+            onClick={() => setViewer({ railOpen: false })}
+          />
+        </header>
+        <Now />
+      </section>
+      <section aria-labelledby="guide-next">
+        <h2 className="panel-heading" id="guide-next">
+          Try next
+        </h2>
+        <TryNext />
+      </section>
+      <Button look="plain" icon="left" onClick={() => setAllTools(false)}>
+        Fewer tools
+      </Button>
+      <StoryList />
+    </aside>
+  );
+});
+
+export function Now() {
+  const { what, then, aside } = useModel(makeNarration);
+  return (
+    <div className="now">
+      <p className="now-what">{what}</p>
+      {then !== null && <p className="now-then">{then}</p>}
+      {aside !== null && <p className="now-aside">{aside}</p>}
+    </div>
+  );
+}
+
+export function TryNext() {
+  const live = useLive();
+  const suggestions = useModel(makeSuggestions);
+  const why = useModel(whyNothing);
+  if (suggestions.length === 0) return <p className="panel-empty">{why}</p>;
+  return (
+    <ul className="try-next">
+      {suggestions.map((suggestion) => (
+        <li key={suggestion.key}>
+          <Button
+            className="try-button"
+            icon={suggestion.icon}
+            onClick={() =>
+              void (suggestion.command === 'bank'
+                ? openBank(live)
+                : act(live.session, suggestion.command))
+            }
+          >
+            {suggestion.words}
+          </Button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The rail when it is closed: a strip that opens it. */
+export function ClosedRail() {
+  return (
+    <aside className="rail-strip" aria-label="Guide">
+      <Hint words="Open the guide" shortcut="\">
+        <button
+          type="button"
+          className="rail-open"
+          aria-label="Open the guide"
+          onClick={() => setViewer({ railOpen: true })}
+        >
+          <Icon name="book" />
+          <span>Guide</span>
+        </button>
+      </Hint>
+    </aside>
+  );
+}

@@ -1,0 +1,71 @@
+import { describe, expect, test } from 'vitest';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import { ringStory } from '../../testing/fixtures/ring-story.ts';
+import { tryNext } from './try-next.ts';
+
+function worldOf(story: HandJournal): World {
+  const world = newWorld();
+  for (const record of story.records) foldRecord(world, record);
+  return world;
+}
+
+const words = (world: World) => tryNext(world, 1).map((suggestion) => suggestion.words);
+
+describe('what is worth trying', () => {
+  test('nothing before the cluster has begun', () => {
+    expect(tryNext(newWorld(), 1)).toEqual([]);
+  });
+
+  test('the dead leader can be restarted; a read can be tried without one; who does not ask yet can ask', () => {
+    expect(words(worldOf(ringStory()))).toEqual([
+      'Restart Store 1',
+      'Read a without a leader',
+      'Let Store 3 start an election',
+    ]);
+  });
+
+  test('a fresh leader is given something to write first', () => {
+    const story = new HandJournal();
+    story.go(1).raft('s1', { type: 'raft/became-candidate', term: 6 });
+    story.raft('s1', { type: 'raft/became-leader', term: 6, lastIndex: 5 });
+    expect(words(worldOf(story)).slice(0, 2)).toEqual([
+      'Write a = 1',
+      'Move money between two accounts',
+    ]);
+  });
+
+  test('where there are several Regions, it is said which one the store leads', async () => {
+    const lab = await labOf(7, { clients: 1 });
+    await runAll(lab, ["wait until {leader('r1')}", 'put z 1', 'put a 1', 'wait 1s']);
+    expect(words(lab.world).join()).toMatch(/Kill Store \d, the leader/);
+    await runAll(lab, ['split m', 'wait 2s']);
+    expect(words(lab.world).join()).toMatch(/Kill Store \d, the leader of Region 1/);
+  });
+
+  test('another store can join where PD has none for the replicas of one that is gone', async () => {
+    const lab = await labOf(7, { clients: 1 });
+    await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'destroy s2', 'wait 20s']);
+    const [first] = tryNext(lab.world, 1);
+    expect(first?.words).toBe('Add Store 4');
+    if (first !== undefined && first.command !== 'bank')
+      expect((await lab.give(first.command)).ok).toBe(true);
+    await runAll(lab, ['wait 5s']);
+    expect(words(lab.world)).not.toContain('Add Store 5');
+  });
+
+  test('stores that wait for a PD that is down need it first', async () => {
+    const lab = await labOf(7, { clients: 1 });
+    await runAll(lab, ['kill pd1', 'wait 3s']);
+    expect(words(lab.world)).toEqual(['Restart PD']);
+  });
+
+  test('a paused store can go on, a cut can be healed', () => {
+    const story = new HandJournal();
+    story.go(1).tell('world', { type: 'node/paused', node: 's3' });
+    story.tell('world', { type: 'network/cut', from: 's1', to: 's2' });
+    expect(words(worldOf(story)).slice(0, 2)).toEqual(['Resume Store 3', 'Heal the network']);
+  });
+});

@@ -1,0 +1,84 @@
+// `?still`: a session that stands still, over records that a test hands over through `window.loomStill`, at one instant. Or
+// one that runs over them at its speed, from that instant on: for measuring what a frame costs. It is the page's own session,
+// with nobody at the other end.
+
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { PageSession } from '../../browser/page/page-session.ts';
+import { answersOfEnded, type ConductorCalls, type News } from '../../browser/protocol/protocol.ts';
+import { connect, type Port } from '../../browser/protocol/rpc.ts';
+import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
+import { recordsUntil } from '../../projections/fold/past.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros } from '../../tikv/ids.ts';
+
+/** What a still picture is made of. */
+export interface Still {
+  readonly records: readonly JournalRecord[];
+  readonly at: Micros;
+  readonly state?: Partial<SessionState>;
+  /** Time goes on from `at`, and the records that are later come when they are due. */
+  readonly runs?: boolean;
+}
+
+const CLUSTER = { id: 'still', name: 'First steps', created: 0, seed: 7, stores: 3, clients: 1 };
+
+const QUIET: SessionState = {
+  phase: { name: 'running' },
+  cluster: { ...CLUSTER, settings: {}, canUndo: false },
+  deleted: null,
+  storage: { kind: 'indexeddb' },
+  host: 'workers',
+  ...{ playing: false, speed: 40_000, autoPace: true, behind: 1 },
+  ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION },
+};
+
+export function stillSession({ records, at, state, runs = false }: Still): Session {
+  const shown = { ...QUIET, ...state };
+  const rows =
+    shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
+  const answers: Readonly<Record<string, unknown>> = {
+    ...answersOfEnded('This is a still picture: nothing moves here.'),
+    ...{ list: { clusters: rows, usage: null, quota: null }, dump: '{}', export: '{}' },
+  };
+  const listeners: ((event: MessageEvent) => void)[] = [];
+  const tell = (data: unknown) => {
+    for (const listener of listeners) listener({ data } as MessageEvent);
+  };
+  let told = 0;
+  let reached = at;
+  const tellUntil = (instant: Micros) => {
+    const batch = records.slice(told, runs ? recordsUntil(records, instant) : records.length);
+    told += batch.length;
+    reached = instant;
+    tell({ news: 'records', batch, reached } satisfies News);
+  };
+  const port: Port = {
+    addEventListener: (_, listener) => void listeners.push(listener),
+    postMessage(message) {
+      const { call, id, args } = message as { call: string; id: number; args: [{ by: Micros }] };
+      if (call === 'pump') tellUntil(reached + args[0].by);
+      tell({ answer: id, value: answers[call] });
+    },
+  };
+  const session = new PageSession(connect<ConductorCalls>(port));
+  session.hear(port);
+  session.setSpeed(shown.speed);
+  session.setAutoPace(shown.autoPace);
+  if (!runs) session.stop();
+  tell({ news: 'state', state: shown } satisfies News);
+  tellUntil(at);
+  return Object.assign(session, { state: () => shown });
+}
+
+declare global {
+  interface Window {
+    loomStill?: (still: Still) => void;
+  }
+}
+
+/** The session of the still that a test hands over. */
+export function waitForStill(): Promise<Session> {
+  return new Promise((resolve) => {
+    window.loomStill = (still) => resolve(stillSession(still));
+  });
+}

@@ -1,0 +1,298 @@
+// Two tabs share localStorage as browsers with several processes do: each reads its own copy, and writes travel with a delay.
+
+import fc from 'fast-check';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import type { Scene } from '../lab/scene-format.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+
+type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
+
+const loadPage = async () => ({
+  ...(await import('./player/own-scenes.ts')),
+  ...(await import('./lessons/learn/progress.ts')),
+  ...(await import('./lessons/teach/editor-store.ts')),
+  ...(await import('./controls/console/console-history.ts')),
+  ...(await import('./session/page-notes.ts')),
+  ...(await import('./session/viewer-store.ts')),
+});
+type Page = Awaited<ReturnType<typeof loadPage>>;
+
+const disk = new Map<string, string>();
+const tabs: Tab[] = [];
+let quota = Infinity;
+const persist = vi.fn(async () => true);
+
+class Tab {
+  page!: Page;
+  readonly copy: Record<string, string> = Object.create({
+    getItem: (key: string) => this.copy[key] ?? null,
+    setItem: (key: string, text: string) => this.write(key, text),
+    removeItem: (key: string) => this.write(key, null),
+  });
+  readonly listeners: ((event: { key: string | null }) => void)[] = [];
+  /** Its writes that have not reached the disk, and those that the disk has not confirmed yet. */
+  readonly outgoing: Write[] = [];
+  readonly unconfirmed: Write[] = [];
+  readonly incoming: Write[] = [];
+
+  async load(): Promise<this> {
+    Object.assign(this.copy, Object.fromEntries(disk));
+    vi.resetModules();
+    vi.stubGlobal('localStorage', this.copy);
+    vi.stubGlobal('addEventListener', (_: string, listener: () => void) =>
+      this.listeners.push(listener),
+    );
+    this.page = await loadPage();
+    return this;
+  }
+
+  act<T>(work: (page: Page) => T): T {
+    vi.stubGlobal('localStorage', this.copy);
+    return work(this.page);
+  }
+
+  write(key: string, text: string | null): void {
+    const size = Object.entries({ ...this.copy, [key]: text ?? '' }).flat();
+    if (text !== null && size.join('').length > quota) throw new Error('QuotaExceededError');
+    const write = { from: this, key, text };
+    this.apply(write);
+    this.outgoing.push(write);
+    this.unconfirmed.push(write);
+  }
+
+  apply({ key, text }: Write): void {
+    if (text === null) delete this.copy[key];
+    else this.copy[key] = text;
+  }
+
+  send(): void {
+    const write = this.outgoing.shift();
+    if (write === undefined) return;
+    if (write.text === null) disk.delete(write.key);
+    else disk.set(write.key, write.text);
+    for (const tab of tabs) tab.incoming.push(write);
+  }
+
+  receive(): void {
+    const write = this.incoming.shift();
+    if (write === undefined) return;
+    if (write.from === this) return void this.unconfirmed.shift();
+    // Its own later write to that key will win.
+    if (this.unconfirmed.some(({ key }) => key === write.key)) return;
+    this.apply(write);
+    this.hear(write.key);
+  }
+
+  hear(key: string | null): void {
+    this.act(() => this.listeners.forEach((listener) => listener({ key })));
+  }
+}
+
+function settle(): void {
+  for (let round = 0; tabs.some((tab) => tab.outgoing.length + tab.incoming.length > 0); round++) {
+    if (round > 5000) throw new Error('The tabs keep answering each other.');
+    for (const tab of tabs) tab.send();
+    for (const tab of tabs) tab.receive();
+  }
+}
+
+/** Replaces everything that is stored, as if both tabs had been opened on it. */
+function reset(stored: Record<string, string> = {}): void {
+  quota = Infinity;
+  disk.clear();
+  for (const [key, text] of Object.entries(stored)) disk.set(key, text);
+  for (const tab of tabs) {
+    for (const key of Object.keys(tab.copy)) delete tab.copy[key];
+    Object.assign(tab.copy, stored);
+    for (const queue of [tab.outgoing, tab.unconfirmed, tab.incoming]) queue.length = 0;
+    tab.page.useOwnScenes.setState({ unstored: [] });
+    tab.page.usePageNotes.setState({ notes: [] });
+    tab.hear(null);
+  }
+}
+
+function lesson(id: string, title = id): Scene {
+  const script = [{ id: 'one', say: 'Hello.' }];
+  const read = readScene({ format: 'loom/1', id, title, seed: 1, cluster: { stores: 3 }, script });
+  if (!read.ok) throw new Error(read.problem.message);
+  return read.scene;
+}
+
+const titles = ({ page }: Tab) => page.useOwnScenes.getState().scenes.map(({ title }) => title);
+const notes = ({ page }: Tab) => page.usePageNotes.getState().notes;
+const [a, b] = [new Tab(), new Tab()];
+
+beforeAll(async () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  vi.stubGlobal('navigator', { storage: { persist } });
+  tabs.push(await a.load(), await b.load());
+});
+beforeEach(() => reset());
+afterAll(() => vi.unstubAllGlobals());
+
+test('persistence is requested once, and only when there is something to lose', () => {
+  expect(persist).not.toHaveBeenCalled();
+  a.act((page) => page.noteAnswer('elect', 'one'));
+  a.act((page) => page.keepScene(lesson('mine')));
+  expect(persist).toHaveBeenCalledTimes(1);
+});
+
+const OLD_PROGRESS = { lessons: { old: { answered: ['q'], done: true } }, challenges: { old: 2 } };
+
+const step = fc.record({
+  tab: fc.constantFrom(0, 1),
+  does: fc.constantFrom(...'keep keep remove undo answer finish solve send receive'.split(' ')),
+  id: fc.constantFrom('old', 'x', 'y', 'constructor'),
+  count: fc.integer({ min: 1, max: 6 }),
+});
+
+test('200 interleavings of two tabs with stale reads lose no lesson and no progress', () => {
+  const property = fc.property(fc.array(step, { minLength: 10, maxLength: 40 }), (steps) => {
+    reset({
+      'loom.scenes': JSON.stringify({ scenes: [lesson('old'), lesson('x')] }),
+      'loom.progress': JSON.stringify({ ...OLD_PROGRESS, last: 'old' }),
+    });
+    // A lesson may go only when a user who sees it removes or replaces it.
+    const wanted = new Set(['old', 'x']);
+    const facts = new Set(['old answered q', 'old done']);
+    const best = new Map([['old', 2]]);
+    const undos = new Map<Tab, { title: string; undo: () => void }>();
+    steps.forEach(({ tab: index, does, id, count }, turn) => {
+      const tab = index === 0 ? a : b;
+      tab.act((page) => {
+        const seen = page.useOwnScenes.getState().scenes.find((scene) => scene.id === id);
+        if (seen !== undefined && (does === 'keep' || does === 'remove')) wanted.delete(seen.title);
+        if (does === 'keep') wanted.add(page.keepScene(lesson(id, `Lesson ${turn}`)).title);
+        if (does === 'remove' && seen !== undefined)
+          undos.set(tab, { title: seen.title, undo: page.removeScene(id) });
+        const removed = undos.get(tab);
+        if (does === 'undo' && removed !== undefined) {
+          removed.undo();
+          wanted.add(removed.title);
+          undos.delete(tab);
+        }
+        if (does === 'answer') page.noteAnswer(id, `q${count}`);
+        if (does === 'answer') facts.add(`${id} answered q${count}`);
+        if (does === 'finish') page.noteDone(id);
+        if (does === 'finish') facts.add(`${id} done`);
+        if (does === 'solve') page.noteSolved(id, count);
+        if (does === 'solve') best.set(id, Math.min(count, best.get(id) ?? count));
+      });
+      if (does === 'send' || does === 'receive') for (let i = 0; i < count; i++) tab[does]();
+    });
+    settle();
+    expect(titles(a)).toEqual(expect.arrayContaining([...wanted]));
+    expect(titles(b)).toEqual(titles(a));
+    const summary = JSON.parse(disk.get('loom.progress') ?? '') as typeof OLD_PROGRESS;
+    for (const progress of [summary, ...tabs.map(({ page }) => page.useProgress.getState())]) {
+      const found = Object.entries(progress.lessons).flatMap(([id, { answered, done }]) => [
+        ...answered.map((question: string) => `${id} answered ${question}`),
+        ...(done ? [`${id} done`] : []),
+      ]);
+      expect(new Set(found)).toEqual(facts);
+      expect(new Map(Object.entries(progress.challenges))).toEqual(best);
+    }
+  });
+  fc.assert(property, { seed: 29, numRuns: 200, endOnFailure: true });
+});
+
+test('a tab that opens later finds what two tabs wrote just before they closed, and the first release’s theme', async () => {
+  reset({ 'loom.theme': 'dark' });
+  a.act((page) => page.noteSolved('two-leaders', 2));
+  b.act((page) => page.noteDone('elect'));
+  for (const tab of tabs) while (tab.outgoing.length > 0) tab.send();
+  const { page, copy } = await new Tab().load();
+  const both = { challenges: { 'two-leaders': 2 }, lessons: { elect: { done: true } } };
+  expect(page.useProgress.getState()).toMatchObject(both);
+  expect(JSON.parse(copy['loom.progress'] ?? '')).toMatchObject(both);
+  expect(page.useViewer.getState().theme).toBe('dark');
+});
+
+test('a lesson that replaces one from another tab says so, and both can be kept', () => {
+  a.act((page) => page.keepScene(lesson('mine', 'First')));
+  a.act((page) => page.keepScene(lesson('mine', 'Second')));
+  settle();
+  expect([titles(b), notes(a)]).toEqual([['Second'], []]);
+  b.act((page) => page.keepScene(lesson('mine', 'Third')));
+  b.act(() => notes(b)[0]?.actions?.[0]?.run());
+  settle();
+  expect(titles(a).toSorted()).toEqual(['Second', 'Third']);
+});
+
+test('the limit and the quota refuse the new lesson, and push out none', () => {
+  const scenes = Array.from({ length: 60 }, (_, i) => lesson(`l${i}`));
+  reset({ 'loom.scenes': JSON.stringify({ scenes }) });
+  a.act((page) => page.keepScene(lesson('more')));
+  settle();
+  expect(titles(a).toSorted()).toEqual([...scenes.map(({ title }) => title), 'more'].toSorted());
+  expect(titles(b)).toEqual(scenes.map(({ title }) => title));
+  expect(notes(a)[0]?.text).toMatch(/“more” is not stored. Loom stores at most 60/);
+  quota = 0;
+  a.act((page) => page.keepScene(lesson('l0', 'Changed')));
+  a.act((page) => page.noteDone('elect'));
+  settle();
+  expect(titles(b)).toEqual(scenes.map(({ title }) => title));
+  expect(notes(a).map(({ text }) => text.includes('storage is full'))).toEqual([true, true]);
+  quota = Infinity;
+  a.act((page) => page.removeScene('l1'));
+  a.act((page) => page.keepScene(lesson('more')));
+  a.act((page) => page.noteDone('lease'));
+  settle();
+  expect(titles(b)).toContain('more');
+  expect(Object.keys(b.page.useProgress.getState().lessons).toSorted()).toEqual(['elect', 'lease']);
+});
+
+test.each([
+  [JSON.stringify({ scenes: [{ ...lesson('mine'), color: 'red' }] }), /color/],
+  ['{"scenes":[{"format":"loo', /not JSON/],
+])('an unreadable lesson stays until the user removes it', (text, reason) => {
+  reset({ 'loom.scenes': text });
+  a.act((page) => page.keepScene(lesson('mine')));
+  settle();
+  expect(disk.get('loom.scenes')).toBe(text);
+  const unreadable = () => b.page.useOwnScenes.getState().unreadable;
+  const [found] = unreadable();
+  expect(found?.reason).toMatch(reason);
+  const undo = b.act((page) => page.removeItems(unreadable()));
+  expect([unreadable(), titles(b)]).toEqual([[], ['mine']]);
+  b.act(undo);
+  expect(unreadable()[0]?.text).toBe(found?.text);
+});
+
+test.each([
+  ['{"lessons":{"elect":', {}],
+  ['{"lessons":{"elect":{"answered":3}},"challenges":{"old":2}}', { old: 2 }],
+])('unreadable progress stays, and new progress is stored beside it', (text, readable) => {
+  reset({ 'loom.progress': text });
+  a.act((page) => page.noteSolved('new', 1));
+  settle();
+  const challenges = { ...readable, new: 1 };
+  expect(disk.get('loom.progress')).toBe(text);
+  expect(b.page.useProgress.getState()).toEqual({ lessons: {}, challenges, last: null });
+  expect(b.page.useUnreadableProgress.getState().unreadable?.text).toBe(text);
+  b.act((page) => page.removeUnreadableProgress());
+  settle();
+  expect(JSON.parse(disk.get('loom.progress') ?? '')).toMatchObject({ challenges });
+});
+
+test('two tabs that edit one draft end up with two', () => {
+  reset({ 'loom.editor': '{"text":"old"}' });
+  for (const tab of tabs) tab.act((page) => page.openEditor());
+  expect(b.page.useEditor.getState().text).toBe('old');
+  for (const text of ['old a', 'old ab']) a.act((page) => page.writeLesson(text));
+  b.act((page) => page.writeLesson('old b'));
+  b.act((page) => page.openEditor('a stored lesson'));
+  b.act((page) => page.writeLesson('a changed lesson'));
+  settle();
+  const drafts = a.page.useEditor.getState().drafts.map(({ text }) => text);
+  expect(drafts.toSorted()).toEqual(['a changed lesson', 'old ab', 'old b']);
+});
+
+test('two tabs keep the console history of their own clusters', () => {
+  reset({ 'loom.console': '{"one":["kill s1"]}' });
+  a.act((page) => page.addLine('one', 'get a'));
+  b.act((page) => page.addLine('two', 'get b'));
+  settle();
+  expect(b.act((page) => page.linesOf('one'))).toEqual(['kill s1', 'get a']);
+  expect(a.act((page) => page.linesOf('two'))).toEqual(['get b']);
+});

@@ -1,0 +1,58 @@
+// Which keys hang over the stage as accounts.
+
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { txnKeys } from '../mvcc/mvcc-model.ts';
+import { useModel } from '../../session/live.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { PINS_MAX, withoutPin, withPins } from '../../session/pins.ts';
+
+const KEYS_SHOWN = 16;
+
+const makeKeys = (world: World) => txnKeys(world).slice(0, KEYS_SHOWN);
+
+export function AccountsMenu() {
+  const pinned = useViewer((viewer) => viewer.pinned);
+  const keys = useModel(makeKeys);
+  const full = pinned.length >= PINS_MAX;
+  return (
+    <div className="accounts-menu">
+      <span id="accounts-label">Accounts</span>
+      <Menu
+        align="end"
+        opener={
+          <Button
+            className="accounts-opener"
+            aria-label={`Accounts: ${pinned.map(shown).join(', ')}`}
+          >
+            {pinned.map(shown).join(', ')}
+            <Icon name="down" />
+          </Button>
+        }
+      >
+        <p className="menu-label">Up to {PINS_MAX} keys on the stage</p>
+        {keys.map(({ key, value }) => {
+          const on = pinned.includes(key);
+          return (
+            <MenuItem
+              key={key}
+              icon={on ? 'check' : 'add'}
+              aside={value}
+              disabled={!on && full}
+              onSelect={() => setViewer(on ? withoutPin(key) : withPins(key))}
+            >
+              {shown(key)}
+            </MenuItem>
+          );
+        })}
+        <MenuLine />
+        <MenuItem icon="close" onSelect={() => setViewer({ pinned: [], view: null })}>
+          Leave the bank
+        </MenuItem>
+      </Menu>
+    </div>
+  );
+}

@@ -1,0 +1,142 @@
+// The Regions under the accounts, as cells of their replicas: the last log entries by what they do.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { byType, type ByType } from '../../../base/by-type.ts';
+import {
+  entryState,
+  lastIndexOf,
+  newestEntry,
+  type EntryState,
+} from '../../../projections/facts/entry.ts';
+import { txnOf } from '../../../projections/facts/transaction.ts';
+import { regionOfKey } from '../../../projections/facts/key-home.ts';
+import { versionsOn } from '../../../projections/state/mvcc.ts';
+import { isAlive, leaderOf, replicasOf, storesOf } from '../../../projections/facts/questions.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { letterOf } from '../../../projections/words/account-words.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { EntryContent } from '../../../tikv/raftstore/event.ts';
+import { entryWord } from '../../kit/words.ts';
+
+export type EntryKind = 'plain' | 'lock' | 'commit' | 'undo';
+
+export interface CellEntry {
+  readonly index: number;
+  readonly word: string | null;
+  readonly kind: EntryKind;
+  readonly state: EntryState;
+}
+
+export type BankRegions = ReturnType<typeof bankRegions>;
+export type RegionModel = BankRegions['regions'][number];
+export type ReplicaCell = RegionModel['cells'][number];
+
+/** Entries in a cell; the last place waits for the next one. */
+const ENTRIES = 4;
+
+export function bankRegions(world: World, keys: readonly Bytes[]) {
+  const stores = storesOf(world);
+  const ids = [...new Set(keys.map((key) => regionOfKey(world, key)))];
+  return {
+    stores: stores.map((store) => {
+      const leads = ids.filter((id) => id !== null && leaderOf(world, id)?.store === store);
+      return {
+        store,
+        name: nodeName(store),
+        leads: leads.length === 0 ? null : leads.length === 1 ? `leads R${leads[0]}` : 'leads both',
+        down: !isAlive(world, store),
+      };
+    }),
+    regions: ids.flatMap((id) => (id === null ? [] : [regionModel(world, id, stores, keys)])),
+    others: mapRegions(world).length - ids.length,
+  };
+}
+
+function regionModel(
+  world: World,
+  id: RegionId,
+  stores: readonly NodeId[],
+  keys: readonly Bytes[],
+) {
+  const region = mapRegions(world).find((each) => each.id === id);
+  const own = keys.filter((key) => regionOfKey(world, key) === id);
+  const replicas = replicasOf(world, id);
+  const last = Math.max(0, ...replicas.map((replica) => lastIndexOf(world, replica)));
+  const first = Math.max(...replicas.map(({ log }) => log.firstIndex), last - ENTRIES + 2, 1);
+  return {
+    id,
+    keys: own,
+    range: rangeWords(region?.from ?? null, region?.to ?? null),
+    cells: stores.flatMap((store) => {
+      const replica = replicas.find((each) => each.store === store);
+      return replica === undefined ? [] : [cellOf(world, replica, { first, own })];
+    }),
+  };
+}
+
+function rangeWords(from: string | null, to: string | null): string {
+  if (from === null && to === null) return 'all keys';
+  if (from === null) return `keys before ${to}`;
+  return to === null ? `keys from ${from} on` : `keys from ${from} to ${to}`;
+}
+
+function cellOf(
+  world: World,
+  replica: Replica,
+  { first, own }: { readonly first: number; readonly own: readonly Bytes[] },
+) {
+  const { store, region, role, term } = replica;
+  const down = !isAlive(world, store);
+  const leads = leaderOf(world, region)?.store === store;
+  const entries = Array.from({ length: ENTRIES }, (_, i) => entryOf(world, replica, first + i));
+  const lock = own
+    .map((key) => versionsOn(world.transactions, store, key)?.lock ?? null)
+    .find((each) => each !== null);
+  const holder = lock ? txnOf(world, lock.startTs) : null;
+  const word = down ? 'down' : leads ? 'leader' : role === 'leader' ? 'old leader' : role;
+  const done = entries.findLast(({ state }) => state === 'applied');
+  const says = `${nodeName(store)}, ${word} of Region ${region}, term ${term}`;
+  return {
+    store,
+    region,
+    word,
+    term,
+    leads: leads && !down,
+    down,
+    asks: !down && role.endsWith('candidate'),
+    entries,
+    lock: lock ? (holder === null ? '' : letterOf(holder)) : null,
+    says: done?.word ? `${says}, last applied: ${done.word}` : says,
+  };
+}
+
+function entryOf(world: World, replica: Replica, index: number): CellEntry {
+  const state = entryState(world, replica, index);
+  const entry = state === 'missing' ? null : newestEntry(world, replica.region, index);
+  return {
+    index,
+    word: entry === null ? null : wordOfEntry(entry.content),
+    kind: entry === null ? 'plain' : entryKind(entry.content),
+    state,
+  };
+}
+
+const plain = (): EntryKind => 'plain';
+
+const KINDS: ByType<EntryContent, EntryKind> = {
+  ...{ empty: plain, put: plain, delete: plain, cas: plain, admin: plain },
+  txn: ({ does }) => {
+    if (does === 'prewrite' || does === 'lock') return 'lock';
+    if (does === 'commit') return 'commit';
+    return does === 'rollback' || does === 'unlock' ? 'undo' : 'plain';
+  },
+};
+
+export const entryKind = (content: EntryContent): EntryKind => byType(KINDS, content);
+
+/** TiKV’s record of a commit is a row of WRITE; here the word of the protocol says more. */
+export const wordOfEntry = (content: EntryContent): string =>
+  content.type === 'txn' && content.does === 'commit' ? 'commit' : entryWord(content);

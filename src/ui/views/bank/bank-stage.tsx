@@ -1,0 +1,112 @@
+// The bank: pinned keys as accounts over their Regions, with the clients between them. Whoever looks wants to know where the
+// money is, and presses the button of a client next.
+
+import { memo, useMemo } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { placeOf } from '../../kit/place.ts';
+import { RingView } from '../ring/ring-view.tsx';
+import { useInScene } from '../../session/scene-store.ts';
+import { useStageModel } from '../../session/live.ts';
+import { useView } from '../../session/use-view.ts';
+import { AccountCard } from './account-card.tsx';
+import { AccountsMenu } from './accounts-menu.tsx';
+import { bankMessages } from './bank-flights.ts';
+import { layoutBank, type BankLayout } from './bank-layout.ts';
+import { BankLog } from './bank-log.tsx';
+import { BankMessages } from './bank-messages.tsx';
+import { Middle } from './bank-middle.tsx';
+import { bankModel, type BankModel } from '../../session/bank-model.ts';
+import { RegionColumns } from './bank-regions.tsx';
+import { BankThreads, Knots } from './bank-threads.tsx';
+import { TellerCard } from './teller-card.tsx';
+import './bank.css';
+import './bank-fits.css';
+
+export interface BankStageProps {
+  /** In the units of the drawing. */
+  readonly width: number;
+  readonly height: number;
+  readonly phone: boolean;
+  readonly keys: readonly Bytes[];
+}
+
+export const BankStage = memo(function BankStage({ width, height, phone, keys }: BankStageProps) {
+  const brief = keys.length > 2;
+  const model = useStageModel((world, now) => bankModel(world, now, keys, brief), [keys, brief]);
+  const tellers = model.tellers.length;
+  const layout = useMemo(
+    () => layoutBank({ width, height, accounts: keys.length, tellers, phone }),
+    [width, height, keys.length, tellers, phone],
+  );
+  const places = useMemo(
+    () => model.accounts.map(({ key, region }) => ({ key, region })),
+    [model.accounts],
+  );
+  const clients = model.tellers.map(({ client }) => client).join(' ');
+  const messages = useStageModel(
+    (world, now) => bankMessages(world, now, clients.split(' '), places),
+    [clients, places],
+  );
+  const view = useView();
+  const isFlat = layout.low && (layout.tellers[0]?.height ?? 0) < 60;
+  // A scene has words of its own.
+  const scene = useInScene();
+  const accounts = model.accounts.map((account, i) => {
+    const box = layout.accounts[i];
+    return box && <AccountCard key={account.key} account={account} box={box} look={layout.look} />;
+  });
+  // The Tab key goes from left to right: ann, c1, c2, bob.
+  const half = Math.ceil(accounts.length / 2);
+  return (
+    <div
+      className={`bank bank-${layout.look} ${layout.brief ? 'bank-brief' : ''} ${layout.low ? 'bank-low' : ''} ${isFlat ? 'bank-flat' : ''}`}
+    >
+      {!phone && !scene && (
+        <header className="bank-head">
+          <p className="bank-headline">{model.headline}</p>
+          <AccountsMenu />
+        </header>
+      )}
+      <BankThreads
+        model={model}
+        messages={messages}
+        layout={layout}
+        width={width}
+        height={height}
+      />
+      {accounts.slice(0, half)}
+      {model.tellers.map((teller, i) => {
+        const box = layout.tellers[i];
+        return box && <TellerCard key={teller.client} teller={teller} box={box} />;
+      })}
+      {accounts.slice(half)}
+      {view === 'ring' && !phone ? (
+        <Ring model={model} layout={layout} />
+      ) : (
+        <RegionColumns keys={keys} layout={layout} />
+      )}
+      {(view !== 'ring' || phone) && <Middle model={model} layout={layout} />}
+      <Knots model={model} layout={layout} width={width} height={height} />
+      <BankMessages messages={messages} layout={layout} width={width} height={height} />
+    </div>
+  );
+});
+
+/** While the accounts share a Region: its ring, and its log. */
+function Ring({ model, layout }: { model: BankModel; layout: BankLayout }) {
+  const { x, y, width, height } = layout.under;
+  const ring = Math.round(width * 0.54);
+  const log = { x: x + ring + 16, y: y + 14, width: width - ring - 40, height: height - 20 };
+  const foot = Math.min(96, height / 4);
+  return (
+    <>
+      <div className="stage-part" style={placeOf({ x, y, width: ring, height })}>
+        <RingView width={ring} ringWidth={ring} height={height} bare />
+      </div>
+      <BankLog box={{ ...log, height: log.height - foot }} />
+      <div className="bank-foot" style={placeOf({ ...log, y: y + height - foot, height: foot })}>
+        <Middle model={model} layout={layout} />
+      </div>
+    </>
+  );
+}

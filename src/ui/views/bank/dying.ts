@@ -1,0 +1,56 @@
+// The places at which a client can die in a transfer: where each stands among the steps, and what becomes of the money.
+
+import type { TransferStep } from '../../../projections/facts/transfer.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { StepOf } from '../../../projections/words/transfer-words.ts';
+import type { CommitStep } from '../../../tikv/client/commit-step.ts';
+
+type Steps = readonly Pick<TransferStep, 'kind'>[];
+
+export interface DyingPlace {
+  readonly place: CommitStep;
+  readonly words: (of: StepOf, other: string) => string;
+  readonly ends: 'dropped' | 'undone' | 'finished';
+  /** Whether it stands behind this step; −1: behind the commit point. */
+  readonly follows: (steps: Steps, step: number) => boolean;
+}
+
+const locks = (steps: Steps): number => steps.filter(({ kind }) => kind === 'lock').length;
+const behind =
+  (kind: TransferStep['kind'], nth = 0) =>
+  (steps: Steps, step: number): boolean =>
+    step >= 0 && step === steps.findIndex((each) => each.kind === kind) + nth;
+
+/** Keys that share a Region are locked, and committed, by one request: then two of the places do not exist. */
+export const PLACES: readonly DyingPlace[] = [
+  {
+    place: 'before-locks',
+    words: () => 'before the locks',
+    ends: 'dropped',
+    follows: behind('read'),
+  },
+  {
+    place: 'between-locks',
+    words: () => 'between the locks',
+    ends: 'undone',
+    follows: (steps, step) => locks(steps) > 1 && behind('lock')(steps, step),
+  },
+  {
+    place: 'before-primary-commit',
+    words: ({ primary }) => `before ${shown(primary)}’s commit`,
+    ends: 'undone',
+    follows: (steps, step) => behind('lock', locks(steps) - 1)(steps, step),
+  },
+  {
+    place: 'before-answer',
+    words: ({ client }) => `before ${client} finds out`,
+    ends: 'finished',
+    follows: (_, step) => step === -1,
+  },
+  {
+    place: 'before-secondary-commit',
+    words: (_, other) => `before ${other}’s commit`,
+    ends: 'finished',
+    follows: (steps, step) => locks(steps) > 1 && behind('answer')(steps, step),
+  },
+];

@@ -1,0 +1,101 @@
+// Opening the bank: two clients, two accounts with 100 each, in Regions of their own. In a cluster that holds data already the
+// bank is a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
+
+import { create } from 'zustand';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { heldKeys, leaderOfKey, regionOfKey } from '../../../projections/facts/key-home.ts';
+import { storesOf } from '../../../projections/facts/questions.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Live } from '../../session/live.ts';
+import { setAllTools, setViewer, tell } from '../../session/viewer-store.ts';
+import { useRunOn } from '../../session/run-on.ts';
+import { withPins } from '../../session/pins.ts';
+
+const ACCOUNTS: readonly [Bytes, Bytes] = ['ann', 'bob'];
+/** A transfer takes about ten seconds of the wall: slow enough to read what happens. */
+const SPEED = 60_000;
+const PLAN = { name: 'The bank', stores: 3, clients: 2, seed: 3, settings: {} };
+
+/** While it opens, there is nothing to press yet. */
+export const useOpening = create(() => ({ isOpening: false }));
+
+export async function openBank(live: Live): Promise<void> {
+  useOpening.setState({ isOpening: true });
+  try {
+    await open(live);
+  } finally {
+    useOpening.setState({ isOpening: false });
+  }
+}
+
+/** From the lessons: the bank needs all tools. */
+export function goToBank(live: Live): void {
+  setAllTools(true);
+  setViewer({ courseOpen: false });
+  void openBank(live);
+}
+
+/** `?bank`, once: loading the page again stays where the visitor is. */
+export async function openBankAddress(live: Live): Promise<void> {
+  const address = new URL(location.href);
+  if (!address.searchParams.has('bank')) return;
+  address.searchParams.delete('bank');
+  history.replaceState(null, '', address);
+  setAllTools(true);
+  // Before that it is not known what the cluster holds.
+  await live.session.run(LED);
+  await openBank(live);
+}
+
+const LED = "wait until {leader('r1')}";
+
+async function open({ session, source }: Live): Promise<void> {
+  if (session.state().phase.name === 'elsewhere' || heldKeys(source.live).size > 0) {
+    const made = await session.clusters.create(PLAN);
+    if (!made.ok) return tell('', made.reason, true);
+  }
+  setViewer({ selection: null, region: null, railOpen: null, sheet: 'stage' });
+  setViewer(withPins(...ACCOUNTS));
+  const problem = await fill(session, () => source.live);
+  if (problem !== null) return tell('', problem, true);
+  // Key N goes from step to step.
+  useRunOn.setState({ kinds: ['transaction'] });
+  session.setSpeed(SPEED);
+  session.play();
+}
+
+/** Null: all is there; else what went wrong. */
+async function fill(session: Session, world: () => World): Promise<string | null> {
+  const [ann, bob] = ACCOUNTS;
+  const run = async (...lines: string[]): Promise<string | null> => {
+    for (const line of lines) {
+      const answer = (await session.run(line)) as RunAnswer;
+      if (!answer.ok) return answer.reason;
+    }
+    return null;
+  };
+  const clients = Object.keys(world().clients).length < 2 ? ['join c2'] : [];
+  const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
+  const quiet = 'wait until {quiet()}';
+  const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
+  const problem = await run(LED, ...clients, ...opened, quiet, ...split, quiet);
+  return problem ?? run(...apart(world()), quiet, ...readsOf(world()), quiet);
+}
+
+/** Each Region gets a leader of its own: then it is plain that no store can do the transfer alone. */
+function apart(world: World): string[] {
+  const [one, other] = ACCOUNTS.map((key) => leaderOfKey(world, key));
+  const region = regionOfKey(world, ACCOUNTS[1]);
+  const free = storesOf(world).find((store) => store !== one);
+  return one !== other || region === null || free === undefined
+    ? []
+    : [`transfer-leader r${region} ${free}`];
+}
+
+/** Every client looks once, and knows the way from then on. */
+const readsOf = (world: World): string[] =>
+  Object.keys(world.clients).map(
+    (client) => `${client === 'c1' ? '' : `${client}: `}read ${ACCOUNTS.join(' ')}`,
+  );

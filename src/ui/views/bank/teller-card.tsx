@@ -1,0 +1,90 @@
+// A client in front of the accounts: its button, and how far its transfer is.
+
+import { memo } from 'react';
+import { Button } from '../../kit/button.tsx';
+import type { Box } from '../../kit/geometry.ts';
+import { placeOf } from '../../kit/place.ts';
+import { useTouch } from '../../controls/faults/use-touch.ts';
+import { useInScene } from '../../session/scene-store.ts';
+import { useSession } from '../../session/live.ts';
+import { runLine } from '../../session/tools.ts';
+import { select, useViewer } from '../../session/viewer-store.ts';
+import { AMOUNT, TONES, type TellerModel } from '../../session/bank-model.ts';
+import { moveLine } from './move-money.ts';
+import { useOpening } from './open-bank.ts';
+
+interface TellerProps {
+  readonly teller: TellerModel;
+  readonly box: Box;
+}
+
+export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps) {
+  const { client, words, tone, dead, busy, move, txn } = teller;
+  const session = useSession();
+  const isOpening = useOpening((state) => state.isOpening);
+  const scene = useInScene();
+  const tool = useViewer((viewer) => viewer.tool);
+  const { chooseNode } = useTouch(tool);
+  return (
+    <section
+      className="teller"
+      data-teller={client}
+      data-node={client}
+      data-dead={dead}
+      aria-label={`Client ${client}, ${dead ? 'dead, ' : ''}${words}`}
+      style={placeOf(box)}
+    >
+      <button
+        type="button"
+        className="teller-name"
+        aria-label={`Inspect client ${client}`}
+        onClick={({ shiftKey }) => chooseNode(client, shiftKey)}
+      >
+        {client}
+        {dead && <em>is dead</em>}
+      </button>
+      {!dead && move !== null && (
+        <Button
+          look={busy || isOpening || scene ? '' : 'primary'}
+          className="teller-move"
+          disabled={busy || isOpening}
+          aria-label={`${client}: move ${AMOUNT} from ${move.from} to ${move.to}`}
+          onClick={() => void runLine(session, moveLine(client, move))}
+        >
+          {move.back ? `Move ${AMOUNT} back` : `Move ${AMOUNT}`}
+        </Button>
+      )}
+      <button
+        type="button"
+        className="teller-words"
+        data-tone={tone}
+        style={{ color: `var(--${TONES[tone]})` }}
+        disabled={txn === null}
+        onClick={() => txn !== null && select({ type: 'transaction', startTs: txn })}
+      >
+        <ToneMark tone={tone} />
+        {words}
+      </button>
+    </section>
+  );
+});
+
+function ToneMark({ tone }: { tone: TellerModel['tone'] }) {
+  const paths: Partial<Record<typeof tone, string>> = {
+    lock: 'M8 2l6 6-6 6-6-6z',
+    commit: 'M2.5 8.5l3.7 3.7L13.5 4.5',
+  };
+  if (tone === 'wait')
+    return (
+      <svg className="tone-mark" data-tone={tone} viewBox="0 0 16 16" aria-hidden="true">
+        <circle cx="8" cy="8" r="5.5" />
+      </svg>
+    );
+  const path = paths[tone];
+  if (path === undefined) return null;
+  return (
+    <svg className="tone-mark" data-tone={tone} viewBox="0 0 16 16" aria-hidden="true">
+      <path d={path} />
+    </svg>
+  );
+}

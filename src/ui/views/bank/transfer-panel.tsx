@@ -1,0 +1,191 @@
+// A transfer in the panel: its steps with time and log entry, and the point from which it can no longer fail. Or the places
+// between them at which its client can die, each with what becomes of the money.
+
+import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { bankOf } from '../../../projections/facts/bank.ts';
+import { txnOf } from '../../../projections/facts/transaction.ts';
+import { transferSteps } from '../../../projections/facts/transfer.ts';
+import { letterOf, transferInFocus } from '../../../projections/words/account-words.ts';
+import { keysWord } from '../../../projections/words/txn-words.ts';
+import { stepUnder, stepWords, transferWords } from '../../../projections/words/transfer-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { CloseButton } from '../../kit/close-button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { useLive, useModel } from '../../session/live.ts';
+import { runLine } from '../../session/tools.ts';
+import { select } from '../../session/viewer-store.ts';
+import { PLACES } from './dying.ts';
+import { killAt } from './kill-at.ts';
+import { usePinned } from '../../session/pins.ts';
+import './transfer-panel.css';
+
+/** `startTs` null: the transfer that the stage is about, or the one that could begin. */
+function panelModel(
+  world: World,
+  now: Micros,
+  keys: readonly Bytes[],
+  asked: { readonly startTs: number | null; readonly client: NodeId | null },
+) {
+  const bank = bankOf(world, now, keys);
+  const own = bank.transfers.findLast(({ client }) => client === asked.client) ?? null;
+  const named = asked.startTs === null ? transferInFocus(bank) : txnOf(world, asked.startTs);
+  const txn = asked.client === null ? named : own;
+  const client = asked.client ?? txn?.client ?? bank.tellers[0]?.client ?? 'c1';
+  const accounts = txn === null || txn.buffer.length === 0 ? keys : txn.buffer.map(([key]) => key);
+  const primary = txn?.primary ?? accounts.toSorted()[0] ?? '';
+  const of = { txn, client, primary };
+  const steps = transferSteps(world, accounts, txn).map((step) => ({
+    ...step,
+    words: stepWords(world, step, of),
+    under: stepUnder(world, step, of),
+  }));
+  return {
+    title: txn === null ? 'A transfer' : `Transaction ${letterOf(txn)}`,
+    under: (txn && transferWords(world, txn)) ?? `${client} moves money between the accounts`,
+    letter: txn === null ? null : letterOf(txn),
+    client,
+    steps,
+    places: PLACES.map(({ place, ends, follows, words }) => ({
+      ...{ place, ends, words: words(of, keysWord(accounts.filter((key) => key !== primary))) },
+      /** Behind which step; −1: behind the commit point. Null: this transfer has no such place. */
+      behind: [-1, ...steps.keys()].find((step) => follows(steps, step)) ?? null,
+    })),
+    killedAt: txn?.killedAt ?? null,
+    trap: world.clients[client]?.trap ?? null,
+  };
+}
+
+type PanelModel = ReturnType<typeof panelModel>;
+
+const useSteps = (startTs: number | null, client: NodeId | null): PanelModel => {
+  const keys = usePinned();
+  return useModel(
+    (world, now) => panelModel(world, now, keys, { startTs, client }),
+    [keys, startTs, client],
+  );
+};
+
+/** `startTs`: the transaction that was chosen; null: whichever the stage is about. */
+export function TransferPanel({ startTs }: { startTs: number | null }) {
+  const model = useSteps(startTs, null);
+  const { title, under, client, letter } = model;
+  const { session } = useLive();
+  return (
+    <section className="inspector transfer" aria-label="Transfer">
+      <Head title={title} under={under} closes={startTs !== null} />
+      <ol className="transfer-steps">
+        <Steps model={model} />
+      </ol>
+      <div className="transfer-actions">
+        <Button look="small" icon="kill" onClick={() => select({ type: 'dying', client })}>
+          Kill {client} at a step
+        </Button>
+        {letter !== null && (
+          <Button look="small" onClick={() => void runLine(session, `why ${client}`)}>
+            Why?
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
+
+const Head = ({ title, under, closes }: { title: string; under: string; closes: boolean }) => (
+  <>
+    <header className="inspector-head">
+      <h2 className="inspector-title">{title}</h2>
+      {closes && <CloseButton closes="Close inspector" onClose={() => select(null)} />}
+    </header>
+    <p className="inspector-under">{under}</p>
+  </>
+);
+
+/** `after`: what stands behind a step. */
+function Steps({
+  model,
+  after,
+  plain = false,
+}: {
+  model: PanelModel;
+  after?: (step: number) => ReactNode;
+  plain?: boolean;
+}) {
+  const { steps, letter } = model;
+  return steps.map((step, i) => (
+    <Fragment key={`${step.kind} ${step.keys.join(' ')}`}>
+      <li className="transfer-step" data-state={step.state}>
+        <span className="transfer-number">{i + 1}</span>
+        <strong>{step.words}</strong>
+        {!plain && <span className="transfer-under">{step.under}</span>}
+      </li>
+      {after?.(i)}
+      {step.kind === 'commit' && (
+        <li className="commit-point">
+          {plain ? 'commit point' : `commit point: ${letter ?? 'it'} can no longer fail`}
+        </li>
+      )}
+      {step.kind === 'commit' && after?.(-1)}
+    </Fragment>
+  ));
+}
+
+/** The whole protocol in one column: red words above the commit point, green ones below. */
+export function DyingPanel({ client }: { client: NodeId }) {
+  const model = useSteps(null, client);
+  const live = useLive();
+  const { places, killedAt, trap } = model;
+  const after = (step: number) =>
+    places
+      .filter(({ behind }) => behind === step)
+      .map(({ place, words, ends }) => {
+        const here = killedAt === place;
+        const armed = trap === place;
+        return (
+          <li key={place}>
+            <button
+              type="button"
+              className="dying-place"
+              data-ends={ends}
+              data-here={here}
+              data-armed={armed}
+              aria-label={`Kill ${client} ${words}: the transfer is ${ends}`}
+              aria-pressed={armed}
+              onKeyDown={moveByArrows}
+              onClick={() => void killAt(live, client, place)}
+            >
+              <Icon name={here || armed ? 'close' : 'kill'} size={14} />
+              <span>
+                {here ? `You killed ${client} here` : armed ? `${client} will die here` : words}
+              </span>
+              <em>{ends}</em>
+            </button>
+          </li>
+        );
+      });
+  return (
+    <section className="inspector transfer" aria-label={`Kill ${client} at any step`}>
+      <Head title={`Kill ${client} at any step`} under={model.under} closes />
+      <p className="dying-head" aria-hidden="true">
+        Outcome
+      </p>
+      <ol className="transfer-steps transfer-plain">
+        <Steps model={model} after={after} plain />
+      </ol>
+      <p className="inspector-remark">
+        Choose a place. Loom runs a transfer and kills {client} there.
+      </p>
+    </section>
+  );
+}
+
+/** ↑ and ↓ go from place to place. */
+function moveByArrows(event: KeyboardEvent<HTMLElement>) {
+  const { key, currentTarget } = event;
+  if (key !== 'ArrowDown' && key !== 'ArrowUp') return;
+  event.preventDefault();
+  const all = [...document.querySelectorAll<HTMLElement>('.dying-place')];
+  all[all.indexOf(currentTarget) + (key === 'ArrowDown' ? 1 : -1)]?.focus();
+}

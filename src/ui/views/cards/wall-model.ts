@@ -1,0 +1,126 @@
+// What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
+
+import type { Scene } from '../../../lab/scene-format.ts';
+import { lastIndexOf } from '../../../projections/facts/entry.ts';
+import { hasEntry } from '../../../projections/facts/writes.ts';
+import { isAlive } from '../../../projections/facts/questions.ts';
+import type { LogEntry } from '../../../projections/state/raft.ts';
+import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { plural, shown } from '../../../projections/state/format.ts';
+import { endedParts } from '../../../projections/words/outcome-words.ts';
+import { requestWords } from '../../../projections/words/request-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { TellerModel } from '../../session/bank-model.ts';
+import { cardsModel, isOpen, openWords, type CardsModel, type WriteBox } from './card-model.ts';
+
+/** More are counted. */
+const REGIONS_SHOWN = 3;
+const ENTRIES_SHOWN = 3;
+/** Characters of a key or value that fit a box. */
+const LONGEST = 5;
+
+/** The end of a long key tells more than its beginning. */
+const short = (text: string): string =>
+  text.length <= LONGEST ? text : `…${text.slice(1 - LONGEST)}`;
+
+function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
+  const model = cardsModel(world, now, focus);
+  const regions = mapRegions(world);
+  if (regions.length < 2) {
+    const fits = ({ key, value, has }: WriteBox) => ({ key: short(key), value: short(value), has });
+    return {
+      ...model,
+      cards: model.cards.map((card) => ({ ...card, writes: card.writes.map(fits) })),
+    };
+  }
+  const cards = model.cards.map((card) => {
+    const runs = isAlive(world, card.node);
+    const replicas = regions.map(({ id }) => world.replicas[card.node]?.[id]);
+    const leads = replicas.map((replica) => runs && replica?.role === 'leader');
+    const [held, led] = [replicas, leads].map((each) => each.filter(Boolean).length);
+    const writes = regions.map(({ id }, i) => ({
+      key: 'Region',
+      value: `${id}`,
+      has: leads[i] ? ('leads' as const) : replicas[i] ? ('yes' as const) : ('no' as const),
+    }));
+    const counts = [
+      { key: 'has', value: `${held}`, has: 'yes' as const },
+      { key: 'leads', value: `${led}`, has: led ? ('leads' as const) : ('yes' as const) },
+    ];
+    return {
+      ...card,
+      // Of several Regions it may lead some and follow others.
+      look: runs ? ('follower' as const) : card.look,
+      word: runs && !card.paused ? '' : card.word,
+      writes: regions.length > REGIONS_SHOWN ? counts : writes,
+      asks: null,
+      says: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
+    };
+  });
+  return { ...model, cards, title: plural(regions.length, 'Region'), lines: [] };
+}
+
+const whatOf = ({ content }: LogEntry): string =>
+  content.type === 'put'
+    ? `${short(shown(content.key))} ${short(shown(content.value))}`
+    : content.type;
+
+/** Each store's term and the end of its own log. */
+function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
+  const model = wallModel(world, now, focus);
+  if (mapRegions(world).length > 1) return model;
+  const cards = model.cards.map((card) => {
+    const replica = world.replicas[card.node]?.[focus];
+    if (replica === undefined) return card;
+    const rows = replica.log.entries
+      .filter(({ index }) => index <= lastIndexOf(world, replica))
+      .slice(-ENTRIES_SHOWN)
+      .map((entry) => ({
+        index: entry.index,
+        term: entry.term,
+        what: whatOf(entry),
+        has: hasEntry(world, replica, entry),
+      }));
+    const said = rows.map(
+      (row) => `; entry ${row.index} of term ${row.term}, ${row.what}${openWords(row)}`,
+    );
+    const log = { term: replica.term, rows };
+    // After a snapshot a store has data and no entries.
+    if (rows.length === 0) return { ...card, log };
+    return {
+      ...card,
+      log,
+      writes: [],
+      says: `${card.name}, ${card.word}, term ${log.term}${said.join('')}`,
+    };
+  });
+  return { ...model, cards };
+}
+
+/** A lesson that was written for the Ring speaks of terms and entries; the others speak of keys. */
+export const wallModelOf = (scene: Scene | null) =>
+  scene === null || scene.picture === 'cards' ? wallModel : logsModel;
+
+/** Below the cards: each client's newest request, and what dashes mean while there are any. */
+export function footOf(world: World, { cards }: CardsModel) {
+  const clients = Object.values(world.clients).flatMap(({ node, open, ended, load }) => {
+    if (!isAlive(world, node)) return `${node} is down`;
+    if (load !== null) return `${node} keeps sending requests`;
+    const last = open.at(-1) ?? ended.at(-1);
+    if (last === undefined || last.abandoned) return [];
+    const { outcome, request } = last;
+    return outcome === null
+      ? `${node} is trying to ${requestWords(request)}`
+      : endedParts(node, { ...last, outcome }).head;
+  });
+  const dashes = cards.some(({ writes, log }) => [...writes, ...(log?.rows ?? [])].some(isOpen));
+  return { clients: clients.join(' · '), dashes };
+}
+
+/** What follows a client's name in one line. Nobody is invited to act: a wall and paper have no buttons. */
+export function afterName({ dead, tone, words, isRead }: TellerModel): string {
+  if (dead) return ' is dead';
+  if (tone === 'quiet') return ' is ready';
+  return isRead ? ` ${words}` : `: transaction ${words}`;
+}

@@ -1,0 +1,97 @@
+// The panel beside the Chronicle: what the read adds up to and why it needs no lock, and what is worth a look.
+
+import { counted } from '../../../projections/state/format.ts';
+import { totalAt, type Total } from '../../../projections/facts/accounts.ts';
+import { timestampAt } from '../../../projections/state/mvcc.ts';
+import { tsWord } from '../../../projections/words/txn-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { useModel } from '../../session/live.ts';
+import { chronicleShape } from './chronicle-model.ts';
+import { readingOf } from './chronicle-layout.ts';
+import { setChronicle, useChronicle } from '../../session/chronicle-store.ts';
+import { worthALook, type Finding } from './worth-a-look.ts';
+import './chronicle-panel.css';
+
+function panelModel(world: World, chosen: number | null) {
+  const shape = chronicleShape(world);
+  const { read } = readingOf(shape, chosen);
+  const total = totalAt(world, timestampAt(world.transactions, read) ?? 0);
+  return {
+    isEmpty: shape.keys.length === 0,
+    read,
+    total: total === null ? null : totalWords(world, total),
+    findings: worthALook(world),
+  };
+}
+
+function totalWords(world: World, { accounts, sum, same }: Total): { sum: string; why: string } {
+  return {
+    sum: `The ${counted(accounts)} accounts add up to ${sum}.`,
+    why:
+      same === null
+        ? 'A transfer commits both of its keys at one timestamp, so no read sees only half a transfer.'
+        : `They do at every timestamp from ${tsWord(world, same)} on, because a transfer commits both of its keys at once.`,
+  };
+}
+
+export function ChroniclePanel() {
+  const chosen = useChronicle(({ read }) => read);
+  const { isEmpty, read, total, findings } = useModel(
+    (world) => panelModel(world, chosen),
+    [chosen],
+  );
+  if (isEmpty) return null;
+  return (
+    <section className="chronicle-panel" aria-label={`Read at ${read}`}>
+      <h2 className="chronicle-panel-title">Read at {read}</h2>
+      {total !== null && (
+        <p className="chronicle-total">
+          <strong>{total.sum}</strong> {total.why}
+        </p>
+      )}
+      <h3 className="panel-heading">What a snapshot is</h3>
+      <p className="chronicle-says">
+        Of each key, the newest version that was committed by {read}. Writers only add versions, and
+        later ones, so the read needs no lock and no writer waits for it.
+      </p>
+      {findings.length > 0 && (
+        <>
+          <h3 className="panel-heading">Worth a look</h3>
+          <ul>
+            {findings.map((finding) => (
+              <Entry key={finding.id} finding={finding} />
+            ))}
+          </ul>
+        </>
+      )}
+    </section>
+  );
+}
+
+const SIGNS: Readonly<Record<Finding['kind'], string>> = {
+  conflict: 'M4 4l8 8M12 4l-8 8',
+  skew: 'M2.5 3l11 10M2.5 13l11 -10M9.8 13h3.7v-3.5M9.8 3h3.7v3.5',
+  lock: 'M8 2.5L13.5 8L8 13.5L2.5 8Z',
+  collected: 'M3.5 4h9a1 1 0 0 1 1 1v6a1 1 0 0 1-1 1h-9a1 1 0 0 1-1-1V5a1 1 0 0 1 1-1z',
+};
+
+function Entry({ finding }: { finding: Finding }) {
+  const { kind, title, text, at, key } = finding;
+  return (
+    <li>
+      <button
+        type="button"
+        className="chronicle-finding"
+        onClick={() => setChronicle({ sought: { at, key } })}
+      >
+        <svg className="glyph" viewBox="0 0 16 16" data-kind={kind} aria-hidden="true">
+          <path d={SIGNS[kind]} />
+        </svg>
+        <span>
+          <strong>{title}</strong>
+          {text}
+        </span>
+      </button>
+    </li>
+  );
+}

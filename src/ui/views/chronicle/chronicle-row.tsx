@@ -1,0 +1,166 @@
+// One key of the Chronicle: a bar for each version, from its commit to the next one, and what the read finds.
+
+import { memo } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { textWidth } from '../../kit/text-width.ts';
+import { useModel } from '../../session/live.ts';
+import { select } from '../../session/viewer-store.ts';
+import { clamped, type Axis } from './chronicle-layout.ts';
+import { rowModel, type BarModel, type LockModel, type PlateModel } from './chronicle-model.ts';
+
+interface RowProps {
+  readonly name: Bytes;
+  readonly y: number;
+  readonly axis: Axis;
+  /** The place of the timestamp that is read at. */
+  readonly read: number;
+}
+
+export const ChronicleRow = memo(function ChronicleRow({ name, y, axis, read }: RowProps) {
+  const { range } = axis;
+  const model = useModel(
+    (world) => rowModel(world, name, range, read),
+    [name, range.from, range.to, read],
+  );
+  return (
+    <g transform={`translate(0 ${y})`} data-key={name}>
+      {model.bars.map((bar) => (
+        <Bar
+          key={bar.commitTs}
+          bar={bar}
+          axis={axis}
+          // A lock hides what is under it.
+          until={model.lock === null ? null : axis.x(model.lock.from)}
+          picked={bar.commitTs === model.picked}
+          covered={axis.x(read)}
+        />
+      ))}
+      {model.locked.map(({ from, to }) => {
+        const [start, end] = [clamped(axis, axis.x(from)), clamped(axis, axis.x(to))];
+        return end <= start ? null : (
+          <path key={to} className="chronicle-locked" d={`M${start} ${axis.bar - 2}H${end}`} />
+        );
+      })}
+      {model.lock !== null && <OpenLock lock={model.lock} axis={axis} covered={axis.x(read)} />}
+      <Plate plate={model.plate} x={axis.x(read)} axis={axis} />
+    </g>
+  );
+});
+
+interface BarProps {
+  readonly bar: BarModel;
+  readonly axis: Axis;
+  readonly until: number | null;
+  readonly picked: boolean;
+  /** The middle of the plate. */
+  readonly covered: number;
+}
+
+/** `inside`: so much lower than its bar. */
+const PLATE = { least: 42, most: 104, inside: 4 };
+/** From the edge of a bar to its value. */
+const INSET = 10;
+
+function Bar({ bar, axis, until, picked, covered }: BarProps) {
+  const start = clamped(axis, axis.x(bar.from));
+  const end = bar.to === null ? axis.right : clamped(axis, axis.x(bar.to));
+  const width = Math.max(1, end - start - 1);
+  const begins = axis.x(bar.from) >= axis.left;
+  const room = Math.min(end, until ?? end) - start - INSET - 4;
+  const word = fitting(bar.value, room);
+  // A value that the plate would cut in half: the plate has it, or is about to leave it.
+  const isFree =
+    start + INSET > covered + PLATE.least / 2 ||
+    start + INSET + textWidth(word, TEXT, true) < covered - PLATE.least / 2;
+  return (
+    <g
+      className="chronicle-bar"
+      data-kind={bar.kind}
+      data-picked={picked || undefined}
+      onClick={() => select({ type: 'transaction', startTs: bar.startTs })}
+    >
+      <title>{bar.says}</title>
+      {bar.kind === 'deleted' ? (
+        <path className="chronicle-gone" d={`M${start + 8} ${axis.bar / 2}H${end}`} />
+      ) : (
+        <rect x={start + 0.75} y={0.75} width={width} height={axis.bar - 1.5} rx={2} />
+      )}
+      {begins && bar.kind !== 'collected' && (
+        <path className="chronicle-commit" d={`M${start} 0V${axis.bar}`} />
+      )}
+      {word !== '' && isFree && bar.kind !== 'collected' && (
+        <text x={start + INSET} y={axis.bar / 2 + 5}>
+          {word}
+        </text>
+      )}
+    </g>
+  );
+}
+
+const TEXT = 13;
+
+/** As much of the word as has room; nothing where that would be a letter and a dot. */
+function fitting(word: string, room: number): string {
+  if (textWidth(word, TEXT, true) <= room) return word;
+  let part = word;
+  while (part.length > 2 && textWidth(`${part}…`, TEXT, true) > room) part = part.slice(0, -1);
+  return part.length > 2 ? `${part}…` : '';
+}
+
+interface LockProps {
+  readonly lock: LockModel;
+  readonly axis: Axis;
+  readonly covered: number;
+}
+
+function OpenLock({ lock, axis, covered }: LockProps) {
+  const start = clamped(axis, axis.x(lock.from));
+  const width = axis.right - start;
+  const word = `locked by ${lock.by}`;
+  const wide = textWidth(word, TEXT, true) + 30;
+  // The words are on the side of the plate that has more room.
+  const half = PLATE.most / 2;
+  const before = Math.min(axis.right, covered - half) - start;
+  const after = axis.right - Math.max(start, covered + half);
+  const room = covered < start - half ? width : Math.max(before, after);
+  const left = room === before ? start : axis.right - room;
+  if (axis.x(lock.from) > axis.right) return null;
+  return (
+    <g
+      className="chronicle-lock"
+      onClick={() => select({ type: 'transaction', startTs: lock.startTs })}
+    >
+      <title>{word}</title>
+      <rect x={start} y={0.75} width={width} height={axis.bar - 1.5} rx={2} />
+      {room > wide && (
+        <g transform={`translate(${left + (room - wide) / 2} 0)`}>
+          <rect className="chronicle-lock-ground" y={3} width={wide} height={axis.bar - 6} />
+          <path className="chronicle-knot" d={`M6 ${axis.bar / 2}l6 -6l6 6l-6 6Z`} />
+          <text x={24} y={axis.bar / 2 + 5}>
+            {word}
+          </text>
+        </g>
+      )}
+    </g>
+  );
+}
+
+function Plate({ plate, x, axis }: { plate: PlateModel; x: number; axis: Axis }) {
+  const height = axis.bar - PLATE.inside;
+  if (x < axis.left || x > axis.right + 1) return null;
+  const word = fitting(plate.word, PLATE.most - 12) || plate.word.slice(0, 2);
+  const width = Math.max(PLATE.least, textWidth(word, TEXT, true) + 14);
+  return (
+    <g
+      className="chronicle-plate"
+      data-kind={plate.kind}
+      transform={`translate(${x - width / 2} ${PLATE.inside / 2})`}
+    >
+      <title>{plate.says}</title>
+      <rect width={width} height={height} rx={3} />
+      <text x={width / 2} y={height / 2 + 5} textAnchor="middle">
+        {word}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,153 @@
+// What a reader of the Chronicle may overlook: write conflicts, write skews, locks that nobody holds any more, collected
+// versions. Each with its place, and with what the picture draws of it.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { writeConflicts, writeSkews, type SkewHalf } from '../../../projections/facts/isolation.ts';
+import { heldLocks, txnState, type HeldKey } from '../../../projections/facts/transaction.ts';
+import { placeOf, type Transaction } from '../../../projections/state/mvcc.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { keysWord, tsWord, txnName } from '../../../projections/words/txn-words.ts';
+import type { World } from '../../../projections/state/world.ts';
+
+export interface Finding {
+  readonly id: string;
+  readonly kind: 'conflict' | 'skew' | 'lock' | 'collected';
+  readonly title: string;
+  readonly text: string;
+  /** Where it is: the place of a timestamp, and a key where it has one. */
+  readonly at: number;
+  readonly key: Bytes | null;
+}
+
+/** Of each kind; the newest. */
+const MOST = 3;
+
+export function worthALook(world: World): Finding[] {
+  const { list } = world.transactions;
+  return [
+    ...writeConflicts(list)
+      .slice(-MOST)
+      .toReversed()
+      .map(({ loser, over }): Finding => {
+        const at = tsWord(world, loser.startTs);
+        const when = over.commitTs === null ? '' : ` at ${tsWord(world, over.commitTs)}`;
+        const again = retryOf(list, loser);
+        const then = again === null ? 'failed' : `failed and started over as ${again.name}`;
+        const key = shown(over.key);
+        return {
+          id: `conflict ${loser.startTs}`,
+          kind: 'conflict',
+          title: `Write conflict on ${key}`,
+          text: `${loser.name} began at ${at}, and ${txnName(world, over.startTs)} changed ${key}${when}. ${loser.name} would have overwritten that change unseen, so it ${then}.`,
+          at: placeOf(world.transactions, loser.startTs) ?? 0,
+          key: over.key,
+        };
+      }),
+    ...writeSkews(list)
+      .slice(-MOST)
+      .toReversed()
+      .map(([one, other]): Finding => {
+        const half = ({ txn, read, wrote }: SkewHalf) =>
+          `${txn.name} read ${shown(read)} and changed ${shown(wrote)}`;
+        return {
+          id: `skew ${one.txn.startTs} ${other.txn.startTs}`,
+          kind: 'skew',
+          title: `Write skew on ${keysWord([one.wrote, other.wrote].toSorted())}`,
+          text: `${half(one)}; ${half(other)}. Neither saw the other’s change. Snapshot isolation allows this.`,
+          at: placeOf(world.transactions, one.txn.startTs) ?? 0,
+          key: one.wrote,
+        };
+      }),
+    ...heldLocks(world)
+      .filter(({ txn, expiresAt }) => txn?.phase === 'abandoned' || expiresAt <= world.at)
+      .slice(0, MOST)
+      .map((held) => lockFinding(world, held)),
+    ...collected(world),
+  ];
+}
+
+/** A transfer that starts over gives its next attempt a number: `A`, `A-2`. */
+function retryOf(list: readonly Transaction[], { name, client }: Transaction): Transaction | null {
+  const [, base = name, round = '1'] = /^(.+)-(\d+)$/.exec(name) ?? [];
+  const next = `${base}-${Number(round) + 1}`;
+  return list.find((txn) => txn.name === next && txn.client === client) ?? null;
+}
+
+function lockFinding(world: World, { key, lock, txn }: HeldKey): Finding {
+  const by = txnName(world, lock.startTs);
+  const isCommitted = txn !== null && txnState(txn) === 'committed';
+  const died = txn?.phase === 'abandoned';
+  const before = isCommitted
+    ? `${by} committed ${shown(lock.primary)} at ${tsWord(world, txn.commitTs ?? 0)}${died ? ', then its client died' : ''}.`
+    : died
+      ? `The client of ${by} died before the commit.`
+      : `${by} has not committed in time.`;
+  const then = isCommitted
+    ? `The next read of ${shown(key)} asks ${shown(lock.primary)} and finishes ${by}.`
+    : `A client that meets the lock after it expires rolls ${by} back.`;
+  return {
+    id: `lock ${key}`,
+    kind: 'lock',
+    title: `${shown(key)} is still locked by ${by}`,
+    text: `${before} ${then}`,
+    at: placeOf(world.transactions, lock.startTs) ?? 0,
+    key,
+  };
+}
+
+function collected(world: World): Finding[] {
+  const { safePoint } = world.pd;
+  if (safePoint === 0) return [];
+  const at = tsWord(world, safePoint);
+  return [
+    {
+      id: 'collected',
+      kind: 'collected',
+      title: `Garbage collection up to ${at}`,
+      text: 'Each key keeps one version from before that. Older reads are refused.',
+      at: placeOf(world.transactions, safePoint) ?? 0,
+      key: null,
+    },
+  ];
+}
+
+/** From the start of a transaction to the change that made it fail. */
+export interface ConflictMark {
+  readonly name: string;
+  readonly startTs: number;
+  readonly key: Bytes;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** From what a transaction read to what it wrote. */
+export interface SkewMark {
+  readonly id: string;
+  readonly from: { readonly at: number; readonly key: Bytes };
+  readonly to: { readonly at: number; readonly key: Bytes };
+}
+
+export interface Marks {
+  readonly conflicts: readonly ConflictMark[];
+  readonly skews: readonly (readonly [SkewMark, SkewMark])[];
+}
+
+export function marksOf(world: World): Marks {
+  const { transactions } = world;
+  const place = (ts: number) => placeOf(transactions, ts) ?? -Infinity;
+  const arrow = ({ txn, commitTs, read, wrote }: SkewHalf): SkewMark => ({
+    id: txn.name,
+    from: { at: place(txn.startTs), key: read },
+    to: { at: place(commitTs), key: wrote },
+  });
+  return {
+    conflicts: writeConflicts(transactions.list).map(({ loser, over }) => ({
+      name: loser.name,
+      startTs: loser.startTs,
+      key: over.key,
+      from: place(loser.startTs),
+      to: place(Number(over.commitTs ?? over.startTs)),
+    })),
+    skews: writeSkews(transactions.list).map(([one, other]) => [arrow(one), arrow(other)] as const),
+  };
+}

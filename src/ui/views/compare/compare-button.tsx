@@ -1,0 +1,33 @@
+// From a transfer in the inspector to the three ways in which it could be committed.
+
+import { transferOf } from '../../../projections/facts/accounts.ts';
+import { txnOf } from '../../../projections/facts/transaction.ts';
+import { wordOf } from '../../../projections/words/line-word.ts';
+import { Button } from '../../kit/button.tsx';
+import { useModel, useSession } from '../../session/live.ts';
+import { runLine } from '../../session/tools.ts';
+
+/** Nothing where the transaction is no transfer between two accounts. */
+export function CompareButton({ startTs }: { startTs: number }) {
+  const session = useSession();
+  const transfer = useModel(
+    (world) => {
+      const txn = txnOf(world, startTs);
+      return txn === null ? null : transferOf(world, txn);
+    },
+    [startTs],
+  );
+  if (transfer === null) return null;
+  const { amount, from, to } = transfer;
+  const line = `compare move ${amount} ${wordOf(from)} ${wordOf(to)}`;
+  return (
+    <Button
+      look="small"
+      className="why-button"
+      hint="The same transfer in two phases, async and in one phase"
+      onClick={() => void runLine(session, line)}
+    >
+      Compare three ways to commit it
+    </Button>
+  );
+}

@@ -1,0 +1,58 @@
+// What the comparison says beside the lanes: whom a reader has to ask after the client's death, and when a transfer counts.
+
+import type { ComparedWay } from '../../../lab/compare/compare.ts';
+import { duration, listed, shown } from '../../../projections/state/format.ts';
+
+interface WayWords {
+  /** The keys that a reader looks at. */
+  readonly asked: readonly string[];
+  readonly head: string;
+  readonly text: string;
+  /** Why the reader needed so long, or did not. */
+  readonly why: string;
+  readonly counts: readonly [when: string, because: string];
+}
+
+export function wordsFor({ path, keys }: Pick<ComparedWay, 'path' | 'keys'>): WayWords {
+  const names = keys.map(({ key }) => shown(key));
+  const [first = '', second = ''] = names;
+  switch (path) {
+    case '2pc':
+      return {
+        asked: [first],
+        head: `${first} decides for both.`,
+        text: `If ${first} is committed, so is ${second}.`,
+        why: `It met one lock and asked ${first}: committed.`,
+        counts: [
+          `Two-phase: when ${first} is committed`,
+          'Until then, a reader may undo it once the locks expire.',
+        ],
+      };
+    case 'async':
+      return {
+        asked: names,
+        head: 'All keys decide together.',
+        text: 'All locked: committed. One lock missing: undone.',
+        why: 'It waited until the locks expired, then looked at every one.',
+        counts: [
+          'Async: when the last lock is stored',
+          'Each lock carries the earliest timestamp it may commit at, and the latest of them is used. PD’s timestamp is only the lower limit.',
+        ],
+      };
+    case '1pc':
+      return {
+        asked: [],
+        head: 'There is nothing to decide.',
+        text: 'No lock is ever left behind.',
+        why: 'It met no lock.',
+        counts: ['One-phase: when the entry is stored', 'A single log entry writes both keys.'],
+      };
+  }
+}
+
+/** `c2 read both in 540 ms.` and what it found; null: the client lives. */
+export function readerWords({ reader }: ComparedWay): { head: string; found: string } | null {
+  if (reader === null) return null;
+  const found = listed(reader.pairs.map(([key, value]) => `${shown(key)} = ${shown(value)}`));
+  return { head: `c2 read both in ${duration(reader.took)}.`, found: `It found ${found}.` };
+}

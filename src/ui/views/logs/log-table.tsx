@@ -1,0 +1,178 @@
+// The whole log as a table: an index a row, a store a column. It scrolls; only the rows in sight are in the document, and
+// each says its place in the whole.
+
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { EntryState } from '../../../projections/facts/entry.ts';
+import { STATE_WORDS } from '../../../projections/words/entry-words.ts';
+import { commas } from '../../../projections/state/format.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { Window } from '../../kit/window.tsx';
+import { rowsInView } from '../../kit/log-rows.ts';
+import { useModel } from '../../session/live.ts';
+import { Hint } from '../../kit/hint.tsx';
+import { select } from '../../session/viewer-store.ts';
+import { logBounds, logModel, type LogRow } from './log-model.ts';
+import './log-table.css';
+
+/** Of the drawing: a row is so high. */
+const ROW = 28;
+
+export function LogTableButton() {
+  const [open, setOpen] = useState(false);
+  return (
+    <>
+      <Hint words="The whole log as a table">
+        <button
+          type="button"
+          className="log-table-open"
+          aria-label="Logs: the whole log as a table"
+          aria-haspopup="dialog"
+          onClick={() => setOpen(true)}
+        >
+          Logs
+          <Icon name="list" size={14} />
+        </button>
+      </Hint>
+      <Window
+        className="log-table-dialog"
+        title="The log on every store"
+        closes="Close the table"
+        open={open}
+        onClose={() => setOpen(false)}
+      >
+        <LogTable onChoose={() => setOpen(false)} />
+      </Window>
+    </>
+  );
+}
+
+function LogTable({ onChoose }: { onChoose: () => void }) {
+  const bounds = useModel(logBounds);
+  // The one before the log stands for all that is compacted.
+  const first = bounds.first - 1;
+  const count = bounds.rows === 0 ? 0 : bounds.last - first + 1;
+  const box = useRef<HTMLDivElement>(null);
+  const [view, setView] = useState({ top: Number.MAX_SAFE_INTEGER, height: 400 });
+  // The newest entries first in sight.
+  useLayoutEffect(() => {
+    if (box.current !== null) box.current.scrollTop = box.current.scrollHeight;
+  }, []);
+  const look = () => {
+    const element = box.current;
+    if (element !== null) setView({ top: element.scrollTop, height: element.clientHeight });
+  };
+  const range = rowsInView(view, ROW, count);
+  const from = first + range.from;
+  const to = first + range.to - 1;
+  const model = useModel((world, _now, region) => logModel(world, region, from, to), [from, to]);
+  if (count === 0) return <p className="panel-empty">No log has an entry yet.</p>;
+  return (
+    <>
+      <TableLegend />
+      <div
+        className="log-table-box"
+        ref={box}
+        tabIndex={0}
+        role="group"
+        aria-label="Entries, oldest first"
+        onScroll={look}
+      >
+        <table className="log-table" aria-rowcount={count + 1}>
+          <thead>
+            <tr aria-rowindex={1}>
+              <th scope="col">Entry</th>
+              <th scope="col">Command</th>
+              {model.rows.map((row) => (
+                <Head key={row.store} row={row} />
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            <Spacer rows={range.from} columns={model.rows.length + 2} />
+            {model.heads.map((head, i) => (
+              <tr key={head.index} aria-rowindex={head.index - first + 2}>
+                <th scope="row">
+                  <button
+                    type="button"
+                    className="log-table-index"
+                    onClick={() => {
+                      select({ type: 'entry', index: head.index });
+                      onChoose();
+                    }}
+                  >
+                    {commas(head.index)}
+                  </button>
+                </th>
+                <td className="log-table-command">{head.word ?? ''}</td>
+                {model.rows.map((row) => (
+                  <Cell key={row.store} row={row} place={i} />
+                ))}
+              </tr>
+            ))}
+            <Spacer rows={count - range.to} columns={model.rows.length + 2} />
+          </tbody>
+        </table>
+      </div>
+    </>
+  );
+}
+
+const Spacer = ({ rows, columns }: { rows: number; columns: number }) =>
+  rows <= 0 ? null : (
+    <tr aria-hidden="true">
+      <td colSpan={columns} style={{ height: `calc(${rows * ROW} * var(--px))`, padding: 0 }} />
+    </tr>
+  );
+
+function Head({ row }: { row: LogRow }) {
+  return (
+    <th scope="col" className={row.leads ? 'log-table-leads' : undefined}>
+      <span className="log-table-name">{row.name}</span> {row.word}
+      <span className="log-table-facts">{row.facts}</span>
+      <span className="log-table-facts">{row.leads ? '' : (row.note[0] ?? '')}</span>
+    </th>
+  );
+}
+
+function Cell({ row, place }: { row: LogRow; place: number }) {
+  const cell = row.cells[place];
+  if (cell === undefined) return <td />;
+  const { index, state, term } = cell;
+  return (
+    <td>
+      <span className={`log-box log-box-${state}`} title={STATE_WORDS[state]}>
+        {state === 'compacted' || term === null ? '' : `T${term}`}
+        <span className="unseen">{STATE_WORDS[state]}</span>
+      </span>
+      {row.match === index && (
+        <span className="log-table-mark" title="match: it surely has this">
+          ●<span className="unseen">match</span>
+        </span>
+      )}
+      {row.next === index && (
+        <span className="log-table-mark" title="next: this is sent next">
+          ▲<span className="unseen">next</span>
+        </span>
+      )}
+    </td>
+  );
+}
+
+function TableLegend() {
+  return (
+    <ul className="log-table-legend" aria-label="Marks">
+      {(Object.keys(STATE_WORDS) as EntryState[]).map((state) => (
+        <li key={state}>
+          <span className={`log-box log-box-${state}`} />
+          {STATE_WORDS[state]}
+        </li>
+      ))}
+      <li>
+        <span className="log-table-mark">●</span>match
+      </li>
+      <li>
+        <span className="log-table-mark">▲</span>next
+      </li>
+    </ul>
+  );
+}

@@ -1,0 +1,180 @@
+// The transactions under way, or the newest ones: how far each is, what comes next, and why. Below them the locks, with who
+// waits for them, and the keys that transactions have written. Each leads to its own inspector.
+
+import {
+  transactionsInSight,
+  heldLocks,
+  txnState,
+} from '../../../projections/facts/transaction.ts';
+import { storeOfKey } from '../../../projections/facts/key-home.ts';
+import type { Transaction } from '../../../projections/state/mvcc.ts';
+import { nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { txnNextWords } from '../../../projections/words/txn-next-words.ts';
+import { tsWord, txnName, txnStateWords } from '../../../projections/words/txn-words.ts';
+import { lifeLeft } from '../../../projections/words/versions-text.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { useModel } from '../../session/live.ts';
+import { useView } from '../../session/use-view.ts';
+import { select, useViewer } from '../../session/viewer-store.ts';
+import { txnKeys } from './mvcc-model.ts';
+import { toneOf } from './txn-tone.ts';
+import './mvcc.css';
+
+const KEYS_SHOWN = 12;
+const LOCKS_SHOWN = 8;
+const TRANSACTIONS_SHOWN = 4;
+
+function modelOf(world: World, now: Micros, region: RegionId | null) {
+  const keys = txnKeys(world, region);
+  const under = transactionsInSight(world, now);
+  const newest = world.transactions.list.slice(-TRANSACTIONS_SHOWN).toReversed();
+  const listed = under.length > 0 ? under.slice(0, TRANSACTIONS_SHOWN) : newest;
+  return {
+    title:
+      under.length > 0
+        ? `${plural(under.length, 'transaction')} under way`
+        : 'Transactions, newest first',
+    transactions: listed
+      .toSorted((a, b) => (under.length > 0 ? a.startTs - b.startTs : b.startTs - a.startTs))
+      .map((txn) => rowOf(world, txn, under.length > 0)),
+    moreTransactions: Math.max(0, under.length - TRANSACTIONS_SHOWN),
+    keys: keys.slice(0, KEYS_SHOWN),
+    moreKeys: Math.max(0, keys.length - KEYS_SHOWN),
+  };
+}
+
+const rowOf = (world: World, txn: Transaction, explains: boolean) => ({
+  startTs: txn.startTs,
+  name: txn.name,
+  words: `${nodeName(txn.client)}, start ${tsWord(world, txn.startTs)}`,
+  tone: toneOf(txnState(txn)),
+  state: txnStateWords(world, txn),
+  next: explains ? txnNextWords(world, txn) : null,
+});
+
+/** Nothing at all before the first transaction. */
+export function TxnList() {
+  const region = useViewer((viewer) => viewer.region);
+  const isWeave = useView() === 'weave';
+  const { title, transactions, moreTransactions, keys, moreKeys } = useModel(
+    (world, now) => modelOf(world, now, region),
+    [region],
+  );
+  // The picture of transactions by time has the locks below it.
+  const besideTimes = useViewer(({ weaveShows }) => weaveShows === 'transactions') && isWeave;
+  if (transactions.length === 0 && keys.length === 0) return null;
+  return (
+    <section className="data-held" aria-label="Transactions">
+      {transactions.length > 0 && <h2 className="txn-title">{title}</h2>}
+      <ul className="txn-rows">
+        {transactions.map(({ startTs, name, words, tone, state, next }) => (
+          <li key={startTs} className="txn-row">
+            <Button
+              look="text"
+              className="txn-name"
+              aria-label={`Transaction ${name}`}
+              data-txn={startTs}
+              onClick={() => select({ type: 'transaction', startTs })}
+            >
+              {name}
+            </Button>
+            <span>{words}</span>
+            <span className="txn-state" data-tone={tone}>
+              {state}
+            </span>
+            {next !== null && <p className="txn-next">{next}</p>}
+          </li>
+        ))}
+        {moreTransactions > 0 && <li className="data-more">and {moreTransactions} more</li>}
+      </ul>
+      {!besideTimes && <LockedKeys />}
+      {keys.length > 0 && <h2 className="panel-heading">Transactional keys, on the leader</h2>}
+      <ul className="data-pairs">
+        {keys.map(({ key, locked, value }) => (
+          <li key={key}>
+            <Button
+              look="text"
+              className="txn-key"
+              data-key={key}
+              aria-label={`Versions of ${shown(key)}${locked ? ', locked' : ''}`}
+              onClick={() => select({ type: 'key', key })}
+            >
+              {locked && <span className="txn-lock" aria-hidden="true" />}
+              <code>{value === null ? shown(key) : `${shown(key)}=${value}`}</code>
+            </Button>
+          </li>
+        ))}
+        {moreKeys > 0 && <li className="data-more">and {moreKeys} more</li>}
+      </ul>
+    </section>
+  );
+}
+
+function locksOf(world: World) {
+  const held = heldLocks(world);
+  return {
+    rows: held.slice(0, LOCKS_SHOWN).map(({ key, region, lock, waiting }) => ({
+      key,
+      place: `R${region}, ${nodeName(storeOfKey(world, key) ?? '')}`,
+      kind: lock.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite',
+      startTs: Number(lock.startTs),
+      by: txnName(world, lock.startTs),
+      left: lifeLeft(world, lock) ?? 'expired',
+      waiting: waiting.map(({ name }) => name).join(', '),
+    })),
+    more: Math.max(0, held.length - LOCKS_SHOWN),
+  };
+}
+
+/** Who holds which key, for how long at most, and who waits for it. */
+export function LockedKeys({ wide = false }: { wide?: boolean }) {
+  const { rows, more } = useModel(locksOf);
+  if (rows.length === 0) return wide ? <p className="panel-empty">No key is locked.</p> : null;
+  const heads = ['Locked key', ...(wide ? ['Region', 'Kind'] : []), 'By', 'Expires in', 'Waiting'];
+  return (
+    <table className="inspector-table txn-locks">
+      <thead>
+        <tr>
+          {heads.map((head) => (
+            <th key={head} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ key, place, kind, startTs, by, left, waiting }) => (
+          <tr key={key}>
+            <td>
+              <Button look="text" className="txn-key" onClick={() => select({ type: 'key', key })}>
+                <code>{shown(key)}</code>
+              </Button>
+            </td>
+            {wide && <td>{place}</td>}
+            {wide && <td>{kind}</td>}
+            <td>
+              <Button
+                look="text"
+                data-txn={startTs}
+                onClick={() => select({ type: 'transaction', startTs })}
+              >
+                <strong>{by}</strong>
+              </Button>
+            </td>
+            <td data-expired={left === 'expired' || undefined}>{left}</td>
+            <td>
+              <strong>{waiting}</strong>
+            </td>
+          </tr>
+        ))}
+        {more > 0 && (
+          <tr>
+            <td colSpan={heads.length}>and {more} more</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,91 @@
+// The timeline’s rows while keys are pinned: one band for each, and commit points across all of them.
+
+import { useRef } from 'react';
+import type { Micros } from '../../../tikv/ids.ts';
+import { textWidth } from '../../kit/text-width.ts';
+import { clipped } from '../../kit/words.ts';
+import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import type { TapeLayout } from './timeline-layout.ts';
+import type { PinnedBand, PinnedTape } from './pinned-bands.ts';
+import '../bank/transfer-panel.css';
+
+interface PinnedProps {
+  readonly tape: PinnedTape;
+  readonly layout: TapeLayout;
+  /** From the first band's top to the last one's foot. */
+  readonly top: number;
+  readonly height: number;
+}
+
+const GAP = 3;
+
+export function PinnedBands({ tape, layout, top, height }: PinnedProps) {
+  const pitch = height / tape.names.length;
+  const tall = pitch - GAP;
+  const yOf = (row: number) => top + row * pitch;
+  return (
+    <g className="pinned">
+      {tape.names.map((name, row) => (
+        <g key={name}>
+          <rect
+            className="tape-future"
+            x={layout.left}
+            y={yOf(row)}
+            width={layout.right - layout.left}
+            height={tall}
+          />
+          <text
+            className="pinned-name"
+            x={layout.left > 100 ? 20 : 12}
+            y={yOf(row) + tall / 2 + 4.5}
+          >
+            {clipped(name, layout.left > 100 ? 11 : 5)}
+          </text>
+        </g>
+      ))}
+      {tape.bands.map((band) => (
+        <Band key={band.key} band={band} layout={layout} y={yOf(band.row)} height={tall} />
+      ))}
+      {tape.commits.map(({ key, at }) => (
+        <path
+          key={key}
+          className="pinned-commit"
+          d={`M${layout.x(at)} ${top - 3}V${top + height}`}
+        />
+      ))}
+    </g>
+  );
+}
+
+interface BandProps {
+  readonly band: PinnedBand;
+  readonly layout: TapeLayout;
+  readonly y: number;
+  readonly height: number;
+}
+
+/** What still goes on ends at the playhead: its width is set once a frame. */
+function Band({ band, layout, y, height }: BandProps) {
+  const { source } = useLive();
+  const box = useRef<SVGRectElement>(null);
+  const words = useRef<SVGTextElement>(null);
+  const from = layout.x(band.from);
+  const size = textWidth(band.text, 12, true) + 14;
+  const grow = (to: Micros) => {
+    const width = Math.max(0, layout.x(to) - from);
+    box.current?.setAttribute('width', width.toFixed(1));
+    words.current?.setAttribute('visibility', width > size ? 'visible' : 'hidden');
+  };
+  useFrameAndLayout(() => grow(band.to ?? source.liveAt()));
+  return (
+    <g className="pinned-band" data-kind={band.kind}>
+      <title>{band.text}</title>
+      <rect ref={box} x={from} y={y} height={height} />
+      {height >= 12 && (
+        <text ref={words} x={from + 8} y={y + height / 2 + 4.3}>
+          {band.text}
+        </text>
+      )}
+    </g>
+  );
+}

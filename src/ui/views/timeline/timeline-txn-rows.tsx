@@ -1,0 +1,94 @@
+// Transactions along the tape: a bar for each phase, and the line of the commit point, from which on nothing can undo one.
+
+import { useRef } from 'react';
+import type { Micros } from '../../../tikv/ids.ts';
+import { textWidth } from '../../kit/text-width.ts';
+import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import type { TapeLayout } from './timeline-layout.ts';
+import type { Rows } from './timeline-model.ts';
+import type { TapeTxn } from './timeline-txns.ts';
+import './timeline-txns.css';
+
+interface RowsProps {
+  readonly txns: readonly TapeTxn[];
+  readonly chosen: number | null;
+  readonly layout: TapeLayout;
+  readonly rows: Rows;
+  readonly labelled: boolean;
+}
+
+export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
+  const height = rows.writes + 9 - rows.band;
+  const pitch = height / 3;
+  const commit = txns.find(({ startTs }) => startTs === chosen);
+  return (
+    <g className="tape-txns">
+      {txns.map((txn, i) => {
+        const y = rows.band + i * pitch;
+        return (
+          <g key={txn.startTs}>
+            <text className="tape-txn-name" x={labelled ? 20 : 2} y={y + pitch - 4}>
+              {txn.name.slice(0, labelled ? 12 : 1)}
+            </text>
+            {txn.spans.map((span) => (
+              <SpanBox key={span.from} span={span} y={y} height={pitch - 2} layout={layout} />
+            ))}
+          </g>
+        );
+      })}
+      {commit !== undefined && commit.committedAt !== null && (
+        <CommitPoint at={commit.committedAt} name={commit.name} layout={layout} rows={rows} />
+      )}
+    </g>
+  );
+}
+
+interface SpanProps {
+  readonly span: TapeTxn['spans'][number];
+  readonly y: number;
+  readonly height: number;
+  readonly layout: TapeLayout;
+}
+
+/** One that goes on ends at the playhead: its width is set once a frame. */
+function SpanBox({ span, y, height, layout }: SpanProps) {
+  const box = useRef<SVGRectElement>(null);
+  const words = useRef<SVGTextElement>(null);
+  const { source } = useLive();
+  const from = layout.x(span.from);
+  useFrameAndLayout(() => {
+    const width = Math.max(0, layout.x(span.to ?? source.liveAt()) - from);
+    box.current?.setAttribute('width', width.toFixed(1));
+    const fits = width > textWidth(span.words, 12, true) + 10;
+    words.current?.setAttribute('visibility', fits ? 'visible' : 'hidden');
+  });
+  return (
+    <g className={`tape-span tape-${span.does}`}>
+      <rect ref={box} x={from} y={y} height={height} />
+      <text ref={words} x={from + 6} y={y + height - 3}>
+        {span.words}
+      </text>
+    </g>
+  );
+}
+
+interface CommitProps {
+  readonly at: Micros;
+  readonly name: string;
+  readonly layout: TapeLayout;
+  readonly rows: Rows;
+}
+
+function CommitPoint({ at, name, layout, rows }: CommitProps) {
+  const x = layout.x(at);
+  const words = `${name}’s commit point`;
+  const fits = x - textWidth(words, 12, true) > layout.left;
+  return (
+    <g className="tape-commit">
+      <path d={`M${x} ${rows.band - 4}V${rows.writes + 9}`} />
+      <text x={fits ? x - 4 : x + 4} y={rows.band - 4} textAnchor={fits ? 'end' : 'start'}>
+        {words}
+      </text>
+    </g>
+  );
+}

@@ -1,0 +1,159 @@
+// What one cell of the Weave shows: a replica of a Region on a store, as plain data. Pure.
+
+import { entryState, lastIndexOf, type EntryState } from '../../../projections/facts/entry.ts';
+import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
+import { entryAt } from '../../../projections/state/log-window.ts';
+import { isAlive } from '../../../projections/facts/questions.ts';
+import type { Replica } from '../../../projections/state/raft.ts';
+import {
+  reaches,
+  reachesMajority,
+  type MappedRegion,
+} from '../../../projections/facts/region-map.ts';
+import { commas, nodeName } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Level } from './detail-levels.ts';
+
+export type CellLook =
+  | 'lead'
+  | 'follow'
+  | 'candidate'
+  | 'pre-candidate'
+  | 'learner'
+  | 'down'
+  /** A message has made it, and it knows nothing yet. */
+  | 'empty';
+
+export type CellModel = NonNullable<ReturnType<typeof cellModel>>;
+
+/** Entries on the strip. */
+export const STRIP = 5;
+
+/** Once for a Region: what its cells have in common. */
+export interface RegionSight {
+  readonly mapped: MappedRegion;
+  readonly replicas: ReadonlyMap<NodeId, Replica>;
+  readonly leader: Replica | null;
+  /** The newest entry anywhere. */
+  readonly last: number;
+}
+
+export function sightOf(world: World, mapped: MappedRegion): RegionSight {
+  const replicas = new Map<NodeId, Replica>();
+  let leader: Replica | null = null;
+  let last = 0;
+  for (const store in world.replicas) {
+    const replica = world.replicas[store]?.[mapped.id];
+    if (replica === undefined) continue;
+    replicas.set(store, replica);
+    last = Math.max(last, lastIndexOf(world, replica));
+    if (isAlive(world, store) && replica.role === 'leader' && replica.term > (leader?.term ?? -1))
+      leader = replica;
+  }
+  return { mapped, replicas, leader, last: Math.max(last, youngEnd(replicas)) };
+}
+
+/** A young log stands at the left of its strip, behind its compacted block. */
+function youngEnd(replicas: ReadonlyMap<NodeId, Replica>): number {
+  let first = 0;
+  for (const { log, initialized } of replicas.values())
+    if (initialized) first = Math.max(first, log.firstIndex);
+  return first === 0 ? 0 : first + STRIP - 2;
+}
+
+/** Null where the store has nothing of the Region. */
+export function cellModel(world: World, sight: RegionSight, store: NodeId, level: Level) {
+  const replica = sight.replicas.get(store);
+  if (replica === undefined) return null;
+  const alive = isAlive(world, store);
+  const look = lookOf(sight.mapped, replica, alive);
+  const log = lastIndexOf(world, replica);
+  // A tone or a stripe has no room for more.
+  const words = level <= 1;
+  return {
+    store,
+    look,
+    paused: world.nodes[store]?.status === 'paused',
+    term: alive ? replica.term : replica.disk.term,
+    log,
+    /** Entries behind the leader. */
+    lag: alive ? lagOf(sight, replica) : 0,
+    /** The last entries of the Region, oldest first. */
+    strip: words ? stripOf(world, replica, sight.last) : [],
+    votes: alive && words ? votesOf(world, replica) : null,
+    /** The last line, where no votes stand: `log 24`, `voted S1`, `no quorum`, `silent`. */
+    note: alive && words ? noteOf(world, replica) : '',
+    /** Of one that is down: the term in which it was the leader. */
+    led: !alive && replica.role === 'leader' ? replica.term : null,
+  };
+}
+
+const lagOf = ({ leader }: RegionSight, { initialized, log }: Replica): number =>
+  leader !== null && initialized ? Math.max(0, leader.log.lastIndex - log.lastIndex) : 0;
+
+function lookOf(mapped: MappedRegion, replica: Replica, alive: boolean): CellLook {
+  if (!alive) return 'down';
+  if (!replica.initialized) return 'empty';
+  if (replica.role === 'leader') return 'lead';
+  if (replica.role === 'candidate' || replica.role === 'pre-candidate') return replica.role;
+  const role = mapped.region.peers.find(({ id }) => id === replica.peer)?.role;
+  return role === 'Learner' ? 'learner' : 'follow';
+}
+
+const stripOf = (world: World, replica: Replica, last: number): EntryState[] =>
+  Array.from({ length: STRIP }, (_, i) => entryState(world, replica, last - STRIP + 1 + i));
+
+function noteOf(world: World, replica: Replica): string {
+  if (!replica.initialized) return 'no data yet';
+  if (replica.arriving !== null || replica.installing !== null) return 'snapshot';
+  const last = entryAt(replica.log, replica.log.lastIndex);
+  const splits = last?.content.type === 'admin' && last.content.command === 'batch-split';
+  const log = `log ${commas(replica.log.lastIndex)}${splits ? ', split' : ''}`;
+  if (replica.role === 'leader')
+    return reachesMajority(world, replica.region, replica.store) ? log : 'no quorum';
+  if (replica.leader === null)
+    return replica.votedFor === null || replica.votedFor === replica.store
+      ? log
+      : `voted ${nodeName(replica.votedFor)}`;
+  return reaches(world, replica.store, replica.leader) ? log : 'silent';
+}
+
+const FULL_WORDS: Readonly<Record<CellLook, string>> = {
+  lead: 'leader',
+  follow: 'follower',
+  candidate: 'candidate',
+  'pre-candidate': 'pre-candidate',
+  learner: 'learner',
+  down: 'down',
+  empty: 'empty replica',
+};
+
+/** The cell in words; null where the store has nothing of the Region. */
+export function cellSays(world: World, sight: RegionSight, store: NodeId): string | null {
+  const replica = sight.replicas.get(store);
+  // A narrow cell has no strip and no note. They cost the most, and the words need neither.
+  const cell = cellModel(world, sight, store, 2);
+  if (replica === undefined || cell === null) return null;
+  let says = `Store ${store.slice(1)}, ${FULL_WORDS[cell.look]} of Region ${sight.mapped.id}`;
+  if (cell.paused) says += ', paused';
+  says += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
+  if (cell.look === 'down') return says;
+  says += `, commit ${commas(replica.commit)}`;
+  if (cell.lag > 0) says += `, ${commas(cell.lag)} behind`;
+  const votes = votesOf(world, replica);
+  return votes === null
+    ? says
+    : `${says}, ${votersWho(votes, 'has').length} of ${votes.length} votes`;
+}
+
+/** The word in the first line of a cell. */
+export const ROLE_WORDS: Readonly<Record<CellLook, string>> = {
+  lead: 'lead',
+  follow: 'follow',
+  candidate: 'cand.',
+  'pre-candidate': 'pre-c.',
+  learner: 'learn.',
+  down: 'down',
+  empty: 'new',
+};

@@ -1,0 +1,86 @@
+// Under the cloth: what the picture leaves out, said; clients and the placement driver, which have no row.
+
+import { flightCount } from '../../../projections/state/flights.ts';
+import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { NO_MESSAGES, useTempo } from '../ring/tempo.ts';
+import { useTouch } from '../../controls/faults/use-touch.ts';
+import { useModel } from '../../session/live.ts';
+import { useViewer } from '../../session/viewer-store.ts';
+import { sidesOf } from './sides.ts';
+import type { WeaveLayout } from './weave-layout.ts';
+import './weave-foot.css';
+
+interface FootProps {
+  readonly layout: WeaveLayout<RegionId>;
+}
+
+export function WeaveFoot({ layout }: FootProps) {
+  return (
+    <div className="weave-foot">
+      <Sides />
+      <Caption layout={layout} />
+    </div>
+  );
+}
+
+/** A touch looks inside. */
+function Sides() {
+  const { sides, more } = useModel(sidesOf);
+  const { chooseNode } = useTouch(null);
+  const chosen = useViewer((viewer) =>
+    viewer.selection?.type === 'node' ? viewer.selection.node : null,
+  );
+  return (
+    <div className="weave-sides" role="group" aria-label="Clients and the placement driver">
+      {sides.map(({ node, kind, name, does, tone }) => (
+        <button
+          key={node}
+          type="button"
+          className="weave-side"
+          data-node={node}
+          data-mark={kind}
+          data-tone={tone}
+          aria-pressed={node === chosen}
+          aria-label={`${kind === 'pd' ? 'Placement driver' : `Client ${name}`}: ${does}`}
+          title={does}
+          onClick={() => chooseNode(node)}
+        >
+          <svg viewBox="0 0 12 12" aria-hidden="true">
+            <path d={kind === 'pd' ? 'M1.5 1.5H10.5V10.5H1.5Z' : 'M6 0l6 6-6 6-6-6z'} />
+          </svg>
+          <strong>{name}</strong>
+          <span>{does}</span>
+        </button>
+      ))}
+      {more > 0 && <span className="weave-side-more">and {more} more</span>}
+    </div>
+  );
+}
+
+const hasHeartbeats = (world: World): boolean =>
+  world.flights.some(({ kind }) => isHeartbeat(kind));
+
+/** What the picture leaves out, said. */
+function Caption({ layout }: FootProps) {
+  const tempo = useTempo();
+  const narrow = layout.level >= 2;
+  const all = useModel((world) => (narrow ? flightCount(world, 'raft') : 0), [narrow]);
+  const beating = useModel((world) => !narrow && hasHeartbeats(world), [narrow]);
+  const parts: string[] = [];
+  const shared = layout.columns.reduce((most, { ids }) => Math.max(most, ids.length), 1);
+  if (shared > 1) parts.push(`Up to ${shared} quiet Regions share a stripe.`);
+  if (!tempo.messages) parts.push(NO_MESSAGES);
+  else if (narrow) {
+    const drawn = layout.columns.filter(({ look }) => look === 'chosen').length;
+    parts.push(
+      `${all} messages in flight, ${drawn === 0 ? 'none' : 'those of the chosen Region'} drawn one by one: the links show how many.`,
+    );
+  } else if (!tempo.heartbeats && beating) parts.push('Heartbeats are hidden at this speed.');
+  return (
+    <p className="weave-caption" title={parts.join(' ')}>
+      {parts.join(' ')}
+    </p>
+  );
+}

@@ -1,0 +1,108 @@
+// One square for each direction of a link, at the end of the row of the store that sends: how much travels, what is cut,
+// slow or lossy. A click cuts that direction, or opens it again; with Shift both; with a tool in hand it does the tool's work.
+
+import { memo, type CSSProperties } from 'react';
+import type { RegionId } from '../../../tikv/ids.ts';
+import type { LinkSquare } from '../../../projections/facts/link.ts';
+import { duration, nodeName } from '../../../projections/state/format.ts';
+import { toolKind } from '../../controls/faults/tool-work.ts';
+import { placeOf, px } from '../../kit/place.ts';
+import { touchLink } from '../../controls/faults/touch.ts';
+import { useLive } from '../../session/live.ts';
+import { useViewer } from '../../session/viewer-store.ts';
+import type { WeaveLayout } from './weave-layout.ts';
+import type { WeaveShape } from './weave-shape.ts';
+
+export interface LinksProps {
+  readonly shape: WeaveShape;
+  readonly layout: WeaveLayout<RegionId>;
+}
+
+export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps) {
+  const { links, regionsY, heatY, rulerY } = layout;
+  const headY = (heatY ?? regionsY ?? rulerY + 18) + 4;
+  return (
+    <div className="weave-links" role="group" aria-label="Links: messages per second">
+      <p
+        className="weave-links-title"
+        style={{
+          left: px(links.x + (shape.stores.length - 1) * links.pitch + links.size),
+          top: px(rulerY - 20),
+        }}
+      >
+        Links, msgs per s
+      </p>
+      {shape.stores.map(({ node, name }, i) => (
+        <span
+          key={node}
+          className="weave-link-head"
+          style={{
+            left: px(links.x + i * links.pitch),
+            top: px(headY - 13),
+            width: px(links.size),
+          }}
+        >
+          {name}
+        </span>
+      ))}
+      {shape.links.map((row, i) => {
+        const place = layout.rows[i];
+        if (place === undefined) return null;
+        const y = place.cellY + place.cellHeight / 2 - links.size / 2;
+        const note = noteOf(row);
+        const width = links.size;
+        return (
+          <div key={place.name}>
+            {row.map((square, j) => (
+              <Square
+                key={square.to}
+                square={square}
+                style={placeOf({ x: links.x + j * links.pitch, y, width, height: width })}
+              />
+            ))}
+            {note !== null && place.cellHeight >= 50 && (
+              <p
+                className="weave-link-note"
+                style={{ left: px(links.x), top: px(y + links.size + 4) }}
+              >
+                {note}
+              </p>
+            )}
+          </div>
+        );
+      })}
+    </div>
+  );
+});
+
+/** What is wrong with the links of one store, where it fits one line. */
+function noteOf(row: readonly LinkSquare[]): string | null {
+  const wayOf = ({ from, to }: LinkSquare) => `${nodeName(from)} to ${nodeName(to)}`;
+  const slow = row.find((square) => square.slow && square.state === 'open');
+  if (slow !== undefined) return `${wayOf(slow)}: ${duration(slow.latency)}`;
+  const [only, ...more] = row.filter(({ state }) => state === 'cut');
+  return only === undefined || more.length > 0 ? null : `${wayOf(only)} is cut`;
+}
+
+function Square({ square, style }: { square: LinkSquare; style: CSSProperties }) {
+  const live = useLive();
+  const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('link'));
+  const { from, to, state, rate, name, words } = square;
+  if (state === 'self') return <span className="weave-link weave-link-self" style={style} />;
+  const shade = { '--rate': `${rate === 0 ? 0 : Math.min(42, 12 + rate)}%` } as CSSProperties;
+  return (
+    <button
+      type="button"
+      className={`weave-link weave-link-${state} ${square.slow ? 'weave-link-slow' : ''} ${square.lossy ? 'weave-link-lossy' : ''}`}
+      style={{ ...style, ...shade }}
+      title={`${words}. Click to ${state === 'cut' ? 'reconnect' : 'cut'} this direction, Shift-click for both.`}
+      aria-label={name}
+      data-rate={state === 'open' ? rate : undefined}
+      data-way={`${from}>${to}`}
+      tabIndex={linking ? 0 : -1}
+      onClick={({ shiftKey }) => touchLink(live, square, shiftKey)}
+    >
+      {state === 'open' ? rate : state === 'cut' ? '✕' : ''}
+    </button>
+  );
+}

@@ -1,0 +1,252 @@
+// What changes seldom in the Weave: which rows and columns there are, which Regions ask for attention, and what stands in
+// heads, flags and links. Plain data, made from a world.
+
+import { alarmsOf } from '../../../projections/facts/alarms.ts';
+import { transactionsInSight } from '../../../projections/facts/transaction.ts';
+import { linkSquares } from '../../../projections/facts/link.ts';
+import { heldKeys } from '../../../projections/facts/key-home.ts';
+import {
+  countsOf,
+  groupsOf,
+  mapRegions,
+  regionAt,
+  splitsUnderWay,
+  writingGroup,
+  type MappedRegion,
+  type SplitUnderWay,
+} from '../../../projections/facts/region-map.ts';
+import { untilChange } from '../../../projections/state/until-change.ts';
+import { outWords, weaveSentence, wordedAlarm } from '../../../projections/words/alarm-words.ts';
+import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { StoreState } from '../../../tikv/pd/message.ts';
+import { MOST_THREADS, threadsOf } from './thread-model.ts';
+
+export interface RegionHead {
+  readonly id: RegionId;
+  readonly from: string | null;
+  readonly to: string | null;
+  /** `epoch 4`, or which side of a tear can write. */
+  readonly epoch: string;
+  readonly writer: string | null;
+  /** Where a split is under way: what became of the part, short and long. */
+  readonly split: readonly [string, string] | null;
+}
+
+export interface StoreHead {
+  readonly node: NodeId;
+  readonly name: string;
+  readonly out: readonly [string, string] | null;
+  /** Where PD knows that it stands: short, and in full. Null: nowhere in particular. */
+  readonly place: readonly [string, string] | null;
+  /** What PD calls it, where it is not simply up; its node may run all the same. */
+  readonly state: StoreState | null;
+  readonly leads: string;
+  readonly replicas: string;
+}
+
+export type WeaveShape = ReturnType<typeof weaveShape>;
+
+/** A key of a Region. */
+export interface LockMark {
+  readonly region: RegionId;
+  readonly key: string;
+  /** Which of the two key spaces it is of. */
+  readonly space: 'raw' | 'txn';
+}
+
+/** A key that is locked, by whom, and the stores that have applied the lock. */
+export interface LockedKey extends LockMark {
+  readonly startTs: number;
+  /** `A`; empty where the transaction is too old to be known. */
+  readonly holder: string;
+  readonly stores: readonly NodeId[];
+}
+
+/** More locks are not marked one by one. */
+const LOCKS = 400;
+
+/** Above this, heads say only what they have room for. */
+const MANY = 40;
+
+export function weaveShape(world: World, now: Micros) {
+  const grid = gridOf(world);
+  const alarms = alarmsOf(world, now);
+  return {
+    ...grid,
+    links: linkSquares(world, grid.groups.flat(), now),
+    flags: alarms.map((alarm) => wordedAlarm(world, alarm)),
+    sentence: weaveSentence(world, alarms),
+  };
+}
+
+/** The part that neither time nor messages change. */
+const gridOf = untilChange((world) => {
+  const regions = mapRegions(world);
+  const groups = groupsOf(world);
+  const splits = splitsUnderWay(world, regions);
+  return {
+    groups,
+    regions: headsOf(world, regions, { groups, splits, count: regions.length }),
+    stores: groups.flat().map((store) => storeHead(world, store)),
+    /** Since when the network is torn, and how many links are cut; null where it is whole. */
+    torn: tornOf(world, groups),
+    /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
+    cuts: splits.map(({ right, applied }) => ({ region: right.id, rows: applied })),
+    /** Keys that hold something, where they are few. */
+    keys: regions.length > 12 ? [] : keysOf(world, regions),
+  };
+});
+
+export type LockShape = ReturnType<typeof lockShape>;
+
+/** Transactions and locks: with many of them something changes all the time, and only what shows them is drawn again. */
+export function lockShape(world: World, now: Micros) {
+  const regions = mapRegions(world);
+  const locks = locksOf(world);
+  const under = threadsOf(world, now, regions);
+  return {
+    /** Transactions under way, the most urgent first, and how many are not among them. */
+    ...under,
+    locks,
+    /** Where the Regions of their keys are: stores by Region. */
+    homes: homesOf(regions, [...under.threads.flatMap(({ knots }) => knots), ...locks]),
+  };
+}
+
+/** How many of them ask for a row. */
+export const threadCount = (world: World, now: Micros): number =>
+  Math.min(MOST_THREADS, transactionsInSight(world, now).length);
+
+function homesOf(
+  regions: readonly MappedRegion[],
+  keys: readonly { readonly region: RegionId }[],
+): Readonly<Record<RegionId, readonly NodeId[]>> {
+  if (regions.length > MANY) return {};
+  const held = new Set(keys.map(({ region }) => region));
+  return Object.fromEntries(
+    regions.filter(({ id }) => held.has(id)).map(({ id, stores }) => [id, stores]),
+  );
+}
+
+function locksOf(world: World): LockedKey[] {
+  const found = new Map<string, { region: RegionId; startTs: number; stores: NodeId[] }>();
+  for (const [store, versions] of Object.entries(world.transactions.versions))
+    for (const { key, region, lock } of versions) {
+      if (lock === null) continue;
+      const known = found.get(key);
+      if (known !== undefined) known.stores.push(store);
+      else if (found.size < LOCKS)
+        found.set(key, { region, startTs: Number(lock.startTs), stores: [store] });
+    }
+  const names = new Map(world.transactions.list.map(({ startTs, name }) => [startTs, name]));
+  return [...found].map(([key, lock]) => ({
+    ...lock,
+    key: shown(key),
+    space: 'txn',
+    holder: names.get(lock.startTs) ?? '',
+  }));
+}
+
+function tornOf(world: World, groups: readonly (readonly NodeId[])[]) {
+  if (groups.length < 2) return null;
+  const group = (node: NodeId) => groups.findIndex((each) => each.includes(node));
+  const cut = Object.values(world.links).filter(
+    (link) =>
+      link.cut &&
+      group(link.from) >= 0 &&
+      group(link.to) >= 0 &&
+      group(link.from) !== group(link.to),
+  );
+  const since = Math.max(0, ...cut.map(({ cutSince }) => cutSince ?? 0));
+  return { since: clock(since), links: cut.length };
+}
+
+/** Of more keys than this none is marked. */
+const KEYS = 600;
+
+function keysOf(world: World, regions: readonly MappedRegion[]): LockMark[] {
+  const held = heldKeys(world);
+  if (held.size > KEYS) return [];
+  return [...held].flatMap(([encoded, { space, key }]): LockMark[] => {
+    // Not what a store says: one that has not applied a split yet counts its keys for the whole Region.
+    const region = regionAt(regions, encoded);
+    return region === null ? [] : [{ region, key: shown(key), space }];
+  });
+}
+
+interface HeadInput {
+  readonly groups: readonly (readonly NodeId[])[];
+  readonly splits: readonly SplitUnderWay[];
+  readonly count: number;
+}
+
+const plainHeads = new WeakMap<readonly MappedRegion[], readonly RegionHead[]>();
+
+/** Without a partition or a split, the heads follow from the map alone. The same list needs no comparing. */
+function headsOf(
+  world: World,
+  regions: readonly MappedRegion[],
+  input: HeadInput,
+): readonly RegionHead[] {
+  const make = () => regions.map((region) => headOf(world, region, input));
+  if (input.groups.length > 1 || input.splits.length > 0) return make();
+  const heads = plainHeads.get(regions) ?? make();
+  plainHeads.set(regions, heads);
+  return heads;
+}
+
+function headOf(world: World, region: MappedRegion, input: HeadInput): RegionHead {
+  const { id, from, to } = region;
+  const { version } = region.region.epoch;
+  const right = input.splits.find((split) => split.right.id === id);
+  const left = input.splits.some((split) => split.left.id === id);
+  const kept = right === undefined ? '' : `${right.before} → ${version}`;
+  return {
+    id,
+    from,
+    to,
+    epoch: `epoch ${version}`,
+    writer: input.count > MANY ? null : writerWord(world, region, input.groups),
+    split:
+      right !== undefined
+        ? [kept, `keeps its id, ${kept}`]
+        : left
+          ? [`new`, `new, epoch ${version}`]
+          : null,
+  };
+}
+
+function writerWord(
+  world: World,
+  mapped: MappedRegion,
+  groups: readonly (readonly NodeId[])[],
+): string | null {
+  if (groups.length < 2) return null;
+  const group = writingGroup(world, mapped.id, groups);
+  if (group === null) return 'nobody';
+  if (groups.length > 2) return nodeName(groups[group]?.[0] ?? '');
+  return group === 0 ? 'above' : 'below';
+}
+
+function storeHead(world: World, node: NodeId): StoreHead {
+  const { leads, replicas } = countsOf(world, node);
+  const store = world.pd.stores[Number(node.slice(1))];
+  const labels = store?.labels ?? [];
+  return {
+    node,
+    name: nodeName(node),
+    out: outWords(world, node),
+    place:
+      labels.length === 0
+        ? null
+        : [
+            labels.map(({ value }) => value).join(' '),
+            labels.map(({ key, value }) => `${key} ${value}`).join(', '),
+          ],
+    state: store === undefined || store.state === 'Up' ? null : store.state,
+    leads: `leader of ${commas(leads)}`,
+    replicas: plural(replicas, 'replica'),
+  };
+}

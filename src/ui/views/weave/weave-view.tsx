@@ -1,0 +1,177 @@
+// The Weave: all Regions at once. Keys from left to right, stores as rows, a replica where they meet. Cells and what
+// moves are canvases; heads, flags and links stand over them; a grid over the cells serves keyboard and screen reader.
+
+import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useFrame, useLive, useModel } from '../../session/live.ts';
+import { useViewer } from '../../session/viewer-store.ts';
+import { typeScale, useReducedMotion } from '../../kit/use-size.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
+import { TxnTimes } from '../mvcc/txn-times.tsx';
+import { useTempo } from '../ring/tempo.ts';
+import { Cloth } from './cell-canvas.ts';
+import type { ColumnWish } from './columns.ts';
+import { MOST_FLAGS } from './detail-levels.ts';
+import { paintMoves } from './moves.ts';
+import { Heat } from './paint-heat.ts';
+import { penFor, useInk, type Ink } from './pen.ts';
+import { useGlide } from './use-glide.ts';
+import { layoutWeave, type WeaveLayout } from './weave-layout.ts';
+import { WeaveFoot } from './weave-foot.tsx';
+import { WeaveLinks } from './weave-links.tsx';
+import { WeaveUnder } from './weave-breaks.tsx';
+import { WeaveMarks } from './weave-marks.tsx';
+import { threadCount, weaveShape, type WeaveShape } from './weave-shape.ts';
+import { WeaveScissors } from './weave-scissors.tsx';
+import { WeaveSwitch } from './weave-switch.tsx';
+import { WeaveThreads } from './weave-threads.tsx';
+import { WeaveTwin } from './accessible-grid.tsx';
+import './weave.css';
+
+export interface WeaveViewProps {
+  /** In the units of the drawing. */
+  readonly width: number;
+  readonly height: number;
+}
+
+export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewProps) {
+  const shape = useModel(weaveShape);
+  const threads = useModel(threadCount);
+  const focus = useFocus();
+  const layout = useGlide(useWeaveLayout(shape, { focus, threads, width, height }));
+  const [pointed, setPointed] = useState<number | null>(null);
+  const threaded = layout.keysY !== null;
+  const shows = useViewer((viewer) => viewer.weaveShows);
+  if (shows === 'transactions')
+    return (
+      <div className="weave">
+        <Headline sentence={shape.sentence} />
+        <TxnTimes width={width} height={height} />
+      </div>
+    );
+  return (
+    <div
+      className="weave"
+      // Where transactions are the news, Raft speaks more softly.
+      data-quiet={threaded && focus === null}
+      data-pointing={threaded && pointed !== null}
+    >
+      <Headline sentence={shape.sentence} />
+      <WeaveUnder layout={layout} width={width} height={height} />
+      <Canvases layout={layout} focus={focus} width={width} height={height} />
+      <WeaveMarks shape={shape} layout={layout} focus={focus} width={width} height={height} />
+      <WeaveLinks shape={shape} layout={layout} />
+      <WeaveScissors shape={shape} layout={layout} />
+      <WeaveTwin layout={layout} shape={shape} />
+      <WeaveThreads
+        flags={shape.flags}
+        layout={layout}
+        width={width}
+        height={height}
+        pointed={pointed}
+        onPoint={setPointed}
+      />
+      {layout.foot > 0 && <WeaveFoot layout={layout} />}
+    </div>
+  );
+});
+
+const Headline = ({ sentence }: { sentence: string }) => (
+  <>
+    <p className="weave-sentence" title={sentence}>
+      {sentence}
+    </p>
+    <WeaveSwitch />
+  </>
+);
+
+/** The selected Region, or null. */
+const useFocus = (): RegionId | null => useViewer((viewer) => viewer.region);
+
+function useWeaveLayout(
+  { groups, regions, flags }: WeaveShape,
+  {
+    focus,
+    threads,
+    width,
+    height,
+  }: WeaveViewProps & {
+    readonly focus: RegionId | null;
+    readonly threads: number;
+  },
+): WeaveLayout<RegionId> {
+  const key = JSON.stringify([groups, regions.map(({ id }) => id), wishedFlags(flags)]);
+  return useMemo(() => {
+    const flagged = new Set(wishedFlags(flags));
+    const columns = regions.map(({ id }): ColumnWish<RegionId> => {
+      return { id, look: id === focus ? 'chosen' : flagged.has(id) ? 'flag' : 'quiet' };
+    });
+    return layoutWeave({ width, height, groups, columns, threads });
+    // The key stands for the parts of the shape that the layout reads.
+    // oxlint-disable-next-line react/exhaustive-deps
+  }, [key, focus, threads, width, height]);
+}
+
+const wishedFlags = (flags: WeaveShape['flags']): RegionId[] =>
+  flags.slice(0, MOST_FLAGS).map(({ region }) => region);
+
+interface CanvasProps extends WeaveViewProps {
+  readonly layout: WeaveLayout<RegionId>;
+  readonly focus: RegionId | null;
+}
+
+/** What the cloth was last painted from. */
+interface Painted {
+  readonly version: number;
+  readonly layout: WeaveLayout<RegionId> | null;
+  readonly ink: Ink | null;
+  wall: number;
+}
+
+/** How calm a picture without motion is. */
+const CALM_MS = 250;
+
+/** Each rendering paints every cell again, so it must not follow the headline and the flags. */
+const Canvases = memo(function Canvases({ layout, focus, width, height }: CanvasProps) {
+  const { source } = useLive();
+  const { heartbeats, messages } = useTempo();
+  const ink = useInk();
+  const calm = useReducedMotion();
+  const clothCanvas = useRef<HTMLCanvasElement>(null);
+  const movesCanvas = useRef<HTMLCanvasElement>(null);
+  const [cloth] = useState(() => new Cloth());
+  const [heat] = useState(() => new Heat());
+  const painted = useRef<Painted>({ version: -1, layout: null, ink: null, wall: 0 });
+  const size = { width, height, scale: typeScale() };
+
+  const draw = (now: number) => {
+    const [below, above] = [clothCanvas.current, movesCanvas.current];
+    if (below === null || above === null) return;
+    const last = painted.current;
+    if (last.version !== source.version || last.layout !== layout || last.ink !== ink) {
+      const pen = penFor(below, size, ink);
+      if (pen !== null) cloth.paint(pen, source.world, layout);
+      painted.current = { ...last, version: source.version, layout, ink };
+    }
+    const pen = penFor(above, size, ink);
+    if (pen === null) return;
+    heat.paint(pen, source.world, layout);
+    paintMoves(pen, { world: source.world, now, layout, focus, heartbeats, hidden: !messages });
+  };
+  useFrame((now, wallMs) => {
+    if (calm && wallMs - painted.current.wall < CALM_MS) return;
+    painted.current.wall = wallMs;
+    draw(now);
+  });
+  useLayoutEffect(() => {
+    // A canvas of another size is empty.
+    cloth.clear();
+    heat.clear();
+    draw(source.shownAt());
+  });
+  return (
+    <>
+      <canvas ref={clothCanvas} className="weave-canvas" aria-hidden="true" />
+      <canvas ref={movesCanvas} className="weave-canvas weave-moves" aria-hidden="true" />
+    </>
+  );
+});
