@@ -5,7 +5,7 @@ import { ringStory } from '../src/testing/fixtures/ring-story.ts';
 import { openStand } from './support/action-table.ts';
 import { card, press } from './support/gestures.ts';
 import { run } from './support/live-page.ts';
-import { axeFindings, showStill } from './support/screen-page.ts';
+import { axeFindings, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 
@@ -86,7 +86,7 @@ const STATES: readonly { readonly name: string; readonly open: (page: Page) => P
 ];
 
 test('axe: whatever opens', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   for (const { name, open } of STATES) {
     await open(page);
     expect.soft(await axeFindings(page), name).toEqual([]);
@@ -96,7 +96,7 @@ test('axe: whatever opens', async ({ page }) => {
 
 test('axe: the phone, with a sheet', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await showStill(page, still);
+  await showStaticPage(page, still);
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Faults' }).click();
   expect(await axeFindings(page)).toEqual([]);

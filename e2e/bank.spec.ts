@@ -3,7 +3,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { frames, openLoom, run } from './support/live-page.ts';
-import { axeFindings, scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { recorded } from '../src/storm/lab-of.ts';
 
@@ -112,7 +112,7 @@ test('the accounts hang over one Region as a ring, and over two as columns, at e
   await page.addInitScript(() =>
     sessionStorage.setItem('loom.pins.still', JSON.stringify({ keys: ['ann', 'bob'] })),
   );
-  await showStill(page, { records, at: 4_400_000 });
+  await showStaticPage(page, { records, at: 4_400_000 });
   await expect(page.getByRole('region', { name: 'Log of Region 1' })).toContainText('lock');
   for (const [width, height] of [
     [1440, 900],

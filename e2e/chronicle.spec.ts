@@ -9,12 +9,12 @@ import {
 } from '../src/testing/fixtures/chronicle-story.ts';
 import { recorded } from '../src/storm/lab-of.ts';
 import { openLoom } from './support/live-page.ts';
-import { axeFindings, scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 
 test('one line reads every key at one timestamp', async ({ page }) => {
   const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_STORY);
-  await showStill(page, { records, at: records.at(-1)?.at ?? 0 });
+  await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');
   const line = page.getByRole('slider', { name: 'Read at timestamp' });
   const plate = (key: string) => page.locator(`[data-key='${key}'] .chronicle-plate`);

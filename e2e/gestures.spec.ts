@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
-import { doEach, openStand, type Act, type Deed, type Ways } from './support/action-table.ts';
+import { doEach, openStand, type Act, type Action, type Ways } from './support/action-table.ts';
 import {
   card,
   choose,
@@ -41,7 +41,7 @@ const button =
   (page) =>
     page.getByRole('button', { name }).click();
 
-const NODES: readonly Deed[] = [
+const NODES: readonly Action[] = [
   {
     name: 'kill a store',
     button: tool('Kill', 's2'),
@@ -89,7 +89,7 @@ const NODES: readonly Deed[] = [
     event: { type: 'disk/fault-set', node: 's2' },
     look: (page) => strip(page, 'disk of S2 is 200'),
   },
-  ...(['full', 'stuck', 'lying'] as const).map((fault): Deed => {
+  ...(['full', 'stuck', 'lying'] as const).map((fault): Action => {
     const state = fault === 'lying' ? 'lies' : `is ${fault}`;
     const words = `${fault[0]?.toUpperCase()}${fault.slice(1)} disk`;
     return {
@@ -154,7 +154,7 @@ async function setLink(page: Page): Promise<void> {
 
 const isCut = (page: Page) => page.getByRole('gridcell', { name: 'S1 to S2, cut' });
 
-const LINKS: readonly Deed[] = [
+const LINKS: readonly Action[] = [
   {
     name: 'cut a link, both ways',
     ...onLink('Cut', '', /^Cut both ways/),
@@ -301,7 +301,7 @@ function ofAKind(word: string): Required<Ways> {
 
 const toS1 = ofAKind('Hold MsgHeartbeat to S1');
 
-const MESSAGES: readonly Deed[] = [
+const MESSAGES: readonly Action[] = [
   {
     name: 'drop',
     button: async (page, message) => {
@@ -385,7 +385,7 @@ const MESSAGES: readonly Deed[] = [
   { name: 'release all', button: button(/^hold: every message/), key: keys('Shift+H') },
 ];
 
-const DATA: readonly Deed[] = [
+const DATA: readonly Action[] = [
   {
     name: 'put',
     button: async (page) => {

@@ -3,7 +3,7 @@
 // changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps.
 
 import { expect, test, type Page } from 'playwright/test';
-import { between, newChance, type Chance } from '../src/base/rng.ts';
+import { between, newRng, type Rng } from '../src/base/rng.ts';
 import { openLoom, SMALL_WINDOW } from './support/live-page.ts';
 import {
   countOf,
@@ -22,7 +22,7 @@ test.describe.configure({ timeout: 480_000 });
 const STEPS = countOf('LOOM_STEPS', 100);
 
 /** Follows the recording on the page to its end, at each pace for a while; the hash there. */
-async function followed(page: Page, { recording }: Recorded, chance: Chance): Promise<string> {
+async function followed(page: Page, { recording }: Recorded, rng: Rng): Promise<string> {
   const end = (recording.end?.at ?? 0) / 1000;
   const opened = await page.evaluate(async (data) => {
     await window.lab.stop();
@@ -45,7 +45,7 @@ async function followed(page: Page, { recording }: Recorded, chance: Chance): Pr
       await runOn(2000, (await lab.now()) + 1000);
       await runOn('max', Number.POSITIVE_INFINITY);
     },
-    { end, first: between(chance, 0, Math.floor(end / 2)), steps: STEPS },
+    { end, first: between(rng, 0, Math.floor(end / 2)), steps: STEPS },
   );
   expect(await page.evaluate(() => window.lab.now())).toBe(end);
   return page.evaluate(() => window.lab.hash());
@@ -86,9 +86,9 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
     for (const { query, is } of HOSTS) {
       const { host, storage } = await openLoom(page, query);
       expect([host, storage.kind]).toEqual(is);
-      const chance = newChance(seed, `paces${query}`);
+      const rng = newRng(seed, `paces${query}`);
       for (const [name, recorded] of Object.entries(recordings)) {
-        expect(await followed(page, recorded, chance), `${is.join(', ')}: ${name}`).toBe(
+        expect(await followed(page, recorded, rng), `${is.join(', ')}: ${name}`).toBe(
           recorded.hash,
         );
         const nodes = await page.evaluate(() => window.lab.hosts());

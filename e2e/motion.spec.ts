@@ -2,13 +2,13 @@
 
 import { expect, test } from 'playwright/test';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
-import { showStill, textsInTheWay } from './support/screen-page.ts';
+import { showStaticPage, textsInTheWay } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 
 test('messages are arrows, and nothing takes time', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await showStill(page, still);
+  await showStaticPage(page, still);
   const message = page.locator('[data-kind="vote-answer"]');
   await expect(message).toBeAttached();
   await expect(message.locator('circle:not(.message-focus)')).toHaveCount(0);
@@ -29,7 +29,7 @@ test('messages are arrows, and nothing takes time', async ({ page }) => {
 });
 
 test('with motion, nothing loops', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   const looping = await page.evaluate(
     () =>
       document
@@ -40,7 +40,7 @@ test('with motion, nothing loops', async ({ page }) => {
 });
 
 test('a picture in which nothing changes is not drawn again', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   // Comes to an end only where thirty frames in a row change nothing of the document.
   await page.evaluate(
     () =>

@@ -4,7 +4,7 @@
 import { expect, test, type Page } from 'playwright/test';
 import { mvccStory } from '../src/testing/fixtures/mvcc-story.ts';
 import { openLoom } from './support/live-page.ts';
-import { scrolls, showStill, smallTexts } from './support/screen-page.ts';
+import { scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
 async function type(page: Page, ...lines: string[]): Promise<void> {
@@ -60,7 +60,7 @@ test('begin, put, put, commit: the inspector shows both keys', async ({ page }) 
 });
 
 test('ten versions, a lock and a rollback', async ({ page }) => {
-  await showStill(page, { records: mvccStory().records, at: 13_500_000 });
+  await showStaticPage(page, { records: mvccStory().records, at: 13_500_000 });
   await page.getByRole('button', { name: 'Versions of ann, locked' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   const says = inspector.locator('.mvcc-sentence');

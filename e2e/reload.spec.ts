@@ -4,7 +4,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { equalPlain } from '../src/base/plain.ts';
-import { below, between, newChance, pick } from '../src/base/rng.ts';
+import { below, between, newRng, pick } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import {
   complete,
@@ -138,15 +138,15 @@ test('finding 9: the thread that runs the cluster crashes: the page opens it aga
 test('reloads at random moments under load lose nothing that was acknowledged', async ({
   page,
 }) => {
-  const chance = newChance(Number(process.env['LOOM_SEED'] ?? 1), 'reloads');
+  const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'reloads');
   await openLoom(page, '?seed=11');
   for (let i = 0; i < RELOADS; i++) {
     await page.evaluate(
       (speed) => window.lab.play(speed),
-      pick(chance, [250, 1000, 4000, 'max'] as const),
+      pick(rng, [250, 1000, 4000, 'max'] as const),
     );
     await startLoad(page);
-    await frames(page, between(chance, 10, 100));
+    await frames(page, between(rng, 10, 100));
     const before = await acknowledged(page);
     await reload(page);
     await checkAll(page);
@@ -158,16 +158,13 @@ test('reloads at random moments under load lose nothing that was acknowledged', 
 test('workers that end unasked are power losses of their nodes, and lose nothing', async ({
   page,
 }) => {
-  const chance = newChance(Number(process.env['LOOM_SEED'] ?? 1), 'terminations');
+  const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'terminations');
   await openLoom(page, '?seed=12');
   for (let i = 0; i < TERMINATIONS; i++) {
-    const node = pick(chance, ['s1', 's2', 's3', 's1', 's2', 's3', 'pd1', 'c1']);
-    await page.evaluate(
-      (speed) => window.lab.play(speed),
-      pick(chance, [250, 1000, 4000] as const),
-    );
+    const node = pick(rng, ['s1', 's2', 's3', 's1', 's2', 's3', 'pd1', 'c1']);
+    await page.evaluate((speed) => window.lab.play(speed), pick(rng, [250, 1000, 4000] as const));
     await startLoad(page);
-    await frames(page, between(chance, 10, 80));
+    await frames(page, between(rng, 10, 80));
     expect(await page.evaluate((name) => window.lab.terminateNode(name), node)).toBe(true);
     await waitForNotice(page, 'node-died');
     const status = () =>
@@ -181,20 +178,20 @@ test('workers that end unasked are power losses of their nodes, and lose nothing
     await dismissAll(page);
     await checkAll(page);
     await readBack(page, before);
-    if (below(chance, 2) === 0) await reload(page);
+    if (below(rng, 2) === 0) await reload(page);
   }
 });
 
 test('kills and restarts lose nothing that was acknowledged', async ({ page }) => {
-  const chance = newChance(Number(process.env['LOOM_SEED'] ?? 1), 'kills');
+  const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'kills');
   await openLoom(page, '?seed=13');
   await page.evaluate(() => window.lab.play(2000));
   await startLoad(page);
   for (let i = 0; i < KILLS; i++) {
-    const node = pick(chance, ['s1', 's2', 's3', 'pd1']);
-    await frames(page, between(chance, 5, 60));
+    const node = pick(rng, ['s1', 's2', 's3', 'pd1']);
+    await frames(page, between(rng, 5, 60));
     await run(page, `kill ${node}`);
-    await frames(page, between(chance, 0, 60));
+    await frames(page, between(rng, 0, 60));
     await run(page, `restart ${node}`);
   }
   await frames(page, 30);

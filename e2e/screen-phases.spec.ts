@@ -2,7 +2,7 @@
 
 import { expect, test, type Page } from 'playwright/test';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
-import { axeFindings, showStill, smallTexts, sendStill } from './support/screen-page.ts';
+import { axeFindings, showStaticPage, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 
 const { records } = ringStory();
@@ -10,7 +10,7 @@ const at = 13_705_000;
 
 /** Opens a still in another state of the session. */
 async function open(page: Page, state: Record<string, unknown>): Promise<void> {
-  await sendStill(page, { records, at, state });
+  await sendStaticPage(page, { records, at, state });
 }
 
 const PHASES = [
@@ -72,13 +72,13 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
 });
 
 test('records that cannot be folded end in a page that says so', async ({ page }) => {
-  await sendStill(page, { records: records.slice(3), at });
+  await sendStaticPage(page, { records: records.slice(3), at });
   await expect(page.getByRole('heading', { name: 'Loom stopped because of a bug' })).toBeVisible();
   await page.getByText('Details for a bug report').click();
   await expect(page.getByText(/record \d+ is folded where/)).toBeVisible();
 });
 
 test('a picture is drawn in a still only once records have come', async ({ page }) => {
-  await showStill(page, { records, at });
+  await showStaticPage(page, { records, at });
   await expect(page.locator('.ring .card')).toHaveCount(3);
 });

@@ -61,21 +61,21 @@ test('what is touched is at least 44 pixels high and wide', async ({ page }) => 
   }
 });
 
-test('the tape is scrubbed by a finger', async ({ page }) => {
+test('the timeline is scrubbed by a finger', async ({ page }) => {
   await openLoom(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.stop());
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
-  const tape = await page.getByTestId('tape').boundingBox();
-  if (tape === null) throw new Error('a tape');
+  const timeline = await page.getByTestId('timeline').boundingBox();
+  if (timeline === null) throw new Error('a timeline');
   const finger = await page.context().newCDPSession(page);
   const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', x: number) =>
     finger.send('Input.dispatchTouchEvent', {
       type,
-      touchPoints: type === 'touchEnd' ? [] : [{ x, y: tape.y + tape.height / 2 }],
+      touchPoints: type === 'touchEnd' ? [] : [{ x, y: timeline.y + timeline.height / 2 }],
     });
-  await touch('touchStart', tape.x + 120);
-  for (let x = 115; x >= 60; x -= 5) await touch('touchMove', tape.x + x);
-  await touch('touchEnd', tape.x + 60);
+  await touch('touchStart', timeline.x + 120);
+  for (let x = 115; x >= 60; x -= 5) await touch('touchMove', timeline.x + x);
+  await touch('touchEnd', timeline.x + 60);
   await expect(page.getByTestId('shown-at')).toBeVisible();
   const shown = Number((await page.getByTestId('shown-at').textContent())?.replace(/[^\d.]/g, ''));
   expect(shown).toBeGreaterThan(0.3);

@@ -2,17 +2,17 @@
 
 import { expect, test } from 'playwright/test';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
-import { fitsEverySize, showStill } from './support/screen-page.ts';
+import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 
 test('the picture fits every size', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   await fitsEverySize(page, 'ring');
 });
 
 test('the picture shows what the journal says', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   await expect(page.getByRole('button', { name: /^S1, down/ })).toBeVisible();
   await expect(
     page.getByRole('button', { name: /^S2, candidate, term 7.*1 of 3 votes/ }),
@@ -25,7 +25,7 @@ test('the picture shows what the journal says', async ({ page }) => {
 });
 
 test('a chosen store is inspected, and the inspector closes', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   await page.getByRole('button', { name: /^S3, follower/ }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Store 3, Region 1' })).toBeVisible();
@@ -35,7 +35,7 @@ test('a chosen store is inspected, and the inspector closes', async ({ page }) =
 });
 
 test('those who listen hear the same picture', async ({ page }) => {
-  await showStill(page, still);
+  await showStaticPage(page, still);
   const words = page.getByRole('region', { name: 'The cluster in words' });
   await expect(words.getByRole('list', { name: 'Stores' }).getByRole('listitem')).toHaveText([
     /^S1, down/,

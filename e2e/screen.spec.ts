@@ -186,7 +186,7 @@ test('a message’s place is a function of the instant shown', async ({ page }) 
   expect(await smallTexts(page)).toEqual([]);
 });
 
-/** Each time the tape has moved on: how far the playhead stood from its place, in seconds. */
+/** Each time the timeline has moved on: how far the playhead stood from its place, in seconds. */
 const playheadErrors = (page: Page): Promise<number[]> =>
   page.evaluate(
     () =>
@@ -194,7 +194,7 @@ const playheadErrors = (page: Page): Promise<number[]> =>
         const errors: number[] = [];
         const number = (text: string | null | undefined) => Number.parseFloat(text ?? '');
         const look = new MutationObserver(() => {
-          const [first, second] = [...document.querySelectorAll('.tape-drawing .axis text')];
+          const [first, second] = [...document.querySelectorAll('.timeline-drawing .axis text')];
           const place = document.querySelector('.playhead')?.getAttribute('transform');
           const [x0, x1] = [first, second].map((tick) => number(tick?.getAttribute('x')));
           const [t0, t1] = [first, second].map((tick) => number(tick?.textContent));
@@ -206,7 +206,7 @@ const playheadErrors = (page: Page): Promise<number[]> =>
           look.disconnect();
           done(errors);
         });
-        const axis = document.querySelector('.tape-drawing .axis') ?? document.body;
+        const axis = document.querySelector('.timeline-drawing .axis') ?? document.body;
         look.observe(axis, { subtree: true, childList: true, characterData: true });
       }),
   );
@@ -257,7 +257,7 @@ test('C2 to C4, C9 to C11, C13, C14: what visitors met', async ({ page }) => {
   expect(await inspector.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   await page.keyboard.press('Escape');
 
-  // C9: the playhead is at its place in the very frame in which the tape moves on.
+  // C9: the playhead is at its place in the very frame in which the timeline moves on.
   await run('speed 5s');
   await run('run');
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);

@@ -23,19 +23,19 @@ async function story(page: Page): Promise<number> {
   return page.evaluate(() => window.lab.now());
 }
 
-test('dragging the tape shows any past instant as it was; nothing acts there; End leads back', async ({
+test('dragging the timeline shows any past instant as it was; nothing acts there; End leads back', async ({
   page,
 }) => {
   const now = await story(page);
   const hash = await page.evaluate(() => window.lab.hash());
   await expect(page.getByRole('button', { name: /^S3, down/ })).toBeVisible();
-  const tape = await page.getByTestId('tape').boundingBox();
+  const timeline = await page.getByTestId('timeline').boundingBox();
   const handle = await page.getByRole('slider', { name: 'Playhead' }).boundingBox();
-  if (tape === null || handle === null) throw new Error('a tape');
-  const y = tape.y + tape.height / 2;
+  if (timeline === null || handle === null) throw new Error('a timeline');
+  const y = timeline.y + timeline.height / 2;
   await page.mouse.move(handle.x + handle.width / 2, y);
   await page.mouse.down();
-  await page.mouse.move(tape.x + 180, y, { steps: 12 });
+  await page.mouse.move(timeline.x + 180, y, { steps: 12 });
   await page.mouse.up();
   const banner = page.getByRole('region', { name: 'Looking back' });
   await expect(banner).toBeVisible();

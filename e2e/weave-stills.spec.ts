@@ -10,11 +10,11 @@ import {
   weaveStory,
 } from '../src/testing/fixtures/weave-stories.ts';
 import type { HandJournal } from '../src/testing/fixtures/hand-journal.ts';
-import { axeFindings, fitsEverySize, showStill } from './support/screen-page.ts';
+import { axeFindings, fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 async function show(page: Page, story: HandJournal | Promise<HandJournal>): Promise<void> {
   const { records, at } = await story;
-  await showStill(page, { records, at });
+  await showStaticPage(page, { records, at });
 }
 
 const STORIES = {
@@ -115,19 +115,19 @@ test('a split says who has applied it', async ({ page }) => {
   await expect(page.getByText(/S1 and S2 have applied the split/)).toBeVisible();
 });
 
-test('clients and PD stand below the cloth, and the tape counts what all Regions do', async ({
+test('clients and PD stand below the cloth, and the timeline counts what all Regions do', async ({
   page,
 }) => {
   await show(page, weaveStory());
   const sides = page.getByRole('group', { name: 'Clients and the placement driver' });
   await expect(sides.getByRole('button')).toHaveCount(2);
-  const tape = page.getByRole('img', { name: /^Tape:/ });
-  await expect(tape).toHaveAccessibleName(/all Regions: [1-9]\d* candidacies.*kill S4/);
-  await expect(tape).toContainText('Elections');
+  const timeline = page.getByRole('img', { name: /^Timeline:/ });
+  await expect(timeline).toHaveAccessibleName(/all Regions: [1-9]\d* candidacies.*kill S4/);
+  await expect(timeline).toContainText('Elections');
   await sides.getByRole('button', { name: /^Placement driver/ }).click();
   await expect(page.getByRole('region', { name: 'Inspector' })).toContainText('Placement driver');
   await page.keyboard.press(']');
-  await expect(tape).toContainText(/Terms, R\d/);
+  await expect(timeline).toContainText(/Terms, R\d/);
 });
 
 test('transactions run across the Weave: by pointer, by keyboard, and by time', async ({
@@ -141,11 +141,11 @@ test('transactions run across the Weave: by pointer, by keyboard, and by time', 
   await expect(threads.getByRole('listitem')).toHaveCount(3);
   expect(await axeFindings(page)).toEqual([]);
 
-  // Who is waited for is one click away, and the tape shows the phases of the chosen transaction.
+  // Who is waited for is one click away, and the timeline shows the phases of the chosen transaction.
   await threads.getByRole('button', { name: 'B, which C waits for' }).click();
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Transaction B' })).toBeVisible();
-  await expect(page.locator('.tape-txn-name')).toHaveText(['A', 'B', 'C']);
+  await expect(page.locator('.timeline-txn-name')).toHaveText(['A', 'B', 'C']);
   await threads.getByRole('button', { name: /^Transaction A of c1: committed/ }).focus();
   await page.keyboard.press('Enter');
   await expect(inspector.getByRole('heading', { name: 'Transaction A' })).toBeVisible();

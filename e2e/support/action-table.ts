@@ -18,7 +18,7 @@ export interface Ways {
   readonly key?: Act;
 }
 
-export interface Deed extends Ways {
+export interface Action extends Ways {
   /** Its row in the table; or any name, where `lines` says what it leaves. */
   readonly name: string;
   readonly lines?: readonly string[];
@@ -38,25 +38,25 @@ export async function openStand(page: Page): Promise<void> {
 }
 
 /** Does every deed in every way, each time from the same instant. */
-export async function doEach(page: Page, deeds: readonly Deed[]): Promise<void> {
+export async function doEach(page: Page, actions: readonly Action[]): Promise<void> {
   await openStand(page);
   const start = await page.evaluate(() => window.lab.export());
-  for (const deed of deeds)
+  for (const action of actions)
     for (const way of ['button', 'menu', 'key'] as const) {
-      const act = deed[way];
+      const act = action[way];
       if (act !== undefined)
-        await test.step(`${deed.name}: ${way}`, async () => {
+        await test.step(`${action.name}: ${way}`, async () => {
           const again = await page.evaluate((text) => window.lab.import(text), start);
           expect(again).toMatchObject({ ok: true });
           await page.evaluate(() => window.lab.stop());
-          await does(page, deed, act, way);
+          await does(page, action, act, way);
         });
     }
 }
 
-async function does(page: Page, deed: Deed, act: Act, way: string): Promise<void> {
-  const row = SAME_LINES.find(({ name }) => name === deed.name);
-  const lines = deed.lines ?? [must(row, deed.name).recorded ?? must(row, deed.name).line];
+async function does(page: Page, action: Action, act: Act, way: string): Promise<void> {
+  const row = SAME_LINES.find(({ name }) => name === action.name);
+  const lines = action.lines ?? [must(row, action.name).recorded ?? must(row, action.name).line];
   const message = lines.some((line) => /MESSAGE|Msg/.test(line)) ? await messageInList(page) : '';
   const here = (line: string) => line.replace('MESSAGE', message);
   for (const line of row?.before ?? []) await run(page, here(line));
@@ -64,20 +64,20 @@ async function does(page: Page, deed: Deed, act: Act, way: string): Promise<void
   const { next } = await page.evaluate(() => window.lab.events());
 
   await act(page, message);
-  const what = `${deed.name}: ${way}`;
+  const what = `${action.name}: ${way}`;
   expect(await linesSince(page, before), what).toEqual(lines.map(here));
   await expect(page.getByTestId('console-line'), what).toContainText(here(lines[0] ?? ''));
-  if (deed.wait !== undefined) await run(page, `wait ${deed.wait}`);
+  if (action.wait !== undefined) await run(page, `wait ${action.wait}`);
 
-  if (deed.event !== undefined) {
+  if (action.event !== undefined) {
     const [node = '', n] = message.split('#');
-    const sent = deed.event['sent'] === 'MESSAGE' ? { sent: { node, n: Number(n) } } : {};
+    const sent = action.event['sent'] === 'MESSAGE' ? { sent: { node, n: Number(n) } } : {};
     const { records } = await page.evaluate((since) => window.lab.events(since), next);
     expect(
       records.map(({ event }) => event),
       what,
-    ).toContainEqual(expect.objectContaining({ ...deed.event, ...sent }));
+    ).toContainEqual(expect.objectContaining({ ...action.event, ...sent }));
   }
-  if (deed.look !== undefined) await expect(deed.look(page, message), what).toBeVisible();
-  await shootThemes(page, `${deed.name.replaceAll(/\W+/g, '-')}-${way}`);
+  if (action.look !== undefined) await expect(action.look(page, message), what).toBeVisible();
+  await shootThemes(page, `${action.name.replaceAll(/\W+/g, '-')}-${way}`);
 }

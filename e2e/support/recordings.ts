@@ -1,6 +1,6 @@
 // Recordings that these tests make in Node, and what Node says of a recording: its journal's hash and its disks.
 
-import { between, newChance, pick, type Chance } from '../../src/base/rng.ts';
+import { between, newRng, pick, type Rng } from '../../src/base/rng.ts';
 import type { Command } from '../../src/sim/command.ts';
 import type { ClientRequest } from '../../src/tikv/client/request.ts';
 import type { AdminRequest, WantedChange } from '../../src/tikv/raftstore/admin-command.ts';
@@ -22,15 +22,15 @@ const STORES = ['s1', 's2', 's3'];
 /** Three kills with restarts, a pause, a partition, losses and fifty writes, in about eight seconds of virtual time. */
 export async function eventfulRecording(seed: number): Promise<Recorded> {
   const conductor = await Conductor.start({ seed, cluster, hosts: memoryHosts() });
-  const chance = newChance(seed, 'eventful');
+  const rng = newRng(seed, 'eventful');
   await conductor.advance(1_800_000);
-  const story = troubles(chance);
+  const story = troubles(rng);
   for (let write = 0; write < 50; write++) {
     const request = { type: 'put', key: `k${write % 17}`, value: `v${write}` } as const;
     await conductor.give({ type: 'request', client: 'c1', request });
     if (write % 4 === 1) for (const command of story.shift() ?? []) await conductor.give(command);
-    if (write % 3 === 0) for (let i = between(chance, 1, 6); i > 0; i--) await conductor.step();
-    else await conductor.advance(conductor.now + between(chance, 20_000, 220_000));
+    if (write % 3 === 0) for (let i = between(rng, 1, 6); i > 0; i--) await conductor.step();
+    else await conductor.advance(conductor.now + between(rng, 20_000, 220_000));
   }
   await conductor.advance(conductor.now + 1_000_000);
   return { recording: conductor.recording(), hash: conductor.hash() };
@@ -61,8 +61,8 @@ export async function growingRecording(seed: number): Promise<Recorded> {
   return { recording: conductor.recording(), hash: conductor.hash() };
 }
 
-function troubles(chance: Chance): Command[][] {
-  const node = () => pick(chance, STORES);
+function troubles(rng: Rng): Command[][] {
+  const node = () => pick(rng, STORES);
   const [first, second, third] = [node(), node(), node()];
   return [
     [{ type: 'loss', a: 's1', b: 's2', perMillion: 200_000 }],
@@ -103,27 +103,27 @@ export async function membersRecording(seed: number): Promise<Recorded> {
     cluster: { stores: 4, clients: 1, settings: { 'replication.max-replicas': 3 } },
     hosts: memoryHosts(),
   });
-  const chance = newChance(seed, 'members');
+  const rng = newRng(seed, 'members');
   await conductor.advance(3_500_000);
-  const story = members(chance);
+  const story = members(rng);
   for (let write = 0; story.length > 0; write++) {
-    for (const request of requests(chance, write))
+    for (const request of requests(rng, write))
       await conductor.give({ type: 'request', client: 'c1', request });
-    if (write % 3 === 0) for (let i = between(chance, 1, 6); i > 0; i--) await conductor.step();
-    else await conductor.advance(conductor.now + between(chance, 20_000, 220_000));
+    if (write % 3 === 0) for (let i = between(rng, 1, 6); i > 0; i--) await conductor.step();
+    else await conductor.advance(conductor.now + between(rng, 20_000, 220_000));
     if (write % 3 === 2) for (const command of story.shift() ?? []) await conductor.give(command);
   }
   await conductor.advance(conductor.now + 2_000_000);
   return { recording: conductor.recording(), hash: conductor.hash() };
 }
 
-function requests(chance: Chance, write: number): ClientRequest[] {
+function requests(rng: Rng, write: number): ClientRequest[] {
   const key = `k${write % 7}`;
-  const store = between(chance, 1, 4);
+  const store = between(rng, 1, 4);
   const reads = [{ type: 'lease' }, { type: 'read-index' }, { type: 'replica', store }] as const;
   return [
     { type: 'put', key, value: `v${write}` },
-    { type: 'get', key, read: pick(chance, reads) },
+    { type: 'get', key, read: pick(rng, reads) },
   ];
 }
 
@@ -133,9 +133,9 @@ const ofAll = (request: AdminRequest): Command[] =>
 
 const change = (...changes: WantedChange[]): Command[] => ofAll({ type: 'change-peer', changes });
 
-function members(chance: Chance): Command[][] {
-  const [away, to] = [pick(chance, ['s1', 's2', 's3']), between(chance, 1, 4)];
-  const skewed = pick(chance, FOUR);
+function members(rng: Rng): Command[][] {
+  const [away, to] = [pick(rng, ['s1', 's2', 's3']), between(rng, 1, 4)];
+  const skewed = pick(rng, FOUR);
   const cut = ofAll({ type: 'compact-log', index: null });
   return [
     // One of the two does not lead already.
@@ -155,7 +155,7 @@ function members(chance: Chance): Command[][] {
     change(),
     ofAll({ type: 'request-snapshot' }),
     change({ do: 'remove-peer', store: 1 }),
-    [{ type: 'skew', node: pick(chance, FOUR), offset: -80_000, ppm: -3000 }],
+    [{ type: 'skew', node: pick(rng, FOUR), offset: -80_000, ppm: -3000 }],
     change({ do: 'promote', store: 2 }, { do: 'join', store: 1 }),
     change(),
     cut,

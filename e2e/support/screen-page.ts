@@ -15,18 +15,20 @@ export interface StillPicture {
 }
 
 /** Hands the page a still picture, whatever it makes of it. */
-export async function sendStill(page: Page, still: StillPicture): Promise<void> {
+export async function sendStaticPage(page: Page, still: StillPicture): Promise<void> {
   await page.goto('/?still');
   await page.waitForFunction(() => 'loomStill' in window);
   // As one text: Playwright takes long over ten thousand objects.
   await page.evaluate((picture) => {
-    (window as unknown as { loomStill: (still: unknown) => void }).loomStill(JSON.parse(picture));
+    (window as unknown as { loomStaticPage: (still: unknown) => void }).loomStaticPage(
+      JSON.parse(picture),
+    );
   }, JSON.stringify(still));
 }
 
 /** Draws a still picture. */
-export async function showStill(page: Page, still: StillPicture): Promise<void> {
-  await sendStill(page, still);
+export async function showStaticPage(page: Page, still: StillPicture): Promise<void> {
+  await sendStaticPage(page, still);
   await page.locator('.ring .card, [data-cell]').first().waitFor({ state: 'attached' });
   await page.evaluate(() => document.fonts.ready);
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bytesOf, bytesOfHex, hexOf, isBytes, textOf, u64Bytes } from './bytes.ts';
-import { below, between, luck, newChance } from './rng.ts';
+import { below, between, luck, newRng } from './rng.ts';
 import { digestOf, hashDigits, hashWords, newHash } from './hash.ts';
 import { ofPlain } from './field-hash.ts';
 import { Heap } from './heap.ts';
@@ -41,8 +41,8 @@ test('numbers as eight bytes keep their order', () => {
 
 test('a stream of chance depends on seed and owner alone', () => {
   const draw = (seed: number, owner: string) => {
-    const chance = newChance(seed, owner);
-    return Array.from({ length: 20 }, () => below(chance, 1_000_000));
+    const rng = newRng(seed, owner);
+    return Array.from({ length: 20 }, () => below(rng, 1_000_000));
   };
   expect(draw(7, 's1')).toEqual(draw(7, 's1'));
   expect(draw(7, 's1')).not.toEqual(draw(7, 's2'));
@@ -50,15 +50,15 @@ test('a stream of chance depends on seed and owner alone', () => {
 });
 
 test('chance is even enough, and keeps its bounds', () => {
-  const chance = newChance(1, 'bounds');
+  const rng = newRng(1, 'bounds');
   const counts = Array.from({ length: 10 }, () => 0);
   for (let i = 0; i < 20_000; i++) {
-    const value = between(chance, 3, 12);
+    const value = between(rng, 3, 12);
     counts[value - 3] = (counts[value - 3] ?? 0) + 1;
   }
   for (const count of counts) expect(Math.abs(count - 2000)).toBeLessThan(250);
   let hits = 0;
-  for (let i = 0; i < 20_000; i++) if (luck(chance, 250_000)) hits += 1;
+  for (let i = 0; i < 20_000; i++) if (luck(rng, 250_000)) hits += 1;
   expect(Math.abs(hits - 5000)).toBeLessThan(350);
 });
 

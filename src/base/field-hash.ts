@@ -1,7 +1,7 @@
 // Plain data summed up in 31 bits, for the journal's fingerprint. An object is the sum of its fields, so their order does not
 // matter, and code that knows an object's fields can add them up without looking for their names.
 
-export type Summary = number;
+export type FieldHash = number;
 
 const { imul } = Math;
 
@@ -9,38 +9,38 @@ const INTEGER = 4;
 const TEXT = 5;
 const LIST = 6;
 const OBJECT = 7;
-export const OF_NULL: Summary = 1;
+export const OF_NULL: FieldHash = 1;
 
 /** A name and its value, or a list so far and its next item. 31 bits, so that no engine allocates a number for it. */
-export const mix = (a: Summary, b: Summary): Summary => {
+export const mix = (a: FieldHash, b: FieldHash): FieldHash => {
   const x = imul(imul(a, 0x9e3779b1) ^ b, 0x85ebca6b);
   return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
 };
 
-export const ofBoolean = (value: boolean): Summary => (value ? 3 : 2);
+export const ofBoolean = (value: boolean): FieldHash => (value ? 3 : 2);
 
 /** Of an object whose fields add up to this. */
-export const ofFields = (sum: number): Summary => mix(OBJECT, sum | 0);
+export const ofFields = (sum: number): FieldHash => mix(OBJECT, sum | 0);
 
-export const ofInteger = (value: number, place: string): Summary =>
+export const ofInteger = (value: number, place: string): FieldHash =>
   (value | 0) === value ? mix(INTEGER, value) : ofLarge(value, place);
 
 const BEFORE_INTEGER = imul(INTEGER, 0x9e3779b1);
 
 /** `mix(name, ofInteger(value))` in one piece: most fields are integers, and the three calls cost more than the arithmetic. */
-export const ofIntegerField = (name: Summary, value: number): Summary => {
+export const ofIntegerField = (name: FieldHash, value: number): FieldHash => {
   if ((value | 0) !== value) return mix(name, ofLarge(value, 'event'));
   let x = imul(BEFORE_INTEGER ^ value, 0x85ebca6b);
   x = imul(imul(name, 0x9e3779b1) ^ (imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1), 0x85ebca6b);
   return imul(x ^ (x >>> 15), 0xc2b2ae35) >> 1;
 };
 
-function ofLarge(value: number, place: string): Summary {
+function ofLarge(value: number, place: string): FieldHash {
   if (!Number.isSafeInteger(value)) throw new TypeError(`${place}: ${value} is not an integer`);
   return mix(mix(INTEGER, Math.floor(value / 4294967296)), value | 0);
 }
 
-export const ofText = (value: string): Summary => {
+export const ofText = (value: string): FieldHash => {
   const { length } = value;
   let sum = 0x811c9dc5 ^ length;
   for (let i = 0; i < length; i++) sum = imul(sum ^ value.charCodeAt(i), 0x01000193);
@@ -53,7 +53,7 @@ const names = Array.from({ length: SLOTS }, () => '');
 const sums = new Int32Array(SLOTS).fill(ofText(''));
 
 /** Like `ofText`, for the few texts that come again and again. */
-export const ofName = (name: string): Summary => {
+export const ofName = (name: string): FieldHash => {
   const { length } = name;
   const slot =
     (length * 613 + name.charCodeAt(length >> 1) * 37 + name.charCodeAt(length - 1)) & (SLOTS - 1);
@@ -61,21 +61,21 @@ export const ofName = (name: string): Summary => {
     names[slot] = name;
     sums[slot] = ofText(name);
   }
-  return sums[slot] as Summary;
+  return sums[slot] as FieldHash;
 };
 
 export const ofList = <T>(
   items: readonly T[],
-  ofItem: (item: T, place: string) => Summary,
+  ofItem: (item: T, place: string) => FieldHash,
   place: string,
-): Summary => {
+): FieldHash => {
   let sum = items.length;
   for (let i = 0; i < items.length; i++) sum = mix(sum, ofItem(items[i] as T, place));
   return mix(LIST, sum);
 };
 
 /** Throws a TypeError that names the place of anything that is not canonical plain data. */
-export const ofPlain = (value: unknown, place: string): Summary => {
+export const ofPlain = (value: unknown, place: string): FieldHash => {
   if (typeof value === 'number') return ofInteger(value, place);
   if (typeof value === 'string')
     return place === 'type' || place === 'rule' ? ofName(value) : ofText(value);

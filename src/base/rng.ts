@@ -2,7 +2,7 @@
 // the moment: what one owner draws cannot depend on who else drew before. (sfc32, by Chris Doty-Humphrey.)
 
 /** The state of one stream: plain data, saved and loaded with its owner. */
-export interface Chance {
+export interface Rng {
   a: number;
   b: number;
   c: number;
@@ -10,7 +10,7 @@ export interface Chance {
 }
 
 /** A stream for `owner` under `seed`. The same pair gives the same stream in every host. */
-export function newChance(seed: number, owner: string): Chance {
+export function newRng(seed: number, owner: string): Rng {
   let h1 = 0x9e3779b9 ^ seed;
   let h2 = 0x243f6a88 ^ Math.floor(seed / 4294967296);
   for (let i = 0; i < owner.length; i++) {
@@ -20,43 +20,43 @@ export function newChance(seed: number, owner: string): Chance {
     h2 = Math.imul(h2 ^ unit, 0xc2b2ae35);
     h2 = (h2 << 11) | (h2 >>> 21);
   }
-  const chance = { a: h1 | 0, b: h2 | 0, c: (h1 ^ h2) | 0, d: 1 };
-  for (let i = 0; i < 15; i++) nextWord(chance);
-  return chance;
+  const rng = { a: h1 | 0, b: h2 | 0, c: (h1 ^ h2) | 0, d: 1 };
+  for (let i = 0; i < 15; i++) nextWord(rng);
+  return rng;
 }
 
 /** The next 32 bits. */
-function nextWord(chance: Chance): number {
-  const { a, b, c, d } = chance;
+function nextWord(rng: Rng): number {
+  const { a, b, c, d } = rng;
   const sum = (a + b + d) | 0;
-  chance.a = b ^ (b >>> 9);
-  chance.b = (c + (c << 3)) | 0;
-  chance.c = (((c << 21) | (c >>> 11)) + sum) | 0;
-  chance.d = (d + 1) | 0;
+  rng.a = b ^ (b >>> 9);
+  rng.b = (c + (c << 3)) | 0;
+  rng.c = (((c << 21) | (c >>> 11)) + sum) | 0;
+  rng.d = (d + 1) | 0;
   return sum;
 }
 
 /** A whole number in [0, n), n from 1 to 2^32. Always draws exactly one word. */
-export function below(chance: Chance, n: number): number {
-  return Math.floor(((nextWord(chance) >>> 0) / 4294967296) * n);
+export function below(rng: Rng, n: number): number {
+  return Math.floor(((nextWord(rng) >>> 0) / 4294967296) * n);
 }
 
 /** A whole number in [low, high]. */
-export function between(chance: Chance, low: number, high: number): number {
-  return low + below(chance, high - low + 1);
+export function between(rng: Rng, low: number, high: number): number {
+  return low + below(rng, high - low + 1);
 }
 
 /** True in `perMillion` of a million cases. */
-export function luck(chance: Chance, perMillion: number): boolean {
-  return below(chance, 1_000_000) < perMillion;
+export function luck(rng: Rng, perMillion: number): boolean {
+  return below(rng, 1_000_000) < perMillion;
 }
 
 /** Draws so many words, for nothing. */
-export function skip(chance: Chance, words: number): void {
-  for (let i = 0; i < words; i++) nextWord(chance);
+export function skip(rng: Rng, words: number): void {
+  for (let i = 0; i < words; i++) nextWord(rng);
 }
 
 /** One of a list that is not empty. */
-export function pick<T>(chance: Chance, list: readonly T[]): T {
-  return list[below(chance, list.length)] as T;
+export function pick<T>(rng: Rng, list: readonly T[]): T {
+  return list[below(rng, list.length)] as T;
 }

@@ -19,7 +19,7 @@ interface Open {
   told: number;
 }
 
-export class Telling {
+export class EffectPrinter {
   readonly #list = newEventList();
   readonly #numbers = new RecordNumbers();
   #open: Open[] = [];

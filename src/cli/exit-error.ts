@@ -3,7 +3,7 @@
 import { parseArgs, type ParseArgsConfig } from 'node:util';
 
 /** Ends the run with a message: 1 for what happened, 2 for what was asked. */
-export class Ended extends Error {
+export class ExitError extends Error {
   readonly code: 1 | 2;
 
   constructor(code: 1 | 2, message: string) {
@@ -25,6 +25,6 @@ export function readOptions<const T extends NonNullable<ParseArgsConfig['options
     if (name === '') throw new Error(which);
     return { ...values, name };
   } catch (error) {
-    throw new Ended(2, `${(error as Error).message}\n\n${usage}`);
+    throw new ExitError(2, `${(error as Error).message}\n\n${usage}`);
   }
 }

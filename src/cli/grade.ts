@@ -5,7 +5,7 @@ import { basename, join, relative } from 'node:path';
 import { plural } from '../projections/state/format.ts';
 import { equalRuns, gradeAny, Grader, gradesAsCsv, type Grade } from '../scenes/grade.ts';
 import { findHandIns, type FoundHandIn } from '../scenes/hand-in.ts';
-import { Ended } from './exit-error.ts';
+import { ExitError } from './exit-error.ts';
 import { Progress } from './progress.ts';
 import { readLimited } from './read-file.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';
@@ -18,10 +18,10 @@ const HIDDEN = /^(?:\.|__MACOSX$|Thumbs\.db$)/;
 
 export async function gradeFolder(args: readonly string[]): Promise<void> {
   const [name = '', place = '', more] = args;
-  if (place === '' || more !== undefined) throw new Ended(2, USAGE);
+  if (place === '' || more !== undefined) throw new ExitError(2, USAGE);
   const scene = sceneNamed(name);
   if (scene.challenge === null)
-    throw new Ended(
+    throw new ExitError(
       2,
       `${scene.id} is a lesson without a challenge, so there is nothing to grade.`,
     );
@@ -38,7 +38,7 @@ export async function gradeFolder(args: readonly string[]): Promise<void> {
       sources.push(relative(place, file) || basename(file));
     }
   progress.clear();
-  if (grades.length === 0) throw new Ended(2, `${place} is empty.`);
+  if (grades.length === 0) throw new ExitError(2, `${place} is empty.`);
   process.stdout.write(gradesAsCsv(grades, sources));
   process.stderr.write(`${summaryOf(grades)}\n`);
 }
@@ -56,7 +56,7 @@ function filesUnder(place: string): string[] {
       .toSorted()
       .flatMap((name) => filesUnder(join(place, name)));
   } catch (error) {
-    throw new Ended(2, `Cannot read ${place}: ${(error as Error).message}`);
+    throw new ExitError(2, `Cannot read ${place}: ${(error as Error).message}`);
   }
 }
 

@@ -9,7 +9,7 @@ import { playScene } from '../scenes/play-scene.ts';
 import { SCENE_FIELDS } from '../scenes/scene-fields.ts';
 import { inLanguage, type SceneSource } from '../lab/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';
-import { Ended } from './exit-error.ts';
+import { ExitError } from './exit-error.ts';
 
 const GUIDES = ['for-teachers.md', 'for-authors.md'].map((name) => `src/lessons/${name}`);
 
@@ -21,13 +21,13 @@ export async function withTables(guide: string): Promise<string> {
   const tables = await tablesNow();
   return guide.replace(MARKED, (_, marker: string, name: string) => {
     const table = tables[name];
-    if (table === undefined) throw new Ended(2, `There is no table ${name}.`);
+    if (table === undefined) throw new ExitError(2, `There is no table ${name}.`);
     return `${marker}\n${table}\n`;
   });
 }
 
 export async function writeGuides(args: readonly string[]): Promise<void> {
-  if (args.length > 0) throw new Ended(2, 'Write: guides');
+  if (args.length > 0) throw new ExitError(2, 'Write: guides');
   for (const file of GUIDES) writeFileSync(file, await withTables(readFileSync(file, 'utf8')));
 }
 
@@ -96,7 +96,7 @@ function rulesOf({ script }: SceneSource): string[] {
 /** One with locks, transactions and several Regions. */
 async function sampleWorld(): Promise<World> {
   const read = readScene(SCENES.find(({ id }) => id === 'txn-two-keys'));
-  if (!read.ok) throw new Ended(2, read.problem.message);
+  if (!read.ok) throw new ExitError(2, read.problem.message);
   const { lab } = await playScene(read.scene, { steps: 3 });
   return lab.world;
 }

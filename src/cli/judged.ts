@@ -1,7 +1,7 @@
 // What becomes of a run besides its hash: what the judges say of the journal, and what the clients were told, in the order
 // in which one could have told them.
 
-import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { ClientHistory, historyText } from '../sim/judges/history.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -9,7 +9,7 @@ import { clock, plural } from '../projections/state/format.ts';
 
 /** Looks at one journal, records as they come. */
 export class Judged {
-  readonly #bench = new Bench();
+  readonly #bench = new InvariantMonitor();
   readonly #history = new ClientHistory();
 
   take(records: readonly JournalRecord[]): void {

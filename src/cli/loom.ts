@@ -36,11 +36,11 @@ import { Judged } from './judged.ts';
 import { OperationLog } from './operations.ts';
 import { Progress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
-import { Ended, readOptions } from './exit-error.ts';
+import { ExitError, readOptions } from './exit-error.ts';
 import { gradeFolder } from './grade.ts';
 import { writeGuides } from './guides.ts';
 import { readLimited } from './read-file.ts';
-import { Telling } from './effect-printer.ts';
+import { EffectPrinter } from './effect-printer.ts';
 import { checkFiles, checkScenes, runScene } from './scenes.ts';
 
 const USAGE = `npm run lab -- run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
@@ -97,7 +97,7 @@ function readPlan(args: readonly string[]) {
   const settings: Record<string, number | boolean> = {};
   for (const setting of given.set ?? []) {
     const problem = setSetting(settings, setting);
-    if (problem !== null) throw new Ended(2, problem);
+    if (problem !== null) throw new ExitError(2, problem);
   }
   const seed = given.seed === undefined ? null : readSeed(given.seed);
   return { ...given, settings, seed, broken: (given.break ?? []).flatMap(readRules) };
@@ -106,7 +106,7 @@ function readPlan(args: readonly string[]) {
 function readSeed(text: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : -1;
   if (seedProblem(seed) !== null)
-    throw new Ended(2, `--seed must be a whole number below 2^32, not ${text}.`);
+    throw new ExitError(2, `--seed must be a whole number below 2^32, not ${text}.`);
   return seed;
 }
 
@@ -114,7 +114,7 @@ function readSeed(text: string): number {
 function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
-    if (rule === null) throw new Ended(2, `There is no rule \`${name.trim()}\`. ${RULES}`);
+    if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${RULES}`);
     return rule;
   });
 }
@@ -125,7 +125,7 @@ function readText(file: string): string {
     if (!read.ok) throw new Error(read.reason);
     return read.text;
   } catch (error) {
-    throw new Ended(
+    throw new ExitError(
       2,
       `Cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
     );
@@ -147,7 +147,7 @@ const showReplayed = (done: Micros, of: Micros): void =>
 const operations = new OperationLog();
 
 /** Passes each new record to the lab, the printed events, the judges and the trace. */
-function reader(lab: Lab, judged: Judged, trace: number | null, telling: Telling | null) {
+function reader(lab: Lab, judged: Judged, trace: number | null, telling: EffectPrinter | null) {
   return (records: readonly JournalRecord[]): void => {
     for (const record of records) {
       telling?.take(lab, record);
@@ -168,14 +168,14 @@ function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
     ...(broken.length === 0 ? {} : { broken }),
   };
   const problem = clusterProblem(changed);
-  if (problem !== null) throw new Ended(2, problem);
+  if (problem !== null) throw new ExitError(2, problem);
   return changed;
 }
 
 type Running = {
   lab: Lab;
   /** Null with `--quiet`. */
-  telling: Telling | null;
+  telling: EffectPrinter | null;
   onRecords: (records: readonly JournalRecord[]) => void;
 };
 
@@ -198,7 +198,7 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
         answer.from === null
           ? ''
           : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
-      throw new Ended(
+      throw new ExitError(
         1,
         `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
       );
@@ -265,10 +265,10 @@ function printResult(lab: Lab, judged: Judged): boolean {
 /** What a link leads to; null: the name is a file's. */
 function linkOf(name: string): Moment | null {
   if (/^https?:/.test(name) && !name.includes('#m='))
-    throw new Ended(2, 'This link has no `#m=`. Put the whole link in quotes.');
+    throw new ExitError(2, 'This link has no `#m=`. Put the whole link in quotes.');
   if (!name.includes('#m=')) return null;
   const read = readLink(name);
-  if (!read.ok) throw new Ended(2, read.reason);
+  if (!read.ok) throw new ExitError(2, read.reason);
   return read.moment;
 }
 
@@ -276,7 +276,7 @@ function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
   let isMet = true;
   for (const text of expressions) {
     const found = lab.evaluate(text);
-    if (!found.ok) throw new Ended(2, `--expect ${text}: ${found.reason}`);
+    if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
     const holds = isTrue(found.value);
     const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
     say(holds ? `expected ${text}: true` : `expected ${text}: false.${were}`);
@@ -295,7 +295,7 @@ async function run(args: readonly string[]): Promise<void> {
   };
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
   const judged = new Judged();
-  const telling = plan.quiet === true ? null : new Telling();
+  const telling = plan.quiet === true ? null : new EffectPrinter();
   const running = { lab, telling, onRecords: reader(lab, judged, trace, telling) };
   try {
     let notices: readonly string[] = [];
@@ -303,11 +303,11 @@ async function run(args: readonly string[]): Promise<void> {
       notices = await runRecording(link, plan, running);
     } else if (/^\s*\{/.test(text)) {
       const read = readRecording(text);
-      if (!read.ok) throw new Ended(2, `${plan.name}: ${read.reason}`);
+      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
       notices = await runRecording(read, plan, running);
     } else {
       const read = readScript(text);
-      if (!read.ok) throw new Ended(2, `${plan.name}: ${read.reason}`);
+      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
       await runScript(read.script, plan, running);
     }
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
@@ -318,7 +318,7 @@ async function run(args: readonly string[]): Promise<void> {
     if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
     for (const line of notices) say(line);
     const isMet = checkExpectations(lab, plan.expect ?? []);
-    if (!isFine || !isMet) throw new Ended(1, '');
+    if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {
     if (trace !== null) closeSync(trace);
   }
@@ -334,7 +334,7 @@ function openForWriting(file: string): number {
   try {
     return openSync(file, 'w');
   } catch (error) {
-    throw new Ended(
+    throw new ExitError(
       2,
       `Cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`,
     );
@@ -352,11 +352,11 @@ async function main(): Promise<number> {
     else if (verb === 'guides') await writeGuides(args);
     else if (verb === 'help' || verb === '--help' || verb === '-h')
       say(args[0] === undefined ? `${USAGE}\n${helpText(null)}` : helpText(args[0]));
-    else throw new Ended(2, `\`${verb}\` is not a command.\n\n${USAGE}`);
+    else throw new ExitError(2, `\`${verb}\` is not a command.\n\n${USAGE}`);
     return 0;
   } catch (error) {
     progress.clear();
-    if (!(error instanceof Ended)) throw error;
+    if (!(error instanceof ExitError)) throw error;
     if (error.message !== '') process.stderr.write(`${error.message}\n`);
     return error.code;
   }

@@ -1,6 +1,6 @@
 // The command line of `npm run storm` and `npm run bench`: options, --help and exit codes.
 
-import { Ended } from './exit-error.ts';
+import { ExitError } from './exit-error.ts';
 
 /** Runs `main`, which returns the exit code: 0 for success, 1 for a failure. A bad command line prints the usage and gives 2. */
 export async function runProgram(
@@ -12,7 +12,7 @@ export async function runProgram(
   try {
     process.exitCode = await main(args);
   } catch (error) {
-    if (!(error instanceof Ended) && !isUnread(error)) throw error;
+    if (!(error instanceof ExitError) && !isUnread(error)) throw error;
     process.stderr.write(`${error.message}\n\n${usage}`);
     process.exitCode = 2;
   }
@@ -31,6 +31,9 @@ export const say = (text: string): void => void process.stdout.write(`${text}\n`
 export function wholeNumber(option: string, text: string, least = 0): number {
   const number = /^\d{1,9}$/.test(text) ? Number(text) : -1;
   if (number < least)
-    throw new Ended(2, `--${option} must be a whole number of at least ${least}, not \`${text}\`.`);
+    throw new ExitError(
+      2,
+      `--${option} must be a whole number of at least ${least}, not \`${text}\`.`,
+    );
   return number;
 }

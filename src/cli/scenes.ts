@@ -13,7 +13,7 @@ import type { Scene, SceneSource } from '../lab/scene-format.ts';
 import { problemWords, readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
-import { Ended, readOptions } from './exit-error.ts';
+import { ExitError, readOptions } from './exit-error.ts';
 import { OperationLog } from './operations.ts';
 import { readLimited } from './read-file.ts';
 
@@ -39,7 +39,7 @@ export async function runScene(args: readonly string[]): Promise<void> {
   const failed = steps.find((step) => !step.ok);
   say('');
   for (const line of operations.lines(lab)) say(line);
-  if (failed !== undefined && !failed.ok) throw new Ended(1, failureWords(failed));
+  if (failed !== undefined && !failed.ok) throw new ExitError(1, failureWords(failed));
   say(`hash ${hash}`);
 }
 
@@ -48,7 +48,8 @@ const OPTIONS = { json: { type: 'boolean' }, save: { type: 'string' } } as const
 /** What an author wants to know before a class plays it. */
 export async function checkFiles(names: readonly string[]): Promise<void> {
   const usage = 'Write: check NAME|FILE…';
-  if (names.length === 0 || names.some((name) => name.startsWith('-'))) throw new Ended(2, usage);
+  if (names.length === 0 || names.some((name) => name.startsWith('-')))
+    throw new ExitError(2, usage);
   let wrong = 0;
   for (const name of names) {
     const scene = sceneNamed(name);
@@ -58,7 +59,8 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
       say(`  ${ok ? 'ok   ' : 'WRONG'} ${says}`);
     }
   }
-  if (wrong > 0) throw new Ended(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
+  if (wrong > 0)
+    throw new ExitError(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
 }
 
 const ALL = [...SCENES, ...CHALLENGES];
@@ -72,10 +74,10 @@ export function sceneNamed(name: string): Scene {
   try {
     file = readLimited(name, SCENE_BYTES_MAX);
   } catch {
-    throw new Ended(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
+    throw new ExitError(2, `There is no scene or file ${name}. Scenes: ${ids()}.`);
   }
   const read = file.ok ? readSceneText(file.text) : file;
-  if (!read.ok) throw new Ended(2, `${name}: ${read.reason}`);
+  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
   return read.scene;
 }
 
@@ -85,7 +87,7 @@ export const retiredOf = (name: string): Scene[] =>
 
 function sceneOf(source: SceneSource): Scene {
   const read = readScene(source);
-  if (!read.ok) throw new Ended(2, `${source.id}: ${problemWords(read.problem, source)}`);
+  if (!read.ok) throw new ExitError(2, `${source.id}: ${problemWords(read.problem, source)}`);
   return read.scene;
 }
 
@@ -100,7 +102,7 @@ function printStep(step: StepAnswer): void {
 export async function checkScenes(args: readonly string[]): Promise<void> {
   const stranger = args.find((word) => word !== '--golden');
   if (stranger !== undefined)
-    throw new Ended(2, `Unknown option ${stranger}. Usage: scenes [--golden]`);
+    throw new ExitError(2, `Unknown option ${stranger}. Usage: scenes [--golden]`);
   const writes = args.includes('--golden');
   const golden = writes ? {} : readGolden();
   const found: Record<string, GoldenScene> = {};
@@ -115,7 +117,7 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
   if (writes && wrong === 0)
     writeFileSync(GOLDEN_FILE, `${JSON.stringify(JSON.parse(canonicalJson(found)), null, 2)}\n`);
   if (wrong > 0)
-    throw new Ended(
+    throw new ExitError(
       1,
       writes
         ? 'A scene failed, so the golden values were not updated.'
@@ -134,6 +136,6 @@ function readGolden(): Golden {
   try {
     return JSON.parse(readFileSync(GOLDEN_FILE, 'utf8')) as Golden;
   } catch {
-    throw new Ended(2, `Cannot read ${GOLDEN_FILE}. Run this from the project’s root folder.`);
+    throw new ExitError(2, `Cannot read ${GOLDEN_FILE}. Run this from the project’s root folder.`);
   }
 }

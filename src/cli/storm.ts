@@ -5,7 +5,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
-import { Ended } from './exit-error.ts';
+import { ExitError } from './exit-error.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { runProgram, say, wholeNumber } from './program.ts';
@@ -50,7 +50,7 @@ const inTurn = <T>(items: readonly T[], seed: number): T => items[seed % items.l
 function ruleOf(name: string): string {
   const rule = ruleIdOf(name);
   if (rule === null)
-    throw new Ended(2, `Unknown rule \`${name}\`. Use a name such as M03 or raft/vote-log.`);
+    throw new ExitError(2, `Unknown rule \`${name}\`. Use a name such as M03 or raft/vote-log.`);
   return rule;
 }
 
@@ -93,7 +93,10 @@ await runProgram(USAGE, async (args) => {
   }
   const wanted = KINDS.find((profile) => profile === options.profile);
   if (wanted === undefined)
-    throw new Ended(2, `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`);
+    throw new ExitError(
+      2,
+      `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
+    );
   if (options.break.includes('all')) return breakEach(from, seeds, given.seconds ?? 60);
   if (options.break.includes('corrections')) return breakEach(from, seeds, 0, CORRECTIONS);
   const broken = options.break.map(ruleOf);

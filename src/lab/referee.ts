@@ -8,7 +8,7 @@ import { withStop } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
-import { allJudges, Bench, type Verdict } from '../sim/judges/invariant-monitor.ts';
+import { allJudges, InvariantMonitor, type Verdict } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from './syntax/line-args.ts';
 import { printCommand } from './commands/print-command.ts';
@@ -70,7 +70,7 @@ export class Referee {
   readonly #vocabulary: Vocabulary;
   readonly #goals: readonly Expression[];
   readonly #never: readonly Expression[];
-  readonly #bench = new Bench();
+  readonly #bench = new InvariantMonitor();
   /** Commands of the script that are still to come; after the last one the visitor acts. */
   #before: number;
   #attempt: Attempt;

@@ -1,7 +1,7 @@
 // Transactions through the lab, on real nodes in memory: what is committed is seen at once and everywhere, what is not is
 // never seen, and whoever dies in the middle leaves nothing that a reader cannot settle.
 import { describe, expect, test } from 'vitest';
-import { below, between, newChance, type Chance } from '../base/rng.ts';
+import { below, between, newRng, type Rng } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
@@ -255,18 +255,18 @@ const EACH = 100;
 /** Money moves between accounts while stores and clients fail; every read of all accounts finds the same sum. */
 async function bank(seed: number): Promise<{ lab: Lab; sums: number[] }> {
   const lab = await labOf(seed);
-  const chance = newChance(seed, 'bank');
+  const rng = newRng(seed, 'bank');
   await told(lab, 'begin', ...ACCOUNTS.map((name) => `put ${name} ${EACH}`), 'commit');
   const sums: number[] = [];
   for (let turn = 0; turn < 10; turn++) {
-    await lab.run(FAULTS[below(chance, FAULTS.length)] as string);
-    await Promise.all([transfer(lab, chance, 'c1'), transfer(lab, chance, 'c2')]);
+    await lab.run(FAULTS[below(rng, FAULTS.length)] as string);
+    await Promise.all([transfer(lab, rng, 'c1'), transfer(lab, rng, 'c2')]);
     const all = await told(lab, 'c3: begin', 'c3: scan a');
     if (all.status === 'ok' && all.result.type === 'scan')
       sums.push(all.result.pairs.reduce((sum, [, money]) => sum + Number(money), 0));
     await lab.run('c3: rollback');
     for (const line of ['heal', 'restart s1', 'restart s2', 'restart s3']) await lab.run(line);
-    await lab.pass(between(chance, 1, 900_000));
+    await lab.pass(between(rng, 1, 900_000));
   }
   return { lab, sums };
 }
@@ -281,8 +281,8 @@ const FAULTS = [
   'wait 40ms',
 ];
 
-async function transfer(lab: Lab, chance: Chance, client: string): Promise<void> {
-  const [from, to] = [below(chance, 4), below(chance, 3)];
+async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
+  const [from, to] = [below(rng, 4), below(rng, 3)];
   const [a, b] = [ACCOUNTS[from], ACCOUNTS.filter((_, i) => i !== from)[to]];
   const begun = await lab.run(`${client}: begin`);
   if (!begun.ok) return;
@@ -293,7 +293,7 @@ async function transfer(lab: Lab, chance: Chance, client: string): Promise<void>
       : null;
   };
   const [here, there] = [await of(a), await of(b)];
-  const amount = between(chance, 1, 30);
+  const amount = between(rng, 1, 30);
   if (here === null || there === null) await lab.run(`${client}: rollback`);
   else
     await give(

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { operation } from '../projections/facts/questions.ts';
 import { endedWords } from '../projections/words/outcome-words.ts';
-import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 
@@ -30,7 +30,14 @@ async function cluster() {
       event.type === 'raftstore/read-served' ? [`${id.node} ${event.path}`] : [],
     );
   const run = (...lines: string[]) => runAll(lab, lines);
-  return { lab, run, said, served, records, violations: () => new Bench().observe(records) };
+  return {
+    lab,
+    run,
+    said,
+    served,
+    records,
+    violations: () => new InvariantMonitor().observe(records),
+  };
 }
 
 test('get and scan take the path that they name, even for a key that was read before', async () => {

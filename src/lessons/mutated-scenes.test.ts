@@ -2,7 +2,7 @@
 // is played: to its end, or to the step that does not come about, and both times to the same journal. LOOM_SCENES=1000 plays many.
 
 import { expect, test } from 'vitest';
-import { below, newChance } from '../base/rng.ts';
+import { below, newRng } from '../base/rng.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { SceneSource } from '../lab/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
@@ -38,13 +38,13 @@ function damageText(scene: SceneSource, pick: Pick): string {
 }
 
 test(`${COUNT} damaged scenes: never a throw, never a wrong state`, async () => {
-  const chance = newChance(20_261, 'damage');
-  const pick: Pick = (count) => below(chance, count);
+  const rng = newRng(20_261, 'damage');
+  const pick: Pick = (count) => below(rng, count);
   const seen = { refused: 0, failed: 0, ended: 0 };
   for (let i = 0; i < COUNT; i++) {
     const scene = SCENES[pick(SCENES.length)] as SceneSource;
     const text =
-      i % 2 === 0 ? JSON.stringify(damaged(scene, chance), null, 1) : damageText(scene, pick);
+      i % 2 === 0 ? JSON.stringify(damaged(scene, rng), null, 1) : damageText(scene, pick);
     const read = readSceneText(text);
     if (!read.ok) {
       seen.refused += 1;

@@ -6,7 +6,7 @@ import { plural } from '../projections/state/format.ts';
 import { playScene, type Played } from './play-scene.ts';
 import type { Referee } from '../lab/referee.ts';
 import type { Scene } from '../lab/scene-format.ts';
-import { doubtsOf, type Finding } from './scene-warnings.ts';
+import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
 
 /** Virtual time that a challenge gets to settle after the last line of an attempt. */
@@ -26,7 +26,7 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
       says: questions === 0 ? count : `${count}, ${plural(questions, 'question')} answered`,
     },
     ...rightWithWhy(scene, steps),
-    ...doubtsOf(scene, lab.world),
+    ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
     ...(await checkChallenge(scene)),
   ];

@@ -13,7 +13,7 @@ export interface Finding {
 }
 
 /** `world` is the end of the scene. What may well be meant is only noted. */
-export const doubtsOf = (scene: Scene, world: World): Finding[] => [
+export const warningsOf = (scene: Scene, world: World): Finding[] => [
   ...begunOnly(scene, world).map((says) => ({ ok: true, says })),
   ...rawReads(world).map((says) => ({ ok: false, says })),
 ];

@@ -28,7 +28,7 @@ export async function tellNode(
   const cause = sim.nextWorldRecord();
   const result = await ask(node, { type: 'command', key, command: to.input, cause });
   node.commands += 1;
-  sim.tell({ type: 'command/given', command, op: to.op ?? null }, null);
+  sim.emit({ type: 'command/given', command, op: to.op ?? null }, null);
   mergeResult(sim, node, result);
 }
 
@@ -55,7 +55,7 @@ export async function tellNodes(
     }
   }
   const told = deaths.length === 0 ? command : await withoutDead(sim, command, { index, deaths });
-  sim.tell({ type: 'command/given', command: told, op: null }, null);
+  sim.emit({ type: 'command/given', command: told, op: null }, null);
   for (const [node, result] of answers) mergeResult(sim, node, result);
   for (const { node, kept } of deaths) await crashNode(sim, { type: 'crash', node, kept });
 }

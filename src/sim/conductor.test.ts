@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { below, between, newChance, pick, type Chance } from '../base/rng.ts';
+import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
 import { inCuts, withSaves } from '../storm/replays.ts';
 import { createToyNode } from '../testing/harness/toy-node.ts';
 import type { Command } from './command.ts';
@@ -22,11 +22,11 @@ function options(seed: number, handling: Handling = 'plain'): ConductorOptions {
 }
 
 /** A random command; many are refused where they stand, which is a case of its own. */
-function randomCommand(chance: Chance, sent: readonly RecordId[]): Command {
-  const node = pick(chance, NODES);
-  const b = pick(chance, NODES);
-  if (below(chance, 2) === 0 && sent.length > 0) return randomWire(chance, node, b, sent);
-  switch (below(chance, 12)) {
+function randomCommand(rng: Rng, sent: readonly RecordId[]): Command {
+  const node = pick(rng, NODES);
+  const b = pick(rng, NODES);
+  if (below(rng, 2) === 0 && sent.length > 0) return randomWire(rng, node, b, sent);
+  switch (below(rng, 12)) {
     case 0:
       return { type: 'kill', node };
     case 1:
@@ -42,18 +42,18 @@ function randomCommand(chance: Chance, sent: readonly RecordId[]): Command {
     case 7:
       return { type: 'heal', node: null };
     case 8:
-      return { type: 'disk', node, fault: pick(chance, FAULTS) };
+      return { type: 'disk', node, fault: pick(rng, FAULTS) };
     case 9:
       return {
         type: 'skew',
         node,
-        offset: between(chance, -90_000, 90_000),
-        ppm: between(chance, -9000, 9000),
+        offset: between(rng, -90_000, 90_000),
+        ppm: between(rng, -9000, 9000),
       };
     case 10:
       return { type: 'loss', a: node, b, perMillion: 200_000 };
     default:
-      return { type: 'latency', a: node, b, latency: between(chance, 2000, 40_000), jitter: 1000 };
+      return { type: 'latency', a: node, b, latency: between(rng, 2000, 40_000), jitter: 1000 };
   }
 }
 
@@ -66,13 +66,13 @@ const FAULTS: readonly DiskFault[] = [
   { type: 'full' },
 ];
 
-function randomWire(chance: Chance, from: string, to: string, sent: readonly RecordId[]): Command {
-  const message = sent[sent.length - 1 - below(chance, Math.min(4, sent.length))] as RecordId;
-  switch (below(chance, 10)) {
+function randomWire(rng: Rng, from: string, to: string, sent: readonly RecordId[]): Command {
+  const message = sent[sent.length - 1 - below(rng, Math.min(4, sent.length))] as RecordId;
+  switch (below(rng, 10)) {
     case 0:
       return { type: 'drop', message };
     case 1:
-      return { type: 'delay', message, by: between(chance, 1, 200_000) };
+      return { type: 'delay', message, by: between(rng, 1, 200_000) };
     case 2:
     case 3:
       return { type: 'deliver', message };
@@ -98,11 +98,11 @@ async function session(seed: number, given: ConductorOptions): Promise<Conductor
     for (const { event, id } of batch) if (event.type === 'network/sent') sent.push(id);
   };
   const conductor = await Conductor.start({ ...given, onRecords });
-  const chance = newChance(seed, 'session');
+  const rng = newRng(seed, 'session');
   for (let i = 0; i < 60; i++) {
-    if (below(chance, 3) === 0) for (let k = below(chance, 9); k > 0; k--) await conductor.step();
-    else await conductor.advance(conductor.now + between(chance, 1, 100_000));
-    for (let k = below(chance, 3); k > 0; k--) await conductor.give(randomCommand(chance, sent));
+    if (below(rng, 3) === 0) for (let k = below(rng, 9); k > 0; k--) await conductor.step();
+    else await conductor.advance(conductor.now + between(rng, 1, 100_000));
+    for (let k = below(rng, 3); k > 0; k--) await conductor.give(randomCommand(rng, sent));
   }
   return conductor;
 }

@@ -58,7 +58,7 @@ export class Conductor {
   static async start(options: ConductorOptions): Promise<Conductor> {
     const conductor = new Conductor(options);
     const sim = conductor.#sim;
-    const cause = sim.tell(
+    const cause = sim.emit(
       { type: 'world/started', seed: options.seed, cluster: options.cluster },
       null,
     );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newChance } from '../base/rng.ts';
+import { newRng } from '../base/rng.ts';
 import type { DiskQueue, DiskWrite } from '../tikv/node/node.ts';
 import {
   complete,
@@ -13,7 +13,7 @@ import {
 } from './disk.ts';
 
 const disk = (fault: DiskFault = { type: 'none' }): DiskState =>
-  newDisk({ fsync: 10_000, jitter: 2000, chance: newChance(1, 'disk') }, fault);
+  newDisk({ fsync: 10_000, jitter: 2000, rng: newRng(1, 'disk') }, fault);
 
 const write = (n: number, queue: DiskQueue, sync: boolean): DiskWrite => ({
   n,
@@ -109,10 +109,7 @@ test('a lying disk calls a write durable before it is, and keeps the order of wh
 });
 
 test('on a stuck disk, a synced write does not let the unsynced one before it through', () => {
-  const stuck = newDisk(
-    { fsync: 1000, jitter: 0, chance: newChance(1, 'disk') },
-    { type: 'stuck' },
-  );
+  const stuck = newDisk({ fsync: 1000, jitter: 0, rng: newRng(1, 'disk') }, { type: 'stuck' });
   for (const n of [1, 2])
     submit(stuck, { n, queue: 'raft', sync: n === 2, awaited: true, ops: [] }, 0, null);
   expect(nextCompletion(stuck)).toBeUndefined();

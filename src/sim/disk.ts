@@ -4,7 +4,7 @@
 // before it in its queue; an unsynced one with the next synced one, or after half a second. (rule 8)
 
 import { assert } from '../base/assert.ts';
-import { between, type Chance } from '../base/rng.ts';
+import { between, type Rng } from '../base/rng.ts';
 import { newList, NONE } from '../base/lists.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { DiskOp, DiskQueue, DiskWrite } from '../tikv/node/node.ts';
@@ -67,7 +67,7 @@ function takeHead(queue: Queue, expected: PendingWrite): void {
 export interface DiskState {
   readonly fsync: Micros;
   readonly jitter: Micros;
-  readonly chance: Chance;
+  readonly rng: Rng;
   fault: DiskFault;
   readonly pending: Record<DiskQueue, Queue>;
   /** What a lying disk has yet to write, in order. */
@@ -78,13 +78,13 @@ export interface DiskState {
 const NEVER: Micros = 2 ** 52;
 
 export function newDisk(
-  { fsync, jitter, chance }: { fsync: Micros; jitter: Micros; chance: Chance },
+  { fsync, jitter, rng }: { fsync: Micros; jitter: Micros; rng: Rng },
   fault: DiskFault,
 ): DiskState {
   return {
     fsync,
     jitter,
-    chance,
+    rng,
     fault,
     pending: { raft: newQueue(), kv: newQueue() },
     unflushed: newList(),
@@ -101,7 +101,7 @@ export function submit(
   at: Micros,
   cause: RecordId | null,
 ): PendingWrite {
-  const fsync = between(disk.chance, disk.fsync - disk.jitter, disk.fsync + disk.jitter);
+  const fsync = between(disk.rng, disk.fsync - disk.jitter, disk.fsync + disk.jitter);
   const { writes, first } = queueOf(disk, write);
   const previous = first < writes.length ? writes.at(-1) : undefined;
   assert(previous === undefined || previous.write.n < write.n, 'writes of a queue are numbered up');

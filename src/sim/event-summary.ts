@@ -15,7 +15,7 @@ import {
   ofName,
   ofPlain,
   ofText,
-  type Summary,
+  type FieldHash,
 } from '../base/field-hash.ts';
 import { onceForEntry } from '../tikv/raft/entry.ts';
 import type { EventOf } from './event.ts';
@@ -50,12 +50,12 @@ const NAMES = [
 ] as const;
 const N = Object.fromEntries(NAMES.map((name) => [name, ofText(name)])) as Record<
   (typeof NAMES)[number],
-  Summary
+  FieldHash
 >;
 
-const word = (name: Summary, value: string): Summary => mix(name, ofName(value));
-const text = (name: Summary, value: string): Summary => mix(name, ofText(value));
-const time = (name: Summary, value: number | null): Summary =>
+const word = (name: FieldHash, value: string): FieldHash => mix(name, ofName(value));
+const text = (name: FieldHash, value: string): FieldHash => mix(name, ofText(value));
+const time = (name: FieldHash, value: number | null): FieldHash =>
   value === null ? mix(name, OF_NULL) : int(name, value);
 
 const OF_WORLD = ofText(WORLD);
@@ -63,7 +63,7 @@ const OF_WORLD = ofText(WORLD);
 const lastNode = { name: WORLD as string, summary: OF_WORLD };
 
 /** A delivery and all records of the step that follows name the same node. */
-export const ofNode = (node: string): Summary => {
+export const ofNode = (node: string): FieldHash => {
   if (node === WORLD) return OF_WORLD;
   if (node !== lastNode.name) {
     lastNode.name = node;
@@ -75,7 +75,7 @@ export const ofNode = (node: string): Summary => {
 /** The last id, and its summary: a delivery and all records of the step that follows name the same one. */
 const last = { node: '', n: -1, ofId: 0 };
 
-export const ofId = ({ node, n }: AllFields<Id, 'node n'>): Summary => {
+export const ofId = ({ node, n }: AllFields<Id, 'node n'>): FieldHash => {
   if (n !== last.n || node !== last.node) {
     last.ofId = ofFields(text(N.node, node) + int(N.n, n));
     last.node = node;
@@ -86,7 +86,7 @@ export const ofId = ({ node, n }: AllFields<Id, 'node n'>): Summary => {
 
 const VOTER = word(N.role, 'Voter');
 
-const ofPeer = ({ id, storeId, role }: AllFields<Peer, 'id storeId role'>): Summary =>
+const ofPeer = ({ id, storeId, role }: AllFields<Peer, 'id storeId role'>): FieldHash =>
   ofFields(
     int(N.id, id) + int(N.storeId, storeId) + (role === 'Voter' ? VOTER : word(N.role, role)),
   );
@@ -105,10 +105,10 @@ const ofAppended = onceForEntry((e: AllFields<Appended, 'index term digest'>) =>
 
 const PUT = word(N.type, 'put');
 
-const ofPut = ({ key, value }: AllFields<Put, 'type key value'>): Summary =>
+const ofPut = ({ key, value }: AllFields<Put, 'type key value'>): FieldHash =>
   ofFields(PUT + text(N.key, key) + text(N.value, value));
 
-const ofContent = (c: Taken['content']): Summary =>
+const ofContent = (c: Taken['content']): FieldHash =>
   c.type === 'put' ? ofPut(c) : ofPlain(c, 'content');
 
 const ofTaken = onceForEntry((e: AllFields<Taken, 'index term digest content'>) =>
@@ -118,7 +118,7 @@ const ofTaken = onceForEntry((e: AllFields<Taken, 'index term digest content'>) 
 type UsualInMessage = 'msgType to from index term logTerm commit context entries';
 type RareInMessage = 'commitTerm snapshot reject rejectHint requestSnapshot priority';
 
-const ofMessage = (m: AllFields<Message, UsualInMessage | RareInMessage>): Summary => {
+const ofMessage = (m: AllFields<Message, UsualInMessage | RareInMessage>): FieldHash => {
   const rare =
     m.commitTerm ?? m.snapshot ?? m.reject ?? m.rejectHint ?? m.requestSnapshot ?? m.priority;
   if (rare !== undefined) return ofPlain(m, 'message');
@@ -156,16 +156,16 @@ const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): num
 type UsualInEnvelope = 'type regionId regionEpoch fromPeer toPeer message';
 type RareInEnvelope = 'startKey endKey diskUsage extra checkPeers isTombstone';
 
-const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): Summary => {
+const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): FieldHash => {
   const rare = m.startKey ?? m.endKey ?? m.diskUsage ?? m.extra ?? m.checkPeers ?? m.isTombstone;
   if (rare !== undefined) return ofPlain(m, 'message');
   return ofFields(sumOfAddress(m) + mix(N.message, ofMessage(m.message)));
 };
 
-const ofEpoch = ({ confVer, version }: AllFields<Epoch, 'confVer version'>): Summary =>
+const ofEpoch = ({ confVer, version }: AllFields<Epoch, 'confVer version'>): FieldHash =>
   ofFields(int(N.confVer, confVer) + int(N.version, version));
 
-const ofContext = (c: AllFields<Context, 'regionId regionEpoch peer term read'>): Summary =>
+const ofContext = (c: AllFields<Context, 'regionId regionEpoch peer term read'>): FieldHash =>
   ofFields(
     int(N.regionId, c.regionId) +
       mix(N.regionEpoch, ofEpoch(c.regionEpoch)) +
@@ -174,7 +174,7 @@ const ofContext = (c: AllFields<Context, 'regionId regionEpoch peer term read'>)
       (c.read === undefined ? 0 : word(N.read, c.read)),
   );
 
-const ofCall = (m: AllFields<Call, 'type id context request'>): Summary =>
+const ofCall = (m: AllFields<Call, 'type id context request'>): FieldHash =>
   ofFields(
     word(N.type, m.type) +
       int(N.id, m.id) +
@@ -182,13 +182,13 @@ const ofCall = (m: AllFields<Call, 'type id context request'>): Summary =>
       mix(N.request, ofPlain(m.request, 'request')),
   );
 
-const ofOther = (m: Sent): Summary =>
+const ofOther = (m: Sent): FieldHash =>
   m.type === 'kv-request' || m.type === 'txn-request' ? ofCall(m) : ofPlain(m, 'message');
 
 const SENT = word(N.type, 'network/sent');
 const ofSent = (
   e: AllFields<Of<'network/sent'>, 'type from to message arrivesAt lostAt'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     SENT +
       mix(N.from, ofNode(e.from)) +
@@ -199,13 +199,13 @@ const ofSent = (
   );
 
 const DELIVERED = word(N.type, 'network/delivered');
-const ofDelivered = (e: AllFields<Of<'network/delivered'>, 'type sent to'>): Summary =>
+const ofDelivered = (e: AllFields<Of<'network/delivered'>, 'type sent to'>): FieldHash =>
   ofFields(DELIVERED + mix(N.sent, ofId(e.sent)) + mix(N.to, ofNode(e.to)));
 
 const TIMEOUT_SET = word(N.type, 'raft/timeout-set');
 const ofTimeoutSet = (
   e: AllFields<Of<'raft/timeout-set'>, 'type region randomizedElectionTimeout electionElapsed'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     TIMEOUT_SET +
       int(N.region, e.region) +
@@ -219,7 +219,7 @@ const ofProgress = (
     Of<'raft/progress-changed'>,
     'type region peer matched nextIdx state paused inflight pendingSnapshot recentActive'
   >,
-): Summary =>
+): FieldHash =>
   ofFields(
     PROGRESS +
       int(N.region, e.region) +
@@ -236,7 +236,7 @@ const ofProgress = (
 const WRITE_STARTED = word(N.type, 'disk/write-started');
 const ofWriteStarted = (
   e: AllFields<Of<'disk/write-started'>, 'type queue write ops durableAt'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     WRITE_STARTED +
       text(N.queue, e.queue) +
@@ -246,11 +246,11 @@ const ofWriteStarted = (
   );
 
 const DURABLE = word(N.type, 'disk/durable');
-const ofDurable = (e: AllFields<Of<'disk/durable'>, 'type queue write'>): Summary =>
+const ofDurable = (e: AllFields<Of<'disk/durable'>, 'type queue write'>): FieldHash =>
   ofFields(DURABLE + text(N.queue, e.queue) + int(N.write, e.write));
 
 const APPEND = word(N.type, 'raft/appended');
-const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>): Summary =>
+const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>): FieldHash =>
   ofFields(
     APPEND +
       int(N.region, e.region) +
@@ -259,13 +259,13 @@ const ofAppend = (e: AllFields<Of<'raft/appended'>, 'type region from entries'>)
   );
 
 const PERSISTED = word(N.type, 'raft/persisted');
-const ofPersisted = (e: AllFields<Of<'raft/persisted'>, 'type region index term'>): Summary =>
+const ofPersisted = (e: AllFields<Of<'raft/persisted'>, 'type region index term'>): FieldHash =>
   ofFields(PERSISTED + int(N.region, e.region) + place(e.index, e.term));
 
 const COMMITTED = word(N.type, 'raft/committed');
 const ofCommitted = (
   e: AllFields<Of<'raft/committed'>, 'type region index term by verdicts'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     COMMITTED +
       int(N.region, e.region) +
@@ -277,19 +277,19 @@ const ofCommitted = (
 const ENTRIES_TAKEN = word(N.type, 'raftstore/entries-taken');
 const ofEntriesTaken = (
   e: AllFields<Of<'raftstore/entries-taken'>, 'type region entries'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     ENTRIES_TAKEN + int(N.region, e.region) + mix(N.entries, ofList(e.entries, ofTaken, 'entries')),
   );
 
 const STORED = word(N.type, 'raftstore/persisted');
-const ofStored = (e: AllFields<Of<'raftstore/persisted'>, 'type region index term'>): Summary =>
+const ofStored = (e: AllFields<Of<'raftstore/persisted'>, 'type region index term'>): FieldHash =>
   ofFields(STORED + int(N.region, e.region) + place(e.index, e.term));
 
 const APPLIED = word(N.type, 'raftstore/applied');
 const ofApplied = (
   e: AllFields<Of<'raftstore/applied'>, 'type region index term digest state refused'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     APPLIED +
       int(N.region, e.region) +
@@ -302,7 +302,7 @@ const ofApplied = (
 const ROUTED = word(N.type, 'client/routed');
 const ofRouted = (
   e: AllFields<Of<'client/routed'>, 'type op regionId to attempt cached'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     ROUTED +
       int(N.op, e.op) +
@@ -315,7 +315,7 @@ const ofRouted = (
 const PROPOSED = word(N.type, 'raftstore/proposed');
 const ofProposed = (
   e: AllFields<Of<'raftstore/proposed'>, 'type region index term client request'>,
-): Summary =>
+): FieldHash =>
   ofFields(
     PROPOSED +
       int(N.region, e.region) +
@@ -325,10 +325,12 @@ const ofProposed = (
   );
 
 const LEASE = word(N.type, 'raftstore/lease-changed');
-const ofLease = (e: AllFields<Of<'raftstore/lease-changed'>, 'type region state until'>): Summary =>
+const ofLease = (
+  e: AllFields<Of<'raftstore/lease-changed'>, 'type region state until'>,
+): FieldHash =>
   ofFields(LEASE + int(N.region, e.region) + word(N.state, e.state) + time(N.until, e.until));
 
-export const ofEvent = (event: LoomEvent): Summary => {
+export const ofEvent = (event: LoomEvent): FieldHash => {
   switch (event.type) {
     case 'network/sent':
       return ofSent(event);

@@ -1,7 +1,7 @@
 // The law over the real nodes: one recording, one journal, however time is cut, whatever is cloned, frozen or saved.
 
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick, type Chance } from '../base/rng.ts';
+import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
 import { inCuts, withSaves } from '../storm/replays.ts';
 import type { Command } from './command.ts';
 import { Conductor } from './conductor.ts';
@@ -14,11 +14,11 @@ const cluster = { stores: 3, clients: 2, settings: {} };
 /** A few keys fill a Region: it splits. */
 const SMALL_REGIONS = { 'coprocessor.region-split-keys': 3, 'coprocessor.region-max-keys': 5 };
 
-function command(chance: Chance, i: number): Command {
-  const node = pick(chance, ['s1', 's2', 's3', 's1', 's2', 's3', 'pd1', 'c2']);
-  const client = pick(chance, ['c1', 'c2']);
-  const key = pick(chance, ['a', 'b', 'c']);
-  switch (below(chance, 12)) {
+function command(rng: Rng, i: number): Command {
+  const node = pick(rng, ['s1', 's2', 's3', 's1', 's2', 's3', 'pd1', 'c2']);
+  const client = pick(rng, ['c1', 'c2']);
+  const key = pick(rng, ['a', 'b', 'c']);
+  switch (below(rng, 12)) {
     case 0:
       return { type: 'kill', node };
     case 1:
@@ -46,10 +46,10 @@ function command(chance: Chance, i: number): Command {
 }
 
 /** What makes the cluster another one: a store joins, PD is asked, clients work on their own. */
-function growth(chance: Chance): Command {
-  const node = pick(chance, ['s4', 's5']);
-  const client = pick(chance, ['c1', 'c2']);
-  switch (below(chance, 10)) {
+function growth(rng: Rng): Command {
+  const node = pick(rng, ['s4', 's5']);
+  const client = pick(rng, ['c1', 'c2']);
+  switch (below(rng, 10)) {
     case 0:
     case 1:
       return { type: 'join', node, labels: [{ key: 'zone', value: 'z1' }] };
@@ -65,11 +65,11 @@ function growth(chance: Chance): Command {
     case 7:
     case 8: {
       const [policy, space] = ['usekey', 'raw'] as const;
-      const keys = [pick(chance, ['b', 'c'])];
+      const keys = [pick(rng, ['b', 'c'])];
       return { type: 'pd', request: { type: 'split-region', region: 1, policy, keys, space } };
     }
     default: {
-      const kind = pick(chance, ['uniform', 'hot', 'append'] as const);
+      const kind = pick(rng, ['uniform', 'hot', 'append'] as const);
       return { type: 'load', client, load: { kind, rate: 20, duration: 900_000 } };
     }
   }
@@ -85,11 +85,11 @@ async function session(seed: number, grows: boolean, told: LoomEvent[]): Promise
     hosts: memoryHosts(),
     onRecords,
   });
-  const chance = newChance(seed, 'law');
+  const rng = newRng(seed, 'law');
   await conductor.advance(2_500_000);
   for (let i = 0; i < 50; i++) {
-    await conductor.give(grows && i % 3 === 0 ? growth(chance) : command(chance, i));
-    await conductor.advance(conductor.now + between(chance, 1, 400_000));
+    await conductor.give(grows && i % 3 === 0 ? growth(rng) : command(rng, i));
+    await conductor.advance(conductor.now + between(rng, 1, 400_000));
   }
   return conductor;
 }

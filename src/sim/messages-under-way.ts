@@ -43,7 +43,7 @@ export function duplicateMessage(sim: Simulation, sent: RecordId, cause: RecordI
   const after = sim.network.link(flight.from, flight.to).latency;
   const arrivesAt = Math.max(flight.key[0], sim.now) + after;
   sim.network.arriveAt(flight, arrivesAt);
-  sim.tell({ type: 'network/duplicated', sent, to: flight.to, arrivesAt }, cause);
+  sim.emit({ type: 'network/duplicated', sent, to: flight.to, arrivesAt }, cause);
 }
 
 export function delayMessage(
@@ -63,7 +63,7 @@ export function deliverNow(sim: Simulation, sent: RecordId, cause: RecordId): vo
     sim.network.arriveNext({ ...flight, reason: null }, sim.now, sim.lastKey);
     const { to } = flight;
     const type = 'network/rescheduled';
-    sim.tell({ type, sent, to, arrivesAt: sim.now, lostAt: null }, cause);
+    sim.emit({ type, sent, to, arrivesAt: sim.now, lostAt: null }, cause);
   }
 }
 
@@ -73,7 +73,7 @@ function reschedule(sim: Simulation, flight: Flight, to: { at: Micros; cause: Re
   const { sent } = flight;
   const [arrivesAt, lostAt] = flight.reason === null ? [to.at, null] : [null, to.at];
   const type = 'network/rescheduled';
-  sim.tell({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
+  sim.emit({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
 }
 
 /** The message stands still from now on. */
@@ -83,7 +83,7 @@ export function holdMessage(sim: Simulation, sent: RecordId, cause: RecordId): v
 
 function hold(sim: Simulation, flight: Flight, cause: RecordId): void {
   sim.network.held.push({ flight, left: Math.max(1, flight.key[0] - sim.now) });
-  sim.tell({ type: 'network/held', sent: flight.sent, to: flight.to }, cause);
+  sim.emit({ type: 'network/held', sent: flight.sent, to: flight.to }, cause);
 }
 
 /** Holds what is on the wires now and what will be sent. */

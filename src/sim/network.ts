@@ -2,7 +2,7 @@
 // is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
 
 import { assert } from '../base/assert.ts';
-import { between, luck, newChance, skip, type Chance } from '../base/rng.ts';
+import { between, luck, newRng, skip, type Rng } from '../base/rng.ts';
 import { Heap } from '../base/heap.ts';
 import { NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
@@ -24,7 +24,7 @@ export interface Link extends LinkProperties {
   cut: boolean;
   /** No message of the link arrives before an earlier one. */
   lastArrival: Micros;
-  readonly chance: Chance;
+  readonly rng: Rng;
 }
 
 /** On its way to `to`; dies on the way where `reason` is set. `word` tells a sender of a failure, and is no record. */
@@ -127,7 +127,7 @@ export class Network {
         reorderPerMillion: 0,
         cut: false,
         lastArrival: 0,
-        chance: newChance(this.#seed, `link ${from}>${to}`),
+        rng: newRng(this.#seed, `link ${from}>${to}`),
       };
       this.#receiver(to).links.set(from, link);
     }
@@ -151,12 +151,12 @@ export class Network {
     const { from, to, at } = sending;
     const receiver = this.#receiver(to);
     const link = receiver.links.get(from) ?? this.#link(from, to);
-    const { chance } = link;
-    const latency = between(chance, link.latency - link.jitter, link.latency + link.jitter);
+    const { rng } = link;
+    const latency = between(rng, link.latency - link.jitter, link.latency + link.jitter);
     const faults = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion;
     if (link.cut || faults > 0 || this.holds.length > 0)
       return this.#sendAtRisk(sending, link, latency);
-    skip(chance, 5);
+    skip(rng, 5);
     const arrivesAt = (link.lastArrival = Math.max(at + latency, link.lastArrival));
     this.#add(flightOf(sending, nextKeyOf(receiver, arrivesAt), null));
     return { arrivesAt, lostAt: null, twinArrivesAt: null, held: false };
@@ -164,13 +164,13 @@ export class Network {
 
   #sendAtRisk(sending: Sending, link: Link, latency: Micros): Fate {
     const { at } = sending;
-    const { chance } = link;
+    const { rng } = link;
     const receiver = this.#receiver(sending.to);
-    const unlucky = luck(chance, link.lossPerMillion);
-    const share = between(chance, 30, 70);
-    const doubled = luck(chance, link.duplicatePerMillion);
-    const overtaken = luck(chance, link.reorderPerMillion);
-    const later = between(chance, 0, link.latency);
+    const unlucky = luck(rng, link.lossPerMillion);
+    const share = between(rng, 30, 70);
+    const doubled = luck(rng, link.duplicatePerMillion);
+    const overtaken = luck(rng, link.reorderPerMillion);
+    const later = between(rng, 0, link.latency);
     const raft = (doubled || overtaken) && sending.message.type === 'raft';
     const reason = link.cut ? 'cut' : unlucky ? 'chance' : null;
     if (reason !== null) {

@@ -38,7 +38,7 @@ export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId
   const booted = sim.nextWorldRecord();
   const result = await node.host.run({ type: 'boot', cause: booted });
   const { incarnation } = node;
-  sim.tell({ type: 'node/booted', node: node.id, incarnation, digest: result.digest ?? '' }, cause);
+  sim.emit({ type: 'node/booted', node: node.id, incarnation, digest: result.digest ?? '' }, cause);
   mergeResult(sim, node, result);
 }
 
@@ -68,7 +68,7 @@ async function bootUnlessMissed(
       await sim.options.beforeCommand?.(known, index);
     }
   takeDown(node, 'down');
-  sim.tell({ type: 'node/killed', node: node.id, why: 'crash' }, cause);
+  sim.emit({ type: 'node/killed', node: node.id, why: 'crash' }, cause);
   return met;
 }
 
@@ -93,7 +93,7 @@ export async function joinNode(
 ): Promise<void> {
   const node = newWorldNode(id, labels);
   sim.addNode(node);
-  sim.tell({ type: 'node/joined', node: id, labels }, cause);
+  sim.emit({ type: 'node/joined', node: id, labels }, cause);
   await restartNode(sim, node, cause);
 }
 
@@ -107,7 +107,7 @@ export async function destroyNode(
   await sim.hosts.wipe(node.id, node.generation);
   node.generation += 1;
   takeDown(node, 'destroyed');
-  sim.tell({ type: 'node/destroyed', node: node.id }, cause);
+  sim.emit({ type: 'node/destroyed', node: node.id }, cause);
 }
 
 /** The node loses its power now. */
@@ -118,7 +118,7 @@ export async function killNode(
 ): Promise<void> {
   await node.host?.stop();
   takeDown(node, 'down');
-  sim.tell({ type: 'node/killed', node: node.id, why: death.why }, death.cause);
+  sim.emit({ type: 'node/killed', node: node.id, why: death.why }, death.cause);
 }
 
 /** A host died in the window from `from`: the node lost its power before it. Recorded like any other command. */
@@ -136,7 +136,7 @@ export async function crashNode(
   const timed = { at: sim.now, after: sim.lastKey, command };
   sim.commands[index] = timed;
   await sim.options.beforeCommand?.(timed, index);
-  const cause = sim.tell({ type: 'command/given', command, op: null }, null);
+  const cause = sim.emit({ type: 'command/given', command, op: null }, null);
   await killNode(sim, sim.node(command.node), { why: 'crash', cause });
 }
 
@@ -170,7 +170,7 @@ export async function cutPower(
   sim.network.holds = [];
   for (const flight of [...sim.network.take(() => true), ...held]) {
     if (flight.word) continue;
-    sim.tell(
+    sim.emit(
       { type: 'network/lost', sent: flight.sent, to: flight.to, reason: 'power-cut' },
       flight.sent,
     );

@@ -2,7 +2,7 @@
 // one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
 
 import { assert } from '../base/assert.ts';
-import { newChance } from '../base/rng.ts';
+import { newRng } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
@@ -99,7 +99,7 @@ export class NodeLoop {
         {
           fsync: microsOf(boot.settings['disk.fsync']),
           jitter: microsOf(boot.settings['disk.fsync-jitter']),
-          chance: newChance(boot.seed, `disk ${boot.node}#${boot.incarnation}`),
+          rng: newRng(boot.seed, `disk ${boot.node}#${boot.incarnation}`),
         },
         boot.diskFault,
       ),

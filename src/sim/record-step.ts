@@ -39,9 +39,9 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
     const { arrivesAt, lostAt, twinArrivesAt, held } = fate;
     const told = { type: 'network/sent', from, to, message, arrivesAt, lostAt } as const;
     journal.append(at, sent, cause, told);
-    if (held) sim.tell({ type: 'network/held', sent, to }, sent, at);
+    if (held) sim.emit({ type: 'network/held', sent, to }, sent, at);
     if (twinArrivesAt === null) continue;
-    sim.tell({ type: 'network/duplicated', sent, to, arrivesAt: twinArrivesAt }, sent, at);
+    sim.emit({ type: 'network/duplicated', sent, to, arrivesAt: twinArrivesAt }, sent, at);
   }
 }
 
@@ -55,7 +55,7 @@ export function mergeEnd(
     bug === null
       ? ({ type: 'node/killed', node: node.id, why: 'command' } as const)
       : ({ type: 'node/panicked', node: node.id, message: bug } as const);
-  sim.tell(event, cause, key[0]);
+  sim.emit(event, cause, key[0]);
   void node.host?.stop();
   takeDown(node, 'down');
 }
@@ -87,7 +87,7 @@ export function mergeFlight(sim: Simulation, flight: Flight): void {
       return lose(sim, flight, { at, reason: 'receiver-full' });
     node.waiting.push(flight);
   }
-  sim.tell({ type: 'network/delivered', sent: flight.sent, to: flight.to }, flight.sent, at);
+  sim.emit({ type: 'network/delivered', sent: flight.sent, to: flight.to }, flight.sent, at);
 }
 
 /** Word of a failed sending is for the life that sent it. */
@@ -103,7 +103,7 @@ export function lose(
 ): void {
   const { at, reason } = end;
   assert(!flight.word, 'a failure report is not a message');
-  sim.tell({ type: 'network/lost', sent: flight.sent, to: flight.to, reason }, flight.sent, at);
+  sim.emit({ type: 'network/lost', sent: flight.sent, to: flight.to, reason }, flight.sent, at);
   const noticed = reason === 'cut' || reason === 'receiver-down' || isStreamed(flight.message);
   if (noticed) sim.network.reportFailure(flight, at);
 }

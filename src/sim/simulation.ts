@@ -100,7 +100,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 
   /** A record of the world's own. */
-  tell(event: EventOf<C>, cause: RecordId | null, at = this.now): RecordId {
+  emit(event: EventOf<C>, cause: RecordId | null, at = this.now): RecordId {
     const id = this.nextWorldRecord();
     this.worldRecords += 1;
     this.journal.append(at, id, cause, event);

@@ -1,7 +1,7 @@
 // A client at work in a bank: it moves money with transactions of every kind, adds up the accounts, now and in the past,
 // collects garbage now and then, and sometimes thinks while its transaction is open.
 
-import { below, between, luck, pick, type Chance } from '../base/rng.ts';
+import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../tikv/client/request.ts';
 import type { Breach } from './storm-run.ts';
 
@@ -47,7 +47,7 @@ export interface Habits {
 export interface Bank {
   readonly habits: Habits;
   readonly accounts: readonly string[];
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** A timestamp at which the bank was open. */
   readonly past: () => number;
   readonly tell: (breach: Breach) => void;
@@ -64,23 +64,23 @@ type Asking<T> = Generator<Ask, T, ClientOutcome>;
 export type Counter = Asking<never>;
 
 export function* counter(bank: Bank): Counter {
-  const { chance, accounts } = bank;
+  const { rng, accounts } = bank;
   const { collects, adds, looksBack, modes = MODES } = bank.habits;
   for (;;) {
-    let drawn = below(chance, 100);
+    let drawn = below(rng, 100);
     if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
     else if ((drawn -= adds) < 0) yield* addUp(bank, {});
     else if ((drawn -= looksBack) < 0) {
       const at = bank.past();
-      if (luck(chance, 500_000)) yield* addUp(bank, { at });
+      if (luck(rng, 500_000)) yield* addUp(bank, { at });
       else {
         const outcome = yield { type: 'read', keys: accounts, at };
         if (outcome.status === 'ok') report(bank, outcome);
       }
-    } else if (luck(chance, 500_000)) yield* pay(bank, pick(chance, modes));
+    } else if (luck(rng, 500_000)) yield* pay(bank, pick(rng, modes));
     else {
       const [from, to] = twoOf(bank);
-      yield { type: 'move', amount: between(chance, 1, 20), from, to, ...pick(chance, modes) };
+      yield { type: 'move', amount: between(rng, 1, 20), from, to, ...pick(rng, modes) };
     }
   }
 }
@@ -116,17 +116,17 @@ export function totalProblem(
 }
 
 function* pay(bank: Bank, mode: TxnMode): Asking<void> {
-  const { chance } = bank;
+  const { rng } = bank;
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
   const keys = twoOf(bank);
-  const held = yield* mode.pessimistic === true ? lockAll(chance, keys) : readAll(bank, keys);
+  const held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
   if (held === null) {
     yield ROLLBACK;
     return;
   }
   const [from, to] = keys;
   const [has, gets] = held;
-  const paid = Math.min(has, between(chance, 1, 20));
+  const paid = Math.min(has, between(rng, 1, 20));
   yield* think(bank);
   yield { type: 'txn-put', key: from, value: String(has - paid) };
   yield { type: 'txn-put', key: to, value: String(gets + paid) };
@@ -138,9 +138,9 @@ function* pay(bank: Bank, mode: TxnMode): Asking<void> {
 type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;
 
 /** A read of the open transaction, at the leader or at a replica. */
-function* read({ chance, habits: { replicas } }: Bank, request: Read): Asking<ClientOutcome> {
-  if (replicas !== undefined && luck(chance, 500_000)) {
-    const path: ReadPath = { type: 'replica', store: between(chance, 1, replicas) };
+function* read({ rng, habits: { replicas } }: Bank, request: Read): Asking<ClientOutcome> {
+  if (replicas !== undefined && luck(rng, 500_000)) {
+    const path: ReadPath = { type: 'replica', store: between(rng, 1, replicas) };
     return yield { ...request, read: path };
   }
   return yield request.type === 'get' ? { type: 'txn-get', key: request.key } : SCAN;
@@ -148,19 +148,18 @@ function* read({ chance, habits: { replicas } }: Bank, request: Read): Asking<Cl
 
 type Two<T> = readonly [T, T];
 
-function twoOf({ accounts, chance, habits }: Bank): Two<string> {
+function twoOf({ accounts, rng, habits }: Bank): Two<string> {
   const last = accounts.length - 1;
-  if (below(chance, 100) < habits.shops)
-    return [accounts[below(chance, last)] ?? '', accounts[last] ?? ''];
-  const first = below(chance, accounts.length);
-  const second = (first + between(chance, 1, accounts.length - 1)) % accounts.length;
+  if (below(rng, 100) < habits.shops)
+    return [accounts[below(rng, last)] ?? '', accounts[last] ?? ''];
+  const first = below(rng, accounts.length);
+  const second = (first + between(rng, 1, accounts.length - 1)) % accounts.length;
   return [accounts[first] ?? '', accounts[second] ?? ''];
 }
 
 /** Now and then for longer than a lock lives without heartbeats. */
-function* think({ chance, habits }: Bank): Asking<void> {
-  if (below(chance, 100) < habits.thinks)
-    yield { type: 'think', ms: between(chance, 1000, 12_000) };
+function* think({ rng, habits }: Bank): Asking<void> {
+  if (below(rng, 100) < habits.thinks) yield { type: 'think', ms: between(rng, 1000, 12_000) };
 }
 
 function* readAll(bank: Bank, keys: Two<string>): Asking<Two<number> | null> {
@@ -174,10 +173,10 @@ function* readAll(bank: Bank, keys: Two<string>): Asking<Two<number> | null> {
 }
 
 /** In one statement, or in two: then two payments in opposite directions may wait for each other. */
-function* lockAll(chance: Chance, keys: Two<string>): Asking<Two<number> | null> {
+function* lockAll(rng: Rng, keys: Two<string>): Asking<Two<number> | null> {
   const held = new Map<string, number>();
-  const wait = pick(chance, [null, null, 300]);
-  for (const own of luck(chance, 500_000) ? [keys] : keys.map((key) => [key])) {
+  const wait = pick(rng, [null, null, 300]);
+  for (const own of luck(rng, 500_000) ? [keys] : keys.map((key) => [key])) {
     const outcome = yield { type: 'lock', keys: own, wait };
     if (outcome.status !== 'ok' || outcome.result.type !== 'lock') return null;
     for (const [key, value] of outcome.result.values) held.set(key, Number(value));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
@@ -44,8 +44,8 @@ test.each([
 test('judges that are saved and loaded say the same of transactions', async () => {
   const { recording } = await runStorm({ ...plan, seed: 6, broken: ['mut:M19', 'mut:M20'] });
   const found: [Violation[], Violation[]] = [[], []];
-  const whole = new Bench();
-  let pieces = new Bench();
+  const whole = new InvariantMonitor();
+  let pieces = new InvariantMonitor();
   let records = 0;
   await replay(recording, {
     hosts: memoryHosts(),
@@ -56,7 +56,7 @@ test('judges that are saved and loaded say the same of transactions', async () =
       if (records < 300) return;
       records = 0;
       const saved = structuredClone(pieces.save());
-      pieces = new Bench();
+      pieces = new InvariantMonitor();
       pieces.load(saved);
     },
   });

@@ -2,7 +2,7 @@
 // stores and PD lose power at every step.
 
 import { must } from '../base/assert.ts';
-import { below, between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -13,7 +13,7 @@ import { Tellers } from './bank-tellers.ts';
 import { aimOf, type Profile } from './storm-profiles.ts';
 import type { Breach, Storm, StormKind } from './storm-run.ts';
 import { Strikes } from './storm-strikes.ts';
-import { fault, newWeather, type Weather } from './nemesis.ts';
+import { fault, newNemesis, type Nemesis } from './nemesis.ts';
 
 /** The steps of a transaction, and of what it depends on, at which a node may be struck. */
 export const TXN_STEPS = [
@@ -58,8 +58,8 @@ interface Plan {
 export class BankStorm implements StormKind {
   readonly cluster: ClusterConfig;
   readonly #of: Plan;
-  readonly #weather: Weather;
-  readonly #chance: Chance;
+  readonly #nemesis: Nemesis;
+  readonly #rng: Rng;
   readonly #tellers: Tellers;
   readonly #strikes = new Strikes();
 
@@ -69,9 +69,9 @@ export class BankStorm implements StormKind {
   constructor(of: Plan, cluster: ClusterConfig) {
     this.#of = of;
     this.isRunOnce = of.seed % 4 !== 0;
-    this.#weather = newWeather(of.seed, of.profile);
-    this.#chance = newChance(of.seed, `${of.profile} storm`);
-    const accounts = this.#weather.keys;
+    this.#nemesis = newNemesis(of.seed, of.profile);
+    this.#rng = newRng(of.seed, `${of.profile} storm`);
+    const accounts = this.#nemesis.keys;
     this.cluster = { ...cluster, accounts };
     const habits = must(aimOf(of.profile).habits, 'what clients do');
     this.#tellers = new Tellers({ seed: of.seed, accounts, habits, clients: cluster.clients });
@@ -90,15 +90,15 @@ export class BankStorm implements StormKind {
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    const [chance, tellers, strikes] = [this.#chance, this.#tellers, this.#strikes];
+    const [rng, tellers, strikes] = [this.#rng, this.#tellers, this.#strikes];
     if (tellers.clients.length === 0) await tellers.open(storm);
     await tellers.work(storm);
-    const reached = await strikes.advance(conductor, conductor.now + between(chance, 1, 40_000));
+    const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // The wanted step changes often, because some steps are not taken for a long time.
-    if (luck(chance, 60_000)) strikes.wanted = [pick(chance, TXN_STEPS)];
-    if (below(chance, 100) < aimOf(this.#of.profile).faults)
-      await conductor.give(fault(this.#weather, world));
+    if (luck(rng, 60_000)) strikes.wanted = [pick(rng, TXN_STEPS)];
+    if (below(rng, 100) < aimOf(this.#of.profile).faults)
+      await conductor.give(fault(this.#nemesis, world));
     for (const { id, status } of Object.values(world.nodes))
       if (status === 'down' && !strikes.isStruck(id))
         this.#relieve(conductor.now, id, { type: 'restart', node: id });
@@ -117,21 +117,21 @@ export class BankStorm implements StormKind {
    * a lock lives. Half of the stores stay up.
    */
   async #strike({ conductor, world }: Storm, reached: NodeId): Promise<void> {
-    const chance = this.#chance;
+    const rng = this.#rng;
     const stores = storesOf(world);
-    const node = luck(chance, 700_000) ? reached : pick(chance, [PD_NODE, ...stores]);
+    const node = luck(rng, 700_000) ? reached : pick(rng, [PD_NODE, ...stores]);
     const still = stores.filter((id) => world.nodes[id]?.status !== 'up');
     if (stores.includes(node) && (still.length + 1) * 2 > stores.length) return;
-    const [begin, end] = pick(chance, this.#waysToStrike(node, stores));
+    const [begin, end] = pick(rng, this.#waysToStrike(node, stores));
     if (begin.type === 'kill-at') this.#tellers.trapped.add(begin.node);
     if ((await conductor.give(begin)).ok && end !== null) this.#relieve(conductor.now, node, end);
   }
 
   #waysToStrike(node: NodeId, stores: readonly NodeId[]): readonly Strike[] {
-    const chance = this.#chance;
+    const rng = this.#rng;
     const isLate = this.#of.profile === 'late';
-    const kind = pick(chance, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
-    const to = pick(chance, stores);
+    const kind = pick(rng, isLate ? ['kv-prewrite', 'kv-commit'] : HELD_CALLS);
+    const to = pick(rng, stores);
     const hold = (from: NodeId | null, only: NodeId | null): Strike => [
       { type: 'hold-kind', kind, from, to: only },
       { type: 'release-kind', kind, from, to: only },
@@ -147,16 +147,16 @@ export class BankStorm implements StormKind {
     ];
     // What a client has sent by now is under way: only its own traps stop it in the middle of a step.
     const trap = (client: NodeId): Strike => [
-      { type: 'kill-at', node: client, step: pick(chance, COMMIT_STEPS) },
+      { type: 'kill-at', node: client, step: pick(rng, COMMIT_STEPS) },
       null,
     ];
-    if (this.#of.profile === 'garbage') return [trap(pick(chance, this.#tellers.clients))];
+    if (this.#of.profile === 'garbage') return [trap(pick(rng, this.#tellers.clients))];
     if (!isClient(node)) return anyone;
-    return [...anyone, hold(node, luck(chance, 500_000) ? null : to), trap(node)];
+    return [...anyone, hold(node, luck(rng, 500_000) ? null : to), trap(node)];
   }
 
   #relieve(now: Micros, node: NodeId, command: Command): void {
-    const at = now + between(this.#chance, 1, isClient(node) ? 120 : 40) * 100_000;
+    const at = now + between(this.#rng, 1, isClient(node) ? 120 : 40) * 100_000;
     this.#strikes.endAt(at, node, command);
   }
 }

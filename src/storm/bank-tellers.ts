@@ -1,7 +1,7 @@
 // The clients of a bank during a storm, and the audit after it. The total never changes, no acknowledged payment is lost, and an
 // expired lock is gone once a client has run into it.
 
-import { between, newChance } from '../base/rng.ts';
+import { between, newRng } from '../base/rng.ts';
 import { instantOn } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -139,12 +139,12 @@ export class Tellers {
   }
 
   #begin(client: NodeId, at: Micros): void {
-    const chance = newChance(this.#of.seed, `counter ${client} ${at}`);
+    const rng = newRng(this.#of.seed, `counter ${client} ${at}`);
     const work = counter({
       habits: this.#of.habits,
       accounts: this.#of.accounts,
-      chance,
-      past: () => composeTs(between(chance, this.#openedMs, this.#newestMs), 0),
+      rng,
+      past: () => composeTs(between(rng, this.#openedMs, this.#newestMs), 0),
       tell: (breach) => void this.wrong.push(`${client}: ${breach}`),
     });
     this.#counters.set(client, work);

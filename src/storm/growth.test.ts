@@ -3,7 +3,7 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
-import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from './lab-of.ts';
 import { evennessProblems, weighedBy } from './balance-invariants.ts';
@@ -24,7 +24,7 @@ class Growth {
   }
 
   static async begin(seed: number): Promise<Growth> {
-    const bench = new Bench();
+    const bench = new InvariantMonitor();
     const growths: Growth[] = [];
     const judge = (records: readonly JournalRecord[]): void => {
       const [objection] = bench.observe(records);

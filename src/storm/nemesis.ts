@@ -1,6 +1,6 @@
 // The weather of a storm: faults and load drawn from a seed. A profile aims the weather at a chapter, never at one schedule.
 
-import { below, between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import type { Command } from '../sim/command.ts';
 import type { ReadPath } from '../tikv/client/request.ts';
 import { PD_NODE, type NodeId, type RegionId } from '../tikv/ids.ts';
@@ -12,8 +12,8 @@ import { aimOf, isBank, type FaultKind, type Profile } from './storm-profiles.ts
 import type { Breach, Storm } from './storm-run.ts';
 import { straggle } from './storm-straggler.ts';
 
-export interface Weather {
-  readonly chance: Chance;
+export interface Nemesis {
+  readonly rng: Rng;
   readonly profile: Profile;
   /** Keys that the clients quarrel about. */
   readonly keys: readonly string[];
@@ -25,8 +25,8 @@ export interface Weather {
 const isSplitting = (profile: Profile): boolean =>
   ['regions', 'routes'].includes(profile) || isBank(profile);
 
-export const newWeather = (seed: number, profile: Profile): Weather => ({
-  chance: newChance(seed, `storm ${profile}`),
+export const newNemesis = (seed: number, profile: Profile): Nemesis => ({
+  rng: newRng(seed, `storm ${profile}`),
   profile,
   keys: (aimOf(profile).keys ?? 'abcde').split(''),
   writes: 0,
@@ -34,34 +34,34 @@ export const newWeather = (seed: number, profile: Profile): Weather => ({
 });
 
 /** Microseconds until the next action. */
-export const pauseBetween = ({ chance, profile }: Weather): number =>
-  between(chance, 1, profile === 'leases' ? 60_000 : 250_000);
+export const pauseBetween = ({ rng, profile }: Nemesis): number =>
+  between(rng, 1, profile === 'leases' ? 60_000 : 250_000);
 
 /** Operations of all clients that may be open at once: a history with more has too many orders to check. */
 export const OPEN_MAX = 12;
 
 /** What is done next: a fault, a request, or nothing. The cluster may refuse it; then nothing happens. */
-export function nextAction(weather: Weather, world: World): Command | null {
-  const { chance, profile } = weather;
-  if (below(chance, 100) < aimOf(profile).faults) return fault(weather, world);
-  return openOperations(world).length < OPEN_MAX ? request(weather, world) : null;
+export function nextAction(nemesis: Nemesis, world: World): Command | null {
+  const { rng, profile } = nemesis;
+  if (below(rng, 100) < aimOf(profile).faults) return fault(nemesis, world);
+  return openOperations(world).length < OPEN_MAX ? request(nemesis, world) : null;
 }
 
 /** A raw request by one of these clients. */
 export function request(
-  weather: Weather,
+  nemesis: Nemesis,
   world: World,
   clients: readonly NodeId[] = Object.keys(world.clients),
 ): Command {
-  const { chance, keys } = weather;
-  const client = pick(chance, clients);
-  const key = pick(chance, keys);
+  const { rng, keys } = nemesis;
+  const client = pick(rng, clients);
+  const key = pick(rng, keys);
   // Reads renew a lease and leave the logs equal, so that another store can win.
-  if (weather.profile === 'leases' && luck(chance, 950_000))
+  if (nemesis.profile === 'leases' && luck(rng, 950_000))
     return { type: 'request', client, request: { type: 'get', key } };
-  weather.writes += 1;
-  const value = `v${weather.writes}`;
-  switch (below(chance, 8)) {
+  nemesis.writes += 1;
+  const value = `v${nemesis.writes}`;
+  switch (below(rng, 8)) {
     case 0:
     case 1:
     case 2:
@@ -69,9 +69,9 @@ export function request(
     case 3:
       return { type: 'request', client, request: { type: 'delete', key } };
     case 4: {
-      const previous = luck(chance, 300_000)
+      const previous = luck(rng, 300_000)
         ? null
-        : `v${between(chance, Math.max(1, weather.writes - 20), weather.writes)}`;
+        : `v${between(rng, Math.max(1, nemesis.writes - 20), nemesis.writes)}`;
       return { type: 'request', client, request: { type: 'cas', key, previous, value } };
     }
     case 5:
@@ -80,7 +80,7 @@ export function request(
       return {
         type: 'request',
         client,
-        request: { type: 'get', key, ...readPath(weather, world) },
+        request: { type: 'get', key, ...readPath(nemesis, world) },
       };
   }
 }
@@ -97,86 +97,86 @@ export async function unreadable(storm: Storm, keys: readonly string[]): Promise
 }
 
 /** Where leaders change often, replicas are asked too. */
-function readPath({ chance, profile }: Weather, world: World): { readonly read?: ReadPath } {
-  if (profile !== 'elections' || luck(chance, 500_000)) return {};
+function readPath({ rng, profile }: Nemesis, world: World): { readonly read?: ReadPath } {
+  if (profile !== 'elections' || luck(rng, 500_000)) return {};
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
-  return { read: { type: 'replica', store: pick(chance, stores).number } };
+  return { read: { type: 'replica', store: pick(rng, stores).number } };
 }
 
-export function fault(weather: Weather, world: World): Command {
-  const { chance, profile } = weather;
+export function fault(nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
   const weights = Object.entries(aimOf(profile).kinds) as [FaultKind, number][];
   let left = below(
-    chance,
+    rng,
     weights.reduce((sum, [, weight]) => sum + weight, 0),
   );
   const kind = weights.find(([, weight]) => (left -= weight) < 0)?.[0] ?? 'power';
-  return faultOfKind(kind, weather, world);
+  return faultOfKind(kind, nemesis, world);
 }
 
-export function faultOfKind(kind: FaultKind, weather: Weather, world: World): Command {
-  const { chance, profile } = weather;
+export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
   const stores = Object.values(world.nodes).filter((node) => node.kind === 'store');
-  const store = pick(chance, stores).id;
+  const store = pick(rng, stores).id;
   switch (kind) {
     case 'power':
-      return power(weather, world);
+      return power(nemesis, world);
     case 'pause': {
-      const node = pick(chance, profile === 'splits' ? stores : Object.values(world.nodes));
+      const node = pick(rng, profile === 'splits' ? stores : Object.values(world.nodes));
       return { type: node.status === 'paused' ? 'resume' : 'pause', node: node.id };
     }
     case 'cut':
-      return cut(weather, world);
+      return cut(nemesis, world);
     case 'link':
-      return link(weather, world);
+      return link(nemesis, world);
     case 'heal':
-      return { type: 'heal', node: luck(chance, 700_000) ? null : store };
+      return { type: 'heal', node: luck(rng, 700_000) ? null : store };
     case 'disk':
-      return disk(weather, store);
+      return disk(nemesis, store);
     case 'behind':
-      return fallBehind(weather, world);
+      return fallBehind(nemesis, world);
     case 'straggle':
-      return straggle(chance, world);
+      return straggle(rng, world);
     case 'message':
-      return message(weather, world);
+      return message(nemesis, world);
     case 'campaign':
-      return { type: 'campaign', node: store, region: someRegion(weather, world) };
+      return { type: 'campaign', node: store, region: someRegion(nemesis, world) };
     case 'clock':
       return {
         type: 'skew',
         node: store,
-        offset: between(chance, 0, 20) * 10_000,
-        ppm: between(chance, -50, 50),
+        offset: between(rng, 0, 20) * 10_000,
+        ppm: between(rng, -50, 50),
       };
     case 'drift':
-      return { type: 'skew', node: store, offset: 0, ppm: between(chance, -50, 50) };
+      return { type: 'skew', node: store, offset: 0, ppm: between(rng, -50, 50) };
     case 'admin':
-      return admin(weather, world);
+      return admin(nemesis, world);
     case 'timer': {
-      const timeout = between(chance, 10, profile === 'leases' ? 10 : 20) * 100_000;
-      return { type: 'set-timer', region: someRegion(weather, world), timers: [[store, timeout]] };
+      const timeout = between(rng, 10, profile === 'leases' ? 10 : 20) * 100_000;
+      return { type: 'set-timer', region: someRegion(nemesis, world), timers: [[store, timeout]] };
     }
     case 'destroy':
-      return destroy(weather, stores.length, store);
+      return destroy(nemesis, stores.length, store);
   }
 }
 
 /** Nodes that are down come back sooner than others go: a cluster that is always down shows nothing. */
-function power({ chance, profile }: Weather, world: World): Command {
+function power({ rng, profile }: Nemesis, world: World): Command {
   const all = Object.values(world.nodes);
   // There a client remembers what it was told.
   const nodes = profile === 'splits' ? all.filter(({ kind }) => kind !== 'client') : all;
   if (profile === 'leases') return restartFollower(world);
   const down = nodes.filter((node) => node.status === 'down');
-  if (down.length > 0 && (down.length * 2 >= nodes.length || luck(chance, 600_000)))
-    return { type: 'restart', node: pick(chance, down).id };
+  if (down.length > 0 && (down.length * 2 >= nodes.length || luck(rng, 600_000)))
+    return { type: 'restart', node: pick(rng, down).id };
   const stores = nodes.filter((node) => node.kind === 'store');
-  return { type: 'kill', node: pick(chance, luck(chance, 800_000) ? stores : nodes).id };
+  return { type: 'kill', node: pick(rng, luck(rng, 800_000) ? stores : nodes).id };
 }
 
-function destroy(weather: Weather, stores: number, store: NodeId): Command {
-  if ((weather.destroyed + 1) * 2 >= stores) return { type: 'kill', node: store };
-  weather.destroyed += 1;
+function destroy(nemesis: Nemesis, stores: number, store: NodeId): Command {
+  if ((nemesis.destroyed + 1) * 2 >= stores) return { type: 'kill', node: store };
+  nemesis.destroyed += 1;
   return { type: 'destroy', node: store };
 }
 
@@ -196,10 +196,10 @@ function restartFollower(world: World): Command {
   return { type: 'kill', node };
 }
 
-function cut(weather: Weather, world: World): Command {
-  const { chance, profile } = weather;
+function cut(nemesis: Nemesis, world: World): Command {
+  const { rng, profile } = nemesis;
   const nodes = Object.keys(world.nodes);
-  if (profile === 'routes') return cutFromStores(weather, world);
+  if (profile === 'routes') return cutFromStores(nemesis, world);
   const leader = leaderOf(world, 1)?.store;
   if (profile === 'leases' && leader !== undefined) {
     // Always the same one: the others keep the lease alive.
@@ -207,52 +207,51 @@ function cut(weather: Weather, world: World): Command {
     return { type: 'partition', groups: [[leader], [lost]], oneWay: false };
   }
   // A store that misses the leader asks for votes where the leader is still heard.
-  if (profile === 'elections' && luck(chance, 600_000)) {
+  if (profile === 'elections' && luck(rng, 600_000)) {
     const stores = storesOf(world);
-    const groups = [[leader ?? pick(chance, stores)], [pick(chance, stores)]];
+    const groups = [[leader ?? pick(rng, stores)], [pick(rng, stores)]];
     return { type: 'partition', groups, oneWay: false };
   }
-  if (luck(chance, 300_000)) return { type: 'isolate', node: pick(chance, nodes) };
-  if (luck(chance, 200_000))
-    return { type: 'cut', from: pick(chance, nodes), to: pick(chance, nodes) };
+  if (luck(rng, 300_000)) return { type: 'isolate', node: pick(rng, nodes) };
+  if (luck(rng, 200_000)) return { type: 'cut', from: pick(rng, nodes), to: pick(rng, nodes) };
   const groups: NodeId[][] = [[], []];
-  for (const node of nodes) groups[below(chance, 2)]?.push(node);
-  return { type: 'partition', groups, oneWay: luck(chance, 200_000) };
+  for (const node of nodes) groups[below(rng, 2)]?.push(node);
+  return { type: 'partition', groups, oneWay: luck(rng, 200_000) };
 }
 
 /** A leader loses the other stores; PD and clients hear it still. */
-function cutFromStores(weather: Weather, world: World): Command {
-  const { chance } = weather;
+function cutFromStores(nemesis: Nemesis, world: World): Command {
+  const { rng } = nemesis;
   const stores = storesOf(world);
-  const leader = leaderOf(world, someRegion(weather, world))?.store ?? pick(chance, stores);
+  const leader = leaderOf(world, someRegion(nemesis, world))?.store ?? pick(rng, stores);
   const others = stores.filter((id) => id !== leader);
   return { type: 'partition', groups: [[leader], others], oneWay: false };
 }
 
 /** What a store tells PD is under way for up to three seconds. */
-function slowToPd(chance: Chance, from: NodeId): Command {
-  const latency = between(chance, 30, 3000) * 1000;
+function slowToPd(rng: Rng, from: NodeId): Command {
+  const latency = between(rng, 30, 3000) * 1000;
   const faithful = { lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   return { type: 'link', from, to: PD_NODE, latency, jitter: 10_000, ...faithful };
 }
 
 /** What one store tells another comes twice, and now and then a leadership late. */
-function unfaithful(chance: Chance, stores: readonly NodeId[]): Command {
-  const latency = between(chance, 2, luck(chance, 300_000) ? 2000 : 80) * 1000;
-  const duplicatePerMillion = between(chance, 0, 1_000_000);
+function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
+  const latency = between(rng, 2, luck(rng, 300_000) ? 2000 : 80) * 1000;
+  const duplicatePerMillion = between(rng, 0, 1_000_000);
   const qualities = { latency, jitter: 1000, duplicatePerMillion, lossPerMillion: 0 };
-  const [from, to] = [pick(chance, stores), pick(chance, stores)];
+  const [from, to] = [pick(rng, stores), pick(rng, stores)];
   return { type: 'link', from, to, ...qualities, reorderPerMillion: 100_000 };
 }
 
-function link({ chance, profile }: Weather, world: World): Command {
-  if (profile === 'routes') return slowToPd(chance, pick(chance, storesOf(world)));
-  if (profile === 'elections') return unfaithful(chance, storesOf(world));
+function link({ rng, profile }: Nemesis, world: World): Command {
+  if (profile === 'routes') return slowToPd(rng, pick(rng, storesOf(world)));
+  if (profile === 'elections') return unfaithful(rng, storesOf(world));
   const nodes = Object.keys(world.nodes);
-  const [from, to] = [pick(chance, nodes), pick(chance, nodes)];
-  const latency = between(chance, 2, 80) * 1000;
-  const jitter = between(chance, 0, Math.floor(latency / 1000) - 1) * 1000;
-  const share = () => (luck(chance, 500_000) ? 0 : between(chance, 0, 300_000));
+  const [from, to] = [pick(rng, nodes), pick(rng, nodes)];
+  const latency = between(rng, 2, 80) * 1000;
+  const jitter = between(rng, 0, Math.floor(latency / 1000) - 1) * 1000;
+  const share = () => (luck(rng, 500_000) ? 0 : between(rng, 0, 300_000));
   return {
     type: 'link',
     from,
@@ -266,49 +265,49 @@ function link({ chance, profile }: Weather, world: World): Command {
 }
 
 /** A lying disk breaks promises by itself, so it is no part of any other weather. */
-function disk({ chance, profile }: Weather, node: NodeId): Command {
+function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
-  const slow = { type: 'slow', by: between(chance, 1, 400) * 1000 } as const;
+  const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;
   return {
     type: 'disk',
     node,
-    fault: pick(chance, [{ type: 'none' } as const, slow, slow, { type: 'stuck' } as const]),
+    fault: pick(rng, [{ type: 'none' } as const, slow, slow, { type: 'stuck' } as const]),
   };
 }
 
 /** One store at a time has a disk that takes seconds. Now and then it is cut off, alone or with others, or wants to lead. */
-function fallBehind({ chance }: Weather, world: World): Command {
+function fallBehind({ rng }: Nemesis, world: World): Command {
   const stores = storesOf(world);
   const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');
   if (slow === undefined) {
     const leader = leaderOf(world, 1)?.store;
     const followers = stores.filter((id) => id !== leader);
-    const by = between(chance, 1, 40) * 100_000;
-    return { type: 'disk', node: pick(chance, followers), fault: { type: 'slow', by } };
+    const by = between(rng, 1, 40) * 100_000;
+    return { type: 'disk', node: pick(rng, followers), fault: { type: 'slow', by } };
   }
-  if (luck(chance, 200_000)) return { type: 'disk', node: slow, fault: { type: 'none' } };
-  if (luck(chance, 100_000)) return { type: 'campaign', node: slow, region: 1 };
+  if (luck(rng, 200_000)) return { type: 'disk', node: slow, fault: { type: 'none' } };
+  if (luck(rng, 100_000)) return { type: 'campaign', node: slow, region: 1 };
   if (Object.values(world.links).some((link) => link.from === slow && link.cut))
     return { type: 'heal', node: null };
   const others = stores.filter((id) => id !== slow);
-  const near = others.filter(() => luck(chance, 250_000));
+  const near = others.filter(() => luck(rng, 250_000));
   const far = others.filter((id) => !near.includes(id));
   if (far.length === 0) return { type: 'isolate', node: slow };
   return { type: 'partition', groups: [[slow, ...near], far], oneWay: false };
 }
 
-function message({ chance }: Weather, world: World): Command {
+function message({ rng }: Nemesis, world: World): Command {
   const { flights } = world;
   if (flights.length === 0) return { type: 'release', message: null };
-  const { sent } = pick(chance, flights);
-  switch (below(chance, 8)) {
+  const { sent } = pick(rng, flights);
+  switch (below(rng, 8)) {
     case 0:
     case 1:
       return { type: 'drop', message: sent };
     case 2:
       return { type: 'duplicate', message: sent };
     case 3:
-      return { type: 'delay', message: sent, by: between(chance, 1, 600) * 1000 };
+      return { type: 'delay', message: sent, by: between(rng, 1, 600) * 1000 };
     case 4:
       return { type: 'deliver', message: sent };
     case 5:
@@ -319,37 +318,37 @@ function message({ chance }: Weather, world: World): Command {
 }
 
 /** Region 1, but where there are others. */
-function someRegion({ chance, profile }: Weather, world: World): RegionId {
+function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
   const known = Object.values(world.regions);
-  return isSplitting(profile) && known.length > 0 ? pick(chance, known).region.id : 1;
+  return isSplitting(profile) && known.length > 0 ? pick(rng, known).region.id : 1;
 }
 
 /** Something for the leader to do with its Region, sensible or not: it refuses what it must. */
 export function admin(
-  weather: Weather,
+  nemesis: Nemesis,
   world: World,
-  region = someRegion(weather, world),
+  region = someRegion(nemesis, world),
 ): Command {
-  const { chance, profile, keys } = weather;
+  const { rng, profile, keys } = nemesis;
   const stores = Object.values(world.nodes).filter(({ kind }) => kind === 'store');
-  const some = () => pick(chance, stores).number;
-  const node = leaderOf(world, region)?.store ?? pick(chance, stores).id;
+  const some = () => pick(rng, stores).number;
+  const node = leaderOf(world, region)?.store ?? pick(rng, stores).id;
   const ask = (request: AdminRequest): Command => ({ type: 'admin', node, region, request });
   const members = world.regions[region]?.region.peers ?? [];
   const role = (store: number) => members.find(({ storeId }) => storeId === store)?.role;
   const joint = members.some(({ role: is }) => is === 'IncomingVoter' || is === 'DemotingVoter');
-  if (joint && luck(chance, 600_000)) return ask({ type: 'change-peer', changes: [] });
+  if (joint && luck(rng, 600_000)) return ask({ type: 'change-peer', changes: [] });
   const voters = members.filter(({ role: is }) => is === 'Voter').length;
   const store = some();
-  if (isSplitting(profile) && luck(chance, 200_000)) {
-    const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(chance, keys))];
+  if (isSplitting(profile) && luck(rng, 200_000)) {
+    const bounds = [boundOf(isBank(profile) ? 'txn' : 'raw', pick(rng, keys))];
     return ask(
-      luck(chance, 300_000)
+      luck(rng, 300_000)
         ? { type: 'split', policy: 'scan', keys: [] }
         : { type: 'split', policy: 'usekey', keys: bounds },
     );
   }
-  switch (below(chance, 8)) {
+  switch (below(rng, 8)) {
     case 0:
       return ask({ type: 'compact-log', index: null });
     case 1:
@@ -357,7 +356,7 @@ export function admin(
       return ask({ type: 'transfer-leader', to: store });
     case 3: {
       const asking = { type: 'request-snapshot' } as const;
-      return { type: 'admin', node: pick(chance, stores).id, region, request: asking };
+      return { type: 'admin', node: pick(rng, stores).id, region, request: asking };
     }
     case 4: {
       const other = some();
@@ -365,7 +364,7 @@ export function admin(
         type: 'change-peer',
         changes: [
           { do: 'join', store },
-          { do: voters > 2 && luck(chance, 700_000) ? 'demote' : 'join', store: other },
+          { do: voters > 2 && luck(rng, 700_000) ? 'demote' : 'join', store: other },
         ],
       });
     }
@@ -379,7 +378,7 @@ export function admin(
             : voters > 2
               ? ['remove-peer', 'demote']
               : ['add-peer'];
-      return ask({ type: 'change-peer', changes: [{ do: pick(chance, kinds), store }] });
+      return ask({ type: 'change-peer', changes: [{ do: pick(rng, kinds), store }] });
     }
   }
 }

@@ -1,7 +1,7 @@
 // A recording run again: as it was lived, with time cut into other windows, and with everything saved and loaded in
 // between. Each way gives the hash of the journal.
 
-import { below, between, newChance } from '../base/rng.ts';
+import { below, between, newRng } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { justAfter } from '../sim/key.ts';
 import { memoryHosts, type MemoryHostsOptions } from '../sim/memory-hosts.ts';
@@ -35,15 +35,14 @@ export async function inCuts(
   const { cluster } = recording;
   const hosts = memoryHosts(options);
   const conductor = await Conductor.start({ seed: recording.seed, cluster, hosts });
-  const chance = newChance(seed, 'cuts');
+  const rng = newRng(seed, 'cuts');
   for (const timed of recording.commands) {
     for (;;) {
       const next = conductor.nextAt();
       // An input at the command's own instant may stand on either side of it.
       if (next === null || next >= timed.at) break;
-      if (below(chance, 2) === 0) await conductor.step();
-      else
-        await conductor.advance(Math.min(timed.at - 1, conductor.now + between(chance, 1, 40_000)));
+      if (below(rng, 2) === 0) await conductor.step();
+      else await conductor.advance(Math.min(timed.at - 1, conductor.now + between(rng, 1, 40_000)));
     }
     await goTo(conductor, timed);
     await conductor.give(timed.command);
@@ -59,7 +58,7 @@ export async function withSaves(
   { every = Infinity, ...options }: MemoryHostsOptions & { readonly every?: number } = {},
 ): Promise<string> {
   const { cluster } = recording;
-  const chance = newChance(seed, 'saves');
+  const rng = newRng(seed, 'saves');
   let hosts = memoryHosts(options);
   let conductor = await Conductor.start({ seed: recording.seed, cluster, hosts });
   const reload = async (): Promise<void> => {
@@ -74,9 +73,9 @@ export async function withSaves(
   };
   for (const timed of recording.commands) {
     await comeTo(timed.at);
-    while (below(chance, 3) > 0 && (conductor.nextAt() ?? timed.at) < timed.at) {
+    while (below(rng, 3) > 0 && (conductor.nextAt() ?? timed.at) < timed.at) {
       await conductor.step();
-      if (below(chance, 4) === 0) await reload();
+      if (below(rng, 4) === 0) await reload();
     }
     await goTo(conductor, timed);
     await reload();

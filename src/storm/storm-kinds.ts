@@ -9,7 +9,7 @@
 // told, whatever is switched on. That is a second writer, messages lost and overtaken, partitions, crashes, members that
 // change, Regions that split; a bit of the seed each.
 
-import { below, between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -29,7 +29,7 @@ import {
   type StormKind,
   type StormResult,
 } from './storm-run.ts';
-import { fault, newWeather, nextAction, pauseBetween, unreadable } from './nemesis.ts';
+import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemesis.ts';
 
 export interface StormPlan {
   readonly seed: number;
@@ -52,7 +52,7 @@ function kindOf(plan: StormPlan): StormKind {
   const { profile } = plan;
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);
-  if (!isBank(profile)) return weather(plan, profile);
+  if (!isBank(profile)) return nemesis(plan, profile);
   return new BankStorm({ ...plan, profile }, clusterOf(plan, aimOf(profile).settings ?? {}));
 }
 
@@ -64,8 +64,8 @@ const clusterOf = (
 const isPast = ({ seconds }: StormPlan, { conductor }: Storm): boolean =>
   conductor.now >= seconds * 1_000_000;
 
-function weather(plan: StormPlan, profile: Profile): StormKind {
-  const drawn = newWeather(plan.seed, profile);
+function nemesis(plan: StormPlan, profile: Profile): StormKind {
+  const drawn = newNemesis(plan.seed, profile);
   const settings = {
     ...aimOf(profile).settings,
     // Without check-quorum a leader goes on sending to whoever is silent: snapshots reach a store whose disk is busy.
@@ -93,9 +93,9 @@ function remembered(
   faults: (world: World) => readonly Command[],
   appends = true,
 ): Omit<StormKind, 'isOver'> {
-  const chance = newChance(plan.seed, 'splits storm');
-  const roughness = between(chance, 80_000, 250_000);
-  const load = { kind: 'append', rate: between(chance, 15, 30), duration: null } as const;
+  const rng = newRng(plan.seed, 'splits storm');
+  const roughness = between(rng, 80_000, 250_000);
+  const load = { kind: 'append', rate: between(rng, 15, 30), duration: null } as const;
   let values = 0;
   return {
     cluster: clusterOf({ ...plan, stores: 5, clients: 3 }, settings),
@@ -105,17 +105,16 @@ function remembered(
         await conductor.advance(2_000_000);
         if (appends) await conductor.give({ type: 'load', client: APPENDER, load });
       }
-      await conductor.advance(conductor.now + between(chance, 1, 200_000));
+      await conductor.advance(conductor.now + between(rng, 1, 200_000));
       values += 1;
       const isFree = (id: NodeId) => openOperations(world).every(({ client }) => client !== id);
       const ask = (client: NodeId, request: ClientRequest) =>
         conductor.give({ type: 'request', client, request });
-      if (isFree(WRITER)) await ask(WRITER, write(chance, values));
-      const from = pick(chance, ['key', 'log', keyOf(chance)]);
-      if (luck(chance, 200_000) && isFree(READER))
+      if (isFree(WRITER)) await ask(WRITER, write(rng, values));
+      const from = pick(rng, ['key', 'log', keyOf(rng)]);
+      if (luck(rng, 200_000) && isFree(READER))
         await ask(READER, { type: 'scan', from, to: '', limit: 30 });
-      if (luck(chance, roughness))
-        for (const command of faults(world)) await conductor.give(command);
+      if (luck(rng, roughness)) for (const command of faults(world)) await conductor.give(command);
     },
     /** The history is judged with this scan: it reads each key, and so it has to find what was acknowledged. */
     async afterwards(storm) {
@@ -128,12 +127,12 @@ function remembered(
   };
 }
 
-const keyOf = (chance: Chance): string => `key${String(below(chance, 400)).padStart(3, '0')}`;
+const keyOf = (rng: Rng): string => `key${String(below(rng, 400)).padStart(3, '0')}`;
 
-const write = (chance: Chance, n: number): ClientRequest =>
-  luck(chance, 800_000)
-    ? { type: 'put', key: keyOf(chance), value: `v${n}` }
-    : { type: 'delete', key: keyOf(chance) };
+const write = (rng: Rng, n: number): ClientRequest =>
+  luck(rng, 800_000)
+    ? { type: 'put', key: keyOf(rng), value: `v${n}` }
+    : { type: 'delete', key: keyOf(rng) };
 
 /** PD rests when it has wanted nothing for so long: longer than its schedulers wait, and than a Region's heartbeat. */
 const REST = 6_000_000;
@@ -144,7 +143,7 @@ const SPLITS = 50;
  * answers reads from leases. The seconds are the most that it may take.
  */
 function splits(plan: StormPlan): StormKind {
-  const drawn = newWeather(plan.seed, 'splits');
+  const drawn = newNemesis(plan.seed, 'splits');
   const settings = {
     'replication.max-replicas': 3,
     'coprocessor.region-split-keys': 4,
@@ -199,8 +198,8 @@ function generic(plan: StormPlan): StormKind {
   const { seed } = plan;
   const isOn = (bit: number) => ((seed >> bit) & 1) === 1;
   const on = SWITCHES.filter((_, bit) => isOn(bit)).flat();
-  const drawn = [newWeather(seed, 'splits'), newWeather(seed, 'regions')];
-  const chance = newChance(seed, 'generic storm');
+  const drawn = [newNemesis(seed, 'splits'), newNemesis(seed, 'regions')];
+  const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
     // Members move by hand alone; where they do not, every store has a replica.
@@ -212,10 +211,10 @@ function generic(plan: StormPlan): StormKind {
   const faults = (world: World): Command[] => {
     if (on.length === 0) return [];
     // All stores at once, now and then.
-    if (on.includes('kill') && luck(chance, 30_000))
+    if (on.includes('kill') && luck(rng, 30_000))
       return storesOf(world).map((node) => ({ type: 'kill', node }));
     for (;;) {
-      const command = fault(pick(chance, drawn), world);
+      const command = fault(pick(rng, drawn), world);
       const ofClient = 'node' in command && command.node?.startsWith('c');
       const kind = command.type === 'admin' ? command.request.type : command.type;
       if (on.includes(kind) && !ofClient) return [command];

@@ -5,7 +5,7 @@ import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { Conductor } from '../sim/conductor.ts';
-import { Bench } from '../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
@@ -108,7 +108,7 @@ export class Storm {
   readonly counts = new StormCounts();
   /** What every judge says, and bugs of ours. */
   readonly breaches: Breach[] = [];
-  readonly #bench = new Bench();
+  readonly #bench = new InvariantMonitor();
   readonly #history = new ClientHistory();
   /**
    * Stores that have asked for a snapshot. Until it has come they acknowledge nothing, and Raft keeps the question through

@@ -1,22 +1,22 @@
 // Weather for one store whose disk is so slow that it still counts the voters of several changes ago. As soon as a majority of
 // those is only a minority of today's, the network is cut along that line, and the store is made to run for leader.
 
-import { between, luck, pick, type Chance } from '../base/rng.ts';
+import { between, luck, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
 import { storeNode, type NodeId } from '../tikv/ids.ts';
 
-export function straggle(chance: Chance, world: World): Command {
+export function straggle(rng: Rng, world: World): Command {
   const stores = storesOf(world);
   const leader = leaderOf(world, 1)?.store;
   const slow = stores.find((id) => world.nodes[id]?.diskFault.type === 'slow');
   if (slow === undefined) {
-    const by = between(chance, 5, 15) * 100_000;
-    return { type: 'disk', node: pick(chance, stores), fault: { type: 'slow', by } };
+    const by = between(rng, 5, 15) * 100_000;
+    return { type: 'disk', node: pick(rng, stores), fault: { type: 'slow', by } };
   }
   if (Object.values(world.links).some(({ cut }) => cut)) {
-    if (luck(chance, 60_000)) return { type: 'heal', node: null };
+    if (luck(rng, 60_000)) return { type: 'heal', node: null };
     if (world.replicas[slow]?.[1]?.role === 'follower')
       return { type: 'campaign', node: slow, region: 1 };
     // It waits as long as it can for its votes.
@@ -36,7 +36,7 @@ export function straggle(chance: Chance, world: World): Command {
     far.filter((id) => voters.includes(id)).length >= majorityOf(voters)
   )
     return { type: 'partition', groups: [near, far], oneWay: false };
-  const other = pick(chance, stores);
+  const other = pick(rng, stores);
   const demotes = voters.includes(other) && voters.length > 3 && other !== slow;
   const changes = [
     { do: demotes ? 'demote' : 'promote', store: world.nodes[other]?.number ?? 0 },

@@ -1,7 +1,7 @@
 // How a mixed storm carries out each fault and each act of an administrator. All of them aim at a target, so that several hit the
 // same node, Region or client at the same moment.
 
-import { below, between, luck, pick, type Chance } from '../base/rng.ts';
+import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
@@ -24,7 +24,7 @@ import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../tikv/pd/schedulers.ts';
 import { HELD_CALLS } from './bank-storm.ts';
 import type { FaultKind, Profile } from './storm-profiles.ts';
 import { usualLink } from './storm-run.ts';
-import { admin, faultOfKind, type Weather } from './nemesis.ts';
+import { admin, faultOfKind, type Nemesis } from './nemesis.ts';
 import type { Action, IngredientName } from './swarm-mix.ts';
 
 /** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
@@ -36,7 +36,7 @@ export const forceRetry = ({ client, region }: Scene): readonly Command[] => [
 /** What an action knows, and what it aims at. */
 export interface Scene {
   readonly world: World;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly has: (name: IngredientName) => boolean;
   /** The keys in use, in each key space in use. */
   readonly keys: readonly string[];
@@ -60,12 +60,10 @@ const STORES_MAX = 7;
 export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   'store-crashes': (scene) => (canSpare(scene) ? crash(scene.store) : NOTHING),
   'pd-crashes': () => crash(PD_NODE),
-  'client-crashes': ({ chance, client: node }) =>
-    luck(chance, 400_000)
-      ? crash(node)
-      : [[{ type: 'kill-at', node, step: pick(chance, COMMIT_STEPS) }]],
+  'client-crashes': ({ rng, client: node }) =>
+    luck(rng, 400_000) ? crash(node) : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
   pauses(scene) {
-    const node = pick(scene.chance, [
+    const node = pick(scene.rng, [
       scene.client,
       PD_NODE,
       ...(canSpare(scene) ? [scene.store] : []),
@@ -76,7 +74,7 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   'cut-links'(scene) {
     const [a, b] = [leaderIn(scene), storeNode(memberOf(scene))];
     return cut(
-      pick(scene.chance, [
+      pick(scene.rng, [
         [[a, b]],
         [[b, a]],
         [
@@ -95,45 +93,40 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     const [leader, stores] = [leaderIn(scene), storesOf(scene.world)];
     const inward = stores.map((store) => [store, leader] as const);
     const outward = stores.map((store) => [leader, store] as const);
-    return cut(luck(scene.chance, 500_000) ? inward : [...inward, ...outward]);
+    return cut(luck(scene.rng, 500_000) ? inward : [...inward, ...outward]);
   },
-  'cut-off-pd': ({ world, chance, store }) =>
+  'cut-off-pd': ({ world, rng, store }) =>
     cut(
-      pick(chance, [
-        [[store, PD_NODE]] as const,
-        storesOf(world).map((to) => [PD_NODE, to] as const),
-      ]),
+      pick(rng, [[[store, PD_NODE]] as const, storesOf(world).map((to) => [PD_NODE, to] as const)]),
     ),
   'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
-  'lost-answers': ({ world, chance, client }) =>
-    luck(chance, 700_000)
+  'lost-answers': ({ world, rng, client }) =>
+    luck(rng, 700_000)
       ? cut(storesOf(world).map((store) => [store, client]))
       : [[{ type: 'drop-kind', kind: null, from: null, to: client }]],
   'bad-links'(scene) {
-    const link = borrowed(scene, pick(scene.chance, ['network', 'routes', 'elections']), 'link');
+    const link = borrowed(scene, pick(scene.rng, ['network', 'routes', 'elections']), 'link');
     return link.type === 'link' ? [[link], [usualLink(link.from, link.to)]] : NOTHING;
   },
   'stray-messages': (scene) => [[1, 2, 3].map(() => borrowed(scene, 'messages', 'message'))],
-  'late-calls': ({ chance, client }) => hold(pick(chance, [...HELD_CALLS, ...MORE_CALLS]), client),
-  'late-raft'({ world, chance, store }) {
+  'late-calls': ({ rng, client }) => hold(pick(rng, [...HELD_CALLS, ...MORE_CALLS]), client),
+  'late-raft'({ world, rng, store }) {
     const inFlight = world.flights.map(({ message }) => kindOf(message));
     const rare = RAFT_KINDS.filter(
       (kind) => inFlight.includes(kind) && !/Append|Heartbeat/.test(kind),
     );
-    return hold(pick(chance, rare.length > 0 ? rare : RAFT_KINDS), pick(chance, [store, null]));
+    return hold(pick(rng, rare.length > 0 ? rare : RAFT_KINDS), pick(rng, [store, null]));
   },
-  'late-pd': ({ chance }) => hold(pick(chance, PD_KINDS), null),
-  'slow-disks': ({ chance, store }) =>
+  'late-pd': ({ rng }) => hold(pick(rng, PD_KINDS), null),
+  'slow-disks': ({ rng, store }) =>
     disk(
-      luck(chance, 800_000) ? store : PD_NODE,
-      luck(chance, 300_000)
-        ? { type: 'stuck' }
-        : { type: 'slow', by: between(chance, 1, 40) * 50_000 },
+      luck(rng, 800_000) ? store : PD_NODE,
+      luck(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
     ),
-  'full-disks': ({ chance, store }) => disk(store, { type: pick(chance, ['almost-full', 'full']) }),
-  'clock-drift': ({ world, chance, store: node }) => {
+  'full-disks': ({ rng, store }) => disk(store, { type: pick(rng, ['almost-full', 'full']) }),
+  'clock-drift': ({ world, rng, store: node }) => {
     const offset = world.nodes[node]?.clock.offset ?? 0;
-    return [[{ type: 'skew', node, offset, ppm: between(chance, -50, 50) }]];
+    return [[{ type: 'skew', node, offset, ppm: between(rng, -50, 50) }]];
   },
   'clock-jumps': jump,
   // A lease counts on followers that wait out their election timeout.
@@ -144,34 +137,34 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   transfers(scene) {
     const others = membersOf(scene).filter((store) => storeNode(store) !== leaderIn(scene));
     if (others.length === 0) return NOTHING;
-    const request = { type: 'transfer-leader', to: pick(scene.chance, others) } as const;
+    const request = { type: 'transfer-leader', to: pick(scene.rng, others) } as const;
     return [[{ type: 'admin', node: leaderIn(scene), region: scene.region, request }]];
   },
   // The leader gives a transfer up after one election timeout.
   'stalled-transfers'(scene) {
     const [begin, end = []] = hold('MsgTimeoutNow', leaderIn(scene));
-    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.chance, 8, 30) * 100_000];
+    return [[...begin, ...BLOWS.transfers(scene)[0]], end, between(scene.rng, 8, 30) * 100_000];
   },
-  splits({ world, chance, keys, spaces }) {
+  splits({ world, rng, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
-    const [key, space] = [pick(chance, keys), pick(chance, spaces)];
+    const [key, space] = [pick(rng, keys), pick(rng, spaces)];
     return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
   },
-  members: (scene) => [[admin(weatherOf(scene, 'raft'), scene.world, scene.region)]],
+  members: (scene) => [[admin(nemesisOf(scene, 'raft'), scene.world, scene.region)]],
   operators: (scene) => pd(operator(scene)),
   schedulers: scheduler,
   'placement-rules': placementRules,
-  'replica-counts': ({ chance }) => [
-    [{ type: 'config-set', name: 'replication.max-replicas', value: between(chance, 2, 5) }],
+  'replica-counts': ({ rng }) => [
+    [{ type: 'config-set', name: 'replication.max-replicas', value: between(rng, 2, 5) }],
   ],
-  joins: ({ world, chance }) =>
-    storesOf(world).length < STORES_MAX && luck(chance, 300_000) ? [[joining(world)]] : NOTHING,
+  joins: ({ world, rng }) =>
+    storesOf(world).length < STORES_MAX && luck(rng, 300_000) ? [[joining(world)]] : NOTHING,
   // Half of the time the administrator has begun to replace the store's replica by hand.
   'deleted-stores'(scene) {
-    const { world, chance, lost, region } = scene;
-    const store = world.nodes[pick(chance, [...lost, ...lost, scene.store])]?.number ?? 0;
-    if (luck(chance, 150_000)) return pd({ type: 'cancel-delete-store', store });
-    const [learner] = luck(chance, 500_000)
+    const { world, rng, lost, region } = scene;
+    const store = world.nodes[pick(rng, [...lost, ...lost, scene.store])]?.number ?? 0;
+    if (luck(rng, 150_000)) return pd({ type: 'cancel-delete-store', store });
+    const [learner] = luck(rng, 500_000)
       ? pd({ type: 'add-learner', region, store: freeStore(scene) })
       : NOTHING;
     return [[...learner, ...pd({ type: 'delete-store', store })[0]]];
@@ -208,13 +201,13 @@ const RAFT_KINDS = [
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
 /** The profiles' faults draw from the mixed storm's stream. */
-const weatherOf = ({ chance, keys }: Scene, profile: Profile): Weather => ({
-  ...{ chance, profile, keys },
+const nemesisOf = ({ rng, keys }: Scene, profile: Profile): Nemesis => ({
+  ...{ rng, profile, keys },
   ...{ writes: 0, destroyed: 0 },
 });
 
 const borrowed = (scene: Scene, profile: Profile, kind: FaultKind): Command =>
-  faultOfKind(kind, weatherOf(scene, profile), scene.world);
+  faultOfKind(kind, nemesisOf(scene, profile), scene.world);
 
 const leaderIn = ({ world, region, store }: Scene): NodeId =>
   leaderOf(world, region)?.store ?? store;
@@ -222,11 +215,11 @@ const leaderIn = ({ world, region, store }: Scene): NodeId =>
 const membersOf = ({ world, region }: Scene): StoreId[] =>
   world.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [1];
 
-const memberOf = (scene: Scene): StoreId => pick(scene.chance, membersOf(scene));
+const memberOf = (scene: Scene): StoreId => pick(scene.rng, membersOf(scene));
 
 /** Mostly only one store is away at a time, because a cluster without a majority shows little. */
-const canSpare = ({ world, chance }: Scene): boolean =>
-  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(chance, 300_000);
+const canSpare = ({ world, rng }: Scene): boolean =>
+  storesOf(world).every((id) => world.nodes[id]?.status === 'up') || luck(rng, 300_000);
 
 const crash = (node: NodeId): Blow => [[{ type: 'kill', node }]];
 
@@ -249,9 +242,9 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
 ];
 
 /** A clock that is set back stands still, so it goes back only a little. Leases count on the stores' clocks. */
-function jump({ world, chance, has, store, client }: Scene): Blow {
-  const node = pick(chance, [PD_NODE, PD_NODE, client, ...(has('lease-reads') ? [] : [store])]);
-  const by = luck(chance, 200_000) ? between(chance, 15, 25) : between(chance, -2, 6);
+function jump({ world, rng, has, store, client }: Scene): Blow {
+  const node = pick(rng, [PD_NODE, PD_NODE, client, ...(has('lease-reads') ? [] : [store])]);
+  const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
   const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: 0 }]];
 }
@@ -275,29 +268,29 @@ function freeStore(scene: Scene): StoreId {
   const members = membersOf(scene);
   const all = Object.values(scene.world.pd.stores).map(({ id }) => id);
   const free = all.filter((id) => !members.includes(id));
-  return pick(scene.chance, free.length > 0 ? free : members);
+  return pick(scene.rng, free.length > 0 ? free : members);
 }
 
 function operator(scene: Scene): PdCommand {
-  const { world, chance, region } = scene;
+  const { world, rng, region } = scene;
   const members = membersOf(scene);
   const [member, other] = [memberOf(scene), freeStore(scene)];
-  switch (below(chance, 10)) {
+  switch (below(rng, 10)) {
     case 0:
       return { type: 'transfer-leader', region, store: member };
     case 1:
     case 2:
-      return { type: pick(chance, ['add-peer', 'add-learner']), region, store: other };
+      return { type: pick(rng, ['add-peer', 'add-learner']), region, store: other };
     case 3:
       return { type: 'remove-peer', region, store: member };
     case 4:
     case 5:
       return { type: 'transfer-peer', region, from: member, to: other };
     case 6:
-      return { type: pick(chance, ['scatter-region', 'remove-operator']), region };
+      return { type: pick(rng, ['scatter-region', 'remove-operator']), region };
     default: {
-      const stores = [...new Set(luck(chance, 300_000) ? [...members, other] : members)];
-      const demoted = luck(chance, 500_000) ? world.nodes[leaderIn(scene)]?.number : member;
+      const stores = [...new Set(luck(rng, 300_000) ? [...members, other] : members)];
+      const demoted = luck(rng, 500_000) ? world.nodes[leaderIn(scene)]?.number : member;
       const target = (store: StoreId): RegionTarget => ({
         store,
         role: store === demoted ? 'learner' : 'voter',
@@ -307,39 +300,39 @@ function operator(scene: Scene): PdCommand {
   }
 }
 
-function scheduler({ world, chance, store: node }: Scene): Blow {
+function scheduler({ world, rng, store: node }: Scene): Blow {
   const store = world.nodes[node]?.number ?? 0;
-  if (luck(chance, 200_000)) {
-    const duration = between(chance, 1, 5) * 1_000_000;
-    return pd({ type: 'pause-scheduler', name: pick(chance, SCHEDULER_NAMES), duration });
+  if (luck(rng, 200_000)) {
+    const duration = between(rng, 1, 5) * 1_000_000;
+    return pd({ type: 'pause-scheduler', name: pick(rng, SCHEDULER_NAMES), duration });
   }
-  if (luck(chance, 200_000))
-    return pd({ type: 'store-limit', store, limit: null, rate: pick(chance, [null, 1, 15]) });
-  const type = luck(chance, 600_000) ? 'add-scheduler' : 'remove-scheduler';
-  return pd({ type, name: pick(chance, STORE_SCHEDULERS), store });
+  if (luck(rng, 200_000))
+    return pd({ type: 'store-limit', store, limit: null, rate: pick(rng, [null, 1, 15]) });
+  const type = luck(rng, 600_000) ? 'add-scheduler' : 'remove-scheduler';
+  return pd({ type, name: pick(rng, STORE_SCHEDULERS), store });
 }
 
 /** Rules may overlap, and may ask for more than the stores can give. */
-function placementRules({ chance, keys, spaces }: Scene): Blow {
-  const group = `g${between(chance, 1, 2)}`;
-  if (luck(chance, 250_000)) return pd({ type: 'remove-rules', group });
-  const zone = (op: 'in' | 'notIn') => zoneOf(below(chance, 3)).map((label) => ({ ...label, op }));
+function placementRules({ rng, keys, spaces }: Scene): Blow {
+  const group = `g${between(rng, 1, 2)}`;
+  if (luck(rng, 250_000)) return pd({ type: 'remove-rules', group });
+  const zone = (op: 'in' | 'notIn') => zoneOf(below(rng, 3)).map((label) => ({ ...label, op }));
   const rule = (role: RuleRole, count: number, constraints: PlacementRule['constraints'] = []) => ({
     role,
     count,
     constraints,
   });
-  const rules = pick(chance, [
-    [rule('voter', between(chance, 2, 4))],
-    [rule('voter', 2, zone(pick(chance, ['in', 'notIn'])))],
-    [rule('learner', 1, luck(chance, 500_000) ? zone('in') : [])],
+  const rules = pick(rng, [
+    [rule('voter', between(rng, 2, 4))],
+    [rule('voter', 2, zone(pick(rng, ['in', 'notIn'])))],
+    [rule('learner', 1, luck(rng, 500_000) ? zone('in') : [])],
     [rule('voter', 1, zone('in')), rule('voter', 2)],
     [rule('voter', 2), rule('learner', 1, zone('in'))],
     [rule('leader', 1, zone('in')), rule('follower', 2)],
   ]);
   // Only two bounds, because each one makes a Region.
   const [low = '', high = ''] = [keys[1], keys[3]];
-  const [from, to] = pick(chance, [
+  const [from, to] = pick(rng, [
     [null, null],
     [low, null],
     [null, high],

@@ -2,7 +2,7 @@
 // to think of the combination (Groce et al., "Swarm Testing", 2012). Leaving things out matters as much: a cluster that is always
 // partitioned never gets far enough to show other bugs.
 
-import { below, between, newChance, pick } from '../base/rng.ts';
+import { below, between, newRng, pick } from '../base/rng.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import { SHORT_LOGS } from './storm-profiles.ts';
 
@@ -128,13 +128,13 @@ export interface Mix {
 }
 
 export function drawMix(seed: number): Mix {
-  const chance = newChance(seed, 'mix');
-  const chapter = pick(chance, [T, T, T, G, P, P, P, R, R]);
+  const rng = newRng(seed, 'mix');
+  const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
   const isDrawn = (name: IngredientName): boolean => {
     const { in: chapters, percent } = INGREDIENTS[name];
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
-    return below(newChance(seed, `mix ${name}`), 100) < share;
+    return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = INGREDIENT_NAMES.filter(isDrawn);
   const hasWork = drawn.some((name) =>
@@ -142,11 +142,11 @@ export function drawMix(seed: number): Mix {
   );
   return {
     chapter,
-    stores: pick(chance, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
-    clients: between(chance, chapter === P ? 2 : 3, 4),
+    stores: pick(rng, chapter === P ? [4, 4, 4, 5, 6] : [3, 3, 3, 4, 5]),
+    clients: between(rng, chapter === P ? 2 : 3, 4),
     // Garbage has to be 20 s old.
     seconds: chapter === G ? 36 : 12,
-    pace: pick(chance, [300_000, 600_000, 1_200_000]),
+    pace: pick(rng, [300_000, 600_000, 1_200_000]),
     drawn: hasWork ? drawn : [chapter === T || chapter === G ? 'async' : 'raw', ...drawn],
   };
 }

@@ -1,7 +1,7 @@
 // An administrator who takes voters away until a Region has only one, while leaders lose power in the middle of these changes. The
 // other membership changes of a storm keep two voters or more, and PD repairs a Region long before chance would shrink it that far.
 
-import { between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../tikv/ids.ts';
@@ -22,12 +22,12 @@ interface Aim {
 }
 
 export class Shrinks {
-  readonly #chance: Chance;
+  readonly #rng: Rng;
   #aim: Aim | null = null;
   #nextAt: Micros = 0;
 
   constructor(seed: number) {
-    this.#chance = newChance(seed, 'swarm shrinks');
+    this.#rng = newRng(seed, 'swarm shrinks');
   }
 
   /** Whether the leader has just reached the stage at which it is to lose power. Time has to stop there. */
@@ -46,14 +46,14 @@ export class Shrinks {
       await conductor.give({ type: 'kill', node: this.#aim.node });
       this.#aim = null;
     } else if (conductor.now >= this.#nextAt) {
-      this.#nextAt = conductor.now + between(this.#chance, PAUSE_MAX / 2, PAUSE_MAX);
+      this.#nextAt = conductor.now + between(this.#rng, PAUSE_MAX / 2, PAUSE_MAX);
       this.#aim = await this.#shrink(storm);
     }
   }
 
   /** Removes or demotes a follower of the Region that has the fewest left. Returns null if the leader is spared. */
   async #shrink({ conductor, world }: Storm): Promise<Aim | null> {
-    const chance = this.#chance;
+    const rng = this.#rng;
     const [smallest] = Object.values(world.regions)
       .flatMap(({ region: { id: region, peers } }) => {
         const leader = leaderOf(world, region);
@@ -67,13 +67,13 @@ export class Shrinks {
     const { region, leader, followers } = smallest;
     const [node, after] = [leader.store, leader.log.lastIndex];
     const change = {
-      do: luck(chance, 700_000) ? 'remove-peer' : 'demote',
-      store: pick(chance, followers).storeId,
+      do: luck(rng, 700_000) ? 'remove-peer' : 'demote',
+      store: pick(rng, followers).storeId,
     } as const;
     const request = { type: 'change-peer', changes: [change] } as const;
     await conductor.give({ type: 'admin', node, region, request });
     // An election takes seconds, so a Region whose leader died at every step would seldom get small.
-    const isStruck = luck(chance, followers.length === 1 ? 800_000 : 150_000);
-    return isStruck ? { node, region, stage: pick(chance, STAGES), after } : null;
+    const isStruck = luck(rng, followers.length === 1 ? 800_000 : 150_000);
+    return isStruck ? { node, region, stage: pick(rng, STAGES), after } : null;
   }
 }

@@ -1,6 +1,6 @@
 // A mixed storm: the clients, faults and settings that its seed drew, then the calm, and the judges of progress.
 
-import { between, luck, newChance, pick, type Chance } from '../base/rng.ts';
+import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -21,7 +21,7 @@ import {
   type StormResult,
 } from './storm-run.ts';
 import { Strikes, type Step } from './storm-strikes.ts';
-import { newWeather, OPEN_MAX, request, unreadable, type Weather } from './nemesis.ts';
+import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from './nemesis.ts';
 import { BLOWS, forceRetry, zoneOf, type Scene } from './swarm-actions.ts';
 import { comeToRest, makeProgressPossible } from './swarm-calm.ts';
 import {
@@ -95,13 +95,13 @@ class SwarmStorm implements StormKind {
   readonly recordsMax: number;
   isRunOnce = false;
   readonly #mix: Mix;
-  readonly #chance: Chance;
+  readonly #rng: Rng;
   readonly #strikes = new Strikes();
   /** Null in a storm without transactions. */
   readonly #tellers: Tellers | null;
   /** Null unless the storm drew `shrinking-regions`. */
   readonly #shrinks: Shrinks | null;
-  readonly #raw: Weather;
+  readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
   readonly #misrouted: Breach[] = [];
@@ -120,12 +120,12 @@ class SwarmStorm implements StormKind {
   constructor(seed: number, mix: Mix, broken: readonly string[]) {
     const { stores, clients } = mix;
     this.#mix = mix;
-    this.#chance = newChance(seed, 'swarm storm');
+    this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
-      ...newWeather(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
+      ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
       keys: KEYS,
     };
     const habits = habitsOf(mix);
@@ -161,18 +161,14 @@ class SwarmStorm implements StormKind {
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    const [chance, strikes, shrinks] = [this.#chance, this.#strikes, this.#shrinks];
+    const [rng, strikes, shrinks] = [this.#rng, this.#strikes, this.#shrinks];
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
-    if (
-      this.#rawClients.length > 0 &&
-      luck(chance, 80_000) &&
-      openOperations(world).length < OPEN_MAX
-    )
+    if (this.#rawClients.length > 0 && luck(rng, 80_000) && openOperations(world).length < OPEN_MAX)
       await conductor.give(request(this.#raw, world, this.#rawClients));
     const reached = await strikes.advance(
       conductor,
-      conductor.now + between(chance, 1, 40_000),
+      conductor.now + between(rng, 1, 40_000),
       shrinks === null ? undefined : () => shrinks.isDue(world),
     );
     await shrinks?.act(storm);
@@ -188,7 +184,7 @@ class SwarmStorm implements StormKind {
 
   async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
     const { conductor, world } = storm;
-    const [chance, strikes] = [this.#chance, this.#strikes];
+    const [rng, strikes] = [this.#rng, this.#strikes];
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#sceneAt(world, reached));
@@ -197,8 +193,8 @@ class SwarmStorm implements StormKind {
     for (const { scene, actions } of due) await this.#strike(storm, scene, actions);
     const { frequent, rare } = STEPS[this.#mix.chapter];
     strikes.wanted = [
-      ...(conductor.now >= this.#strikeAt ? [pick(chance, frequent)] : []),
-      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(chance, 300_000)) : []),
+      ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
+      ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(rng, 300_000)) : []),
     ];
   }
 
@@ -208,14 +204,14 @@ class SwarmStorm implements StormKind {
     const hounded = this.#hounded;
     if (hounded === null) {
       if (!this.#has('hounded-retries') || reached?.event.type !== 'txn/prewritten') return false;
-      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#chance, 300_000))
+      if (Object.keys(world.regions).length >= KEYS.length || luck(this.#rng, 300_000))
         return false;
       const scene = this.#sceneAt(world, reached);
       for (const command of forceRetry(scene)) await conductor.give(command);
       this.#hounded = { scene, until: conductor.now + RETRY_WITHIN };
     } else if (reached?.id.node === hounded.scene.client) {
       this.#hounded = null;
-      this.#noEndBefore = conductor.now + between(this.#chance, 1, 5) * 1_000_000;
+      this.#noEndBefore = conductor.now + between(this.#rng, 1, 5) * 1_000_000;
       await this.#strike(storm, hounded.scene, actionsOf(this.#mix).filter(stopsClient));
     } else if (conductor.now >= hounded.until) this.#hounded = null;
     this.#strikes.wanted =
@@ -244,11 +240,11 @@ class SwarmStorm implements StormKind {
     actions: readonly Action[] = actionsOf(this.#mix),
   ): Promise<void> {
     const { conductor } = storm;
-    const chance = this.#chance;
+    const rng = this.#rng;
     this.#struckAt = conductor.now;
-    this.#strikeAt = conductor.now + between(chance, 0, this.#mix.pace);
-    for (let left = actions.length === 0 ? 0 : between(chance, 1, 3); left > 0; left--) {
-      const [begin, end = [], lasts] = BLOWS[pick(chance, actions)](scene);
+    this.#strikeAt = conductor.now + between(rng, 0, this.#mix.pace);
+    for (let left = actions.length === 0 ? 0 : between(rng, 1, 3); left > 0; left--) {
+      const [begin, end = [], lasts] = BLOWS[pick(rng, actions)](scene);
       for (const command of begin)
         if ((await conductor.give(command)).ok && command.type === 'kill-at')
           this.#tellers?.trapped.add(command.node);
@@ -260,19 +256,19 @@ class SwarmStorm implements StormKind {
         this.#strikeAt = this.#struckAt = at;
         return;
       }
-      if (end.length > 0 && luck(chance, 150_000)) this.#encores.push({ at, scene, actions });
+      if (end.length > 0 && luck(rng, 150_000)) this.#encores.push({ at, scene, actions });
     }
   }
 
   /** Most faults are over before a timeout notices them. Some last longer than any timeout. */
   #later({ conductor }: Storm): Micros {
-    const most = pick(this.#chance, [500_000, 2_000_000, 2_000_000, 6_000_000]);
-    return Math.max(this.#noEndBefore, conductor.now + between(this.#chance, 1000, most));
+    const most = pick(this.#rng, [500_000, 2_000_000, 2_000_000, 6_000_000]);
+    return Math.max(this.#noEndBefore, conductor.now + between(this.#rng, 1000, most));
   }
 
   /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
   #sceneAt(world: World, step: JournalRecord | null): Scene {
-    const chance = this.#chance;
+    const rng = this.#rng;
     const [stores, node] = [storesOf(world), step?.id.node ?? ''];
     const open = openOperations(world);
     const waiting = open.filter(({ client, to }) => client === node || to === node);
@@ -280,17 +276,17 @@ class SwarmStorm implements StormKind {
       ({ request: { type } }) => type === 'commit' || type === 'move',
     );
     const [operations = []] = [committing, waiting, open].filter((some) => some.length > 0);
-    const operation = operations.length === 0 ? null : pick(chance, operations);
+    const operation = operations.length === 0 ? null : pick(rng, operations);
     const regions = Object.values(world.regions).map(({ region }) => region.id);
     return {
-      ...{ world, chance, has: this.#has, keys: KEYS, lost: this.#lost },
+      ...{ world, rng, has: this.#has, keys: KEYS, lost: this.#lost },
       spaces: [
         ...(this.#tellers === null ? [] : (['txn'] as const)),
         ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
       ],
-      store: stores.includes(node) && luck(chance, 700_000) ? node : pick(chance, stores),
-      client: operation?.client ?? pick(chance, Object.keys(world.clients)),
-      region: regionOf(step) ?? pick(chance, regions.length === 0 ? [1] : regions),
+      store: stores.includes(node) && luck(rng, 700_000) ? node : pick(rng, stores),
+      client: operation?.client ?? pick(rng, Object.keys(world.clients)),
+      region: regionOf(step) ?? pick(rng, regions.length === 0 ? [1] : regions),
     };
   }
 

@@ -1,9 +1,9 @@
 // Which settings may be changed while a cluster runs. (TiKV: components/online_config)
 
-import { settingsProblem, type KnobName, type Settings } from './config.ts';
+import { settingsProblem, type SettingName, type Settings } from './config.ts';
 
 /** Settings that may be changed while a cluster runs: the parts read them each time they need them. */
-export const changeableKnobs: readonly KnobName[] = [
+export const changeableSettings: readonly SettingName[] = [
   'raftstore.raft-entry-max-size',
   'raftstore.follower-read-max-log-gap',
   'raftstore.raft-log-gc-tick-interval',
@@ -56,10 +56,10 @@ export const changeableKnobs: readonly KnobName[] = [
 /** The settings with one of them changed; a text where it cannot be. */
 export function changeSetting(
   settings: Settings,
-  name: KnobName,
+  name: SettingName,
   value: number | boolean,
 ): Settings | string {
-  if (!changeableKnobs.includes(name)) return `${name} holds for the life of a cluster.`;
+  if (!changeableSettings.includes(name)) return `${name} holds for the life of a cluster.`;
   const changed: Settings = { ...settings, [name]: value };
   return settingsProblem(changed) ?? changed;
 }

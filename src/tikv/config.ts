@@ -2,7 +2,7 @@
 // that a person can watch it, and the value of a default TiKV beside it. Durations are milliseconds, sizes are bytes.
 // All of them are whole numbers: the journal's hash takes no others.
 
-export interface NumberKnob {
+export interface NumberSetting {
   readonly teach: number;
   readonly tikv: number;
   readonly unit: 'ms' | 'bytes' | 'count';
@@ -11,22 +11,22 @@ export interface NumberKnob {
   readonly what: string;
 }
 
-export interface SwitchKnob {
+export interface SwitchSetting {
   readonly teach: boolean;
   readonly tikv: boolean;
   readonly unit: 'switch';
   readonly what: string;
 }
 
-export type Knob = NumberKnob | SwitchKnob;
+export type Setting = NumberSetting | SwitchSetting;
 
 /** [Loom's value, TiKV's value]. */
 type Values = readonly [teach: number, tikv: number];
 type Bounds = readonly [min: number, max: number];
 
 const numbers =
-  (unit: NumberKnob['unit'], usual: Bounds) =>
-  ([teach, tikv]: Values, what: string, [min, max] = usual): NumberKnob => ({
+  (unit: NumberSetting['unit'], usual: Bounds) =>
+  ([teach, tikv]: Values, what: string, [min, max] = usual): NumberSetting => ({
     teach,
     tikv,
     unit,
@@ -37,14 +37,14 @@ const numbers =
 const ms = numbers('ms', [1, 3_600_000]);
 const count = numbers('count', [1, 1_000_000]);
 const bytes = numbers('bytes', [1, 2 ** 40]);
-const flag = (teach: boolean, tikv: boolean, what: string): SwitchKnob => ({
+const flag = (teach: boolean, tikv: boolean, what: string): SwitchSetting => ({
   teach,
   tikv,
   unit: 'switch',
   what,
 });
 
-export const KNOBS = {
+export const SETTINGS = {
   'raftstore.raft-base-tick-interval': ms(
     [100, 1000],
     'The length of one Raft tick.',
@@ -314,19 +314,21 @@ export const KNOBS = {
     'How much the time of a synced write can vary, up or down.',
     [0, 60_000],
   ),
-} as const satisfies Record<string, Knob>;
+} as const satisfies Record<string, Setting>;
 
-export type KnobName = keyof typeof KNOBS;
+export type SettingName = keyof typeof SETTINGS;
 export type Settings = {
-  readonly [Name in KnobName]: (typeof KNOBS)[Name]['teach'] extends boolean ? boolean : number;
+  readonly [Name in SettingName]: (typeof SETTINGS)[Name]['teach'] extends boolean
+    ? boolean
+    : number;
 };
 /** What a recording stores: only what differs from the values that Loom starts with. */
-export type SettingChanges = { readonly [Name in KnobName]?: Settings[Name] };
+export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
 /** A whole set of values from changes; the changes were checked by `settingsProblem`. */
 export function settingsFrom(changes: SettingChanges): Settings {
   const settings: Record<string, number | boolean> = {};
-  for (const [name, knob] of Object.entries(KNOBS)) settings[name] = knob.teach;
+  for (const [name, setting] of Object.entries(SETTINGS)) settings[name] = setting.teach;
   for (const [name, value] of Object.entries(changes)) settings[name] = value;
   return settings as unknown as Settings;
 }
@@ -334,21 +336,24 @@ export function settingsFrom(changes: SettingChanges): Settings {
 /** Why these changes cannot be: a sentence with the name, the place and the remedy; null where all is well. */
 export function settingsProblem(changes: Readonly<Record<string, unknown>>): string | null {
   for (const [name, value] of Object.entries(changes)) {
-    const knob = Object.hasOwn(KNOBS, name) ? (KNOBS as Record<string, Knob>)[name] : undefined;
-    if (knob === undefined) return `There is no setting ${name}.`;
-    const problem = valueProblem(knob, value);
+    const setting = Object.hasOwn(SETTINGS, name)
+      ? (SETTINGS as Record<string, Setting>)[name]
+      : undefined;
+    if (setting === undefined) return `There is no setting ${name}.`;
+    const problem = valueProblem(setting, value);
     if (problem !== null) return `${name}: ${problem}`;
   }
   return relationProblem(settingsFrom(changes));
 }
 
-function valueProblem(knob: Knob, value: unknown): string | null {
-  if (knob.unit === 'switch') return typeof value === 'boolean' ? null : 'must be true or false.';
+function valueProblem(setting: Setting, value: unknown): string | null {
+  if (setting.unit === 'switch')
+    return typeof value === 'boolean' ? null : 'must be true or false.';
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'must be a number.';
   if (!Number.isInteger(value))
-    return `must be a whole number${knob.unit === 'ms' ? ' of milliseconds' : ''}.`;
-  if (value < knob.min) return `must be at least ${knob.min}.`;
-  return value > knob.max ? `must be at most ${knob.max}.` : null;
+    return `must be a whole number${setting.unit === 'ms' ? ' of milliseconds' : ''}.`;
+  if (value < setting.min) return `must be at least ${setting.min}.`;
+  return value > setting.max ? `must be at most ${setting.max}.` : null;
 }
 
 /** The relations that keep a cluster able to elect and to answer. (TiKV: raftstore/src/store/config.rs validate) */

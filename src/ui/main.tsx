@@ -34,8 +34,8 @@ async function openPage(): Promise<Session> {
   const query = new URLSearchParams(location.search);
   if (query.has('type')) enlargeType(typeOf(query));
   if (query.has('still')) {
-    const { waitForStill } = await import('./static-page/static-page.ts');
-    return waitForStill();
+    const { waitForStaticPage } = await import('./static-page/static-page.ts');
+    return waitForStaticPage();
   }
   const left = new AbortController();
   const session = await openSession(location.search, linkToOpen(), {

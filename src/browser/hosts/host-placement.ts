@@ -16,7 +16,7 @@ const PATIENCE = 6;
 /** So long nobody else in this thread has a turn, and so far the cluster runs ahead of its disks. */
 const TURN_MS = 30;
 
-export interface WhereaboutsOptions {
+export interface HostPlacementOptions {
   readonly hosts: BrowserHosts;
   readonly log: DiskLog;
   /** False: every node stays alone, because the browser refused the log. */
@@ -26,8 +26,8 @@ export interface WhereaboutsOptions {
   readonly wallMs: () => number;
 }
 
-export class Whereabouts {
-  readonly #options: WhereaboutsOptions;
+export class HostPlacement {
+  readonly #options: HostPlacementOptions;
   #lookedMs: number;
   /** For how long time was moved since then; since when it is; how many do so now. */
   #movedMs = 0;
@@ -40,7 +40,7 @@ export class Whereabouts {
   /** What was on its way to the log when the turn began. */
   #behind: Promise<void> | null = null;
 
-  constructor(options: WhereaboutsOptions) {
+  constructor(options: HostPlacementOptions) {
     this.#options = options;
     this.#lookedMs = options.wallMs();
     this.#turnMs = this.#lookedMs;

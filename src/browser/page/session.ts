@@ -120,7 +120,7 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
     first: {
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
       clients: Math.min(Math.max(whole('clients', 1), 1), 4),
-      seed: whole('seed', chance()) % 2 ** 32,
+      seed: whole('seed', rng()) % 2 ** 32,
       settings: {},
       ...(filled ? { filled } : {}),
     },
@@ -129,4 +129,4 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
   };
 }
 
-const chance = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+const rng = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;

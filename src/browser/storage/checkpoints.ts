@@ -12,7 +12,7 @@ import { diskName, IdbDisk } from './idb-disk.ts';
 import { openStored } from '../protocol/stored.ts';
 
 /** Follows the journal, and knows more than its newest records say. */
-export interface Followers<Saved = unknown> {
+export interface JournalReaders<Saved = unknown> {
   /** What they know now, for a structured clone. */
   save(): Saved;
   /** They go on from a clone of that; the next record is the one that came after it. */
@@ -64,14 +64,14 @@ export interface CheckpointOptions {
 
 export class Checkpoints {
   readonly #home: Home;
-  readonly #followers: Followers;
+  readonly #followers: JournalReaders;
   /** Records up to the last one, taken or tried. */
   #last: number;
   readonly #options: CheckpointOptions;
   /** When the time that the last one took is a small share of the time since. */
   #cheapAtMs = 0;
 
-  constructor(home: Home, followers: Followers, options: CheckpointOptions) {
+  constructor(home: Home, followers: JournalReaders, options: CheckpointOptions) {
     this.#home = home;
     this.#followers = followers;
     this.#last = options.last;

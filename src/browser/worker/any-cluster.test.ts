@@ -4,7 +4,7 @@
 
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { below, newChance, pick, type Chance, luck } from '../../base/rng.ts';
+import { below, newRng, pick, type Rng, luck } from '../../base/rng.ts';
 import { clonePlain } from '../../base/plain.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
@@ -23,7 +23,7 @@ import { startFromRecording } from './live-cluster.ts';
 import { SessionDb } from '../storage/session-db.ts';
 import { deleteUnder } from '../storage/stored-rows.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
-import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import type { World } from '../../projections/state/world.ts';
 import { completionsOf, wantsAt } from '../../lab/console/completions.ts';
 import { readLine } from '../../lab/console/console.ts';
@@ -58,16 +58,16 @@ const LONG_LIST = 70;
 const BACK = { down: 'restart', paused: 'resume' } as const;
 
 /** A line for a cluster as it is; most of them are taken. */
-function anyLine(chance: Chance, world: World, names: Names): string {
+function anyLine(rng: Rng, world: World, names: Names): string {
   const stopped = Object.values(world.nodes).find(({ status }) => status in BACK);
-  if (stopped !== undefined && below(chance, 6) === 0)
+  if (stopped !== undefined && below(rng, 6) === 0)
     return `${BACK[stopped.status as keyof typeof BACK]} ${stopped.id}`;
-  let line = 'c2' in world.nodes && below(chance, 4) === 0 ? 'c2: ' : '';
+  let line = 'c2' in world.nodes && below(rng, 4) === 0 ? 'c2: ' : '';
   for (let word = 0; word < LONG_LIST; word++) {
-    if (word > 0 && readLine(line, names).ok && below(chance, 3) === 0) break;
+    if (word > 0 && readLine(line, names).ok && below(rng, 3) === 0) break;
     const wants = wantsAt(line, world);
     if (wants.length === 0) break;
-    line += `${wordFor(pick(chance, wants), chance, { world, line })} `;
+    line += `${wordFor(pick(rng, wants), rng, { world, line })} `;
   }
   return line.trimEnd();
 }
@@ -78,28 +78,28 @@ interface Place {
 }
 
 /** What completion offers, or what it does not know: bounds, and what lies past them. */
-function wordFor(want: Want, chance: Chance, place: Place): string {
+function wordFor(want: Want, rng: Rng, place: Place): string {
   const offered = (isSides(want) ? [] : completionsOf(want, place.world, place.line))
     .map(({ text }) => text)
     .filter((text) => !LEFT_OUT.includes(text));
-  const others = otherWords(want, chance, place);
-  const useOffered = offered.length > 0 && (others.length === 0 || below(chance, 3) > 0);
-  return useOffered ? pick(chance, offered) : pick(chance, others.length > 0 ? others : KEYS);
+  const others = otherWords(want, rng, place);
+  const useOffered = offered.length > 0 && (others.length === 0 || below(rng, 3) > 0);
+  return useOffered ? pick(rng, offered) : pick(rng, others.length > 0 ? others : KEYS);
 }
 
 /** Everybody on two sides, not one node. */
 const isSides = (want: Want): boolean => want.type === 'node' && want.many === true;
 
-function otherWords(want: Want, chance: Chance, { world, line }: Place): readonly string[] {
+function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly string[] {
   const nodes = Object.keys(world.nodes);
   switch (want.type) {
     case 'words':
       return want.words.length > 0 ? [] : settingValues(line);
     case 'node':
-      return isSides(want) ? [sides(chance, nodes)] : [];
+      return isSides(want) ? [sides(rng, nodes)] : [];
     case 'change': {
-      const change = () => `${pick(chance, ['+', '-'])}${pick(chance, nodes)}`;
-      return [many(chance, change, ',')];
+      const change = () => `${pick(rng, ['+', '-'])}${pick(rng, nodes)}`;
+      return [many(rng, change, ',')];
     }
     case 'key':
     case 'subject':
@@ -121,51 +121,51 @@ function otherWords(want: Want, chance: Chance, { world, line }: Place): readonl
     case 'free':
       return /^s\d/.test(want.what)
         ? ['s4', nextStore(nodes), 's99', 's100']
-        : freeWords(want.what, chance);
+        : freeWords(want.what, rng);
     default:
       return [];
   }
 }
 
 /** `what` is an example where the console has one. */
-function freeWords(what: string, chance: Chance): readonly string[] {
-  if (what.includes('=')) return [many(chance, (i) => `l${i}=v${below(chance, 3)}`, ' ')];
-  if (what.includes(',')) return [many(chance, (i) => `l${i}`, ',')];
+function freeWords(what: string, rng: Rng): readonly string[] {
+  if (what.includes('=')) return [many(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
+  if (what.includes(',')) return [many(rng, (i) => `l${i}`, ',')];
   if (what.includes('/s')) return ['0/s', '1/s', '20/s', '200/s', '201/s'];
   return [...NUMBERS, ...KEYS, ...WORDS];
 }
 
 /** Mostly a few, sometimes as many as a list may have, or more. */
-function many(chance: Chance, word: (i: number) => string, between: string): string {
-  const length = pick(chance, [1, 2, 3, 8, 9, 16, 17, LONG_LIST]);
+function many(rng: Rng, word: (i: number) => string, between: string): string {
+  const length = pick(rng, [1, 2, 3, 8, 9, 16, 17, LONG_LIST]);
   return Array.from({ length }, (_, i) => word(i)).join(between);
 }
 
-function sides(chance: Chance, nodes: readonly string[]): string {
-  const first = nodes.filter(() => below(chance, 2) === 0);
+function sides(rng: Rng, nodes: readonly string[]): string {
+  const first = nodes.filter(() => below(rng, 2) === 0);
   return `${first.join(',')}|${nodes.filter((id) => !first.includes(id)).join(',')}`;
 }
 
 function settingValues(line: string): readonly string[] {
   const name = line.trim().split(' ').at(-1) ?? '';
-  return name in KNOBS ? boundsOf(name as KnobName).map(String) : ['1'];
+  return name in SETTINGS ? boundsOf(name as SettingName).map(String) : ['1'];
 }
 
 /** A setting's bounds, what lies just past them, and its usual values. */
-function boundsOf(name: KnobName): readonly (number | boolean)[] {
-  const knob: Knob = KNOBS[name];
-  if (knob.unit === 'switch') return [true, false];
-  const { min, max, teach, tikv } = knob;
+function boundsOf(name: SettingName): readonly (number | boolean)[] {
+  const setting: Setting = SETTINGS[name];
+  if (setting.unit === 'switch') return [true, false];
+  const { min, max, teach, tikv } = setting;
   return [min - 1, min, min + 0.5, teach, teach, tikv, max, max + 1];
 }
 
 /** Any cluster that there can be. */
-function anyCluster(chance: Chance): ClusterConfig {
-  const cluster = { stores: 1 + below(chance, 7), clients: 1 + below(chance, 4) };
+function anyCluster(rng: Rng): ClusterConfig {
+  const cluster = { stores: 1 + below(rng, 7), clients: 1 + below(rng, 4) };
   const settings: Record<string, number | boolean> = {};
-  while (luck(chance, 600_000)) {
-    const name = pick(chance, Object.keys(KNOBS) as KnobName[]);
-    const wanted = { ...settings, [name]: pick(chance, boundsOf(name)) };
+  while (luck(rng, 600_000)) {
+    const name = pick(rng, Object.keys(SETTINGS) as SettingName[]);
+    const wanted = { ...settings, [name]: pick(rng, boundsOf(name)) };
     if (clusterProblem({ ...cluster, settings: wanted }) === null) Object.assign(settings, wanted);
   }
   return { ...cluster, settings };
@@ -180,32 +180,32 @@ const LONGEST_MS = 600_000;
 const counts = { lines: 0, taken: 0, variants: 0, links: 0 };
 
 /** Lines, and commands as a program might give them: one of its values is another. */
-async function ask(lab: Lab, chance: Chance): Promise<void> {
+async function ask(lab: Lab, rng: Rng): Promise<void> {
   for (let i = 0; i < LINES; i++) {
-    const line = anyLine(chance, lab.world, lab.names());
+    const line = anyLine(rng, lab.world, lab.names());
     const answer = await lab.run(line);
     counts.lines += 1;
     if (answer.ok && answer.kind === 'command') {
       counts.taken += 1;
-      counts.variants += Number((await lab.give(variantOf(answer.command, chance))).ok);
+      counts.variants += Number((await lab.give(variantOf(answer.command, rng))).ok);
     }
     if (!answer.ok) expect(answer.reason, line).toMatch(/^.{10,}$/s);
-    if (below(chance, 3) === 0) await lab.pass(below(chance, 800_000));
+    if (below(rng, 3) === 0) await lab.pass(below(rng, 800_000));
   }
 }
 
 const VALUES = [null, true, -1, 0, 1.5, NaN, 2 ** 60, '', 's1', 'ü☃', [], {}, undefined];
 
-function variantOf(command: Command, chance: Chance): Command {
+function variantOf(command: Command, rng: Rng): Command {
   const variant = clonePlain(command) as unknown as Record<string, unknown>;
   let place = variant;
   for (;;) {
-    const name = pick(chance, Object.keys(place));
+    const name = pick(rng, Object.keys(place));
     const inner = place[name];
     if (typeof inner === 'object' && inner !== null && Object.keys(inner).length > 0)
       place = inner as Record<string, unknown>;
     else {
-      place[name] = pick(chance, VALUES);
+      place[name] = pick(rng, VALUES);
       return variant as unknown as Command;
     }
   }
@@ -261,10 +261,10 @@ async function expectReopens(recording: Recording, id: string): Promise<void> {
 test.each(Array.from({ length: CLUSTERS }, (_, i) => FIRST + i))(
   'cluster %i',
   async (seed) => {
-    const chance = newChance(seed, 'lines');
-    const lab = await labOf(seed, anyCluster(chance));
+    const rng = newRng(seed, 'lines');
+    const lab = await labOf(seed, anyCluster(rng));
     await lab.pass(3_000_000);
-    await ask(lab, chance);
+    await ask(lab, rng);
     await lab.pass(1_000_000);
     const recording = lab.conductor.recording();
     const read = readRecording(lab.export());

@@ -54,12 +54,12 @@ describe('a rule that is broken on purpose', () => {
     ['mut:M10', [put], 'inv:R8'],
   ] as const)(
     '%s stops time directly after the input that breaks a promise',
-    async (rule, deeds, judge) => {
+    async (rule, actions, judge) => {
       const pumped = await setUp();
       const { conductor, judging } = pumped;
       await conductor.give(mutate(rule));
       expect(judging.onGuard).toBe(true);
-      for (const deed of deeds) await conductor.give(deed);
+      for (const action of actions) await conductor.give(action);
       await frames(pumped, 500);
       const [found] = judging.violations;
       expect(found?.violation).toMatchObject({ judge, at: conductor.now });

@@ -2,7 +2,7 @@
 // While a rule is broken on purpose they are on guard: then time is moved input by input, so that it stops directly after
 // the one that broke a promise. (determinism: rule 6)
 
-import { Bench } from '../../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
 import { sameId } from '../../sim/record-id.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -14,7 +14,7 @@ function witnessesOf({ witnesses }: Violation, known: readonly JournalRecord[]):
 }
 
 export class Judging {
-  readonly #bench = new Bench();
+  readonly #bench = new InvariantMonitor();
   readonly #broken = new Set<string>();
   #violations: readonly Objection[] = [];
 

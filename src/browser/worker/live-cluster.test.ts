@@ -1,6 +1,6 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick, type Chance } from '../../base/rng.ts';
+import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { imageDigest } from '../../sim/memory-disk.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -114,9 +114,9 @@ function dieAfter(writes: number, thatOneToo: boolean): { died: Promise<void>; e
   return { died, end };
 }
 
-function randomCommand(chance: Chance): Command {
-  const node = pick(chance, NODES);
-  switch (below(chance, 9)) {
+function randomCommand(rng: Rng): Command {
+  const node = pick(rng, NODES);
+  switch (below(rng, 9)) {
     case 0:
       return { type: 'kill', node };
     case 1:
@@ -127,27 +127,27 @@ function randomCommand(chance: Chance): Command {
     case 4:
       return { type: 'resume', node };
     case 5:
-      return { type: 'destroy', node: pick(chance, ['s1', 's2']) };
+      return { type: 'destroy', node: pick(rng, ['s1', 's2']) };
     case 6:
-      return { type: 'join', node: pick(chance, ['s8', 's9']), labels: [] };
+      return { type: 'join', node: pick(rng, ['s8', 's9']), labels: [] };
     case 7:
-      return { type: 'kill', node: pick(chance, ['s8', 's9']) };
+      return { type: 'kill', node: pick(rng, ['s8', 's9']) };
     default:
       return { type: 'isolate', node };
   }
 }
 
 /** Uses the cluster for a while; a tab that dies meanwhile leaves this hanging, as it would be. */
-async function use(live: LiveCluster, chance: Chance): Promise<void> {
+async function use(live: LiveCluster, rng: Rng): Promise<void> {
   const { conductor } = live;
   // A dead tab takes no further step: a store that has just joined could still write, through a new connection.
   const life = onWrite;
   for (let i = 0; i < 12; i++) {
     if (onWrite !== life) return;
-    if (below(chance, 3) === 0) await conductor.step();
-    else await conductor.advance(conductor.now + between(chance, 1, 120_000));
-    if (below(chance, 2) === 0) await conductor.give(randomCommand(chance));
-    if (below(chance, 3) === 0) live.noteClock(true);
+    if (below(rng, 3) === 0) await conductor.step();
+    else await conductor.advance(conductor.now + between(rng, 1, 120_000));
+    if (below(rng, 2) === 0) await conductor.give(randomCommand(rng));
+    if (below(rng, 3) === 0) live.noteClock(true);
   }
 }
 
@@ -184,18 +184,18 @@ async function bothDisks({ conductor }: LiveCluster, at: Home): Promise<[unknown
 test.each(Array.from({ length: 30 }, (_, i) => i + 1))(
   'seed %i: a tab that dies again and again, in the midst of things, comes back with the disks that its recording says',
   async (seed) => {
-    const chance = newChance(seed, 'deaths');
+    const rng = newRng(seed, 'deaths');
     const at = await home();
     // Each node for itself, or together over one log, whose nodes run ahead of it.
     const around = (): Surroundings => ({ ...surroundings(), mayGather: seed % 3 > 0 });
     let live = await startNew(at, { edition: NEWEST_EDITION, seed, cluster }, around());
     for (let reload = 0; reload < 6; reload++) {
-      const { died, end } = dieAfter(below(chance, 25), below(chance, 2) === 0);
-      await Promise.race([use(live, chance), died]);
+      const { died, end } = dieAfter(below(rng, 25), below(rng, 2) === 0);
+      await Promise.race([use(live, rng), died]);
       end();
       live = await reopen(at, around());
       // And again at once, before anything new is on a disk.
-      if (below(chance, 2) === 0) {
+      if (below(rng, 2) === 0) {
         end();
         live = await reopen(at, around());
       }
@@ -263,7 +263,7 @@ test('a recording that is opened goes on over databases with the same journal', 
     { edition: NEWEST_EDITION, seed: 8, cluster },
     surroundings(),
   );
-  await use(recorded, newChance(8, 'use'));
+  await use(recorded, newRng(8, 'use'));
   const recording = recorded.conductor.recording();
   const at = await home();
   const opened = await startFromRecording(at, recording, surroundings());

@@ -20,7 +20,7 @@ import {
 import { replayOn } from '../../sim/replay.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { Checkpoints, type Checkpoint, type Followers } from '../storage/checkpoints.ts';
+import { Checkpoints, type Checkpoint, type JournalReaders } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
 import { DiskLog } from '../storage/disk-log.ts';
@@ -29,7 +29,7 @@ import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
 import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
-import { Whereabouts } from '../hosts/host-placement.ts';
+import { HostPlacement } from '../hosts/host-placement.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
 
 /** What a cluster needs of the thread that it runs in. */
@@ -50,7 +50,7 @@ export interface Surroundings {
   /** The records that follow are of a history that begins with these disks. */
   readonly onBase: (base: NonNullable<Recording['base']>) => void;
   /** Those who hear of the records, for checkpoints; and the records between two of them. */
-  readonly followers: Followers;
+  readonly followers: JournalReaders;
   readonly checkpointEvery: number;
   /** A recording is being run again: `done` of `of`. */
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
@@ -121,7 +121,7 @@ function live(
   const settle = () => log.settle();
   const { mayGather } = surroundings;
   const mayPart = surroundings.spawn !== null;
-  const whereabouts = new Whereabouts({ hosts, log, mayGather, mayPart, wallMs });
+  const placement = new HostPlacement({ hosts, log, mayGather, mayPart, wallMs });
   const fillDisks = () => log.fillDisks();
   const timing = { last: records, every, wallMs };
   const checkpoints = new Checkpoints(home, followers, { ...timing, engine, fillDisks });
@@ -142,7 +142,7 @@ function live(
       opening
         ? null
         : (checkpoints.note(conductor, surroundings.rushes?.()) ??
-          whereabouts.note(conductor) ??
+          placement.note(conductor) ??
           surroundings.room()),
   };
   /** From here on, commands are new; before, they were run again and are stored already. */
@@ -166,8 +166,8 @@ function live(
       settle,
       noteClock: (now) => ahead.clock(() => conductor.stand, wallMs(), now),
       checkpoint: () => checkpoints.note(conductor),
-      part: () => whereabouts.part(conductor),
-      moves: (does) => whereabouts.moves(does),
+      part: () => placement.part(conductor),
+      moves: (does) => placement.moves(does),
       leave: () => log.leave(),
       stop,
     };
@@ -408,7 +408,7 @@ function resume(
   of: {
     readonly recording: Recording;
     readonly options: ConductorOptions;
-    readonly followers: Followers;
+    readonly followers: JournalReaders;
   },
 ): Promise<Conductor> {
   of.followers.load(known);

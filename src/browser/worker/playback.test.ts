@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { below, between, newChance, pick } from '../../base/rng.ts';
+import { below, between, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -13,12 +13,12 @@ const start = (seed: number) =>
 
 async function recorded(seed: number): Promise<Conductor> {
   const conductor = await start(seed);
-  const chance = newChance(seed, 'commands');
+  const rng = newRng(seed, 'commands');
   for (let i = 0; i < 30; i++) {
-    if (below(chance, 2) === 0) await conductor.step();
-    else await conductor.advance(conductor.now + between(chance, 0, 40_000));
+    if (below(rng, 2) === 0) await conductor.step();
+    else await conductor.advance(conductor.now + between(rng, 0, 40_000));
     const types = ['kill', 'restart', 'pause', 'resume'] as const;
-    const command: Command = { type: pick(chance, types), node: pick(chance, ['s1', 's2', 's3']) };
+    const command: Command = { type: pick(rng, types), node: pick(rng, ['s1', 's2', 's3']) };
     await conductor.give(command);
   }
   return conductor;
@@ -32,13 +32,13 @@ test.each(SEEDS)(
     const original = await recorded(seed);
     const conductor = await start(seed);
     const playback = new Playback(conductor, original.recording());
-    const chance = newChance(seed, 'stretches');
+    const rng = newRng(seed, 'stretches');
     let ended = false;
     while (!ended)
       ended =
-        below(chance, 3) === 0
+        below(rng, 3) === 0
           ? await playback.step()
-          : await playback.advance(conductor.now + between(chance, 0, 30_000));
+          : await playback.advance(conductor.now + between(rng, 0, 30_000));
     expect(conductor.hash()).toBe(original.hash());
     expect(conductor.recording()).toEqual(original.recording());
   },

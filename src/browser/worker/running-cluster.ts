@@ -6,7 +6,7 @@ import { divergenceOf } from '../../lab/recording/divergence.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { checkpointBefore, type Followers } from '../storage/checkpoints.ts';
+import { checkpointBefore, type JournalReaders } from '../storage/checkpoints.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
 import { startFromDisks, withoutRecording } from './from-disks.ts';
@@ -236,7 +236,7 @@ export class RunningCluster {
     lab,
     underWay,
     judging,
-  }: Pick<Running, 'lab' | 'underWay' | 'judging'>): Followers<Known> {
+  }: Pick<Running, 'lab' | 'underWay' | 'judging'>): JournalReaders<Known> {
     return {
       save: () => {
         return { lab: lab.save(), underWay: underWay.save(), judging: judging.save() };

@@ -1,7 +1,7 @@
 // Two tabs work on the clusters of one browser at the same time. LOOM_INTERLEAVINGS=200 runs many more seeds.
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { below, newChance, pick, type Chance } from '../../base/rng.ts';
+import { below, newRng, pick, type Rng } from '../../base/rng.ts';
 import { ask } from '../../lab/client/ask.ts';
 import { fakeBrowser, type FakeTab } from '../../testing/harness/fake-tabs.ts';
 import { roomOf } from '../../testing/harness/room-of.ts';
@@ -108,14 +108,14 @@ class Page {
 }
 
 /** One person's random clicks, in one tab after another. */
-async function visit(browser: Browser, chance: Chance): Promise<void> {
+async function visit(browser: Browser, rng: Rng): Promise<void> {
   let page = new Page(browser);
   const open = (id: string | null | undefined) => page.clusters.open(id ?? '');
   const other = () => [...browser.pages].find((each) => each !== page);
   const actions: Record<string, () => Promise<unknown>> = {
     write: () => page.write(),
     create: () => page.clusters.create(PLAN),
-    switch: () => open(pick(chance, ['', ...browser.confirmed.keys()])),
+    switch: () => open(pick(rng, ['', ...browser.confirmed.keys()])),
     takeOver: () => open(other()?.owned),
     takeOverFromBusy: async () => {
       const busy = other();
@@ -137,8 +137,8 @@ async function visit(browser: Browser, chance: Chance): Promise<void> {
   const names = [...Object.keys(actions), 'write', 'write', 'write', 'reload'];
   await page.load();
   for (let count = 0; count < ACTIONS_PER_TAB; count++) {
-    await turns(below(chance, 2) * below(chance, 60));
-    const action = actions[pick(chance, names)];
+    await turns(below(rng, 2) * below(rng, 60));
+    const action = actions[pick(rng, names)];
     if (action !== undefined) await page.does(action);
   }
   page.close();
@@ -212,7 +212,7 @@ describe.each([
     'random interleaving %i has one owner at a time and loses nothing',
     async (seed) => {
       const browser = new Browser(webLocks);
-      await Promise.all(['left', 'right'].map((side) => visit(browser, newChance(seed, side))));
+      await Promise.all(['left', 'right'].map((side) => visit(browser, newRng(seed, side))));
       await expectNothingLost(browser);
     },
   );

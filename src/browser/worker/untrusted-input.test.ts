@@ -4,13 +4,13 @@
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
-import { newChance } from '../../base/rng.ts';
+import { newRng } from '../../base/rng.ts';
 import { writeLink } from '../../lab/recording/moment-link.ts';
 import { failureWords, SceneRun } from '../../scenes/scene-run.ts';
 import { readSceneText } from '../../scenes/scene-text.ts';
 import { fakeLocks } from '../../testing/harness/fake-locks.ts';
 import { damaged } from '../../testing/fixtures/mutated.ts';
-import { damagedScene, strangersRecordings } from '../../testing/fixtures/untrusted-input.ts';
+import { damagedScene, untrustedRecordings } from '../../testing/fixtures/untrusted-input.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { serveConductor } from './conductor-service.ts';
 import { PageSession } from '../page/page-session.ts';
@@ -53,7 +53,7 @@ let withDisks: Recording;
 
 beforeAll(async () => {
   vi.stubGlobal('navigator', { locks: fakeLocks() });
-  [empty, withDisks] = await strangersRecordings();
+  [empty, withDisks] = await untrustedRecordings();
   page = await openPage(null);
 });
 
@@ -79,12 +79,12 @@ function millis(since: NodeJS.CpuUsage): number {
 }
 
 /** Opens many; where one runs, it is used a little, left and opened again. */
-async function openAll(open: (chance: ReturnType<typeof newChance>) => Promise<Done>) {
+async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) {
   const seen = { refused: 0, ran: 0, slowest: 0, slowestSeed: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
     const about = `seed ${seed}`;
     const began = process.cpuUsage();
-    const done = await open(newChance(seed, 'stranger')).catch((error: unknown) =>
+    const done = await open(newRng(seed, 'stranger')).catch((error: unknown) =>
       expect.fail(`${about}: ${String(error)}`),
     );
     if (done.ok) {
@@ -147,12 +147,12 @@ test('a cluster in memory is there after a recording that cannot be replayed', a
 });
 
 test('recordings', async () => {
-  await openAll((chance) => page.call.import(damaged(empty, chance), 'end'));
+  await openAll((rng) => page.call.import(damaged(empty, rng), 'end'));
 }, 7_200_000);
 
 test('recordings whose disks were changed', async () => {
-  await openAll((chance) => {
-    const base = damaged(withDisks.base, chance);
+  await openAll((rng) => {
+    const base = damaged(withDisks.base, rng);
     return page.call.import({ ...withDisks, base }, 'end');
   });
 }, 7_200_000);
@@ -171,8 +171,8 @@ test('disks that the browser stumbles over leave no database open, which could n
 });
 
 test('links', async () => {
-  await openAll((chance) => {
-    const recording = damaged(empty, chance) as Recording;
+  await openAll((rng) => {
+    const recording = damaged(empty, rng) as Recording;
     const made = writeLink({ recording, hash: '0'.repeat(16), build: '0' });
     return made.ok ? page.call.openLink(made.fragment) : Promise.resolve(made);
   });
@@ -205,7 +205,7 @@ test('scenes', async () => {
   const seen = { refused: 0, played: 0, slowest: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {
     const began = process.cpuUsage();
-    const text = damagedScene(newChance(seed, 'stranger'));
+    const text = damagedScene(newRng(seed, 'stranger'));
     const outcome = await outcomeOf(on, text).catch((error: unknown) =>
       expect.fail(`seed ${seed}: ${String(error)}`),
     );

@@ -5,8 +5,8 @@ import { closestWord } from '../../base/closest-word.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
-import { changeableKnobs } from '../../tikv/changeable-settings.ts';
-import { KNOBS, type Knob, type KnobName } from '../../tikv/config.ts';
+import { changeableSettings } from '../../tikv/changeable-settings.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { durationOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -33,7 +33,7 @@ export const settings: Table<Command, SettingsCommand['type']> = {
   ),
   'config-set': entry(
     {
-      name: v.picklist(changeableKnobs, 'is not a setting that can change while a cluster runs'),
+      name: v.picklist(changeableSettings, 'is not a setting that can change while a cluster runs'),
       // Which number it may be is for the setting to say. (tikv/config.ts)
       value: v.union([v.number(), v.boolean()], 'must be a number, true or false'),
       missed,
@@ -73,18 +73,19 @@ function config(args: Args): Action {
   if (ofPd !== null) return ofPd;
   if (word === 'show') return shown(args);
   const place = args.place();
-  const name = knobName(args);
-  if (!changeableKnobs.includes(name))
+  const name = settingName(args);
+  if (!changeableSettings.includes(name))
     throw new LineProblem(
-      `${name} cannot change while the cluster runs. These settings can: ${changeableKnobs.join(', ')}.`,
+      `${name} cannot change while the cluster runs. These settings can: ${changeableSettings.join(', ')}.`,
       place,
     );
-  const words = KNOBS[name].tikv === true || KNOBS[name].tikv === false ? ['true', 'false'] : [];
+  const words =
+    SETTINGS[name].tikv === true || SETTINGS[name].tikv === false ? ['true', 'false'] : [];
   const token = args.take('a value', { type: 'words', words });
-  const value = valueOf(token.text, KNOBS[name]);
+  const value = valueOf(token.text, SETTINGS[name]);
   if (value === null)
     throw new LineProblem(
-      `\`${token.text}\` is not a value of ${name}. Use ${VALUES[KNOBS[name].unit]}.`,
+      `\`${token.text}\` is not a value of ${name}. Use ${VALUES[SETTINGS[name].unit]}.`,
       token,
     );
   return does({ type: 'config-set', name, value });
@@ -95,7 +96,7 @@ function shown(args: Args): Action {
   const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
   const isAll = part === null && (args.has('all') || args.done);
   if (args.isPdCtl && (part !== null || isAll)) return looks(configJson, part);
-  return looks(settingsText, part ?? (isAll ? null : knobName(args)));
+  return looks(settingsText, part ?? (isAll ? null : settingName(args)));
 }
 
 const VALUES = {
@@ -106,16 +107,16 @@ const VALUES = {
 } as const;
 
 /** Milliseconds, as settings hold them, of `15000` and of `15s`. */
-function valueOf(text: string, { unit }: Knob): number | boolean | null {
+function valueOf(text: string, { unit }: Setting): number | boolean | null {
   if (unit === 'switch') return text === 'true' ? true : text === 'false' ? false : null;
   const time = unit === 'ms' ? durationOf(text) : null;
   if (time !== null) return time / 1000;
   return text === '' || Number.isNaN(Number(text)) ? null : Number(text);
 }
 
-function knobName(args: Args): KnobName {
+function settingName(args: Args): SettingName {
   const token = args.take('a setting', { type: 'setting' });
-  const names = Object.keys(KNOBS) as KnobName[];
+  const names = Object.keys(SETTINGS) as SettingName[];
   const found = names.find((name) => name === wholeName(token.text));
   if (found !== undefined) return found;
   const near = closestWord(token.text, names);

@@ -1,7 +1,7 @@
 // What may come next in a console line: words, nodes in their present state, keys that exist, Regions, messages, rules,
 // settings, durations, each with its meaning in a few words. A pure function of the line and the world.
 
-import { KNOBS, type KnobName } from '../../tikv/config.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import type { NodeState } from '../../projections/state/cluster.ts';
@@ -163,9 +163,9 @@ const OPTIONS: Readonly<
       .map(({ name, client }) => ({ text: name, means: `opened by ${client}` })),
   rule: () => RULE_NAMES.map((text) => ({ text: text.replace(/^mut:/, ''), means: means(text) })),
   setting: (world) =>
-    (Object.keys(KNOBS) as KnobName[]).map((text) => ({
+    (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
       text,
-      means: `${world.settings[text]}. ${KNOBS[text].what}`,
+      means: `${world.settings[text]}. ${SETTINGS[text].what}`,
     })),
   operation: (world) =>
     openOperations(world).map(({ op, client, request }) => ({

@@ -1,7 +1,7 @@
 // What PD keeps for the whole cluster, as pd-ctl prints it: settings under PD's names, placement rules, limits, schedulers.
 // (PD: server/config, pkg/schedule/{config,placement}, server/api/{config,rule,scheduler,store}.go)
 
-import { KNOBS, type KnobName } from '../../tikv/config.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { SchedulerName } from '../../tikv/pd/schedulers.ts';
 import type { PlacementRule } from '../../tikv/pd/placement-rules.ts';
 import { isPaused } from '../../projections/state/pd.ts';
@@ -16,18 +16,18 @@ function goDuration(ms: number): string {
 }
 
 /** PD has two of them among those of its schedule. */
-const SCHEDULE: Readonly<Partial<Record<KnobName, string>>> = {
+const SCHEDULE: Readonly<Partial<Record<SettingName, string>>> = {
   'pd.max-store-down-time': 'max-store-down-time',
 };
 
 function section({ settings }: World, prefix: string): Record<string, unknown> {
-  const names = Object.keys(KNOBS) as KnobName[];
+  const names = Object.keys(SETTINGS) as SettingName[];
   return Object.fromEntries(
     names.flatMap((name) => {
       const own = name.startsWith(prefix) ? name.slice(prefix.length) : undefined;
       const word = own ?? (prefix === 'schedule.' ? SCHEDULE[name] : undefined);
       const value = settings[name];
-      const isTime = KNOBS[name].unit === 'ms' && typeof value === 'number';
+      const isTime = SETTINGS[name].unit === 'ms' && typeof value === 'number';
       return word === undefined ? [] : [[word, isTime ? goDuration(value) : value]];
     }),
   );

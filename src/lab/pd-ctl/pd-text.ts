@@ -1,6 +1,6 @@
 // What PD knows and plans, as text: the answers to `store`, `region`, `operator show`, `scheduler show` and `tso`.
 
-import { KNOBS, type Knob, type KnobName, type Settings } from '../../tikv/config.ts';
+import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
 import type { Peer } from '../../tikv/raftstore/region.ts';
@@ -192,9 +192,9 @@ export function timestampText(world: World, given: number | null): string {
 /** One setting, those of a part, or all of them: what holds now, and what a default TiKV has. */
 export function settingsText(
   { settings, pd }: World,
-  which: KnobName | 'replication' | 'schedule' | null,
+  which: SettingName | 'replication' | 'schedule' | null,
 ): string {
-  const names = (Object.keys(KNOBS) as KnobName[]).filter(
+  const names = (Object.keys(SETTINGS) as SettingName[]).filter(
     (name) => which === null || name === which || name.startsWith(`${which}.`),
   );
   // PD owns the number of replicas.
@@ -203,8 +203,8 @@ export function settingsText(
   return names.map((each) => settingLine(each, now[each])).join('\n');
 }
 
-function settingLine(name: KnobName, value: number | boolean): string {
-  const { unit, tikv, what }: Knob = KNOBS[name];
+function settingLine(name: SettingName, value: number | boolean): string {
+  const { unit, tikv, what }: Setting = SETTINGS[name];
   const word = unit === 'ms' ? ' ms' : unit === 'bytes' ? ' bytes' : '';
   return `${name} = ${value}${word} (TiKV: ${tikv}${word}). ${what}`;
 }

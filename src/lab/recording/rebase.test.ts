@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { below, between, newChance, pick, type Chance } from '../../base/rng.ts';
+import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { rebase, type Edit } from '../../sim/rebase.ts';
@@ -25,26 +25,26 @@ const LINES =
   );
 
 /** Commands come after a wait, between two inputs of one instant, or right after each other. */
-async function randomRun(seed: number, chance: Chance) {
+async function randomRun(seed: number, rng: Rng) {
   const records: JournalRecord[] = [];
   const onRecords = (batch: readonly JournalRecord[]) => void records.push(...batch);
   const lab = await startInMemory({ seed, cluster: { clients: 2 }, onRecords });
-  await lab.pass(between(chance, 0, 2_500_000));
+  await lab.pass(between(rng, 0, 2_500_000));
   while (lab.conductor.commands.length < 16) {
     const sent = records.findLast(({ event }) => event.type === 'network/sent')?.id;
-    if (below(chance, 40) === 0) await lab.conductor.give({ type: 'power-cut', kept: [] });
-    await lab.run(pick(chance, LINES).replace('MESSAGE', `${sent?.node}#${sent?.n}`));
-    if (below(chance, 2) === 0) await lab.pass(between(chance, 1, 500_000));
-    else for (let steps = below(chance, 6); steps > 0; steps--) await lab.step();
+    if (below(rng, 40) === 0) await lab.conductor.give({ type: 'power-cut', kept: [] });
+    await lab.run(pick(rng, LINES).replace('MESSAGE', `${sent?.node}#${sent?.n}`));
+    if (below(rng, 2) === 0) await lab.pass(between(rng, 1, 500_000));
+    else for (let steps = below(rng, 6); steps > 0; steps--) await lab.step();
   }
   return { recording: lab.conductor.recording(), hash: lab.hash(), records };
 }
 
-function randomEdit({ commands, end }: Recording, chance: Chance): Edit {
-  const index = below(chance, commands.length);
-  const at = between(chance, 0, (end?.at ?? 0) + 200_000);
-  const { command } = pick(chance, commands);
-  return pick<Edit>(chance, [
+function randomEdit({ commands, end }: Recording, rng: Rng): Edit {
+  const index = below(rng, commands.length);
+  const at = between(rng, 0, (end?.at ?? 0) + 200_000);
+  const { command } = pick(rng, commands);
+  return pick<Edit>(rng, [
     { type: 'remove', index },
     { type: 'move', index, at },
     { type: 'add', command, at },
@@ -63,11 +63,11 @@ const texts = (commands: readonly { command: Command }[]) =>
   commands.map(({ command }) => command.type).toSorted();
 
 test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async (seed) => {
-  const chance = newChance(seed, 'rebase');
-  const { recording, hash, records } = await randomRun(seed, chance);
+  const rng = newRng(seed, 'rebase');
+  const { recording, hash, records } = await randomRun(seed, rng);
   expect(await rebase(recording)).toMatchObject({ recording, hash, dropped: [], fits: true });
 
-  const edit = randomEdit(recording, chance);
+  const edit = randomEdit(recording, rng);
   const journal: JournalRecord[] = [];
   const rebased = await rebase(recording, edit, {
     onRecords: (batch) => void journal.push(...batch),

@@ -1,6 +1,6 @@
 // Words for PD, in pd-ctl's spellings: stores, Regions, operators, schedulers, timestamps; stores that join.
 
-import { KNOBS } from '../../tikv/config.ts';
+import { SETTINGS } from '../../tikv/config.ts';
 import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -251,8 +251,8 @@ function timestamp(args: Args): number {
 
 /** A setting by TiKV's and PD's short name too: `max-replicas` is `replication.max-replicas`. */
 export function wholeName(text: string): string {
-  if (text in KNOBS) return text;
-  const fitting = Object.keys(KNOBS).filter((name) => name.endsWith(`.${text}`));
+  if (text in SETTINGS) return text;
+  const fitting = Object.keys(SETTINGS).filter((name) => name.endsWith(`.${text}`));
   const [only] = fitting;
   return only !== undefined && fitting.length === 1 ? only : text;
 }

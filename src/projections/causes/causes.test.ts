@@ -3,13 +3,20 @@ import { must } from '../../base/assert.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { causeOf, effectsOf, lineOfRecord, RecordNumbers, wayOf, type Told } from './causes.ts';
+import {
+  causeOf,
+  effectsOf,
+  lineOfRecord,
+  RecordNumbers,
+  wayOf,
+  type EventIndex,
+} from './causes.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import { lineText, type Glyph, type Line } from '../words/line.ts';
 import { newWorld } from '../state/world.ts';
 
-async function toldOf(): Promise<Told> {
+async function toldOf(): Promise<EventIndex> {
   const kept: JournalRecord[] = [];
   const numbers = new RecordNumbers();
   const world = newWorld();

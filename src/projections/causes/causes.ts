@@ -33,7 +33,7 @@ export class RecordNumbers {
   }
 }
 
-export interface Told {
+export interface EventIndex {
   /** Ascending by number. */
   readonly lines: readonly Line[];
   /** The journal, as far as it is kept, without a gap. */
@@ -48,7 +48,7 @@ const MOST = 24;
 /** Records of one input that one looks through. */
 const SIBLINGS = 40;
 
-const recordOf = (kept: Told['kept'], n: number): JournalRecord | undefined =>
+const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
   kept[n - (kept[0]?.n ?? 0)];
 
 /** The line that tells of a record; null where none does. */
@@ -66,7 +66,7 @@ const isSame = (a: RecordId | null, b: RecordId | null): boolean =>
  * The line that a record belongs to: its own, or that of what its node told at the same input, such as the vote that an
  * answer brings.
  */
-function ownerOf({ lines, kept }: Told, record: JournalRecord): Line | null {
+function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | null {
   const own = lineOfRecord(lines, record.n);
   if (own !== null || record.cause === null) return own;
   const told: Line[] = [];
@@ -84,7 +84,7 @@ function ownerOf({ lines, kept }: Told, record: JournalRecord): Line | null {
 }
 
 /** Of one input, one thing comes after the other: the line before this one. */
-function elderOf({ lines, kept }: Told, line: Line, record: JournalRecord): Line | null {
+function elderOf({ lines, kept }: EventIndex, line: Line, record: JournalRecord): Line | null {
   for (let n = line.n - 1; n >= line.n - SIBLINGS; n--) {
     const elder = recordOf(kept, n);
     if (elder?.at !== record.at) return null;
@@ -96,7 +96,7 @@ function elderOf({ lines, kept }: Told, line: Line, record: JournalRecord): Line
 }
 
 /** The line that this one follows from; null where it is not told, or not kept. */
-export function causeOf(told: Told, line: Line): Line | null {
+export function causeOf(told: EventIndex, line: Line): Line | null {
   const { kept, numbers } = told;
   let record = recordOf(kept, line.n);
   const elder = record === undefined ? null : elderOf(told, line, record);
@@ -111,7 +111,7 @@ export function causeOf(told: Told, line: Line): Line | null {
 }
 
 /** The lines that follow from this one, each directly, in order. */
-export function effectsOf(told: Told, line: Line): Line[] {
+export function effectsOf(told: EventIndex, line: Line): Line[] {
   const { kept, numbers } = told;
   const own = recordOf(kept, line.n);
   if (own === undefined) return [];
@@ -137,7 +137,7 @@ export function effectsOf(told: Told, line: Line): Line[] {
  * How an operation came to its answer: what the answer follows from, back to the question, with whatever else is told of
  * the operation itself. While it is open, what is told of it so far.
  */
-export function wayOf(told: Told, op: number): Line[] {
+export function wayOf(told: EventIndex, op: number): Line[] {
   const own = told.lines.filter((line) => line.op === op);
   const first = own[0];
   const way = new Map(own.map((line) => [line.n, line]));

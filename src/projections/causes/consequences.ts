@@ -2,7 +2,7 @@
 // journal is looked at once, as it comes; after a few lines, or a while, nobody looks any more.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { lineOfRecord, type Told } from './causes.ts';
+import { lineOfRecord, type EventIndex } from './causes.ts';
 import type { Line } from '../words/line.ts';
 
 /** Lines that are told, beside the command's own. */
@@ -30,7 +30,7 @@ export class Consequences {
   }
 
   /** Looks at what has come since the last time; true where a line was found. */
-  look(told: Told): boolean {
+  look(told: EventIndex): boolean {
     const { kept, numbers } = told;
     const before = this.lines.length + (this.own === null ? 0 : 1);
     const first = kept[0]?.n ?? 0;
@@ -49,7 +49,7 @@ export class Consequences {
     return this.lines.length + (this.own === null ? 0 : 1) > before;
   }
 
-  #take({ lines, kept }: Told, n: number): void {
+  #take({ lines, kept }: EventIndex, n: number): void {
     this.#reached.add(n);
     const line = lineOfRecord(lines, n);
     // Counted heartbeats are not of this command alone.

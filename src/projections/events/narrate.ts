@@ -116,7 +116,7 @@ function faultWords(world: World, region: RegionId, command: Command, at: Micros
       const { refused } = world.pd;
       if (command.type === 'pd' && refused?.at === at) return `PD refused. ${refused.reason}`;
       const line = commandWords(command).line(command, world);
-      return `${wordsOf(must(line, 'a line of every command on the tape').pieces)}.`;
+      return `${wordsOf(must(line, 'a line of every command on the timeline').pieces)}.`;
     }
   }
 }

@@ -1,4 +1,4 @@
-// What a transaction did when, as stretches of time that follow each other: for the tape, and for the picture of
+// What a transaction did when, as stretches of time that follow each other: for the timeline, and for the picture of
 // transactions by time.
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// The marks of the tape: terms with their leaders, campaigns, writes, faults, splits.
+// The marks of the timeline: terms with their leaders, campaigns, writes, faults, splits.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';

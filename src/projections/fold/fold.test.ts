@@ -80,7 +80,7 @@ describe('the picture "ring"', () => {
     expect(['a', 'b', 'c', 'd'].map((key) => dataAt(region, key))).toEqual(['2', '8', '5', null]);
   });
 
-  test('the tape', () => {
+  test('the timeline', () => {
     expect(world.timeline.terms[1]).toEqual([
       { term: 5, from: 217_612, leader: null, leaderFrom: null, leaderTo: null },
       { term: 6, from: 1_643_053, leader: 's1', leaderFrom: 1_723_760, leaderTo: 12_528_578 },

@@ -1,7 +1,7 @@
 // The world against the cluster itself: what it says of timers, disks, messages and data is what then happens.
 import { flightById } from '../state/flights.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { below, newChance, pick } from '../../base/rng.ts';
+import { below, newRng, pick } from '../../base/rng.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -20,7 +20,7 @@ async function watch(
   look: (world: World, record: JournalRecord) => void,
 ): Promise<World> {
   const world = newWorld();
-  const chance = newChance(seed, 'live');
+  const chance = newRng(seed, 'live');
   const conductor = await Conductor.start({
     seed,
     cluster: { stores: 5, clients: 1, settings: {} },

@@ -1,6 +1,6 @@
 // Messages that somebody moves: when the world says that one ends, it ends; and its place never jumps.
 import { describe, expect, test } from 'vitest';
-import { below, newChance, pick } from '../../base/rng.ts';
+import { below, newRng, pick } from '../../base/rng.ts';
 import type { Command } from '../../sim/command.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -16,7 +16,7 @@ const copies = (world: World, id: string): Flight[] =>
 describe.each([1, 2, 3, 4, 5])('seed %d', (seed) => {
   test('what is dropped, held, delayed, doubled and hurried ends as the world says', async () => {
     const world = newWorld();
-    const chance = newChance(seed, 'moved');
+    const chance = newRng(seed, 'moved');
     const ends = { told: 0, moved: 0 };
     const check = ({ at, event }: JournalRecord) => {
       if (event.type !== 'network/delivered' && event.type !== 'network/lost') return;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { clonePlain, deepFreeze, equalPlain } from '../../base/plain.ts';
-import { between, newChance } from '../../base/rng.ts';
+import { between, newRng } from '../../base/rng.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -51,7 +51,7 @@ test.each(['messages', 'regions', 'power'] as const)(
 
 describe('looking back', async () => {
   const records = await lively();
-  const chance = newChance(3, 'moments');
+  const chance = newRng(3, 'moments');
   const moments = Array.from({ length: 12 }, () => between(chance, 0, records.length));
   const past = new Past();
   const world = newWorld();

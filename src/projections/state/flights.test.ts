@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { below, newChance, pick } from '../../base/rng.ts';
+import { below, newRng, pick } from '../../base/rng.ts';
 import {
   addFlight,
   endFlight,
@@ -28,15 +28,14 @@ function check(world: World): void {
 }
 
 test('answers follow the list while it grows and shrinks, also in worlds that were kept', () => {
-  const chance = newChance(1, 'flights');
+  const rng = newRng(1, 'flights');
   const world = newWorld();
   const kept: World[] = [];
   for (let i = 0; i < 3000; i++) {
     const grows = i % 1000 < 500;
-    if (world.flights.length < 2 || below(chance, 4) < (grows ? 3 : 1))
-      addFlight(world, flightOf(i));
-    else endFlight(world, pick(chance, world.flights));
-    putFlight(world, { ...pick(chance, world.flights), heldAt: i % 3 === 0 ? i : null });
+    if (world.flights.length < 2 || below(rng, 4) < (grows ? 3 : 1)) addFlight(world, flightOf(i));
+    else endFlight(world, pick(rng, world.flights));
+    putFlight(world, { ...pick(rng, world.flights), heldAt: i % 3 === 0 ? i : null });
     if (i % 20 === 0) check(world);
     if (i % 70 === 0) kept.push(keepWorld(world));
   }

@@ -1,4 +1,4 @@
-// What the tape shows: who led when, which writes ended how, which faults were made, when Regions split.
+// What the timeline shows: who led when, which writes ended how, which faults were made, when Regions split.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';

@@ -283,7 +283,7 @@ function cut(sim: Simulation, { from, to, cause }: Wire): void {
   const link = sim.network.link(from, to);
   if (link.cut) return;
   link.cut = true;
-  sim.tell({ type: 'network/cut', from, to }, cause);
+  sim.emit({ type: 'network/cut', from, to }, cause);
   for (const flight of takeFromLink(sim, from, to))
     lose(sim, flight, { at: sim.now, reason: 'cut' });
 }
@@ -292,7 +292,7 @@ function mend(sim: Simulation, { from, to, cause }: Wire): void {
   const link = sim.network.link(from, to);
   if (!link.cut) return;
   link.cut = false;
-  sim.tell({ type: 'network/healed', from, to }, cause);
+  sim.emit({ type: 'network/healed', from, to }, cause);
 }
 
 function setBothWays(
@@ -313,5 +313,5 @@ function setLink(
   Object.assign(link, properties);
   const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
   const set = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
-  sim.tell({ type: 'network/link-set', from, to, ...set }, cause);
+  sim.emit({ type: 'network/link-set', from, to, ...set }, cause);
 }

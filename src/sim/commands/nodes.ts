@@ -117,9 +117,9 @@ export const nodes: CommandTable<NodesCommand> = {
       const node = sim.node(id);
       const result = await around(node, { type: 'disk', at: sim.now, fault });
       const room = await tellRoom(sim, node, usageOn(fault));
-      const cause = sim.tell({ type: 'command/given', command, op: null }, null);
+      const cause = sim.emit({ type: 'command/given', command, op: null }, null);
       node.diskFault = fault;
-      sim.tell({ type: 'disk/fault-set', node: id, fault }, cause);
+      sim.emit({ type: 'disk/fault-set', node: id, fault }, cause);
       for (const answer of [result, room]) if (answer !== null) mergeResult(sim, node, answer);
       return null;
     },
@@ -137,9 +137,9 @@ export const nodes: CommandTable<NodesCommand> = {
       const { node: id, offset, ppm } = command;
       const node = sim.node(id);
       const result = await around(node, { type: 'skew', at: sim.now, offset, ppm });
-      const cause = sim.tell({ type: 'command/given', command, op: null }, null);
+      const cause = sim.emit({ type: 'command/given', command, op: null }, null);
       setClock(node.clock, sim.now, { offset, ppm });
-      sim.tell({ type: 'node/clock-set', node: id, offset, ppm }, cause);
+      sim.emit({ type: 'node/clock-set', node: id, offset, ppm }, cause);
       if (result !== null) mergeResult(sim, node, result);
       return null;
     },
@@ -242,10 +242,10 @@ async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise
     ? { type: 'pause' }
     : { type: 'resume', key: commandKey(sim, node), arrivals };
   const result = await ask(node, request);
-  const cause = sim.tell({ type: 'command/given', command, op: null }, null);
+  const cause = sim.emit({ type: 'command/given', command, op: null }, null);
   node.status = pauses ? 'paused' : 'up';
   node.waiting = [];
-  sim.tell({ type: pauses ? 'node/paused' : 'node/resumed', node: node.id }, cause);
+  sim.emit({ type: pauses ? 'node/paused' : 'node/resumed', node: node.id }, cause);
   mergeResult(sim, node, result);
   return null;
 }

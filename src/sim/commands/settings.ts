@@ -3,7 +3,7 @@
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
-import type { KnobName } from '../../tikv/config.ts';
+import type { SettingName } from '../../tikv/config.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { tellNodes } from '../ask-node.ts';
@@ -24,7 +24,7 @@ export type SettingsCommand =
   /** Changes a setting on every node. */
   | {
       readonly type: 'config-set';
-      readonly name: KnobName;
+      readonly name: SettingName;
       readonly value: number | boolean;
       readonly missed?: Missed;
     }

@@ -35,7 +35,7 @@ export const told =
     ) => Promise<void> | void,
   ) =>
   async (sim: Simulation, command: C, options: GiveOptions): Promise<null> => {
-    const cause = sim.tell({ type: 'command/given', command: asWanted(command), op: null }, null);
+    const cause = sim.emit({ type: 'command/given', command: asWanted(command), op: null }, null);
     await change(sim, command, { cause, options });
     return null;
   };

@@ -55,7 +55,7 @@ export class Atlas {
   }
 }
 
-type Telling = Extract<
+type EffectPrinter = Extract<
   RangeRecord['event'],
   {
     type:
@@ -66,7 +66,7 @@ type Telling = Extract<
   }
 >;
 
-function toldBy(event: Telling): Region {
+function toldBy(event: EffectPrinter): Region {
   if (event.type === 'raftstore/peer-started') return event.region;
   return event.type === 'raftstore/region-split' ? partOf(event.regions, event.region) : event.to;
 }

@@ -3,7 +3,7 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './raft-history.ts';
+import type { RaftHistory } from './raft-history.ts';
 import { judgeOf, type Judge } from './judge.ts';
 import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
@@ -27,7 +27,7 @@ export function sameTotal(): Judge {
   const take = (key: Bytes, type: string, value: Bytes | null): void => {
     if (accounts.has(key) && isData({ type })) accounts.set(key, amountOf(value));
   };
-  const takeLocks = (past: Chronicle, startTs: Ts): void => {
+  const takeLocks = (past: RaftHistory, startTs: Ts): void => {
     for (const key of accounts.keys()) {
       const lock = past.txns.keys.get(key)?.lock;
       if (lock?.startTs === startTs) take(key, lock.type, lock.value);

@@ -6,7 +6,7 @@ import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
 import { newClock, readClock, setClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './raft-history.ts';
+import type { RaftHistory } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 import { isData, type KeyPast, type Told } from './txn-past.ts';
@@ -127,7 +127,7 @@ function disturbedReader(
 function leftLock(
   memory: Memory,
   { txnSafePoint, gcSafePoint }: Told<'pd/safe-point-moved'>,
-  past: Chronicle,
+  past: RaftHistory,
 ): Finding | null {
   const { keys } = past.txns;
   if (txnSafePoint > memory.txnSafePoint) {
@@ -155,7 +155,7 @@ function leftLock(
 /** Reads at the safe point and later find what they found before. Rollbacks also go where a newer one takes their place. */
 function neededVersion(
   event: Told<'mvcc/write-removed'>,
-  { txns: { keys, safePoint } }: Chronicle,
+  { txns: { keys, safePoint } }: RaftHistory,
   key: Bytes,
 ): Finding | null {
   const ts = tsOf(event.commitTs);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { judgedJournal, type HandJournal, type Row } from '../../testing/fixtures/hand-journal.ts';
 import { WORLD } from '../record-id.ts';
-import { allJudges, Bench } from './invariant-monitor.ts';
-import { Chronicle } from './raft-history.ts';
+import { allJudges, InvariantMonitor } from './invariant-monitor.ts';
+import { RaftHistory } from './raft-history.ts';
 import { Indexed } from './indexed.ts';
 
 const NOOP: Row = [6, 6, ''];
@@ -28,7 +28,7 @@ describe('the bench', () => {
 
   test('a violation names judge, moment, record and witnesses, and is plain data', () => {
     const journal = twoLeaders();
-    const [found] = new Bench().observe(journal.records);
+    const [found] = new InvariantMonitor().observe(journal.records);
     const breaking = journal.records.find((record) => record.id.node === 's2' && record.id.n === 1);
     expect(found).toMatchObject({
       judge: 'inv:R1',
@@ -42,7 +42,7 @@ describe('the bench', () => {
 
   test('a judge that has found something rests, the others go on', () => {
     const journal = twoLeaders();
-    const bench = new Bench();
+    const bench = new InvariantMonitor();
     expect(bench.observe(journal.records).map(({ judge }) => judge)).toEqual(['inv:R1']);
     journal.follow('s1', 5);
     const later = journal.records.slice(-1);
@@ -54,19 +54,19 @@ describe('the bench', () => {
 
   test('records may come in any pieces', () => {
     const journal = twoLeaders();
-    const whole = new Bench();
+    const whole = new InvariantMonitor();
     whole.observe(journal.records);
-    const pieces = new Bench();
+    const pieces = new InvariantMonitor();
     for (const record of journal.records) pieces.observe([record]);
     expect(pieces.verdicts()).toEqual(whole.verdicts());
   });
 
   test('a judge alone sees what it sees among the others', () => {
     const journal = twoLeaders();
-    const all = new Bench();
+    const all = new InvariantMonitor();
     all.observe(journal.records);
     for (const judge of allJudges()) {
-      const alone = new Bench([judge]);
+      const alone = new InvariantMonitor([judge]);
       alone.observe(journal.records);
       expect(alone.verdicts()[0]).toEqual(all.verdicts().find(({ id }) => id === judge.id));
     }
@@ -77,18 +77,18 @@ describe('the bench', () => {
     const late = judgedJournal().records.length;
     journal.elect('s1', 6, ['s2']);
     journal.settle(['s1', 's2'], NOOP);
-    const bench = new Bench();
+    const bench = new InvariantMonitor();
     expect(bench.observe(journal.records.slice(late))).toEqual([]);
   });
 
   test('nothing at all', () => {
-    expect(new Bench().verdicts().every(({ holds }) => holds)).toBe(true);
+    expect(new InvariantMonitor().verdicts().every(({ holds }) => holds)).toBe(true);
   });
 });
 
 describe('what judges remember', () => {
   const remember = (journal: HandJournal) => {
-    const past = new Chronicle();
+    const past = new RaftHistory();
     for (const record of journal.records) past.take(record);
     return past;
   };
@@ -107,7 +107,7 @@ describe('what judges remember', () => {
     const region = remember(journal).region(1);
     expect(region?.committed).toMatchObject({ base: 15, last: 25 });
     expect(region?.applied).toMatchObject({ base: 15, last: 25 });
-    expect(new Bench().observe(journal.records)).toEqual([]);
+    expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
   });
 
   test('a long history is bounded, and what is recent is still judged', () => {
@@ -129,9 +129,11 @@ describe('what judges remember', () => {
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 10_000, applied: 9000, log: rows });
     journal.apply('s2', rows[8995] as Row);
-    expect(new Bench().observe(journal.records)).toEqual([]);
+    expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
     journal.apply('s3', [9001, 7, 'other=1']);
-    expect(new Bench().observe(journal.records).map(({ judge }) => judge)).toContain('inv:R5');
+    expect(new InvariantMonitor().observe(journal.records).map(({ judge }) => judge)).toContain(
+      'inv:R5',
+    );
   });
 
   test('a peer that lies behind keeps what it may still be compared with; a destroyed one keeps nothing', () => {
@@ -190,7 +192,7 @@ describe('what judges remember', () => {
     journal.acknowledge('s4', 's1', 9, 6);
     journal.commit('s4', 9, 6);
     for (const row of late) journal.apply('s4', row);
-    expect(new Bench().observe(journal.records)).toEqual([]);
+    expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
     expect(remember(journal).peer(1, 's4')?.disk).toMatchObject({ base: 7, last: 9 });
   });
 
@@ -214,7 +216,7 @@ describe('what judges remember', () => {
     journal.create('s3', 1001);
     journal.follow('s3', 4);
     expect(remember(journal).peer(1, 's3')?.id).toBe(1001);
-    expect(new Bench().observe(journal.records)).toEqual([]);
+    expect(new InvariantMonitor().observe(journal.records)).toEqual([]);
   });
 
   test('peers on other nodes than the one that died live on', () => {

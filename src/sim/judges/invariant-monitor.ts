@@ -6,7 +6,7 @@ import { isReplication } from '../../tikv/raft/message.ts';
 import type { JournalRecord } from '../record.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 import { sameTotal } from './bank.ts';
-import { Chronicle, type SavedChronicle } from './raft-history.ts';
+import { RaftHistory, type SavedRaftHistory } from './raft-history.ts';
 import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
 import { electionSafety, termMonotonic } from './elections.ts';
 import { epochMonotonic, noZombie, peerIdentity } from './identities.ts';
@@ -105,17 +105,17 @@ export interface Verdict {
 }
 
 /** What all judges know, for a structured clone. */
-export interface SavedBench {
-  readonly past: SavedChronicle;
+export interface SavedInvariantMonitor {
+  readonly past: SavedRaftHistory;
   readonly memories: Readonly<Record<Judge['id'], Memory>>;
   readonly violations: readonly Violation[];
 }
 
 const isWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
 
-export class Bench {
+export class InvariantMonitor {
   readonly #judges: readonly Judge[];
-  readonly #past = new Chronicle();
+  readonly #past = new RaftHistory();
   /** Who is still listening, by the type of event. */
   readonly #listening = new Map<EventType, Judge[]>();
   readonly #ofReplication: readonly Judge[];
@@ -174,7 +174,7 @@ export class Bench {
     return found;
   }
 
-  save(): SavedBench {
+  save(): SavedInvariantMonitor {
     const memories = this.#judges.flatMap(({ id, memory }) =>
       memory === undefined ? [] : [[id, memory] as const],
     );
@@ -186,7 +186,7 @@ export class Bench {
   }
 
   /** Goes on, in place of fresh judges, from a structured clone of what `save` gave. */
-  load({ past, memories, violations }: SavedBench): void {
+  load({ past, memories, violations }: SavedInvariantMonitor): void {
     this.#past.load(past);
     for (const judge of this.#judges) {
       const saved = memories[judge.id];

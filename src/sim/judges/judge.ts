@@ -5,7 +5,7 @@ import type { Plain } from '../../base/plain.ts';
 import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './raft-history.ts';
+import type { RaftHistory } from './raft-history.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
@@ -24,7 +24,7 @@ export interface Judge {
    * `past` is everything before this record: the Bench takes the record in after all judges have seen it. Null: nothing
    * is wrong. A judge may keep a memory of its own, so each is for one journal.
    */
-  readonly find: (record: JournalRecord, past: Chronicle) => Finding | null;
+  readonly find: (record: JournalRecord, past: RaftHistory) => Finding | null;
 }
 
 export type Memory = Record<string, unknown>;
@@ -84,7 +84,7 @@ export function judgeOf<T extends EventType>(parts: {
   readonly reads: readonly T[];
   readonly skipsReplication?: true;
   readonly memory?: Memory;
-  readonly find: (record: RecordOf<T>, past: Chronicle) => Finding | null;
+  readonly find: (record: RecordOf<T>, past: RaftHistory) => Finding | null;
 }): Judge {
   const { id, name, says, reads, skipsReplication, memory, find } = parts;
   return { id, name, says, reads, skipsReplication, memory, find } as unknown as Judge;

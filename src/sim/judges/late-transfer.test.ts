@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { recorded } from '../../storm/lab-of.ts';
 import { QUIET_PD } from '../../storm/quiet-pd.ts';
-import { Bench } from './invariant-monitor.ts';
+import { InvariantMonitor } from './invariant-monitor.ts';
 import { leaseExclusivity } from './leases.ts';
 
 async function violationOf(lines: readonly string[]) {
   const settings = { ...QUIET_PD, 'client.lease-reads': true };
   const start = ['wait 200ms', 'set-timer r1 s1 1100ms s2 1900ms s3 1900ms', 'wait 2s', 'put a 1'];
   const records = await recorded(1, { settings }, [...start, ...lines]);
-  return new Bench([leaseExclusivity()]).observe(records)[0];
+  return new InvariantMonitor([leaseExclusivity()]).observe(records)[0];
 }
 
 const ABANDONED = ['hold MsgTimeoutNow', 'transfer-leader r1 s2', 'wait 1500ms', 'put a 2'];

@@ -1,10 +1,10 @@
 // R14: a leader that answers without asking anybody has to be alone.
 
-import { KNOBS } from '../../tikv/config.ts';
+import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { newClock, readClock, setClock, type Clock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './raft-history.ts';
+import type { RaftHistory } from './raft-history.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import {
   noteTransfer,
@@ -33,7 +33,7 @@ export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, Clock>();
   const leases = new Map<number, Lease>();
   const transfers: Transfers = new Map();
-  const memory = { clocks, leases, transfers, isUsed: KNOBS[LEASE_READS].teach };
+  const memory = { clocks, leases, transfers, isUsed: SETTINGS[LEASE_READS].teach };
   const held = (peer: PeerPast, at: Micros): Lease | null => {
     const lease = leases.get(replicaKey(peer.region, peer.node));
     if (!memory.isUsed || lease === undefined || !peer.alive || peer.appliedTerm !== peer.term)
@@ -111,7 +111,7 @@ export function leaseExclusivity(): Judge {
 function servedAlone(
   region: RegionId,
   node: NodeId,
-  past: Chronicle,
+  past: RaftHistory,
   transfers: Transfers,
 ): Finding | null {
   const reader = past.peer(region, node);
@@ -125,7 +125,7 @@ function servedAlone(
 }
 
 /** There is a leader in a later term than the lease holder's. */
-function overtaken(holder: PeerPast, past: Chronicle, transfers: Transfers): Finding | null {
+function overtaken(holder: PeerPast, past: RaftHistory, transfers: Transfers): Finding | null {
   const region = past.region(holder.region);
   for (const other of region?.peers ?? []) {
     if (!other.alive || other.role !== 'Leader' || other.term <= holder.term) continue;

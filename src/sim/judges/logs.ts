@@ -1,6 +1,6 @@
 // R2, R3, R4: what a log may do, and what two logs have in common.
 
-import type { Chronicle, Leadership, RegionPast } from './raft-history.ts';
+import type { RaftHistory, Leadership, RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type Entry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -101,7 +101,7 @@ export const leaderCompleteness = (): Judge =>
 
 function electedWithout(
   { event, id }: RecordOf<'raft/became-leader'>,
-  past: Chronicle,
+  past: RaftHistory,
 ): Finding | null {
   const region = past.region(event.region);
   const peer = region?.peerOn(id.node);
@@ -148,7 +148,7 @@ function incomplete(
 /** A new commit in a term that already has a later leader. */
 function committedBehind(
   { event, id }: RecordOf<'raft/committed'>,
-  past: Chronicle,
+  past: RaftHistory,
 ): Finding | null {
   const region = past.region(event.region);
   const peer = region?.peerOn(id.node);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { judged } from '../../testing/fixtures/hand-journal.ts';
 import { recorded } from '../../storm/lab-of.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
-import { Bench } from './invariant-monitor.ts';
+import { InvariantMonitor } from './invariant-monitor.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
 
 /** A one-phase commit is executed, its answer is lost, and the Region splits between its keys. */
@@ -30,7 +30,7 @@ test.each([
     const lines = [...first, ...ANSWER_LOST, ...fault, 'wait until {op(5).ended} within 120s'];
     const records = await recorded(1, {}, lines);
     const ended = records.find(({ event }) => event.type === 'client/txn-ended')?.event;
-    return { ended, judges: new Bench().observe(records).map((found) => found.judge) };
+    return { ended, judges: new InvariantMonitor().observe(records).map((found) => found.judge) };
   };
   expect(await run([])).toMatchObject({ ended: { status: 'committed', path: '1pc' }, judges: [] });
   expect((await run(['mutate client/certain-outcome on'])).judges).toEqual([judge]);

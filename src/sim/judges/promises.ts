@@ -7,7 +7,7 @@ import type { RegionId } from '../../tikv/ids.ts';
 import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, onlySomeHave } from './commits.ts';
-import { toldTerm, toldVote, type Chronicle, type RegionPast } from './raft-history.ts';
+import { toldTerm, toldVote, type RaftHistory, type RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
@@ -85,7 +85,7 @@ function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): F
 function lost(
   { region: told, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
   { node }: RecordId,
-  past: Chronicle,
+  past: RaftHistory,
 ): Finding | null {
   const region = past.region(told.id);
   const peer = region?.peerOn(node);
@@ -168,7 +168,7 @@ function saysWritten({ result }: KvResponse): boolean {
 function ackedEarly(
   { region: id, index, term, by }: Proposal,
   { node, client }: { node: string; client: string },
-  past: Chronicle,
+  past: RaftHistory,
 ): Finding | null {
   const region = past.region(id);
   const peer = region?.peerOn(node);

@@ -151,25 +151,25 @@ const ROLES = {
 } as const satisfies Record<string, StateRole>;
 
 /** A chronicle as a structured clone carries it: the same objects, without their classes. */
-export interface SavedChronicle {
+export interface SavedRaftHistory {
   readonly regions: ReadonlyMap<RegionId, RegionPast>;
   readonly onNode: ReadonlyMap<NodeId, PeerPast[]>;
   readonly txns: TxnsPast;
 }
 
-export class Chronicle {
+export class RaftHistory {
   txns: TxnsPast = newTxnsPast();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
   /** The last one that was asked for: several judges ask for the same at each record. */
   #lastRegion: RegionPast | undefined;
 
-  save(): SavedChronicle {
+  save(): SavedRaftHistory {
     return { regions: this.#regions, onNode: this.#onNode, txns: this.txns };
   }
 
   /** Takes over what `save` gave, after a structured clone: every object gets its class back. */
-  load({ regions, onNode, txns }: SavedChronicle): void {
+  load({ regions, onNode, txns }: SavedRaftHistory): void {
     this.txns = txns;
     this.#lastRegion = undefined;
     for (const [id, region] of regions) {

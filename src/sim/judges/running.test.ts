@@ -2,7 +2,7 @@
 // elections: sides of the cluster are cut off, somebody on either side stands, clients reach everybody.
 
 import { describe, expect, test } from 'vitest';
-import { below, between, luck, newChance, pick, type Chance } from '../../base/rng.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { QUIET_PD } from '../../storm/quiet-pd.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -10,7 +10,7 @@ import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import type { Command } from '../command.ts';
 import { Conductor } from '../conductor.ts';
 import { memoryHosts } from '../memory-hosts.ts';
-import { Bench } from './invariant-monitor.ts';
+import { InvariantMonitor } from './invariant-monitor.ts';
 import { ClientHistory } from './history.ts';
 import { checkLinearizable } from './linearizable.ts';
 
@@ -42,7 +42,7 @@ const THREE_OF_FIVE: SettingChanges = { ...QUICK, 'replication.max-replicas': 3 
 
 async function run(storm: Storm) {
   const { seed, stores = 3, rounds = 60, settings = QUICK } = storm;
-  const bench = new Bench();
+  const bench = new InvariantMonitor();
   const history = new ClientHistory();
   const objections: string[] = [];
   const told = { panics: [] as string[], elections: 0 };
@@ -59,44 +59,44 @@ async function run(storm: Storm) {
       }
     },
   });
-  const chance = newChance(seed, 'weather');
+  const rng = newRng(seed, 'weather');
   const nodes = Array.from({ length: stores }, (_, i) => `s${i + 1}`);
   const give = (command: Command) => conductor.give(command);
   const over = () => storm.until !== undefined && objections.includes(storm.until);
   const stop = storm.until === undefined ? undefined : over;
-  const wait = (most: number) => conductor.advance(conductor.now + between(chance, 1, most), stop);
+  const wait = (most: number) => conductor.advance(conductor.now + between(rng, 1, most), stop);
   if (storm.broken !== undefined) await give({ type: 'mutate', rule: storm.broken, on: true });
   if (storm.doubled === true) for (const command of doubling(nodes)) await give(command);
   for (let round = 0; round < rounds && !over(); round++) {
-    for (const command of sides(chance, nodes)) await give(command);
-    for (let k = below(chance, 4); k > 0; k--) {
+    for (const command of sides(rng, nodes)) await give(command);
+    for (let k = below(rng, 4); k > 0; k--) {
       await wait(60_000);
       if (storm.unforced !== true)
-        await give({ type: 'campaign', node: pick(chance, nodes), region: 1 });
+        await give({ type: 'campaign', node: pick(rng, nodes), region: 1 });
       if (storm.members === true)
         for (const node of nodes)
-          await give({ type: 'admin', node, region: 1, request: administration(chance, stores) });
+          await give({ type: 'admin', node, region: 1, request: administration(rng, stores) });
     }
-    for (let k = below(chance, 5); k > 0; k--) {
+    for (let k = below(rng, 5); k > 0; k--) {
       await wait(100_000);
-      await give(request(chance, round * 10 + k));
+      await give(request(rng, round * 10 + k));
     }
-    if (below(chance, 3) === 0) await wait(1_500_000);
+    if (below(rng, 3) === 0) await wait(1_500_000);
   }
   return { ...told, objections, verdicts: bench.verdicts(), history: history.entries() };
 }
 
-function* sides(chance: Chance, nodes: readonly NodeId[]): Generator<Command> {
+function* sides(rng: Rng, nodes: readonly NodeId[]): Generator<Command> {
   yield { type: 'heal', node: null };
   const order = nodes
-    .map((node) => [below(chance, 1000), node] as const)
+    .map((node) => [below(rng, 1000), node] as const)
     .toSorted(([a], [b]) => a - b)
     .map(([, node]) => node);
-  const first = below(chance, nodes.length);
+  const first = below(rng, nodes.length);
   const groups = [order.slice(0, first), order.slice(first)];
-  if (first > 0) yield { type: 'partition', groups, oneWay: luck(chance, 250_000) };
-  if (below(chance, 8) === 0) yield { type: 'kill', node: pick(chance, nodes) };
-  for (const node of nodes) if (luck(chance, 500_000)) yield { type: 'restart', node };
+  if (first > 0) yield { type: 'partition', groups, oneWay: luck(rng, 250_000) };
+  if (below(rng, 8) === 0) yield { type: 'kill', node: pick(rng, nodes) };
+  for (const node of nodes) if (luck(rng, 500_000)) yield { type: 'restart', node };
 }
 
 function* doubling(nodes: readonly NodeId[]): Generator<Command> {
@@ -115,11 +115,11 @@ function* doubling(nodes: readonly NodeId[]): Generator<Command> {
         };
 }
 
-function request(chance: Chance, n: number): Command {
-  const client = pick(chance, ['c1', 'c2', 'c3']);
-  const key = pick(chance, ['a', 'b']);
+function request(rng: Rng, n: number): Command {
+  const client = pick(rng, ['c1', 'c2', 'c3']);
+  const key = pick(rng, ['a', 'b']);
   const value = `v${n}`;
-  switch (below(chance, 6)) {
+  switch (below(rng, 6)) {
     case 0:
     case 1:
       return { type: 'request', client, request: { type: 'put', key, value } };
@@ -135,9 +135,9 @@ function request(chance: Chance, n: number): Command {
 }
 
 /** Given to every store: the leader does what it can, the others refuse. */
-function administration(chance: Chance, stores: number): AdminRequest {
-  const store = between(chance, 1, stores);
-  switch (below(chance, 10)) {
+function administration(rng: Rng, stores: number): AdminRequest {
+  const store = between(rng, 1, stores);
+  switch (below(rng, 10)) {
     case 0:
       return { type: 'compact-log', index: null };
     case 1:
@@ -148,13 +148,13 @@ function administration(chance: Chance, stores: number): AdminRequest {
     case 4:
       return { type: 'change-peer', changes: [] };
     case 5: {
-      const other = between(chance, 1, stores);
+      const other = between(rng, 1, stores);
       const changes = [{ do: 'join', store } as const, { do: 'demote', store: other } as const];
       return { type: 'change-peer', changes };
     }
     default: {
       const kinds = ['join', 'add-learner', 'promote', 'demote', 'remove-peer'] as const;
-      return { type: 'change-peer', changes: [{ do: pick(chance, kinds), store }] };
+      return { type: 'change-peer', changes: [{ do: pick(rng, kinds), store }] };
     }
   }
 }

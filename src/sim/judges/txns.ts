@@ -3,7 +3,7 @@
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
-import type { Chronicle } from './raft-history.ts';
+import type { RaftHistory } from './raft-history.ts';
 import { judgeOf, type Finding, type Judge } from './judge.ts';
 import type { KeyPast, Told, TxnPast } from './txn-past.ts';
 
@@ -31,7 +31,7 @@ export const judgeOfWrites = (
   parts: Pick<Judge, 'id' | 'name' | 'says'> & {
     /** A commit record that is written again with a rollback in it is not a new commit: only judges of rollbacks see it. */
     readonly judgesRollbacks?: true;
-    readonly find: (write: Written, past: Chronicle) => Finding | null;
+    readonly find: (write: Written, past: RaftHistory) => Finding | null;
   },
 ): Judge =>
   judgeOf({
@@ -49,7 +49,7 @@ export const judgeOfWrites = (
   });
 
 /** `C1’s t5`; where no client has told of it, `T` and its start_ts. */
-export const txnWords = (past: Chronicle, startTs: Ts): string =>
+export const txnWords = (past: RaftHistory, startTs: Ts): string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
 /** The transaction that a record rolls back: its own, or the one whose rollback is folded into a commit. */

@@ -1,13 +1,13 @@
 // What whole clusters cost in Node, over disks in memory: idle and loaded, with all judges watching; with many idle
 // Regions; and what a step back costs in a long session.
 
-import { below, newChance } from '../../base/rng.ts';
+import { below, newRng } from '../../base/rng.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { Past, recordsUntil } from '../../projections/fold/past.ts';
 import { leaderOf, storesOf } from '../../projections/facts/questions.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { Conductor } from '../../sim/conductor.ts';
-import { Bench } from '../../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
@@ -34,7 +34,7 @@ const start = (
 /** A minute of five stores, idle, and under a put every 20 virtual milliseconds. */
 export const measureCluster = (rounds: number): Promise<Figure[]> =>
   medians(rounds, async (seed) => {
-    const bench = new Bench();
+    const bench = new InvariantMonitor();
     let judging = 0;
     const conductor = await start(seed, 5, (records) => {
       const began = performance.now();
@@ -148,7 +148,7 @@ const SEEKS = 200;
 
 /**
  * Ten virtual minutes of three stores under puts and kills, folded as the page folds them; then somebody drags over the
- * whole tape, to and fro, and jumps about. Only the world of the past is made here, no picture is drawn.
+ * whole timeline, to and fro, and jumps about. Only the world of the past is made here, no picture is drawn.
  */
 export async function measurePast(): Promise<Figure[]> {
   const records: JournalRecord[] = [];
@@ -186,7 +186,7 @@ export async function measurePast(): Promise<Figure[]> {
 /** Back over all of it, forth again, and here and there. */
 function places(end: Micros): Micros[] {
   const back = Array.from({ length: SEEKS }, (_, i) => Math.floor((end * (SEEKS - i)) / SEEKS));
-  const chance = newChance(5, 'seeks');
-  const anywhere = Array.from({ length: SEEKS }, () => below(chance, end));
+  const rng = newRng(5, 'seeks');
+  const anywhere = Array.from({ length: SEEKS }, () => below(rng, end));
   return [...back, ...back.toReversed(), ...anywhere];
 }

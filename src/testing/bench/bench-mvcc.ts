@@ -1,7 +1,7 @@
 // How the cost of reads, scans and commits grows with keys and versions. Through `executeCommand`, without Raft and disk:
 // what is measured is the transaction layer and the sorted maps under it.
 
-import { newChance, below } from '../../base/rng.ts';
+import { newRng, below } from '../../base/rng.ts';
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { appendTs, encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeWrite, newWrite } from '../../tikv/mvcc/write.ts';
@@ -41,12 +41,12 @@ export async function measureMvcc(): Promise<Figure[]> {
 }
 
 async function measure(keys: number, versions: number): Promise<Figure[]> {
-  const chance = newChance(keys, `bench ${versions}`);
+  const rng = newRng(keys, `bench ${versions}`);
   let store = new LocalStore();
   const filling = await timed(() => (store = new LocalStore(filled(keys, versions))));
   const newest = versions * 10;
-  const someKey = () => keyOf(below(chance, keys));
-  const someTs = () => 10 + below(chance, newest);
+  const someKey = () => keyOf(below(rng, keys));
+  const someTs = () => 10 + below(rng, newest);
   const scan = () => store.execute(scanRequest(someKey(), someTs(), { limit: SCAN_KEYS }));
   let ts = newest;
   const commit = () => {

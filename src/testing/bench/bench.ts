@@ -10,7 +10,7 @@ import { measurePage, measureReload, measureWeave } from './bench-page.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
 import type { Figure } from './figures.ts';
 import { runProgram, say, wholeNumber } from '../../cli/program.ts';
-import { Ended } from '../../cli/exit-error.ts';
+import { ExitError } from '../../cli/exit-error.ts';
 
 const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   core: measureRaft,
@@ -61,7 +61,7 @@ await runProgram(USAGE, async (args) => {
   const parts = positionals.length === 0 ? ['core', 'cluster', 'page'] : positionals;
   const unknown = parts.find((part) => !(part in PARTS));
   if (unknown !== undefined)
-    throw new Ended(
+    throw new ExitError(
       2,
       `Unknown part \`${unknown}\`. Use one of: ${Object.keys(PARTS).join(', ')}.`,
     );

@@ -2,7 +2,7 @@
 // Every call is written down, and a test may answer it itself, lose it or keep it back.
 
 import { must } from '../../base/assert.ts';
-import { newChance } from '../../base/rng.ts';
+import { newRng } from '../../base/rng.ts';
 import { Client } from '../../tikv/client/client.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from '../../tikv/client/request.ts';
@@ -60,7 +60,7 @@ export const lock = (...keys: string[]): ClientRequest => ({ type: 'lock', keys,
 export const commit: ClientRequest = { type: 'commit', name: null };
 export const rollback: ClientRequest = { type: 'rollback', name: null };
 
-export class ClientBench {
+export class ClientHarness {
   readonly store = new ScheduledStore();
   readonly calls: Call[] = [];
   readonly events: { readonly client: number; readonly event: ClientEvent }[] = [];
@@ -114,9 +114,9 @@ export class ClientBench {
       timer: (name: string, at: Micros | null) => this.#setTimer(client, name, at),
       cutPower: () => undefined,
     };
-    const chance = newChance(client, 'bench');
+    const rng = newRng(client, 'bench');
     const { broken } = this;
-    const options = { sink, settings: settingsFrom(settings), chance, firstCall: 1, broken };
+    const options = { sink, settings: settingsFrom(settings), rng, firstCall: 1, broken };
     this.clients[client] = new Client(options);
   }
 

@@ -5,7 +5,7 @@ import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import type { PlacementRule } from '../../tikv/pd/placement-rules.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { peerOn, type Peer } from '../../tikv/raftstore/region.ts';
-import { PdBench } from './pd-harness.ts';
+import { PdHarness } from './pd-harness.ts';
 
 export const IDLE: SettingChanges = {
   'schedule.leader-schedule-limit': 0,
@@ -13,21 +13,21 @@ export const IDLE: SettingChanges = {
   'schedule.hot-region-schedule-limit': 0,
 };
 
-export function bench(stores: number, changes: SettingChanges = IDLE): PdBench {
-  const pd = new PdBench({ 'replication.max-replicas': 3, ...changes });
+export function bench(stores: number, changes: SettingChanges = IDLE): PdHarness {
+  const pd = new PdHarness({ 'replication.max-replicas': 3, ...changes });
   pd.begin(stores);
   return pd;
 }
 
-export const cut = (pd: PdBench, count: number): void => {
+export const cut = (pd: PdHarness, count: number): void => {
   for (let i = 1; i <= count; i++) pd.split(1, encodeRawKey(`k${String(i).padStart(3, '0')}`));
 };
 
-export const created = (pd: PdBench) =>
+export const created = (pd: PdHarness) =>
   pd.events.flatMap((event) => (event.type === 'pd/operator-created' ? [event.operator] : []));
 
 /** All Regions, or one, are led by this store. */
-export function ledBy(pd: PdBench, store: StoreId, region?: RegionId): void {
+export function ledBy(pd: PdHarness, store: StoreId, region?: RegionId): void {
   for (const [id, hand] of pd.regions) {
     if (region !== undefined && id !== region) continue;
     hand.leader = peerOn(hand.region, store) ?? hand.leader;
@@ -38,7 +38,7 @@ export function ledBy(pd: PdBench, store: StoreId, region?: RegionId): void {
 
 /** The replicas of Region 1, as its leader describes them after a change that PD had no part in. */
 export function become(
-  pd: PdBench,
+  pd: PdHarness,
   roles: Readonly<Record<StoreId, Peer['role']>>,
   leader: StoreId,
 ): void {
@@ -53,8 +53,8 @@ export function become(
   hand.leader = peerOn(hand.region, leader) ?? hand.leader;
   hand.term += 1;
 }
-export const descs = (pd: PdBench): string[] => created(pd).map(({ desc }) => desc);
-export const labelled = (pd: PdBench, key: string, values: readonly string[]): void => {
+export const descs = (pd: PdHarness): string[] => created(pd).map(({ desc }) => desc);
+export const labelled = (pd: PdHarness, key: string, values: readonly string[]): void => {
   for (const [i, value] of values.entries())
     pd.ask({ type: 'label-store', store: i + 1, labels: [{ key, value }] });
 };

@@ -2,7 +2,7 @@
 // PD makes of it can then be looked at without Raft, quickly and for many seeds.
 
 import { must } from '../../base/assert.ts';
-import { newChance } from '../../base/rng.ts';
+import { newRng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { settingsFrom, type SettingChanges, type Settings } from '../../tikv/config.ts';
 import type { DiskImage, DiskWrite } from '../../tikv/disk.ts';
@@ -44,7 +44,7 @@ interface HandStore {
   diedAt: number;
 }
 
-export class PdBench {
+export class PdHarness {
   readonly settings: { -readonly [Name in keyof Settings]: Settings[Name] };
   readonly events: PdEvent[] = [];
   readonly stores = new Map<StoreId, HandStore>();
@@ -87,10 +87,10 @@ export class PdBench {
     this.#pending = [];
     this.#timers.clear();
     this.#out.now = this.now;
-    const chance = newChance(this.#seed, 'pd1#1');
+    const rng = newRng(this.#seed, 'pd1#1');
     const pd = new PlacementDriver(this.#out, {
       settings: this.settings,
-      chance,
+      rng,
       broken: this.broken,
     });
     const rows = [...this.#rows].toSorted(([a], [b]) => (a < b ? -1 : 1));

@@ -1,7 +1,7 @@
 // A node for tests of the simulator alone: it chats, sets timers and writes, by its own chance, and remembers all of
 // it in a digest. Whatever the simulator gets wrong shows in the digest.
 
-import { below, between, newChance, type Chance } from '../../base/rng.ts';
+import { below, between, newRng, type Rng } from '../../base/rng.ts';
 import { digestOf } from '../../base/hash.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { createNode } from '../../tikv/node/create-node.ts';
@@ -10,7 +10,7 @@ import type { DiskWrite, Node, NodeInput, NodeOutput, TimerRequest } from '../..
 import type { TikvEvent } from '../../tikv/node/event.ts';
 
 interface ToyState {
-  chance: Chance;
+  rng: Rng;
   writes: number;
   count: number;
   digest: string;
@@ -27,7 +27,7 @@ const toyMessage = (id: number): Message => ({
 export const createToyNode: typeof createNode = ({ id, seed, incarnation, saved }): Node => {
   const state: ToyState =
     saved === undefined
-      ? { chance: newChance(seed, `${id}#${incarnation}`), writes: 0, count: 0, digest: '' }
+      ? { rng: newRng(seed, `${id}#${incarnation}`), writes: 0, count: 0, digest: '' }
       : clonePlain(saved as unknown as ToyState);
   return {
     id,
@@ -40,17 +40,17 @@ export const createToyNode: typeof createNode = ({ id, seed, incarnation, saved 
       const events: TikvEvent[] = [];
       if (input.type === 'boot' || input.type === 'timer') {
         const name = input.type === 'boot' ? 'a' : input.name;
-        timers.push({ name, at: input.now + between(state.chance, 1, 60_000) });
+        timers.push({ name, at: input.now + between(state.rng, 1, 60_000) });
       }
-      if (input.type === 'timer' || (input.type === 'message' && below(state.chance, 3) === 0)) {
+      if (input.type === 'timer' || (input.type === 'message' && below(state.rng, 3) === 0)) {
         state.count += 1;
-        const to = PEERS[below(state.chance, PEERS.length)] as string;
+        const to = PEERS[below(state.rng, PEERS.length)] as string;
         if (to !== id) messages.push({ to, message: toyMessage(state.count) });
-        if (below(state.chance, 8) === 0) timers.push({ name: 'b', at: input.now + 1 });
+        if (below(state.rng, 8) === 0) timers.push({ name: 'b', at: input.now + 1 });
       }
-      if (input.type === 'message' && below(state.chance, 2) === 0) {
+      if (input.type === 'message' && below(state.rng, 2) === 0) {
         state.writes += 1;
-        const sync = below(state.chance, 2) === 0;
+        const sync = below(state.rng, 2) === 0;
         const op = {
           type: 'put',
           store: 'meta',

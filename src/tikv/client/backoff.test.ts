@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { newChance } from '../../base/rng.ts';
+import { newRng } from '../../base/rng.ts';
 import { BACKOFF, waitMs, type BackoffKind } from './backoff.ts';
 
 const kinds = Object.keys(BACKOFF) as BackoffKind[];
@@ -10,7 +10,7 @@ test.each(kinds)('%s doubles from its base up to its cap', (kind) => {
     const full = Math.min(capMs, baseMs * 2 ** attempt);
     const least = equalJitter ? full - Math.floor(full / 2) : full;
     for (let seed = 0; seed < 20; seed++) {
-      const wait = waitMs(kind, attempt, newChance(seed, 'c1#1'));
+      const wait = waitMs(kind, attempt, newRng(seed, 'c1#1'));
       expect(wait).toBeGreaterThanOrEqual(least);
       expect(wait).toBeLessThanOrEqual(full);
       expect(Number.isInteger(wait)).toBe(true);
@@ -20,7 +20,7 @@ test.each(kinds)('%s doubles from its base up to its cap', (kind) => {
 
 test('every wait draws once, so that kinds do not shift each other', () => {
   for (const kind of kinds) {
-    const [one, other] = [newChance(1, 'c'), newChance(1, 'c')];
+    const [one, other] = [newRng(1, 'c'), newRng(1, 'c')];
     waitMs(kind, 3, one);
     waitMs('tikvRPC', 0, other);
     expect(one).toEqual(other);

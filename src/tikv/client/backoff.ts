@@ -1,7 +1,7 @@
 // How long a client waits before it tries again, by what went wrong. An operation owns its counts: the n-th wait of a
 // kind is the base doubled n times, up to the cap. (client-go: config/retry/config.go, backoff.go)
 
-import { between, type Chance } from '../../base/rng.ts';
+import { between, type Rng } from '../../base/rng.ts';
 
 export type BackoffKind =
   | 'tikvRPC'
@@ -44,12 +44,12 @@ export const BACKOFF: Readonly<Record<BackoffKind, Kind>> = {
 };
 
 /** Milliseconds of the wait number `attempt` (from 0) of a kind. Draws once, whatever the kind. */
-export function waitMs(kind: BackoffKind, attempt: number, chance: Chance): number {
+export function waitMs(kind: BackoffKind, attempt: number, rng: Rng): number {
   const { baseMs, capMs, equalJitter } = BACKOFF[kind];
   let wait = baseMs;
   for (let n = 0; n < attempt && wait < capMs; n++) wait *= 2;
   wait = Math.min(wait, capMs);
   const half = Math.floor(wait / 2);
-  const drawn = between(chance, 0, half);
+  const drawn = between(rng, 0, half);
   return equalJitter ? wait - half + drawn : wait;
 }

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   get,
   insert,
@@ -32,21 +32,21 @@ describe('an async commit', () => {
     [257, 1, '2pc'],
     [256, 17, '2pc'],
   ])('client:A1 of %i keys with %i bytes each', (count, bytes, path) => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     const name = (i: number) => `${i}`.padStart(bytes === 1 ? 3 : bytes, 'k');
     const puts = Array.from({ length: count }, (_, i) => put(name(i)));
     expect(bench.do(1, ASYNC, ...puts, commit)).toMatchObject(by(path));
   });
 
   test('client:A2 lists every other key that gets a lock, at the primary only', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, ASYNC, insert('a'), del('a'), put('b'), put('c'), put('x'), commit);
     const listed = bench.callsOf('prewrite').map(({ secondaries }) => secondaries);
     expect(listed).toEqual([['c', 'x'], []]);
   });
 
   test('client:A3 A4 A5 is over when all keys are locked, behind every read that there was', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, ASYNC, put('a'), put('x'));
     bench.do(2, begin(), get('x'));
     bench.meddle = meddling('commit', null, 'hold');
@@ -71,7 +71,7 @@ describe('an async commit', () => {
   });
 
   test('client:A6 who commits first has the smaller timestamp', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     for (const [client, key] of [
       [1, 'a'],
       [2, 'x'],
@@ -82,7 +82,7 @@ describe('an async commit', () => {
   });
 
   test('client:A7 A8 needs its second phase where a store cannot say when, as when the bound has passed', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('prewrite', 'x', 'hold');
     bench.do(1, ASYNC, put('a'), put('x'));
     const op = bench.begin(1, commit);
@@ -104,7 +104,7 @@ describe('an async commit', () => {
     ['one key is committed already', 'commit', { a: '1', x: '1', y: '1' }],
     ['one key was never locked', 'prewrite', { a: null, x: null, y: null }],
   ] as const)('client:A10 A11 left alone, %s: the same for all', (_what, type, values) => {
-    const bench = new ClientBench(['m', 'xx']);
+    const bench = new ClientHarness(['m', 'xx']);
     bench.do(1, ASYNC, put('a'), put('x'), put('y'));
     let seen = 0;
     bench.meddle = ({ request }) => {
@@ -125,7 +125,7 @@ describe('an async commit', () => {
   });
 
   test('client:A12 A11 falls back once somebody has looked at its first lock', () => {
-    const bench = new ClientBench(['m'], { 'client.rpc-timeout': 30_000 });
+    const bench = new ClientHarness(['m'], { 'client.rpc-timeout': 30_000 });
     bench.do(1, ASYNC, put('a'), put('x'));
     bench.meddle = meddling('prewrite', 'x', 'hold');
     const op = bench.begin(1, commit);
@@ -141,7 +141,7 @@ describe('an async commit', () => {
 
 describe('a one-phase commit', () => {
   test('client:O1 O5 T7 is one request: no lock, one timestamp, and reads stay as they were', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, ONE_PC, put('a'), put('b'));
     bench.do(2, begin(), get('a'));
     const outcome = bench.do(1, commit);
@@ -161,7 +161,7 @@ describe('a one-phase commit', () => {
   });
 
   test('client:O2 O3 over two Regions it is an async commit, or has two phases', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(3, begin(), get('a'));
     bench.do(1, ONE_PC, put('a'), put('x'), get('b'));
     bench.split('m');
@@ -172,7 +172,7 @@ describe('a one-phase commit', () => {
   });
 
   test('client:O4 has two phases where the store gives no timestamp', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, begin({ onePc: true, asyncCommit: true }), put('a'));
     const op = bench.begin(2, begin());
     bench.end(op);
@@ -187,7 +187,7 @@ describe('a one-phase commit', () => {
   });
 
   test('client:O6 that fails has only pessimistic locks to give back', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, ONE_PC, put('a'));
     bench.write({ a: '2' });
     expect(bench.do(1, commit).status).toBe('failed');
@@ -198,7 +198,7 @@ describe('a one-phase commit', () => {
 
 describe('reads', () => {
   test('client:N2 a batch asks every Region at the same time, and leaves out what is missing', () => {
-    const bench = new ClientBench(['g', 'p']);
+    const bench = new ClientHarness(['g', 'p']);
     bench.write({ a: '1', h: '2', q: '3' });
     const from = bench.calls.length;
     const keys = ['q', 'h', 'a', 'b'];
@@ -217,7 +217,7 @@ describe('reads', () => {
   });
 
   test('client:N3 a scan takes 256 pairs a call, Region by Region', () => {
-    const bench = new ClientBench(['k300']);
+    const bench = new ClientHarness(['k300']);
     const keys = Array.from({ length: 400 }, (_, i) => `k${i}`.padEnd(4, '0'));
     bench.write(Object.fromEntries(keys.map((key) => [key, '1'])));
     const outcome = bench.do(1, begin(), scan());
@@ -229,7 +229,7 @@ describe('reads', () => {
   });
 
   test('client:N4 N5 below the safe point nothing is read, at it everything', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.do(1, begin());
     bench.run(10);
@@ -249,7 +249,7 @@ describe('reads', () => {
   });
 
   test('garbage without a named safe point stays behind the oldest open transaction', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.do(1, begin());
     bench.run(10);

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   del,
   get,
@@ -26,7 +26,7 @@ const UNDETERMINED: RegionError = { type: 'UndeterminedResult', why: 'peer-remov
 
 describe('two-phase commit', () => {
   test('client:P1 keys go by Region, in requests of about 16 KiB', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     const large = 'x'.repeat(9000);
     const puts = ['a', 'b', 'c', 'z'].map((key) => put(key, large));
     expect(bench.do(1, begin(), ...puts, commit)).toMatchObject(OK);
@@ -38,7 +38,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P2 P4 a key that was inserted and deleted again is only checked, and the next one is the primary', () => {
-    const bench = new ClientBench(['g']);
+    const bench = new ClientHarness(['g']);
     bench.meddle = meddling('commit', null, 'hold');
     bench.do(1, begin(), insert('a'), del('a'), put('b'), put('h'));
     bench.begin(1, commit);
@@ -51,7 +51,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P4 the check still finds a value that was there', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     expect(bench.do(1, begin(), insert('a'), del('a'), put('b'), commit)).toMatchObject(
       refusedWith('AlreadyExist'),
@@ -59,7 +59,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P5 P6 nothing is left of inserts that were all deleted, but of keys that were locked', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     const nothing = { status: 'ok', result: { commitTs: null } };
     expect(bench.do(1, begin(), insert('a'), del('a'), commit)).toMatchObject(nothing);
     bench.meddle = meddling('commit', null, 'hold');
@@ -70,7 +70,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P7 all prewrites go at once: a secondary can be locked before the primary', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('prewrite', 'a', 'hold');
     bench.do(1, begin(), put('a'), put('x'));
     bench.begin(1, commit);
@@ -79,7 +79,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P8 P9 the Region of the primary is committed first and whole; the rest follows the answer', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('commit', 'x', 'hold');
     expect(bench.do(1, begin(), put('a'), put('b'), put('x'), commit)).toMatchObject(OK);
     expect(bench.callsOf('commit').map(({ keys }) => keys)).toEqual([['a', 'b'], ['x']]);
@@ -90,7 +90,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P10 R2 locks name the keys of their Region; grouped again, their number is endless', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, begin(), put('a'), put('b'), put('x'), put('y'), put('z'), commit);
     expect(bench.callsOf('prewrite').map(({ txnSize }) => txnSize)).toEqual([2, 3]);
     bench.run(50);
@@ -104,7 +104,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P11 a commit timestamp that a reader has overtaken is taken anew', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, begin(), put('a'));
     bench.meddle = meddling('commit', null, 'hold');
     const op = bench.begin(1, commit);
@@ -121,7 +121,7 @@ describe('two-phase commit', () => {
     ['another key', 'b', 1000],
     ['an hour and more', 'a', 3_700_000],
   ])('client:P12 a refusal for %s is the end', (_what, key, laterMs) => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.meddle = ({ request }: Call) => {
       if (request.type !== 'commit') return null;
       const { startTs, commitTs } = request;
@@ -136,7 +136,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P13 P14 P15 a conflict calls the other prewrites off, and closes the door to those on their way', () => {
-    const bench = new ClientBench(['g', 'p']);
+    const bench = new ClientHarness(['g', 'p']);
     bench.do(1, begin(), put('a'), put('h'), put('q'));
     bench.write({ h: '2' });
     bench.meddle = meddling('prewrite', 'q', 'hold');
@@ -150,7 +150,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P17 P18 nothing written, no call; and after the end there is nothing to commit', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     expect(bench.do(1, begin(), commit)).toMatchObject({ result: { commitTs: null } });
     expect(bench.calls).toEqual([]);
     const over = { status: 'failed', why: { type: 'no-transaction' } };
@@ -159,7 +159,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P19 a prewrite that may have been executed says so, however it is cut', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, begin(), put('a'), put('x'));
     let lost = 0;
     bench.meddle = () => {
@@ -177,7 +177,7 @@ describe('two-phase commit', () => {
   });
 
   test('client:P20 of two that lock the same keys the other way round exactly one fails', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     const isFirst = ({ client, request }: Call) =>
       request.type === 'prewrite' && request.mutations[0]?.key === (client === 1 ? 'x' : 'a');
     bench.do(1, begin(), put('a'), put('x'));
@@ -196,7 +196,7 @@ describe('without an answer', () => {
   const two = [begin(), put('a'), put('x')];
 
   test('client:U1 U12 the commit of the primary: undetermined, and it counts when it comes', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('commit', 'a', 'hold');
     expect(bench.do(1, ...two, commit)).toMatchObject({
       status: 'undetermined',
@@ -211,7 +211,7 @@ describe('without an answer', () => {
 
   test('client:U2 U3 the second answer settles it, for better or worse', () => {
     for (const isRolledBack of [false, true]) {
-      const bench = new ClientBench(['m']);
+      const bench = new ClientHarness(['m']);
       bench.meddle = meddling('commit', 'a', 'lose');
       const op = bench.begin(1, begin());
       for (const request of [put('a'), put('x')]) bench.do(1, request);
@@ -228,7 +228,7 @@ describe('without an answer', () => {
 
   test('client:U4 U5 refusals of the Region alone are definite, unless a call before them was lost', () => {
     for (const isLost of [true, false]) {
-      const bench = new ClientBench(['m']);
+      const bench = new ClientHarness(['m']);
       let first = isLost;
       bench.meddle = (call) => {
         if (call.request.type !== 'commit') return null;
@@ -244,7 +244,7 @@ describe('without an answer', () => {
 
   test('client:U6 a store that cannot tell decides where the call could have committed', () => {
     const end = (type: 'commit' | 'prewrite', mode: object) => {
-      const bench = new ClientBench();
+      const bench = new ClientHarness();
       let told = 0;
       bench.meddle = ({ request }) =>
         request.type === type && told++ === 0 ? { refuse: UNDETERMINED } : null;
@@ -257,14 +257,14 @@ describe('without an answer', () => {
   });
 
   test('client:U8 the commit of a secondary: success', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('commit', 'x', 'lose');
     expect(bench.do(1, ...two, commit)).toMatchObject(OK);
   });
 
   test('client:U9 U10 a prewrite: failed for certain and cleaned up, but undetermined where it could commit', () => {
     for (const mode of [{}, { asyncCommit: true } as const]) {
-      const bench = new ClientBench(['m']);
+      const bench = new ClientHarness(['m']);
       bench.meddle = meddling('prewrite', 'x', 'mute');
       const outcome = bench.do(1, begin(mode), put('a'), put('x'), commit);
       bench.run(100);
@@ -275,7 +275,7 @@ describe('without an answer', () => {
   });
 
   test('client:U11 an async commit with a conflict is not undetermined, whatever was called off', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, begin({ asyncCommit: true }), put('a'), put('x'));
     bench.write({ x: '2' });
     bench.meddle = meddling('prewrite', 'a', 'lose');

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   get,
   lock,
@@ -24,8 +24,8 @@ function stuckBefore(
   type: 'prewrite' | 'commit',
   key: string | null,
   mode: TxnMode = {},
-): { bench: ClientBench; op: number } {
-  const bench = new ClientBench(['m']);
+): { bench: ClientHarness; op: number } {
+  const bench = new ClientHarness(['m']);
   bench.write({ a: '0', x: '0' });
   bench.do(1, begin(mode), put('a'), put('x'));
   bench.meddle = meddling(type, key, 'hold');
@@ -47,7 +47,7 @@ describe('a reader', () => {
   });
 
   test('client:L2 passes it too while the primary is still locked as it was at first', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, begin({ pessimistic: true }), lock('a'), put('a'), put('x'));
     bench.meddle = meddling('prewrite', 'a', 'hold');
@@ -101,7 +101,7 @@ describe('a reader', () => {
   });
 
   test('client:L6 never hears of a pessimistic lock', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.do(1, begin({ pessimistic: true }), lock('a'));
     expect(bench.do(2, begin(), get('a'))).toEqual(read('0'));
@@ -122,7 +122,7 @@ describe('a reader', () => {
   });
 
   test('client:L8 of the newest value is stopped by the first async commit only', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.meddle = meddling('commit', null, 'lose');
     bench.do(1, begin({ asyncCommit: true }), put('a'), commit);
@@ -199,7 +199,7 @@ describe('a reader', () => {
   });
 
   test('client:L12 waits where the lock cannot be pushed', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.store.ask({
       type: 'prewrite',
       mutations: [
@@ -223,7 +223,7 @@ describe('a reader', () => {
 });
 
 /** The timestamp at which a client's transaction began. */
-function startOf(bench: ClientBench, client: number): number {
+function startOf(bench: ClientHarness, client: number): number {
   const begun = bench.events.findLast(
     ({ client: by, event }) => by === client && event.type === 'client/txn-begun',
   )?.event;
@@ -267,7 +267,7 @@ describe('the locks of others', () => {
   });
 
   test('client:S5 S7 a writer waits as long as the primary lives, whatever the met lock says', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, begin({ pessimistic: true }), lock('a', 'x'));
     bench.run(10_000);
     bench.do(2, begin(), put('x', '2'));
@@ -292,7 +292,7 @@ describe('the locks of others', () => {
   });
 
   test('client:S8 met locks of one transaction go in one request for each Region', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, begin(), put('a'), put('b'), put('c'), put('x'));
     bench.meddle = meddling('commit', null, 'lose');
     bench.begin(1, commit);
@@ -302,7 +302,7 @@ describe('the locks of others', () => {
     bench.run(20);
     expect(bench.callsOf('resolve-lock-lite').map(({ keys }) => keys)).toEqual([['b', 'c'], ['x']]);
 
-    const large = new ClientBench();
+    const large = new ClientHarness();
     const keys = Array.from({ length: 600 }, (_, i) => put(`k${i}`));
     large.do(1, begin(), ...keys);
     large.meddle = meddling('commit', null, 'lose');
@@ -315,7 +315,7 @@ describe('the locks of others', () => {
   });
 
   test('client:S10 S11 S12 an expired pessimistic lock goes without a mark, and its owner may lock again', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.meddle = meddling('txn-heart-beat', null, 'lose');
     bench.do(1, begin({ pessimistic: true }), lock('a'));
     bench.run(5000);
@@ -327,7 +327,7 @@ describe('the locks of others', () => {
   });
 
   test('client:S13 N6 before garbage is collected nothing older is locked: rolled back, or committed where it must be', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0', b: '0', y: '0' });
     bench.meddle = meddling('commit', null, 'lose');
     bench.do(1, begin(), put('a'), put('x'));
@@ -345,7 +345,7 @@ describe('the locks of others', () => {
 
 describe('conflicts', () => {
   test('client:W1 W2 somebody was first, or is younger and holds a key: refused at once, and nothing is written', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, begin(), put('a'), put('x'));
     bench.write({ x: '2' });
@@ -375,7 +375,7 @@ describe('conflicts', () => {
   });
 
   test('client:W4 ten writers of one key: their lives never overlap', () => {
-    const bench = new ClientBench([], {}, 10);
+    const bench = new ClientHarness([], {}, 10);
     const spans: [number, number][] = [];
     for (let round = 0; round < 6; round++) {
       const ops = Array.from({ length: 10 }, (_, i) => {
@@ -395,7 +395,7 @@ describe('conflicts', () => {
   });
 
   test('client:W6 write skew is possible', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.write({ a: '1', x: '1' });
     for (const client of [1, 2]) bench.do(client, begin(), get('a'), get('x'));
     expect(bench.do(1, put('a', '0'), commit)).toMatchObject(OK);

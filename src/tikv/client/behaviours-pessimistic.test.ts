@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   get,
   insert,
@@ -29,7 +29,7 @@ const refusedWith = (kind: string) => ({ status: 'failed', why: { error: { kind 
 
 describe('a statement that locks', () => {
   test('client:P3 X1 X2 sorts its keys, takes each once, and the Region of its primary first', () => {
-    const bench = new ClientBench(['g', 'p']);
+    const bench = new ClientHarness(['g', 'p']);
     bench.do(1, PESSIMISTIC, lock('h'));
     bench.do(2, PESSIMISTIC, lock('q', 'h1', 'b', 'a', 'b'));
     const asked = bench.callsOf('acquire-pessimistic-lock').slice(1);
@@ -48,7 +48,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X2 blocked at the primary, it holds nothing elsewhere', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, PESSIMISTIC, lock('a'));
     bench.do(2, PESSIMISTIC);
     bench.begin(2, lock('a', 'x'));
@@ -57,7 +57,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X3 X4 takes a new for_update_ts where somebody was quicker, and reads the newest values', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.write({ a: '0', x: '0' });
     bench.do(1, PESSIMISTIC, get('a'));
     bench.meddle = meddling('acquire-pessimistic-lock', null, 'hold');
@@ -75,7 +75,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X5 waits not at all, for a while, or in turns for ever', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
     const ended = (request: ClientRequest) => {
       const from = bench.now;
@@ -93,7 +93,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X7 the oldest waiter goes on at once, the others soon after', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
     for (const client of [2, 3]) bench.do(client, PESSIMISTIC);
     const third = bench.begin(3, lock('a'));
@@ -107,7 +107,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X8 X9 who closes a circle is told all of it; the others wait on', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     for (const [client, key] of [
       [1, 'a'],
       [2, 'b'],
@@ -129,7 +129,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X10 a circle that the statement closed by itself is opened, and the statement runs again', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     for (const client of [1, 2]) bench.do(client, PESSIMISTIC, lock(`own${client}`));
     // 1 takes x and waits for a; 2 holds a and asks for x.
     bench.do(2, lock('a'));
@@ -145,7 +145,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X12 X13 gives its own locks back when it fails, and keeps the earlier ones', () => {
-    const bench = new ClientBench(['g', 'p']);
+    const bench = new ClientHarness(['g', 'p']);
     bench.do(1, PESSIMISTIC, lock('h'));
     expect(bench.do(2, PESSIMISTIC, lock('q'))).toEqual(values(['q', null]));
     expect(bench.do(2, limited(0, 'a', 'h'))).toMatchObject({ status: 'failed' });
@@ -154,7 +154,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:X14 X15 locks only what exists, and then only one key as the first', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ b: '0' });
     expect(bench.do(1, PESSIMISTIC, ifExists('a', 'b'))).toMatchObject({
       why: { type: 'no-primary' },
@@ -165,7 +165,7 @@ describe('a statement that locks', () => {
   });
 
   test('client:W5 an insert is refused at the lock, an optimistic one at its commit', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     expect(bench.do(1, PESSIMISTIC, insert('a'))).toMatchObject(refusedWith('AlreadyExist'));
     expect(bench.do(1, insert('b'), commit)).toMatchObject(OK);
@@ -180,7 +180,7 @@ describe('the end of a pessimistic transaction', () => {
     [true, refusedWith('PessimisticLockNotFound')],
     [false, OK],
   ])('client:X17 its lock was lost; somebody has written: %s', (isWritten, end) => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.meddle = meddling('txn-heart-beat', null, 'lose');
     bench.do(1, PESSIMISTIC, lock('a'), put('a'));
     bench.run(5000);
@@ -189,7 +189,7 @@ describe('the end of a pessimistic transaction', () => {
   });
 
   test('client:X18 a key that was only locked makes older writers fail, and has no new version', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.write({ a: '0' });
     bench.do(2, begin(), put('a', '2'));
     bench.do(1, PESSIMISTIC, lock('a'), commit);
@@ -204,7 +204,7 @@ describe('the end of a pessimistic transaction', () => {
   });
 
   test('client:X19 X20 a rollback has given the locks back when it ends; an optimistic one sends nothing', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(1, PESSIMISTIC, lock('a', 'x'));
     bench.do(2, begin(), put('a', '2'));
     const op = bench.begin(2, commit);
@@ -223,7 +223,7 @@ describe('lifetimes', () => {
   test('client:T1 T2 a lock lives three seconds, longer in a large transaction, beside its age', () => {
     const mib = 1024 * 1024;
     const ttl = (bytes: number) => {
-      const bench = new ClientBench();
+      const bench = new ClientHarness();
       bench.do(1, begin());
       bench.run(500);
       bench.do(1, put('a', 'x'.repeat(bytes)), commit);
@@ -235,7 +235,7 @@ describe('lifetimes', () => {
   });
 
   test('client:T3 T4 T5 a pessimistic lock is renewed from the moment the primary has it', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(2, PESSIMISTIC, lock('x'));
     bench.do(1, PESSIMISTIC);
     bench.run(1000);
@@ -252,7 +252,7 @@ describe('lifetimes', () => {
   });
 
   test('client:T8 a heartbeat takes nothing away', () => {
-    const bench = new ClientBench();
+    const bench = new ClientHarness();
     bench.do(1, PESSIMISTIC, lock('a'));
     const [asked] = bench.callsOf('acquire-pessimistic-lock');
     const { startTs = 0, lockTtl = 0 } = asked ?? {};
@@ -261,7 +261,7 @@ describe('lifetimes', () => {
   });
 
   test('client:T6 a first statement that fails leaves no primary and no heartbeat', () => {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.do(2, PESSIMISTIC, lock('x'));
     bench.do(1, PESSIMISTIC, limited(0, 'a', 'x'));
     bench.run(5000);
@@ -272,7 +272,7 @@ describe('lifetimes', () => {
 
   test('client:T7 an optimistic transaction has heartbeats from 32 MiB on', () => {
     for (const mib of [1, 33]) {
-      const bench = new ClientBench(['m']);
+      const bench = new ClientHarness(['m']);
       bench.meddle = meddling('commit', 'a', 'hold');
       bench.do(1, begin(), put('a', 'x'.repeat(mib * 1024 * 1024)));
       bench.begin(1, commit);
@@ -282,8 +282,8 @@ describe('lifetimes', () => {
   });
 
   test('client:T9 heartbeats end with the lock, with their patience, and with age', () => {
-    const beats = (how: (bench: ClientBench) => void, ms: number) => {
-      const bench = new ClientBench([], { 'client.max-backoff': 100, 'client.rpc-timeout': 100 });
+    const beats = (how: (bench: ClientHarness) => void, ms: number) => {
+      const bench = new ClientHarness([], { 'client.max-backoff': 100, 'client.rpc-timeout': 100 });
       bench.do(1, PESSIMISTIC, lock('a'));
       how(bench);
       bench.run(ms);
@@ -291,7 +291,7 @@ describe('lifetimes', () => {
       bench.run(10_000);
       return [length, bench.callsOf('txn-heart-beat').length - length];
     };
-    const isGone = (bench: ClientBench) => {
+    const isGone = (bench: ClientHarness) => {
       const [{ startTs } = { startTs: 0 }] = bench.callsOf('acquire-pessimistic-lock');
       bench.store.ask({ type: 'rollback', keys: ['a'], startTs });
     };

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   get,
   meddling,
@@ -11,11 +11,11 @@ import {
 import type { RegionError } from '../raftstore/message.ts';
 
 const OK = { status: 'ok' };
-const lookUps = (bench: ClientBench) =>
+const lookUps = (bench: ClientHarness) =>
   bench.pdCalls.filter(({ type }) => type === 'get-region').length;
 
 test('client:R1 a store that names the new Regions saves the question to PD, and the wait', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.do(1, begin(), get('a'));
   bench.split('m');
   const asked = lookUps(bench);
@@ -26,7 +26,7 @@ test('client:R1 a store that names the new Regions saves the question to PD, and
 });
 
 test('client:R2 keys that still lie in one Region are sent again as they are', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.do(1, begin(), put('a'), put('b'));
   bench.do(2, begin(), get('a'));
   bench.do(1, get('a1'));
@@ -40,7 +40,7 @@ test('client:R2 keys that still lie in one Region are sent again as they are', (
 });
 
 test('client:R3 the part with the primary goes first again, the others before anybody is answered', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.do(1, begin(), put('a'), put('h'), put('x'));
   bench.meddle = meddling('commit', null, 'hold');
   const op = bench.begin(1, commit);
@@ -59,7 +59,7 @@ test('client:R3 the part with the primary goes first again, the others before an
 });
 
 test('client:R4 a named leader is asked at once, an unnamed one is looked for replica by replica', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   const [, second, third] = bench.regions[0]?.peers ?? [];
   const answers: RegionError[] = [
     { type: 'NotLeader', regionId: 1, leader: third ?? null },
@@ -75,14 +75,14 @@ test('client:R4 a named leader is asked at once, an unnamed one is looked for re
 });
 
 test('client:R5 a store without a connection: the next one, and the call succeeds', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.meddle = ({ to }) => (to === 's1' ? 'unreachable' : null);
   expect(bench.do(1, begin(), put('a'), commit)).toMatchObject(OK);
   expect(bench.value('a')).toBe('1');
 });
 
 test('client:R6 a store that is behind the cache is waited for', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   const [region] = bench.regions;
   if (region === undefined) return expect.fail('no Region');
   const old = { ...region, epoch: { confVer: 1, version: 0 } };
@@ -94,7 +94,7 @@ test('client:R6 a store that is behind the cache is waited for', () => {
 });
 
 test('client:R8 a busy store, and one that knows no timestamp yet, are asked again', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   let n = 0;
   bench.meddle = ({ request }) => {
     if (request.type !== 'prewrite') return null;

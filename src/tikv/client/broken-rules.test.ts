@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   get,
   meddling,
@@ -10,8 +10,8 @@ import {
 } from '../../testing/harness/client-harness.ts';
 
 /** `a`, the primary, and `x` are in two Regions. */
-function benchWith(rule: string): ClientBench {
-  const bench = new ClientBench(['m']);
+function benchWith(rule: string): ClientHarness {
+  const bench = new ClientHarness(['m']);
   bench.write({ a: '0', x: '0' });
   bench.broken.rules = [rule];
   bench.do(1, begin(), put('a'), put('x'));

@@ -2,7 +2,7 @@
 // (client-go: internal/locate, internal/client; rawkv/rawkv.go)
 
 import { assertNever } from '../../base/assert.ts';
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { PD_NODE, storeNode } from '../ids.ts';
@@ -36,7 +36,7 @@ export interface ClientSink extends Sink<KvRequest | TxnKvRequest | PdRequest, C
 export interface ClientOptions {
   readonly sink: ClientSink;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly firstCall: number;
   /** Rules that are broken on purpose, now. */
   readonly broken: { readonly rules: Broken };
@@ -372,7 +372,7 @@ export class Client {
 
   #backOff(asker: Asker, wait: Extract<Wait, { type: 'back-off' }>): null {
     const { kind, attempt, error } = wait;
-    const drawn = waitMs(kind, attempt, this.#options.chance);
+    const drawn = waitMs(kind, attempt, this.#options.rng);
     const ms = Math.max(1, Math.min(drawn, wait.atMostMs ?? Infinity));
     const { op } = asker.running;
     this.#emit({ type: 'client/backed-off', op, error, kind, waitMs: ms });

@@ -1,6 +1,6 @@
 // What keeps a load going: the client's timer, the pace, and how much may be unanswered.
 
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Sink } from '../outbox.ts';
 import type { ClientEvent } from './event.ts';
@@ -26,7 +26,7 @@ export const firstLoadOp = (client: number, incarnation: number): number =>
 
 export interface LoadRunnerParts {
   readonly sink: Sink<never, ClientEvent>;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly firstOp: number;
   readonly begin: (op: number, request: RawClientRequest) => void;
   /** Operations of loads that are not answered yet. */
@@ -38,7 +38,7 @@ interface Saved {
   /** Turns that are over, taken or left out. */
   readonly turn: number;
   readonly nextOp: number;
-  readonly chance: Chance;
+  readonly rng: Rng;
 }
 
 export class LoadRunner {
@@ -53,14 +53,14 @@ export class LoadRunner {
     this.#running = state?.running ?? null;
     this.#turn = state?.turn ?? 0;
     this.#nextOp = state?.nextOp ?? parts.firstOp;
-    if (state !== undefined) Object.assign(parts.chance, state.chance);
+    if (state !== undefined) Object.assign(parts.rng, state.rng);
   }
 
   /** A load under way ends; the new one takes its place. */
   start(load: Load): void {
-    const { sink, chance } = this.#parts;
+    const { sink, rng } = this.#parts;
     this.stop('replaced');
-    this.#running = beginLoad(load, sink.now, chance);
+    this.#running = beginLoad(load, sink.now, rng);
     this.#turn = 0;
     sink.emit({ type: 'client/load-started', load });
     this.#wait(this.#running);
@@ -78,13 +78,13 @@ export class LoadRunner {
   onTimer(): void {
     const running = this.#running;
     if (running === null) return;
-    const { sink, chance, begin, unanswered } = this.#parts;
+    const { sink, rng, begin, unanswered } = this.#parts;
     const end = endOf(running);
     if (end !== null && sink.now >= end) return this.stop('time');
     this.#turn += 1;
     this.#wait(running);
     // Chance is drawn for a turn that is left out as well: how slow the cluster is changes no later key.
-    const request = nextRequest(running, chance);
+    const request = nextRequest(running, rng);
     if (unanswered() >= UNANSWERED_MAX) return;
     this.#running = { ...running, done: running.done + 1 };
     begin(this.#nextOp++, request);
@@ -102,7 +102,7 @@ export class LoadRunner {
       running: this.#running,
       turn: this.#turn,
       nextOp: this.#nextOp,
-      chance: { ...this.#parts.chance },
+      rng: { ...this.#parts.rng },
     };
     return saved as unknown as Plain;
   }

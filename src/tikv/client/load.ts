@@ -2,7 +2,7 @@
 // stream of chance of its own. What it does are operations like any other, with numbers that no command's operation has.
 // (go-ycsb: pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
-import { below, luck, pick, type Chance } from '../../base/rng.ts';
+import { below, luck, pick, type Rng } from '../../base/rng.ts';
 import type { Micros } from '../ids.ts';
 import type { RawClientRequest } from './request.ts';
 
@@ -38,8 +38,8 @@ export interface RunningLoad {
   readonly hotFrom: number;
 }
 
-export function beginLoad(load: Load, now: Micros, chance: Chance): RunningLoad {
-  return { load, startedAt: now, done: 0, hotFrom: below(chance, KEYS - HOT_KEYS) };
+export function beginLoad(load: Load, now: Micros, rng: Rng): RunningLoad {
+  return { load, startedAt: now, done: 0, hotFrom: below(rng, KEYS - HOT_KEYS) };
 }
 
 /** When turn number `turn` (from 0) is due: the first one interval after the start. */
@@ -52,13 +52,13 @@ export const endOf = ({ load, startedAt }: RunningLoad): Micros | null =>
 const digits = (value: number, count: number): string => String(value).padStart(count, '0');
 
 /** The next operation. Draws the same count whatever comes out. */
-export function nextRequest(running: RunningLoad, chance: Chance): RawClientRequest {
+export function nextRequest(running: RunningLoad, rng: Rng): RawClientRequest {
   const { load, done, hotFrom } = running;
-  const any = below(chance, KEYS);
-  const hot = hotFrom + below(chance, HOT_KEYS);
-  const isHot = luck(chance, HOT_PER_MILLION);
-  const reads = luck(chance, READS_PER_MILLION);
-  const letter = pick(chance, ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']);
+  const any = below(rng, KEYS);
+  const hot = hotFrom + below(rng, HOT_KEYS);
+  const isHot = luck(rng, HOT_PER_MILLION);
+  const reads = luck(rng, READS_PER_MILLION);
+  const letter = pick(rng, ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h']);
   const value = `${letter}${digits(done, 6)}`;
   switch (load.kind) {
     case 'uniform': {

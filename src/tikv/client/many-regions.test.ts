@@ -2,7 +2,7 @@
 // a client is at work. Whatever happens, a scan finds every key once, and a commit locks and frees every key.
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { below, newChance, pick, type Chance } from '../../base/rng.ts';
+import { below, newRng, pick, type Rng } from '../../base/rng.ts';
 import { drive } from '../../testing/harness/drive-operation.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { RegionError } from '../raftstore/message.ts';
@@ -219,10 +219,10 @@ describe('a commit', () => {
   test.each(Array.from({ length: 40 }, (_, i) => i + 1))(
     'frees every key though Regions split under it, seed %i',
     (seed) => {
-      const chance: Chance = newChance(seed, 'splits');
+      const rng: Rng = newRng(seed, 'splits');
       const cluster = new HandCluster([encodeKey('m')]);
       cluster.before = () => {
-        if (below(chance, 2) === 0) cluster.split(encodeKey(pick(chance, LETTERS)));
+        if (below(rng, 2) === 0) cluster.split(encodeKey(pick(rng, LETTERS)));
       };
       const outcome = cluster.run({ type: 'commit', name: null }, context(LETTERS));
       expect(outcome).toMatchObject({ status: 'ok' });

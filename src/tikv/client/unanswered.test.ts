@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import {
   begin,
-  ClientBench,
+  ClientHarness,
   commit,
   del,
   get,
@@ -18,7 +18,7 @@ const CERTAIN = 'client/certain-outcome';
 
 /** The only prewrite of `a` and `x` gets no answer, and their Region splits before the retry. */
 function splitAfter(how: 'mute' | 'lose', mode: TxnMode, broken: readonly string[] = []) {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.broken.rules = broken;
   bench.do(1, begin(mode), put('a'), put('x'));
   bench.meddle = meddling('prewrite', null, how);
@@ -49,7 +49,7 @@ test('a one-phase commit that never arrived goes on in two phases', () => {
 });
 
 test('a refused commit proves nothing once the record of the primary is collected', () => {
-  const bench = new ClientBench();
+  const bench = new ClientHarness();
   bench.do(1, begin(), put('a'));
   bench.meddle = meddling('commit', 'a', 'mute');
   const op = bench.begin(1, commit);
@@ -65,7 +65,7 @@ test('a refused commit proves nothing once the record of the primary is collecte
 
 test('an async commit whose check fails in another Region cannot be committed by a reader', () => {
   for (const broken of [[], [CERTAIN]]) {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.broken.rules = broken;
     bench.write({ x: '0' });
     bench.meddle = meddling('rollback', null, 'lose');
@@ -79,7 +79,7 @@ test('an async commit whose check fails in another Region cannot be committed by
 
 test.each([commit, rollback])('$type releases a lock whose answer was lost', (end) => {
   for (const broken of [[], ['client/release-unanswered-locks']]) {
-    const bench = new ClientBench(['m']);
+    const bench = new ClientHarness(['m']);
     bench.broken.rules = broken;
     bench.do(1, begin({ pessimistic: true }), lock('a'));
     bench.meddle = (call) =>

@@ -1,6 +1,6 @@
 // A client as a node: which of its doors takes which input.
 
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { Client } from '../client/client.ts';
 import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';
@@ -13,7 +13,7 @@ import type { Message } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 interface Saved {
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly now: Micros;
   readonly client: Plain;
   readonly load: Plain;
@@ -23,16 +23,16 @@ export interface ClientNodeOptions {
   readonly id: NodeId;
   readonly incarnation: number;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** Of the client's loads. */
-  readonly loadChance: Chance;
+  readonly loadRng: Rng;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
 }
 
 export class ClientNode implements Node {
   readonly id: NodeId;
-  readonly #chance: Chance;
+  readonly #rng: Rng;
   readonly #settings: Settings;
   readonly #broken: { rules: readonly string[] };
   readonly #out = new Outbox<Message, TikvEvent>();
@@ -40,23 +40,23 @@ export class ClientNode implements Node {
   readonly #load: LoadRunner;
 
   constructor(options: ClientNodeOptions, saved?: Plain) {
-    const { settings, chance, incarnation } = options;
+    const { settings, rng, incarnation } = options;
     const state = saved as unknown as Saved | undefined;
     this.id = options.id;
-    this.#chance = chance;
+    this.#rng = rng;
     this.#settings = settings;
     this.#broken = { rules: options.broken };
     const sink = this.#out;
     const first = firstCall(incarnation);
     this.#client = new Client(
-      { sink, settings, chance, firstCall: first, broken: this.#broken },
+      { sink, settings, rng, firstCall: first, broken: this.#broken },
       state?.client,
     );
     const firstOp = firstLoadOp(parseNodeId(options.id)?.number ?? 0, incarnation);
     this.#load = new LoadRunner(
       {
         sink,
-        chance: options.loadChance,
+        rng: options.loadRng,
         firstOp,
         begin: (op, request) => this.#client.work(op, request),
         unanswered: () => this.#client.underWay(firstOp),
@@ -64,7 +64,7 @@ export class ClientNode implements Node {
       state?.load,
     );
     if (state === undefined) return;
-    Object.assign(chance, state.chance);
+    Object.assign(rng, state.rng);
     this.#out.now = state.now;
   }
 
@@ -110,7 +110,7 @@ export class ClientNode implements Node {
 
   save(): Plain {
     const saved: Saved = {
-      chance: { ...this.#chance },
+      rng: { ...this.#rng },
       now: this.#out.now,
       client: this.#client.save(),
       load: this.#load.save(),

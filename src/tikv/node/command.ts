@@ -1,7 +1,7 @@
 // What a person may ask of a node itself. (What is asked of the world around it — kill, cut, slow — is in sim/command.ts.)
 
 import type { Micros, RegionId } from '../ids.ts';
-import type { KnobName } from '../config.ts';
+import type { SettingName } from '../config.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';
 import type { Usage } from '../raftstore/message.ts';
 import type { PdCommand } from '../pd/command.ts';
@@ -29,4 +29,4 @@ export type NodeCommand =
   | { readonly type: 'disk-usage'; readonly usage: Usage }
   /** PD itself is asked for something. */
   | { readonly type: 'pd'; readonly request: PdCommand }
-  | { readonly type: 'configure'; readonly name: KnobName; readonly value: number | boolean };
+  | { readonly type: 'configure'; readonly name: SettingName; readonly value: number | boolean };

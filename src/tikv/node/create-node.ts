@@ -2,7 +2,7 @@
 // what it is given.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
-import { newChance } from '../../base/rng.ts';
+import { newRng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type NodeId } from '../ids.ts';
@@ -38,23 +38,23 @@ export function createNode(options: NodeOptions): Node {
   const settings = Object.fromEntries(Object.entries(options.settings)) as unknown as Settings;
   const { kind } = must(parseNodeId(id), `a node called ${id}`);
   assert(Number.isSafeInteger(incarnation) && incarnation >= 0, 'incarnations are counted');
-  const chance = newChance(seed, `${id}#${incarnation}`);
+  const rng = newRng(seed, `${id}#${incarnation}`);
   switch (kind) {
     case 'store':
       return new StoreNode(
-        { id, incarnation, settings, stores, labels, chance, broken, diskUsage },
+        { id, incarnation, settings, stores, labels, rng, broken, diskUsage },
         saved,
       );
     case 'pd':
-      return new PdNode({ id, settings, chance, broken }, saved);
+      return new PdNode({ id, settings, rng, broken }, saved);
     case 'client':
       return new ClientNode(
         {
           id,
           incarnation,
           settings,
-          chance,
-          loadChance: newChance(seed, `${id}#${incarnation} load`),
+          rng,
+          loadRng: newRng(seed, `${id}#${incarnation} load`),
           broken,
         },
         saved,

@@ -3,7 +3,7 @@
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, NodeId } from '../ids.ts';
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import { Outbox } from '../outbox.ts';
 import { PlacementDriver } from '../pd/pd.ts';
 import type { NodeCommand } from './command.ts';
@@ -20,7 +20,7 @@ interface Saved {
 export interface PdNodeOptions {
   readonly id: NodeId;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
 }
@@ -33,14 +33,14 @@ export class PdNode implements Node {
   readonly #pd: PlacementDriver;
 
   constructor(options: PdNodeOptions, saved?: Plain) {
-    const { id, settings, chance } = options;
+    const { id, settings, rng } = options;
     const state = saved as unknown as Saved | undefined;
     this.id = id;
     this.#settings = settings;
     this.#broken = { rules: options.broken };
     this.#out.now = state?.now ?? 0;
     const broken = this.#broken;
-    this.#pd = new PlacementDriver(this.#out, { settings, chance, broken }, state?.pd);
+    this.#pd = new PlacementDriver(this.#out, { settings, rng, broken }, state?.pd);
     this.#out.written = state?.written ?? 0;
   }
 

@@ -2,7 +2,7 @@
 // the first Region, offers it to PD, registers, and only then lets its peers speak; one that has run registers again.
 // (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster, bootstrap_cluster, put_store, start_store)
 
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -56,7 +56,7 @@ type Stage =
   | 'refused';
 
 interface Saved {
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly written: number;
   readonly now: Micros;
   readonly progress: Progress;
@@ -87,7 +87,7 @@ export interface StoreNodeOptions {
   readonly settings: Settings;
   readonly stores: number;
   readonly labels: readonly StoreLabel[];
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
   /** The disk on which it comes to life. */
@@ -127,18 +127,18 @@ export class StoreNode implements Node {
     this.#pd = this.#newStorePd(state?.pd);
     if (state === undefined) return;
     Object.assign(this.#progress, state.progress);
-    Object.assign(options.chance, state.chance);
+    Object.assign(options.rng, state.rng);
     this.#out.written = state.written;
     this.#out.now = state.now;
   }
 
   #storeOptions() {
-    const { settings, incarnation, chance } = this.#options;
+    const { settings, incarnation, rng } = this.#options;
     const [sink, engines, storeId] = [this.#out, this.#engines, this.#storeId];
     const checkLocks = (region: number, check: string) => this.#txn.checkLocks(region, check);
     const observer = { ...txnObserver((event) => sink.emit(event)), checkLocks };
     const [broken, disk] = [this.#broken, this.#usage];
-    return { sink, engines, storeId, incarnation, settings, chance, observer, broken, disk };
+    return { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk };
   }
 
   #newTxnStorage(saved?: Plain): TxnStorage {
@@ -412,7 +412,7 @@ export class StoreNode implements Node {
 
   save(): Plain {
     const saved: Saved = {
-      chance: { ...this.#options.chance },
+      rng: { ...this.#options.rng },
       written: this.#out.written,
       now: this.#out.now,
       progress: { ...this.#progress },

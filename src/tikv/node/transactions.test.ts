@@ -1,6 +1,6 @@
 // Transactions saved and loaded in the middle of a two-phase commit; and what stores do about the commands of nobody's client.
 import { describe, expect, test } from 'vitest';
-import { below, newChance } from '../../base/rng.ts';
+import { below, newRng } from '../../base/rng.ts';
 import { TxnCluster } from '../../testing/conformance/conformance-client.ts';
 import { TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';
@@ -16,20 +16,20 @@ const get = (key: string): ClientRequest => ({ type: 'get', key });
 /** Three clients in each other's way, while stores fail. */
 async function quarrel(seed: number): Promise<TestCluster> {
   const world = await TestCluster.start({ seed, clients: 3 });
-  const chance = newChance(seed, 'quarrel');
+  const rng = newRng(seed, 'quarrel');
   const ops: number[] = [];
   const lines = async (client: string) => {
-    const [a, b] = [`k${below(chance, 4)}`, `k${below(chance, 4)}`];
+    const [a, b] = [`k${below(rng, 4)}`, `k${below(rng, 4)}`];
     for (const request of [begin, get(a), put(a, `${client} ${ops.length}`), put(b, '1'), commit])
       ops.push(await world.request(request, client));
   };
   await world.untilLeader();
   for (let turn = 0; turn < 6; turn++) {
-    const store = `s${1 + below(chance, 3)}`;
-    const fails = below(chance, 2) === 0;
+    const store = `s${1 + below(rng, 3)}`;
+    const fails = below(rng, 2) === 0;
     if (fails) await world.kill(store);
     for (const client of ['c1', 'c2', 'c3']) await lines(client);
-    await world.run(below(chance, 1500));
+    await world.run(below(rng, 1500));
     if (fails) await world.restart(store);
   }
   await world.until(() => ops.every((op) => world.outcome(op) !== null), 240_000);

@@ -1,35 +1,35 @@
 // Properties of PD's scheduling over clusters of chance: Regions of all sizes, stores that join, go and die. In the end PD
 // rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick } from '../../base/rng.ts';
+import { below, between, newRng, pick } from '../../base/rng.ts';
 import { evennessProblems } from '../../storm/balance-invariants.ts';
-import { PdBench } from '../../testing/harness/pd-harness.ts';
+import { PdHarness } from '../../testing/harness/pd-harness.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 /** `LOOM_SEEDS=400` tries many. */
 const SEEDS = Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 12) }, (_, i) => i + 1);
 
-function grown(seed: number): { pd: PdBench; stores: number } {
-  const chance = newChance(seed, 'cluster');
+function grown(seed: number): { pd: PdHarness; stores: number } {
+  const rng = newRng(seed, 'cluster');
   // One seed of two moves many replicas at a time.
-  const pd = new PdBench(
+  const pd = new PdHarness(
     { 'replication.max-replicas': 3, 'schedule.region-schedule-limit': seed % 2 === 0 ? 2 : 8 },
     seed,
   );
   pd.copiesTakeTime = true;
   pd.begin(3);
-  for (let i = between(chance, 3, 24); i > 0; i--)
+  for (let i = between(rng, 3, 24); i > 0; i--)
     pd.split(1, encodeRawKey(`k${String(30 - i).padStart(3, '0')}`));
   // One of four: all alike, so that a store which is counted wrong by one replica stands out.
   const alike = seed % 4 === 3;
-  for (const hand of pd.regions.values()) hand.size = alike ? 100 : between(chance, 0, 600);
-  const stores = between(chance, 4, 7);
+  for (const hand of pd.regions.values()) hand.size = alike ? 100 : between(rng, 0, 600);
+  const stores = between(rng, 4, 7);
   for (let id = 4; id <= stores; id++) pd.addStore(id);
   return { pd, stores };
 }
 
 /** Each Region has three replicas on stores that serve, and no move is left that PD would make. */
-function expectEven(pd: PdBench, serving: readonly number[]): void {
+function expectEven(pd: PdHarness, serving: readonly number[]): void {
   const regions = [...pd.regions.values()].map(({ region, leader, size }) => ({
     size,
     leader: leader.storeId,
@@ -43,7 +43,7 @@ function expectEven(pd: PdBench, serving: readonly number[]): void {
 }
 
 /** Nothing ends for ten seconds, and nothing is under way. */
-function rest(pd: PdBench): void {
+function rest(pd: PdHarness): void {
   for (let round = 0; round < 60; round++) {
     const before = pd.ended.length;
     pd.pass(10_000);
@@ -65,17 +65,17 @@ test.each(SEEDS)('balance comes to rest, and is even, seed %i', (seed) => {
 test.each(SEEDS)(
   'a store that goes ends as a tombstone, one that dies is replaced, seed %i',
   (seed) => {
-    const chance = newChance(seed, 'losses');
+    const rng = newRng(seed, 'losses');
     const { pd, stores } = grown(seed);
     if (stores < 5) pd.addStore(5);
     const all = Array.from({ length: Math.max(stores, 5) }, (_, i) => i + 1);
-    pd.pass(between(chance, 0, 8000));
-    const gone = pick(chance, all);
+    pd.pass(between(rng, 0, 8000));
+    const gone = pick(rng, all);
     expect(pd.ask({ type: 'delete-store', store: gone })).toBeNull();
-    pd.pass(between(chance, 0, 20_000));
+    pd.pass(between(rng, 0, 20_000));
     const left = all.filter((id) => id !== gone);
-    const dead = pick(chance, left);
-    if (below(chance, 2) === 0) pd.reboot();
+    const dead = pick(rng, left);
+    if (below(rng, 2) === 0) pd.reboot();
     pd.kill(dead);
     pd.pass(90_000);
     rest(pd);

@@ -153,7 +153,7 @@ export function targetOf(
 function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
   const order = [...list];
   for (let i = order.length - 1; i > 0; i--) {
-    const j = below(view.chance, i + 1);
+    const j = below(view.rng, i + 1);
     [order[i], order[j]] = [order[j] as T, order[i] as T];
   }
   return order;

@@ -1,6 +1,6 @@
 // Where PD puts replicas and leaders, and what it makes of stores: one test for each row of the behaviours of TiKV and PD.
 import { describe, expect, test } from 'vitest';
-import type { PdBench } from '../../testing/harness/pd-harness.ts';
+import type { PdHarness } from '../../testing/harness/pd-harness.ts';
 import {
   become,
   bench,
@@ -15,14 +15,14 @@ import type { StoreId } from '../ids.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 /** Where the last operator takes a replica. */
-const target = (pd: PdBench): StoreId | undefined =>
+const target = (pd: PdHarness): StoreId | undefined =>
   created(pd)
     .at(-1)
     ?.steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []))[0];
 
 describe('replicas', () => {
   /** Three Regions on S1, S2, S3; the last of them on S1 and S4, too, so that S4 holds less than S5 does. */
-  const uneven = (): PdBench => {
+  const uneven = (): PdHarness => {
     const pd = bench(5, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     cut(pd, 2);
     const [, second, third] = [...pd.regions.keys()];
@@ -41,10 +41,10 @@ describe('replicas', () => {
 
   test.each([
     ['the emptiest store', () => undefined, 3],
-    ['the next one where that is dead', (pd: PdBench) => pd.kill(3), 4],
+    ['the next one where that is dead', (pd: PdHarness) => pd.kill(3), 4],
     [
       'the next one where that is busy with snapshots',
-      (pd: PdBench) => void (pd.snapshots = (store) => (store === 3 ? 99 : 0)),
+      (pd: PdHarness) => void (pd.snapshots = (store) => (store === 3 ? 99 : 0)),
       4,
     ],
   ])('store:C1 a missing replica goes to %s', (_, happens, store) => {
@@ -120,7 +120,7 @@ describe('replicas', () => {
 
 describe('balance', () => {
   /** So many Regions led by each store, in order. */
-  const leading = (stores: number, counts: readonly number[]): PdBench => {
+  const leading = (stores: number, counts: readonly number[]): PdHarness => {
     const pd = bench(stores);
     cut(pd, counts.reduce((sum, count) => sum + count, 0) - 1);
     const ids = [...pd.regions.keys()];
@@ -128,7 +128,7 @@ describe('balance', () => {
       for (const id of ids.splice(0, count)) ledBy(pd, i + 1, id);
     return pd;
   };
-  const transfers = (pd: PdBench) =>
+  const transfers = (pd: PdHarness) =>
     created(pd).flatMap(({ steps }) =>
       steps.flatMap((step) =>
         step.type === 'TransferLeader' ? [`${step.fromStore} to ${step.toStore}`] : [],
@@ -152,7 +152,7 @@ describe('balance', () => {
     ['is S1', () => undefined, '3 to 1'],
     [
       'is S2 where S1 must not lead',
-      (pd: PdBench) => void pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 }),
+      (pd: PdHarness) => void pd.ask({ type: 'add-scheduler', name: 'evict-leader', store: 1 }),
       '3 to 2',
     ],
   ])(

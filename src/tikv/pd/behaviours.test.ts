@@ -1,6 +1,6 @@
 // What PD does that other tests do not name: one test for each row of the behaviours of TiKV and PD.
 import { describe, expect, test } from 'vitest';
-import type { PdBench } from '../../testing/harness/pd-harness.ts';
+import type { PdHarness } from '../../testing/harness/pd-harness.ts';
 import {
   become,
   bench,
@@ -197,7 +197,7 @@ describe('operators', () => {
     const pd = bench(4);
     pd.broken.rules = ['pd/step-makes-progress'];
     pd.obeys = false;
-    const lasts = (command: Parameters<PdBench['ask']>[0]): number => {
+    const lasts = (command: Parameters<PdHarness['ask']>[0]): number => {
       const [from, ended] = [pd.now, pd.ended.length];
       expect(pd.ask(command)).toBeNull();
       while (pd.ended.length === ended) pd.pass(1000);

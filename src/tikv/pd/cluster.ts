@@ -1,7 +1,7 @@
 // The cluster as PD knows it: stores and Regions by their heartbeats, how many replicas there should be and where, and the
 // coordinator that acts on it. What must survive is on PD's disk. (PD: server/cluster/cluster.go)
 
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import { equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
@@ -37,7 +37,7 @@ interface StoredConfig extends StoredPlacement {
 export interface ClusterParts {
   readonly sink: PdSink;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** Rules that are broken on purpose, now. */
   readonly broken: { readonly rules: readonly string[] };
   readonly newPeerId: () => PeerId | null;
@@ -56,7 +56,7 @@ export class RaftCluster {
 
   constructor(parts: ClusterParts, saved?: SavedCluster) {
     this.#parts = parts;
-    const { sink, settings, chance, broken, newPeerId } = parts;
+    const { sink, settings, rng, broken, newPeerId } = parts;
     this.stores = this.#storeList(saved?.stores ?? []);
     this.regions = new RegionTree(saved?.regions ?? []);
     const maxReplicas = settings['replication.max-replicas'];
@@ -66,7 +66,7 @@ export class RaftCluster {
     const regions = () => this.regions;
     const places = { stores, regions, config: () => this.#config };
     this.coordinator = new Coordinator(
-      { sink, settings, chance, broken, newPeerId, ...places },
+      { sink, settings, rng, broken, newPeerId, ...places },
       saved?.coordinator,
     );
   }

@@ -3,7 +3,7 @@
 // (PD: pkg/schedule/{coordinator,prepare_checker}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, PeerId, StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
@@ -32,7 +32,7 @@ const PREPARE_TIME = 8_000_000;
 export interface CoordinatorParts {
   readonly sink: PdSink;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   /** Rules that are switched off now. */
   readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => StoreList;
@@ -106,14 +106,14 @@ export class Coordinator {
 
   /** The cluster in one look. */
   view(): ClusterView {
-    const { settings, chance, newPeerId } = this.#parts;
+    const { settings, rng, newPeerId } = this.#parts;
     const { placement, limits } = this.#parts.config();
     const runsFor = (name: Parameters<Schedulers['isFor']>[0]) => (store: StoreId) =>
       this.#schedulers.isFor(name, store);
     return new ClusterView({
       now: this.#parts.sink.now,
       settings,
-      chance,
+      rng,
       newPeerId,
       stores: this.#parts.stores(),
       regions: this.#parts.regions(),

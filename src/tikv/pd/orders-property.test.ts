@@ -1,7 +1,7 @@
 // Whatever people ask of PD, also what contradicts itself, PD comes to rest: nothing goes back and forth for ever.
 import { expect, test } from 'vitest';
-import { below, between, newChance, pick } from '../../base/rng.ts';
-import { PdBench } from '../../testing/harness/pd-harness.ts';
+import { below, between, newRng, pick } from '../../base/rng.ts';
+import { PdHarness } from '../../testing/harness/pd-harness.ts';
 import { cut, rule } from '../../testing/harness/pd-hands.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
@@ -13,22 +13,22 @@ const SEEDS =
     : Array.from({ length: Number(process.env['LOOM_SEEDS']) }, (_, i) => i + 1);
 
 test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
-  const chance = newChance(seed, 'fuzz');
-  const pd = new PdBench({ 'replication.max-replicas': 3 }, seed);
+  const rng = newRng(seed, 'fuzz');
+  const pd = new PdHarness({ 'replication.max-replicas': 3 }, seed);
   pd.copiesTakeTime = true;
   pd.begin(3);
-  cut(pd, between(chance, 1, 12));
-  for (const hand of pd.regions.values()) hand.size = between(chance, 0, 600);
-  const stores = between(chance, 3, 7);
+  cut(pd, between(rng, 1, 12));
+  for (const hand of pd.regions.values()) hand.size = between(rng, 0, 600);
+  const stores = between(rng, 3, 7);
   for (let id = 4; id <= stores; id++) pd.addStore(id);
   const asked: string[] = [];
   const ask = (command: PdCommand) => {
     const refused = pd.ask(command);
     if (refused === null) asked.push(JSON.stringify(command));
   };
-  const store = () => between(chance, 1, stores);
-  const region = () => pick(chance, [...pd.regions.keys()]);
-  const zone = () => pick(chance, ['a', 'b', 'c']);
+  const store = () => between(rng, 1, stores);
+  const region = () => pick(rng, [...pd.regions.keys()]);
+  const zone = () => pick(rng, ['a', 'b', 'c']);
   const rules = (group: string, ...some: PlacementRule[]) =>
     ask({ type: 'set-rules', group, from: null, to: null, space: 'raw', rules: some });
   let isWhole = true;
@@ -37,15 +37,15 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
       for (let id = 1; id <= stores; id++)
         ask({ type: 'label-store', store: id, labels: [{ key: 'zone', value: zone() }] });
     },
-    () => ask({ type: 'isolation-level', label: pick(chance, ['', 'zone']) }),
+    () => ask({ type: 'isolation-level', label: pick(rng, ['', 'zone']) }),
     () =>
       rules(
         'g',
         rule('leader', 1, `zone=${zone()}`),
-        rule(pick(chance, ['follower', 'voter'] as const), 2),
+        rule(pick(rng, ['follower', 'voter'] as const), 2),
       ),
     () => rules('h', rule('learner', 1, `zone=${zone()}`)),
-    () => rules('i', rule('voter', between(chance, 1, 3), `zone=${zone()}`), rule('voter', 1)),
+    () => rules('i', rule('voter', between(rng, 1, 3), `zone=${zone()}`), rule('voter', 1)),
     () => ask({ type: 'delete-store', store: store() }),
     () => {
       if (isWhole) pd.kill(store());
@@ -55,18 +55,18 @@ test.each(SEEDS)('PD rests in the end, seed %i', (seed) => {
     () => ask({ type: 'add-scheduler', name: 'grant-leader', store: store() }),
     () => ask({ type: 'transfer-peer', region: region(), from: store(), to: store() }),
     () => {
-      const type = pick(chance, ['add-peer', 'add-learner', 'remove-peer'] as const);
+      const type = pick(rng, ['add-peer', 'add-learner', 'remove-peer'] as const);
       ask({ type, region: region(), store: store() });
     },
     () => {
       for (const hand of pd.regions.values())
-        if (below(chance, 4) === 0) hand.writes = between(chance, 0, 3000);
+        if (below(rng, 4) === 0) hand.writes = between(rng, 0, 3000);
     },
-    () => ask({ type: 'remove-rules', group: pick(chance, ['g', 'h', 'i']) }),
+    () => ask({ type: 'remove-rules', group: pick(rng, ['g', 'h', 'i']) }),
   ];
-  for (let left = between(chance, 1, 7); left > 0; left--) {
-    pick(chance, events)();
-    pd.pass(between(chance, 0, 20_000));
+  for (let left = between(rng, 1, 7); left > 0; left--) {
+    pick(rng, events)();
+    pd.pass(between(rng, 0, 20_000));
   }
   for (let round = 0; round < 40; round++) {
     const before = pd.ended.length;

@@ -2,8 +2,8 @@
 // gives out ids and timestamps. What it promises is on its disk before it answers. (PD: server/grpc_service.go)
 // Where TiKV runs three PD nodes over etcd, here is one; when it is down, what only PD can do stands still.
 
-import { newChance, type Chance } from '../../base/rng.ts';
-import { microsOf, type KnobName, type Settings } from '../config.ts';
+import { newRng, type Rng } from '../../base/rng.ts';
+import { microsOf, type SettingName, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
@@ -60,7 +60,7 @@ const refused = (reason: string): Done => now({ type: 'refused', reason });
 
 export interface PdOptions {
   readonly settings: Settings;
-  readonly chance?: Chance;
+  readonly rng?: Rng;
   /** Rules that are broken on purpose, now. */
   readonly broken?: { readonly rules: readonly string[] };
 }
@@ -68,7 +68,7 @@ export interface PdOptions {
 export class PlacementDriver {
   readonly #sink: PdSink;
   readonly #settings: Settings;
-  readonly #chance: Chance;
+  readonly #rng: Rng;
   readonly #tsoState: TsoState;
   readonly #tso: Tso;
   readonly #ids: IdAllocator;
@@ -83,11 +83,11 @@ export class PlacementDriver {
   #waitingTso: WaitingTso[];
 
   constructor(sink: PdSink, options: PdOptions, state?: Saved) {
-    const { settings, chance = newChance(0, 'pd'), broken = { rules: [] } } = options;
+    const { settings, rng = newRng(0, 'pd'), broken = { rules: [] } } = options;
     this.#sink = sink;
     this.#settings = settings;
-    this.#chance = chance;
-    if (state !== undefined) Object.assign(chance, state.chance);
+    this.#rng = rng;
+    if (state !== undefined) Object.assign(rng, state.rng);
     this.#tsoState = state === undefined ? newTsoState() : { ...state.tso };
     this.#tso = new Tso(this.#tsoState, settings['pd.lease']);
     this.#bootstrapped = state?.bootstrapped ?? false;
@@ -99,7 +99,7 @@ export class PlacementDriver {
     this.#ids = new IdAllocator(noteIds, state?.ids);
     const write = (ops: readonly DiskOp[]) => void this.#write(ops);
     const newPeerId = () => this.#ids.takeNoted();
-    const parts = { sink, settings, chance, broken, newPeerId, write };
+    const parts = { sink, settings, rng, broken, newPeerId, write };
     this.#cluster = new RaftCluster(parts, state?.cluster);
     this.#gc = new GcState(state?.gc);
   }
@@ -120,7 +120,7 @@ export class PlacementDriver {
   #tsoInterval = (): Micros => microsOf(this.#settings['pd.tso-update-physical-interval']);
 
   /** A setting has been changed; the parts read most of them each time they need them. */
-  configured(name: KnobName): void {
+  configured(name: SettingName): void {
     if (name === 'replication.max-replicas')
       this.#cluster.setMaxReplicas(this.#settings['replication.max-replicas']);
   }
@@ -328,7 +328,7 @@ export class PlacementDriver {
       waitingTso: this.#waitingTso,
       cluster: this.#cluster.save(),
       gc: this.#gc.save(),
-      chance: { ...this.#chance },
+      rng: { ...this.#rng },
     };
   }
 }

@@ -1,14 +1,14 @@
 // PD repairs what it can, whatever is dead or deleted, and gives up within seconds what cannot succeed.
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import type { PdBench } from '../../testing/harness/pd-harness.ts';
+import type { PdHarness } from '../../testing/harness/pd-harness.ts';
 import { become, bench, created, cut, IDLE } from '../../testing/harness/pd-hands.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 
 const LIVENESS = 'pd/liveness-by-heartbeat';
 const PROGRESS = 'pd/step-makes-progress';
 
-const whys = (pd: PdBench): string[] =>
+const whys = (pd: PdHarness): string[] =>
   pd.events.flatMap((event) => (event.type === 'pd/operator-ended' ? (event.why ?? []) : []));
 
 describe('membership and liveness are two facts', () => {

@@ -1,6 +1,6 @@
 // Which heartbeat PD takes, and what it says of one that it does not.
 import { describe, expect, test } from 'vitest';
-import { PdBench } from '../../testing/harness/pd-harness.ts';
+import { PdHarness } from '../../testing/harness/pd-harness.ts';
 import type { Region } from '../raftstore/region.ts';
 import { heartbeatFresh, unlessBroken, type Told } from './rules.ts';
 
@@ -55,7 +55,7 @@ describe('a heartbeat is fresh', () => {
 });
 
 test('PD refuses an old leader’s heartbeat, tells why, and knows what it knew', () => {
-  const pd = new PdBench();
+  const pd = new PdHarness();
   pd.begin(3);
   const now = pd.regions.get(1)?.region as Region;
   const beat = (region: Region, term: number) =>

@@ -1,13 +1,13 @@
 // What PD wants of Regions, with stores made by hand: each checker and scheduler, each way in which an operator ends.
 import { beforeEach, describe, expect, test } from 'vitest';
-import { PdBench } from '../../testing/harness/pd-harness.ts';
+import { PdHarness } from '../../testing/harness/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';
 import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import { peerOn } from '../raftstore/region.ts';
 
-let pd: PdBench;
+let pd: PdHarness;
 const begin = (stores: number, changes: SettingChanges = {}): void => {
-  pd = new PdBench({ 'replication.max-replicas': 3, ...changes });
+  pd = new PdHarness({ 'replication.max-replicas': 3, ...changes });
   pd.begin(stores);
 };
 /** Regions named by the key at which each begins, after the first. */
@@ -148,7 +148,7 @@ describe('balance', () => {
   });
 
   test.each([1, 2, 3, 4, 5])('bytes come to a store that joins, seed %i', (seed) => {
-    pd = new PdBench({ 'replication.max-replicas': 3 }, seed);
+    pd = new PdHarness({ 'replication.max-replicas': 3 }, seed);
     pd.begin(3);
     cut(11);
     pd.addStore(4);

@@ -1,7 +1,7 @@
 // The cluster as checkers and schedulers see it in one look: stores, Regions, what is under way, and the limits. It only
 // looks; what it finds out it remembers for as long as the look lasts. (PD: pkg/schedule/core/cluster_informer.go)
 
-import type { Chance } from '../../base/rng.ts';
+import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { Influence, isJoint } from './operator.ts';
@@ -25,7 +25,7 @@ export interface ViewParts {
   readonly regions: RegionTree;
   readonly operators: ReadonlyMap<RegionId, Operator>;
   readonly placement: Placement;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly newPeerId: () => PeerId | null;
   readonly isEvicted: (store: StoreId) => boolean;
   readonly isGranted: (store: StoreId) => boolean;
@@ -50,7 +50,7 @@ export class ClusterView {
   readonly regions: RegionTree;
   readonly operators: ReadonlyMap<RegionId, Operator>;
   readonly placement: Placement;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly newPeerId: () => PeerId | null;
   /** Its leaders have to go. */
   readonly isEvicted: (store: StoreId) => boolean;
@@ -72,7 +72,7 @@ export class ClusterView {
     this.regions = parts.regions;
     this.operators = parts.operators;
     this.placement = parts.placement;
-    this.chance = parts.chance;
+    this.rng = parts.rng;
     this.newPeerId = parts.newPeerId;
     this.isEvicted = parts.isEvicted;
     this.isGranted = parts.isGranted;

@@ -1,7 +1,7 @@
 // Elections: setup, then what must come of it. Rows E1 to E35 of what etcd's and TiKV's Raft are known to do.
 
 import { describe, expect, test } from 'vitest';
-import { below, newChance } from '../../base/rng.ts';
+import { below, newRng } from '../../base/rng.ts';
 import { BenchNode, cluster, entries, led, message } from '../../testing/harness/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
 import type { Message, MessageType } from './message.ts';
@@ -244,8 +244,8 @@ describe('time', () => {
   });
 
   test('etcd:E25 the time-out takes every value of [electionTick, 2 electionTick)', () => {
-    const chance = newChance(7, 'time-outs');
-    const node = new BenchNode(1, { random: (n) => below(chance, n) });
+    const rng = newRng(7, 'time-outs');
+    const node = new BenchNode(1, { random: (n) => below(rng, n) });
     const seen = new Set<number>();
     for (let term = 1; term <= 1000; term++) {
       node.step(message('MsgHeartbeat', { term }));
@@ -262,11 +262,11 @@ describe('time', () => {
 
   test('etcd:E26 two nodes seldom time out at once', () => {
     let conflicts = 0;
-    const chances = upTo(5).map((id) => newChance(id, 'conflict'));
+    const rngs = upTo(5).map((id) => newRng(id, 'conflict'));
     for (let round = 0; round < 1000; round++) {
-      const nodes = chances.map(
-        (chance, i) =>
-          new BenchNode(i + 1, { voters: upTo(5), random: (n) => below(chance, n), trace: false }),
+      const nodes = rngs.map(
+        (rng, i) =>
+          new BenchNode(i + 1, { voters: upTo(5), random: (n) => below(rng, n), trace: false }),
       );
       let timedOut = 0;
       while (timedOut === 0) timedOut = nodes.filter((node) => node.tick().length > 0).length;

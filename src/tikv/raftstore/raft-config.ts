@@ -1,12 +1,12 @@
 // The settings of a store as its Raft groups take them. (TiKV: raftstore/src/store/config.rs new_raft_config)
 
-import { below, type Chance } from '../../base/rng.ts';
+import { below, type Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Config } from '../raft/config.ts';
 
 export const raftConfigOf = (
   settings: Settings,
-  chance: Chance,
+  rng: Rng,
   broken: readonly string[],
 ): Omit<Config, 'id' | 'applied'> => ({
   electionTick: settings['raftstore.raft-election-timeout-ticks'],
@@ -17,6 +17,6 @@ export const raftConfigOf = (
   checkQuorum: settings['raftstore.check-quorum'],
   readOnlyOption: 'Safe',
   skipBcastCommit: true,
-  random: (n) => below(chance, n),
+  random: (n) => below(rng, n),
   broken,
 });

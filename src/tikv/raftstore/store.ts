@@ -4,7 +4,7 @@
 
 import { drain, newList, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
-import { between, type Chance } from '../../base/rng.ts';
+import { between, type Rng } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
 import {
   storeNode,
@@ -70,7 +70,7 @@ export interface StoreOptions {
   readonly storeId: StoreId;
   readonly incarnation: number;
   readonly settings: Settings;
-  readonly chance: Chance;
+  readonly rng: Rng;
   readonly observer: ApplyObserver;
   /** Rules that are broken on purpose, now. */
   readonly broken: { rules: readonly string[] };
@@ -128,13 +128,13 @@ export class Store {
 
   /** Brings up every peer that the disk knows. `bootedAt` is when the process began. */
   start(bootedAt: Micros): void {
-    const { sink, engines, storeId, chance } = this.#options;
+    const { sink, engines, storeId, rng } = this.#options;
     this.#startedAt = bootedAt;
     const gone = (id: RegionId) => engines.regionState(id)?.state === 'Tombstone';
     const regions = engines.regionIds().filter((id) => !gone(id));
     for (const id of engines.regionIds().filter(gone)) this.#burials.finish(id);
     // Stores tick out of step with each other, as machines do.
-    const firstTickIn = between(chance, 1, this.#tick);
+    const firstTickIn = between(rng, 1, this.#tick);
     sink.emit({ type: 'raftstore/store-started', store: storeId, regions, firstTickIn });
     for (const regionId of regions) {
       const recovery = recoverSnapshot(engines, regionId);
@@ -155,7 +155,7 @@ export class Store {
 
   /** Field by field: in Node 20 each extended copy has a shape of its own, which slows down all code that reads it. */
   #peerOptions(regionId: RegionId) {
-    const { sink, engines, storeId, incarnation, settings, chance, observer, broken, disk } =
+    const { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk } =
       this.#options;
     return {
       sink,
@@ -163,13 +163,13 @@ export class Store {
       storeId,
       incarnation,
       settings,
-      chance,
+      rng,
       observer,
       broken,
       disk,
       regionId,
       results: this.#results,
-      raft: raftConfigOf(settings, chance, broken.rules),
+      raft: raftConfigOf(settings, rng, broken.rules),
       touched: this.#touched,
       splitAsks: this.#splitAsks,
       splits: this.#splits,

@@ -13,7 +13,7 @@ import { useScene } from '../session/scene-store.ts';
 import { copy } from '../session/copy.ts';
 import { useSession } from '../session/live.ts';
 import { addressOf } from '../session/page-link.ts';
-import { tell } from '../session/viewer-store.ts';
+import { showStatus } from '../session/viewer-store.ts';
 
 interface TooLongProps {
   readonly reason: string;
@@ -47,7 +47,7 @@ export function copyMoment(
     ]);
     const read = readLink(fragment);
     if (read.ok) offerFile(writeRecording(read.moment.recording, read.moment.hash), RECORDING_FILE);
-    else tell('share', read.reason, true);
+    else showStatus('share', read.reason, true);
   };
   return copy({
     text: addressOf(fragment),
@@ -69,12 +69,12 @@ export async function share(session: Session): Promise<void> {
   const made = await session.link();
   if (!made.ok) {
     const { reason, recording } = made;
-    if (recording === null) return tell('share', reason, true);
+    if (recording === null) return showStatus('share', reason, true);
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
   if (await copyMoment(fragment, at, 'caller'))
-    tell(
+    showStatus(
       'share',
       `Copied a link to ${clock(at)}\u00a0s (${addressOf(fragment).length} characters). It opens this cluster at that moment.`,
     );

@@ -61,7 +61,7 @@ function kindNow() {
     crowded: width < 1560,
     /** The guide has room beside the stage. */
     guideFits: width >= 1240,
-    /** The tape does without its axis, and the console line is hidden. */
+    /** The timeline does without its axis, and the console line is hidden. */
     low: height < 720,
     /** The panel has no room for inspector and legend at once. */
     lowPanel: height <= 860,

@@ -67,9 +67,9 @@ const StoryList = later(
   () => import('../stage/story-list.tsx'),
   (m) => m.StoryList,
 );
-const TapeDeck = later(
+const TimelineDeck = later(
   () => import('../views/timeline/timeline-deck.tsx'),
-  (m) => m.TapeDeck,
+  (m) => m.TimelineDeck,
 );
 
 /** Nobody leads the visitor's cluster, and somebody will. */
@@ -82,7 +82,7 @@ export function LearnScreen() {
   const leaderless = useModel(isLeaderless);
   useLearnTime(scene === null ? leaderless : running);
   const { phone } = useScreenKind();
-  const tape = useViewer((viewer) => viewer.tapeOpen);
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
   const selection = useViewer((viewer) => viewer.selection);
   const challenge = useOpenChallenge();
@@ -90,7 +90,7 @@ export function LearnScreen() {
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
-      data-tape={tape || undefined}
+      data-timeline={timeline || undefined}
     >
       {scene === null ? <PlainBar /> : <LessonBar />}
       {scene === null ? <FirstVisit /> : <SceneColumn />}
@@ -110,7 +110,7 @@ export function LearnScreen() {
         {challenge !== null && <ChallengeTools challenge={challenge} />}
       </main>
       {phone && <Parts />}
-      {tape && <TapeDeck phone={phone} />}
+      {timeline && <TimelineDeck phone={phone} />}
     </div>
   );
 }
@@ -148,15 +148,15 @@ function PlainBar() {
 /** What is closed, and one click away. */
 function Parts() {
   const scene = useInScene();
-  const tape = useViewer((viewer) => viewer.tapeOpen);
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
   return (
     <div className="learn-parts">
       <Button
         look="plain"
         icon="clock"
-        aria-pressed={tape}
-        onClick={() => setViewer({ tapeOpen: !tape })}
+        aria-pressed={timeline}
+        onClick={() => setViewer({ timelineOpen: !timeline })}
       >
         Timeline
       </Button>

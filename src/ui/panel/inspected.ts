@@ -1,6 +1,6 @@
 // What an inspector shows, as plain data: fields under TiKV's names with what they mean, tables, and ways to other things.
 
-import { KNOBS, type KnobName } from '../../tikv/config.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
 import type { Selection } from '../session/viewer-store.ts';
@@ -74,8 +74,8 @@ export const fieldsOf = <Name extends string>(
   );
 
 /** `9 s`: what a default TiKV has where Loom is scaled; null where it is not. */
-export function realOf(name: KnobName): string | null {
-  const knob = KNOBS[name];
-  if (knob.teach === knob.tikv || typeof knob.tikv === 'boolean') return null;
-  return knob.unit === 'ms' ? duration(knob.tikv * 1000) : String(knob.tikv);
+export function realOf(name: SettingName): string | null {
+  const setting = SETTINGS[name];
+  if (setting.teach === setting.tikv || typeof setting.tikv === 'boolean') return null;
+  return setting.unit === 'ms' ? duration(setting.tikv * 1000) : String(setting.tikv);
 }

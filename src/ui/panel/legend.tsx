@@ -155,7 +155,7 @@ const MARKS: readonly Mark[] = [
   ['writing', writing, 'writing to disk'],
 ];
 
-const tapeMark = (className: string, d: string): ReactNode => (
+const timelineMark = (className: string, d: string): ReactNode => (
   <path className={className} d={d} transform="translate(13 8)" />
 );
 const diamond = (half: number) => `M0 ${-half}l${half} ${half}-${half} ${half}-${half}-${half}z`;
@@ -173,33 +173,37 @@ const KEYS: Readonly<Record<string, string>> = { leader: ': R kills it', down: '
 const SELDOM: readonly Mark[] = [
   ['learner', card('legend-learner'), 'learner, no vote'],
   ['joint', sets, 'old, new voters'],
-  ['lost', tapeMark('cross', 'M-5 -5L5 5M-5 5L5 -5'), 'message lost here'],
+  ['lost', timelineMark('cross', 'M-5 -5L5 5M-5 5L5 -5'), 'message lost here'],
   ['twin', twins, 'sent twice'],
   ['delayed', ringed('message-delayed'), 'delayed by you'],
   ['heat', heat, 'load, bytes a second'],
-  ['knot', tapeMark('legend-knot', diamond(6)), 'locked, by whom'],
+  ['knot', timelineMark('legend-knot', diamond(6)), 'locked, by whom'],
   ['settled', <circle key="s" className="write-ok" cx="13" cy="8" r="6" />, 'key committed'],
-  ['wait', tapeMark('legend-wait', 'M-11 0H11'), 'waits for a lock'],
+  ['wait', timelineMark('legend-wait', 'M-11 0H11'), 'waits for a lock'],
 ];
 
 const OF_WEAVE = ['heat', 'knot', 'settled', 'wait'];
 
-/** Those of the tape are, too. */
-const OF_TAPE: readonly Mark[] = [
-  ['campaign', tapeMark('campaign', diamond(5)), 'asked for votes'],
-  ['elected', tapeMark('campaign campaign-won', diamond(6)), 'elected'],
+/** Those of the timeline are, too. */
+const OF_TIMELINE: readonly Mark[] = [
+  ['campaign', timelineMark('campaign', diamond(5)), 'asked for votes'],
+  ['elected', timelineMark('campaign campaign-won', diamond(6)), 'elected'],
   ['write-ok', <circle key="o" className="write-ok" cx="13" cy="8" r="4" />, 'write done'],
   ['write-open', <circle key="o" className="write-open" cx="13" cy="8" r="3.5" />, 'write waiting'],
-  ['write-unsure', tapeMark('write-unsure', diamond(4.5)), 'outcome unknown'],
-  ['fault', tapeMark('fault-line', 'M0 -7V7'), 'fault'],
-  ['mend', tapeMark('mend-line', 'M0 -7V7'), 'repaired'],
-  ['asked', tapeMark('asked-mark', 'M-5 -4H5L0 4.5Z'), 'other command'],
-  ['elections', tapeMark('bars-elections', 'M-8 6v-9h4V6zM-3 6v-4h4V6zM2 6v-12h4V6z'), 'elections'],
-  ['writes', tapeMark('bars-writes', 'M-8 6v-5h4V6zM-3 6v-8h4V6zM2 6v-6h4V6z'), 'writes done'],
-  ['split', tapeMark('split-tick', 'M0 -8V8'), 'Region split'],
+  ['write-unsure', timelineMark('write-unsure', diamond(4.5)), 'outcome unknown'],
+  ['fault', timelineMark('fault-line', 'M0 -7V7'), 'fault'],
+  ['mend', timelineMark('mend-line', 'M0 -7V7'), 'repaired'],
+  ['asked', timelineMark('asked-mark', 'M-5 -4H5L0 4.5Z'), 'other command'],
+  [
+    'elections',
+    timelineMark('bars-elections', 'M-8 6v-9h4V6zM-3 6v-4h4V6zM2 6v-12h4V6z'),
+    'elections',
+  ],
+  ['writes', timelineMark('bars-writes', 'M-8 6v-5h4V6zM-3 6v-8h4V6zM2 6v-6h4V6z'), 'writes done'],
+  ['split', timelineMark('split-tick', 'M0 -8V8'), 'Region split'],
 ];
 
-/** `ofAll`: the tape is of all Regions. */
+/** `ofAll`: the timeline is of all Regions. */
 function seldomThere(world: World, region: RegionId, ofAll: boolean): readonly string[] {
   const { learners, outgoing } = membersIn(world, region);
   const { campaigns, writes, faults, splits } = world.timeline;
@@ -232,7 +236,7 @@ function seldomThere(world: World, region: RegionId, ofAll: boolean): readonly s
   return Object.keys(there).filter((name) => there[name]);
 }
 
-/** The mark on the picture, or on the tape, that the pointer is on; null: none. */
+/** The mark on the picture, or on the timeline, that the pointer is on; null: none. */
 function useMarkUnder(): string | null {
   const [under, setUnder] = useState<string | null>(null);
   useEffect(() => {
@@ -255,7 +259,7 @@ export const Legend = memo(function Legend({ folded = false }: { folded?: boolea
   const weave = useView() === 'weave';
   const messages = useViewer((viewer) => viewer.messagesOpen);
   const { phone, lowPanel } = useScreenKind();
-  const marks = [...MARKS, ...SELDOM, ...OF_TAPE]
+  const marks = [...MARKS, ...SELDOM, ...OF_TIMELINE]
     .filter(
       ([name], i) =>
         i < MARKS.length || (there.includes(name) && (weave || !OF_WEAVE.includes(name))),
@@ -338,7 +342,7 @@ export function PointedStyle() {
   const mark = useViewer((viewer) => viewer.pointedMark);
   if (mark === null) return null;
   const own = `[data-mark='${mark}']`;
-  const where = OF_TAPE.some(([name]) => name === mark) ? '.tape-drawing' : '.stage';
+  const where = OF_TIMELINE.some(([name]) => name === mark) ? '.timeline-drawing' : '.stage';
   return (
     <style>{`${where} [data-mark]:not(${own}):not(:has(${own})):not(${own} *) { opacity: 0.28; }`}</style>
   );

@@ -7,14 +7,14 @@ import type { Attempt, Referee } from '../../lab/referee.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import type { Command } from '../../sim/command.ts';
 
-interface Umpired {
+interface Refereed {
   /** Null: no challenge is open, or its script is still running. */
   readonly attempt: Attempt | null;
   /** Hints that were read. */
   readonly hints: number;
 }
 
-export const useAttempt = create<Umpired>()(() => ({ attempt: null, hints: 0 }));
+export const useAttempt = create<Refereed>()(() => ({ attempt: null, hints: 0 }));
 
 let referee: Referee | null = null;
 

@@ -43,7 +43,7 @@ export interface ThreadModel {
   readonly txn: number | null;
   readonly name: string;
   readonly key: string;
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
 export type BankModel = ReturnType<typeof bankModel>;
@@ -96,7 +96,7 @@ function accountModel(account: Account, brief: boolean) {
     shortFoot: accountFoot(account, true),
     state,
     txn: txn?.startTs ?? null,
-    says: accountSays(account),
+    ariaLabel: accountSays(account),
   };
 }
 
@@ -152,7 +152,7 @@ function threadModel(bank: Bank, teller: Teller, account: Account): ThreadModel 
   const holder = bank.transfers.find(({ startTs }) => startTs === made.txn);
   const name = holder === undefined ? '' : letterOf(holder);
   const key = shown(account.key);
-  return { ...made, name, key, says: `Transaction ${name} at ${key}` };
+  return { ...made, name, key, ariaLabel: `Transaction ${name} at ${key}` };
 }
 
 function threadOf(bank: Bank, teller: Teller, account: Account): Thread {

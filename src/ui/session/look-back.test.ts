@@ -4,7 +4,7 @@ import { listRecord, newEventList } from '../../projections/events/event-list.ts
 import { newWorld } from '../../projections/state/world.ts';
 import { ringStory } from '../../testing/fixtures/ring-story.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
-import { stillSession } from '../static-page/static-page.ts';
+import { staticSession } from '../static-page/static-page.ts';
 
 vi.stubGlobal('matchMedia', () => ({ matches: false }));
 const { LookBack, newestLines } = await import('./look-back.ts');
@@ -13,7 +13,7 @@ const { records } = ringStory();
 const NOW = 13_705_000;
 
 function lookingAt(state: Partial<SessionState> = {}) {
-  const session: Session = stillSession({ records, at: NOW, state });
+  const session: Session = staticSession({ records, at: NOW, state });
   let changes = 0;
   return { lookBack: new LookBack(session, () => changes++), changes: () => changes };
 }

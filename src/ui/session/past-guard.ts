@@ -5,7 +5,7 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Action } from '../../lab/verbs/verb.ts';
 import type { Cut } from '../../sim/replay.ts';
-import { setViewer, tell } from './viewer-store.ts';
+import { setViewer, showStatus } from './viewer-store.ts';
 import type { WorldSource } from './world-source.ts';
 
 export const PAST_REASON =
@@ -48,7 +48,7 @@ function cutOf({ looking }: WorldSource): Cut | null {
 /** True while you view the past; the line under the stage then says why tools do not work. */
 export function refusesTools({ looking }: WorldSource): boolean {
   if (looking === null) return false;
-  tell('', PAST_REASON, true);
+  showStatus('', PAST_REASON, true);
   setViewer({ tool: null });
   return true;
 }

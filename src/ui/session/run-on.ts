@@ -10,7 +10,7 @@ import {
 } from '../../projections/facts/interest.ts';
 import { listed, duration } from '../../projections/state/format.ts';
 import type { Live } from './live.ts';
-import { tell } from './viewer-store.ts';
+import { showStatus } from './viewer-store.ts';
 
 interface RunOn {
   readonly kinds: readonly Interest[];
@@ -45,7 +45,7 @@ export async function runToNext({ session, source }: Live): Promise<void> {
   const { kinds, running } = useRunOn.getState();
   if (running !== null) return;
   if (kinds.length === 0)
-    return tell('', 'Choose a kind of event first, in the menu next to this button.', true);
+    return showStatus('', 'Choose a kind of event first, in the menu next to this button.', true);
   const { looking } = source;
   const kept = session.kept();
   if (looking !== null) {
@@ -70,7 +70,7 @@ export function lookAtPrevious({ session, source }: Live): void {
     .slice(0, Math.max(0, before))
     .findLast(({ at, event }) => at < source.shownAt() && isWanted(kinds, interestOf(event)));
   if (found === undefined)
-    return tell('', `There is no ${kindWords(kinds)} before this moment.`, true);
+    return showStatus('', `There is no ${kindWords(kinds)} before this moment.`, true);
   return source.lookBack.toRecord(found.n);
 }
 
@@ -85,8 +85,9 @@ export async function runUntil(
   try {
     const answer = await session.until(expression);
     const line = kind === null ? `wait until {${expression}}` : '';
-    if (answer.met) return tell(line, kind === null ? 'This is true now, so time is stopped.' : '');
-    return tell(line, kind === null ? answer.why : noneCame(kind, answer), true);
+    if (answer.met)
+      return showStatus(line, kind === null ? 'This is true now, so time is stopped.' : '');
+    return showStatus(line, kind === null ? answer.why : noneCame(kind, answer), true);
   } finally {
     useRunOn.setState({ running: null });
   }

@@ -4,13 +4,13 @@ import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { copy } from './copy.ts';
 import { needs, noteBlocked, sandboxAllows } from './embedding.ts';
-import { setViewer, tell } from './viewer-store.ts';
+import { setViewer, showStatus } from './viewer-store.ts';
 
 /** Says under the stage what came of it. */
 export function say(line: string, done: Done, words: string): void {
-  if (!done.ok) return tell(line, done.reason, true);
+  if (!done.ok) return showStatus(line, done.reason, true);
   setViewer({ selection: null, tool: null });
-  return tell(line, words);
+  return showStatus(line, words);
 }
 
 export async function undoStartOver(session: Session): Promise<void> {
@@ -22,7 +22,7 @@ export async function undoStartOver(session: Session): Promise<void> {
 export async function saveHistory(session: Session, cluster: string, key: string): Promise<void> {
   const read = await session.clusters.history(cluster, key);
   if (read.ok) offerFile(read.text, `history-${key}.loom.json`);
-  else tell('save the history', read.reason, true);
+  else showStatus('save the history', read.reason, true);
 }
 
 /** Lets the browser save a text as a file. */

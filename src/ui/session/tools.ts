@@ -13,7 +13,7 @@ import { speedWords } from './speed.ts';
 import { showSnapshot } from './chronicle-store.ts';
 import { showComparison } from './compare-store.ts';
 import { addressOf } from './page-link.ts';
-import { select, setViewer, tell, type SaidLine } from './viewer-store.ts';
+import { select, setViewer, showStatus, type SaidLine } from './viewer-store.ts';
 
 async function lineOf(command: Command): Promise<string> {
   const { printCommand } = await import('../../lab/commands/print-command.ts');
@@ -39,10 +39,13 @@ export async function actAll(session: Session, commands: readonly Command[]): Pr
   for (const command of commands) {
     const given = await session.give(command);
     lines.push(await lineOf(command));
-    if (!given.ok) return tell(lines.join(' · '), given.reason, true);
+    if (!given.ok) return showStatus(lines.join(' · '), given.reason, true);
   }
   if (commands.length === 0) return undefined;
-  return tell(lines.join(' · '), `${commands.length} commands at ${clock(session.shownAt())}.`);
+  return showStatus(
+    lines.join(' · '),
+    `${commands.length} commands at ${clock(session.shownAt())}.`,
+  );
 }
 
 const NOWHERE = newWorld();

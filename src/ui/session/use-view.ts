@@ -57,7 +57,7 @@ function areApart(world: World, pinned: readonly Bytes[]): boolean {
 export const isApart = (view: StageView | null): boolean =>
   view === 'chronicle' || view === 'compare';
 
-/** In the Weave, where no Region is chosen, the tape and its legend are of all Regions. */
+/** In the Weave, where no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);

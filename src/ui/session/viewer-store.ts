@@ -110,7 +110,7 @@ export interface ViewerState {
   /** A page for teachers is in place of the cluster. */
   readonly teaching: 'hand-ins' | 'class-links' | 'handouts' | null;
   /** Beside a lesson, or the plain cluster. */
-  readonly tapeOpen: boolean;
+  readonly timelineOpen: boolean;
   /** Null: as the size of the window suggests. */
   readonly railOpen: boolean | null;
   readonly panelOpen: boolean;
@@ -140,7 +140,7 @@ export const useViewer = create<ViewerState>()(() => ({
   lessonTools: false,
   courseOpen: false,
   teaching: null,
-  tapeOpen: false,
+  timelineOpen: false,
   theme: firstTheme(),
   selection: null,
   region: null,
@@ -193,5 +193,5 @@ export function setTheme(theme: ViewerState['theme']): void {
 }
 
 /** Says under the stage what came of a line, or why something is refused. */
-export const tell = (line: string, answer: string, refused = false): void =>
+export const showStatus = (line: string, answer: string, refused = false): void =>
   setViewer({ said: { line, answer, refused, op: null } });

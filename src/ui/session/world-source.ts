@@ -4,7 +4,7 @@
 // world, folded to a past instant (look-back.ts), while this one goes on.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { RecordNumbers, type Told } from '../../projections/causes/causes.ts';
+import { RecordNumbers, type EventIndex } from '../../projections/causes/causes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { listRecord, newEventList } from '../../projections/events/event-list.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
@@ -111,7 +111,7 @@ export class WorldSource {
   }
 
   /** The lines with the journal that they tell of: for what led to what. */
-  told(): Told {
+  told(): EventIndex {
     return { lines: this.lines, kept: this.#session.kept(), numbers: this.#numbers };
   }
 

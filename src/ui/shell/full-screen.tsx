@@ -19,7 +19,7 @@ import { isApart, useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Tool } from '../session/viewer-store.ts';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
-import { TapeDeck } from '../views/timeline/timeline-deck.tsx';
+import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
 import { ClosedRail, Guide } from '../stage/guide.tsx';
 import { Notices } from '../controls/notices.tsx';
 import { PhoneScreen } from './phone-screen.tsx';
@@ -88,7 +88,7 @@ function DeskScreen(kind: ScreenKind) {
           Events and legend
         </Button>
       )}
-      <TapeDeck phone={false} />
+      <TimelineDeck phone={false} />
     </div>
   );
 }

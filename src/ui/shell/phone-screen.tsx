@@ -1,4 +1,4 @@
-// The phone: the ring above, the sentence, the tape, and tabs whose sheets hold the rest.
+// The phone: the ring above, the sentence, the timeline, and tabs whose sheets hold the rest.
 
 import { alarmsOf } from '../../projections/facts/alarms.ts';
 import { weaveSentence } from '../../projections/words/alarm-words.ts';
@@ -31,7 +31,7 @@ import { setViewer, useViewer, type Sheet } from '../session/viewer-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
-import { TapeDeck } from '../views/timeline/timeline-deck.tsx';
+import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
 import { makeNarration, TryNext } from '../stage/guide.tsx';
 import { Notices } from '../controls/notices.tsx';
 import { Stage } from '../stage/stage.tsx';
@@ -75,7 +75,7 @@ export function PhoneScreen() {
         <BrokenStrip always={false} />
       </main>
       {scene ? <SceneColumn /> : <Caption />}
-      <TapeDeck phone />
+      <TimelineDeck phone />
       {(sheet !== 'stage' || inspects) && (
         <div className="sheet">
           {inspects ? <Inspector selection={selection} /> : <SheetContent sheet={sheet} />}

@@ -21,8 +21,11 @@ function tell(world: World, _now: Micros, region: RegionId) {
   const { title, lines } = momentOf(world, region, world.at);
   return {
     moment: [withStop(title), ...lines].join(' '),
-    stores: ring.stores.map(({ node, says }) => ({ node, says })),
-    others: [...ring.clients.map((card) => card.says), ...(ring.pd ? [ring.pd.says] : [])],
+    stores: ring.stores.map(({ node, ariaLabel }) => ({ node, ariaLabel })),
+    others: [
+      ...ring.clients.map((card) => card.ariaLabel),
+      ...(ring.pd ? [ring.pd.ariaLabel] : []),
+    ],
     transactions: transactionsInSight(world, world.at)
       .slice(0, 6)
       .map(
@@ -58,7 +61,7 @@ export const Spoken = memo(function Spoken() {
       <p>{told.moment}</p>
       <ul aria-label="Stores">
         {told.stores.map((store) => (
-          <li key={store.node}>{store.says}</li>
+          <li key={store.node}>{store.ariaLabel}</li>
         ))}
       </ul>
       <ul aria-label="Clients and placement driver">

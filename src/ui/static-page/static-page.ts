@@ -12,7 +12,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** What a still picture is made of. */
-export interface Still {
+export interface StaticPage {
   readonly records: readonly JournalRecord[];
   readonly at: Micros;
   readonly state?: Partial<SessionState>;
@@ -32,7 +32,7 @@ const QUIET: SessionState = {
   ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION },
 };
 
-export function stillSession({ records, at, state, runs = false }: Still): Session {
+export function staticSession({ records, at, state, runs = false }: StaticPage): Session {
   const shown = { ...QUIET, ...state };
   const rows =
     shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
@@ -72,13 +72,13 @@ export function stillSession({ records, at, state, runs = false }: Still): Sessi
 
 declare global {
   interface Window {
-    loomStill?: (still: Still) => void;
+    loomStaticPage?: (still: StaticPage) => void;
   }
 }
 
 /** The session of the still that a test hands over. */
-export function waitForStill(): Promise<Session> {
+export function waitForStaticPage(): Promise<Session> {
   return new Promise((resolve) => {
-    window.loomStill = (still) => resolve(stillSession(still));
+    window.loomStaticPage = (still) => resolve(staticSession(still));
   });
 }

@@ -7,7 +7,7 @@ import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { useLive, type Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
-import { setViewer, tell, useViewer, type Selection } from '../../session/viewer-store.ts';
+import { setViewer, showStatus, useViewer, type Selection } from '../../session/viewer-store.ts';
 import { closeEntry, openEntry } from './console-log.ts';
 
 /** Runs a line and keeps what came of it in the console's log. */
@@ -38,7 +38,8 @@ export function whyLine(selection: Selection, region: RegionId): string | null {
 export function askWhy(live: Live): void {
   const { selection } = useViewer.getState();
   const line = selection === null ? null : whyLine(selection, regionNow(live));
-  if (line === null) return tell('why', 'Choose a store, an entry, a client or a key first.', true);
+  if (line === null)
+    return showStatus('why', 'Choose a store, an entry, a client or a key first.', true);
   setViewer({ consoleOpen: true, sheet: 'client' });
   void runLogged(live, line);
 }

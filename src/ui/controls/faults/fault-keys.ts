@@ -4,7 +4,7 @@ import { regionNow } from '../../session/use-view.ts';
 import { mendAll } from '../../../projections/facts/broken.ts';
 import type { Live } from '../../session/live.ts';
 import { refusesTools } from '../../session/past-guard.ts';
-import { select, setViewer, tell, useViewer } from '../../session/viewer-store.ts';
+import { select, setViewer, showStatus, useViewer } from '../../session/viewer-store.ts';
 import { act } from '../../session/tools.ts';
 import { closeMessages } from './message-list.tsx';
 import { stopOrStart } from './stop-start.ts';
@@ -42,7 +42,7 @@ function stopStart(live: Live): void {
   if (command !== null) return void act(session, command);
   const answer =
     'There is no leader to kill and no store to restart. Choose a store first, with 1 to 7.';
-  return tell('', answer, true);
+  return showStatus('', answer, true);
 }
 
 export const FAULT_KEYS: Readonly<Record<string, Act>> = {

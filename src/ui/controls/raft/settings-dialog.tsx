@@ -5,14 +5,14 @@ import { useState, type FormEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { changeableKnobs } from '../../../tikv/changeable-settings.ts';
-import { KNOBS, type Knob, type KnobName } from '../../../tikv/config.ts';
+import { changeableSettings } from '../../../tikv/changeable-settings.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../kit/window.tsx';
 import { useModel, useSession } from '../../session/live.ts';
 import './raft.css';
 import './settings.css';
 
-const NAMES = Object.keys(KNOBS) as KnobName[];
+const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];
 
 const settingsOf = (world: World) => world.settings;
@@ -35,8 +35,8 @@ export function SettingsDialog({ open, onClose }: { open: boolean; onClose: () =
 function Settings() {
   const [filter, setFilter] = useState('');
   const wanted = filter.trim().toLowerCase();
-  const shown = (name: KnobName) =>
-    wanted === '' || `${name} ${KNOBS[name].what}`.toLowerCase().includes(wanted);
+  const shown = (name: SettingName) =>
+    wanted === '' || `${name} ${SETTINGS[name].what}`.toLowerCase().includes(wanted);
   const groups = GROUPS.filter((group) =>
     NAMES.some((name) => name.startsWith(`${group}.`) && shown(name)),
   );
@@ -65,42 +65,42 @@ function Settings() {
   );
 }
 
-const unitOf = ({ unit }: Knob): string => (unit === 'ms' || unit === 'bytes' ? unit : '');
+const unitOf = ({ unit }: Setting): string => (unit === 'ms' || unit === 'bytes' ? unit : '');
 
-function valueWords(knob: Knob, value: number | boolean): string {
+function valueWords(setting: Setting, value: number | boolean): string {
   if (typeof value === 'boolean') return value ? 'on' : 'off';
-  const unit = unitOf(knob);
+  const unit = unitOf(setting);
   return unit === '' ? commas(value) : `${commas(value)}\u00a0${unit}`;
 }
 
-function SettingRow({ name }: { name: KnobName }) {
-  const knob: Knob = KNOBS[name];
+function SettingRow({ name }: { name: SettingName }) {
+  const setting: Setting = SETTINGS[name];
   const value = useModel(settingsOf)[name];
-  const same = value === knob.teach;
+  const same = value === setting.teach;
   return (
     <li className="setting">
       <div className="setting-words">
         <p className="setting-name">{name}</p>
-        <p className="setting-what">{knob.what}</p>
+        <p className="setting-what">{setting.what}</p>
         <p className="setting-defaults">
-          {same ? '' : `Loom’s default is ${valueWords(knob, knob.teach)}. `}
-          TiKV: {valueWords(knob, knob.tikv)}.
+          {same ? '' : `Loom’s default is ${valueWords(setting, setting.teach)}. `}
+          TiKV: {valueWords(setting, setting.tikv)}.
         </p>
       </div>
-      {changeableKnobs.includes(name) ? (
+      {changeableSettings.includes(name) ? (
         <SettingForm key={String(value)} name={name} value={value} />
       ) : (
         <p className="setting-fixed" title="It cannot change while the cluster runs.">
-          {valueWords(knob, value)}
+          {valueWords(setting, value)}
         </p>
       )}
     </li>
   );
 }
 
-function SettingForm({ name, value }: { name: KnobName; value: number | boolean }) {
+function SettingForm({ name, value }: { name: SettingName; value: number | boolean }) {
   const session = useSession();
-  const knob: Knob = KNOBS[name];
+  const setting: Setting = SETTINGS[name];
   const [text, setText] = useState(String(value));
   const [problem, setProblem] = useState<string | null>(null);
   const set = async (wanted: number | boolean): Promise<void> => {
@@ -138,7 +138,7 @@ function SettingForm({ name, value }: { name: KnobName; value: number | boolean 
             onChange={({ target }) => setText(target.value)}
             {...told}
           />
-          <span className="setting-unit">{unitOf(knob)}</span>
+          <span className="setting-unit">{unitOf(setting)}</span>
           <Button type="submit" look="small" disabled={text === String(value)}>
             Set
           </Button>

@@ -19,8 +19,8 @@ export function BankWall({ keys }: { keys: readonly Bytes[] }) {
         ))}
       </ul>
       <ul className="bank-wall-accounts" aria-label="Accounts">
-        {model.accounts.map(({ key, name, value, waiting, state, role, shortFoot, says }) => (
-          <li key={key} data-state={state} aria-label={says}>
+        {model.accounts.map(({ key, name, value, waiting, state, role, shortFoot, ariaLabel }) => (
+          <li key={key} data-state={state} aria-label={ariaLabel}>
             <strong>{name}</strong>
             <span className="bank-wall-value">
               {value}

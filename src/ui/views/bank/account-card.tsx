@@ -15,7 +15,7 @@ interface AccountProps {
 }
 
 export const AccountCard = memo(function AccountCard({ account, box, look }: AccountProps) {
-  const { key, name, value, waiting, aside, state, says } = account;
+  const { key, name, value, waiting, aside, state, ariaLabel } = account;
   const chosen = useViewer(({ selection }) => selection?.type === 'key' && selection.key === key);
   const drag = useDrag(key);
   const role = look === 'large' ? account.role : account.shortRole;
@@ -28,7 +28,7 @@ export const AccountCard = memo(function AccountCard({ account, box, look }: Acc
       data-account={key}
       data-key={key}
       aria-pressed={chosen}
-      aria-label={says}
+      aria-label={ariaLabel}
       style={placeOf(box)}
       {...drag}
     >

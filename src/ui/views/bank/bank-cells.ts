@@ -98,7 +98,7 @@ function cellOf(
   const holder = lock ? txnOf(world, lock.startTs) : null;
   const word = down ? 'down' : leads ? 'leader' : role === 'leader' ? 'old leader' : role;
   const done = entries.findLast(({ state }) => state === 'applied');
-  const says = `${nodeName(store)}, ${word} of Region ${region}, term ${term}`;
+  const ariaLabel = `${nodeName(store)}, ${word} of Region ${region}, term ${term}`;
   return {
     store,
     region,
@@ -109,7 +109,7 @@ function cellOf(
     asks: !down && role.endsWith('candidate'),
     entries,
     lock: lock ? (holder === null ? '' : letterOf(holder)) : null,
-    says: done?.word ? `${says}, last applied: ${done.word}` : says,
+    ariaLabel: done?.word ? `${ariaLabel}, last applied: ${done.word}` : ariaLabel,
   };
 }
 

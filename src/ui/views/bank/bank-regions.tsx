@@ -106,7 +106,7 @@ function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: bo
       selection?.type === 'node' && selection.node === cell.store && region === cell.region,
   );
   const { chooseNode } = useTouch(tool);
-  const { store, region, word, term, leads, down, asks, entries, lock, says } = cell;
+  const { store, region, word, term, leads, down, asks, entries, lock, ariaLabel } = cell;
   return (
     <button
       type="button"
@@ -116,7 +116,7 @@ function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: bo
       data-down={down}
       data-asks={asks}
       aria-pressed={chosen}
-      aria-label={says}
+      aria-label={ariaLabel}
       style={placeOf(box)}
       onClick={({ shiftKey }) => {
         setViewer({ region });
@@ -234,7 +234,7 @@ function PhoneReplicas({
               data-cell={`${cell.store} ${region.id}`}
               data-leads={cell.leads}
               data-down={cell.down}
-              aria-label={cell.says}
+              aria-label={cell.ariaLabel}
               onClick={() => {
                 setViewer({ region: region.id });
                 chooseNode(cell.store);

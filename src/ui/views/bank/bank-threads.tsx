@@ -113,7 +113,7 @@ export function Knots(props: ThreadsProps) {
 }
 
 function Knot({ thread, lane }: Omit<ThreadProps, 'beside'>) {
-  const { look, txn, says } = thread;
+  const { look, txn, ariaLabel } = thread;
   if (!KNOTS.includes(look) || txn === null) return null;
   const end = spotOn(lane, 1);
   return (
@@ -126,7 +126,7 @@ function Knot({ thread, lane }: Omit<ThreadProps, 'beside'>) {
         data-name={thread.name}
         data-key={thread.key}
         transform={`translate(${end.x} ${end.y})`}
-        aria-label={says}
+        aria-label={ariaLabel}
         {...button(() => select({ type: 'transaction', startTs: txn }))}
       >
         <circle className="knot-focus" r="17" />

@@ -9,7 +9,7 @@ import { isAlive } from '../../../projections/facts/questions.ts';
 import type { Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { pinsNow } from '../../session/use-view.ts';
-import { tell } from '../../session/viewer-store.ts';
+import { showStatus } from '../../session/viewer-store.ts';
 import { bankModel } from '../../session/bank-model.ts';
 import { moveLine } from './move-money.ts';
 
@@ -23,7 +23,7 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   const ran = transfers.some((txn) => txn.client === client);
   if (ran) {
     const problem = await cleanUp(live, client);
-    if (problem !== null) return tell(`kill ${client} at ${step}`, problem, true);
+    if (problem !== null) return showStatus(`kill ${client} at ${step}`, problem, true);
   }
   await runLine(session, `kill ${client} at ${step}`);
   const { tellers } = bankModel(source.live, source.liveAt(), pinned, true);

@@ -9,7 +9,7 @@ import { storesOf } from '../../../projections/facts/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Live } from '../../session/live.ts';
-import { setAllTools, setViewer, tell } from '../../session/viewer-store.ts';
+import { setAllTools, setViewer, showStatus } from '../../session/viewer-store.ts';
 import { useRunOn } from '../../session/run-on.ts';
 import { withPins } from '../../session/pins.ts';
 
@@ -54,12 +54,12 @@ const LED = "wait until {leader('r1')}";
 async function open({ session, source }: Live): Promise<void> {
   if (session.state().phase.name === 'elsewhere' || heldKeys(source.live).size > 0) {
     const made = await session.clusters.create(PLAN);
-    if (!made.ok) return tell('', made.reason, true);
+    if (!made.ok) return showStatus('', made.reason, true);
   }
   setViewer({ selection: null, region: null, railOpen: null, sheet: 'stage' });
   setViewer(withPins(...ACCOUNTS));
   const problem = await fill(session, () => source.live);
-  if (problem !== null) return tell('', problem, true);
+  if (problem !== null) return showStatus('', problem, true);
   // Key N goes from step to step.
   useRunOn.setState({ kinds: ['transaction'] });
   session.setSpeed(SPEED);

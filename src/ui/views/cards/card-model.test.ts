@@ -10,7 +10,9 @@ async function heldAfter(...lines: string[]) {
   await runAll(lab, ['put ann 1', 'wait until {op(1).ended}', 'wait 1s']);
   await lab.run('transfer-leader r1 s1');
   await runAll(lab, ['wait 1s', 'get ann', 'wait 1s', ...lines, 'wait 800ms']);
-  return cardsModel(lab.world, lab.world.at, 1).cards.map(({ says }) => says.split(': ')[1]);
+  return cardsModel(lab.world, lab.world.at, 1).cards.map(
+    ({ ariaLabel }) => ariaLabel.split(': ')[1],
+  );
 }
 
 test('a write without a majority is not committed, and the others keep their value', async () => {

@@ -40,7 +40,7 @@ export interface LearnCard {
   readonly log?: { readonly term: number; readonly rows: readonly EntryRow[] };
   /** When it will ask for votes; null: it hears a leader. */
   readonly asks: { readonly from: Micros; readonly to: Micros } | null;
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
 export interface CardsModel {
@@ -102,7 +102,7 @@ export function cardsModel(world: World, _now: Micros, region: RegionId): CardsM
       paused,
       writes,
       asks: led || look !== 'follower' ? null : timer,
-      says: `${name}, ${word}${listed === '' ? '' : `: ${listed}`}`,
+      ariaLabel: `${name}, ${word}${listed === '' ? '' : `: ${listed}`}`,
     };
   });
   const isDown = (node: NodeId) =>

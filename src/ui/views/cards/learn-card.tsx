@@ -45,7 +45,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
     <g
       className={`learn-card learn-${look} ${card.paused ? 'learn-paused' : ''}`}
       transform={`translate(${box.x} ${box.y})`}
-      aria-label={card.says}
+      aria-label={card.ariaLabel}
       data-node={card.node}
       data-part={part ?? undefined}
       {...button(() => onChoose(card.node))}

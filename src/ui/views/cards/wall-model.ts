@@ -55,7 +55,7 @@ function wallModel(world: World, now: Micros, focus: RegionId): CardsModel {
       word: runs && !card.paused ? '' : card.word,
       writes: regions.length > REGIONS_SHOWN ? counts : writes,
       asks: null,
-      says: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
+      ariaLabel: `${card.name}${runs ? '' : `, ${card.word}`}: has ${plural(held ?? 0, 'Region')}, leads ${led}`,
     };
   });
   return { ...model, cards, title: plural(regions.length, 'Region'), lines: [] };
@@ -92,7 +92,7 @@ function logsModel(world: World, now: Micros, focus: RegionId): CardsModel {
       ...card,
       log,
       writes: [],
-      says: `${card.name}, ${card.word}, term ${log.term}${said.join('')}`,
+      ariaLabel: `${card.name}, ${card.word}, term ${log.term}${said.join('')}`,
     };
   });
   return { ...model, cards };

@@ -40,7 +40,7 @@ describe('the ring of the first picture', () => {
   });
 
   test('a card says in words what it shows', () => {
-    expect(card(world, 's2').says).toBe(
+    expect(card(world, 's2').ariaLabel).toBe(
       'S2, candidate, term 7, log to 12, commit 11, 1 of 3 votes',
     );
   });

@@ -50,14 +50,14 @@ export interface ClientCardModel {
   readonly asks: string | null;
   readonly tone: 'quiet' | 'waits' | 'ok' | 'unsure' | 'failed';
   readonly answer: string | null;
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
 export interface PdCardModel {
   readonly node: NodeId;
   readonly status: NodeState['status'];
   readonly line: string;
-  readonly says: string;
+  readonly ariaLabel: string;
 }
 
 export type RingModel = ReturnType<typeof ringModel>;
@@ -85,7 +85,7 @@ export function ringModel(world: World, region: RegionId) {
 /** The card, and the same in words, for screen readers. */
 function storeCard(world: World, node: NodeState, region: RegionId) {
   const card = cardOf(world, node, region);
-  return { ...card, says: cardSays(card, world.replicas[node.id]?.[region] ?? null) };
+  return { ...card, ariaLabel: cardSays(card, world.replicas[node.id]?.[region] ?? null) };
 }
 
 function cardOf(world: World, node: NodeState, region: RegionId) {
@@ -209,7 +209,7 @@ export function clientCard(world: World, node: NodeState): ClientCardModel {
       asks: node.status,
       answer: null,
       tone: 'failed',
-      says: `Client ${node.id}, ${node.status}`,
+      ariaLabel: `Client ${node.id}, ${node.status}`,
     };
   if (operation === undefined)
     return {
@@ -217,11 +217,11 @@ export function clientCard(world: World, node: NodeState): ClientCardModel {
       asks: null,
       answer: null,
       tone: 'quiet',
-      says: `Client ${node.id}, idle`,
+      ariaLabel: `Client ${node.id}, idle`,
     };
   const asks = printWhat(operation.request);
   const { tone, answer } = answerOf(operation);
-  return { ...base, asks, tone, answer, says: `Client ${node.id}, ${asks}, ${answer}` };
+  return { ...base, asks, tone, answer, ariaLabel: `Client ${node.id}, ${asks}, ${answer}` };
 }
 
 const newestOf = (client: ClientState): Operation | undefined =>
@@ -263,7 +263,7 @@ function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
           ? 'no Region yet'
           : 'leader: unknown'
         : `leader: ${nodeName(`s${known.leader.storeId}`)}`;
-  return { node: node.id, status: node.status, line, says: `Placement driver, ${line}` };
+  return { node: node.id, status: node.status, line, ariaLabel: `Placement driver, ${line}` };
 }
 
 /** Each pair of stores: talking (two lanes), quiet (dots), or cut one way or both. */

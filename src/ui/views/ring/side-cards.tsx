@@ -28,7 +28,13 @@ export const ClientCard = memo(function ClientCard({
     { text: card.answer ?? '', className: `card-small answer-${card.tone}` },
   ];
   return (
-    <SideFrame box={box} selected={selected} node={card.node} says={card.says} onChoose={onChoose}>
+    <SideFrame
+      box={box}
+      selected={selected}
+      node={card.node}
+      ariaLabel={card.ariaLabel}
+      onChoose={onChoose}
+    >
       <path className="side-mark" d="M13 10l6 6-6 6-6-6z" />
       <text className="side-name" x="26" y="21">
         {card.node}
@@ -54,7 +60,13 @@ export const PdCard = memo(function PdCard({
   onChoose,
 }: SideProps & { readonly card: PdCardModel }) {
   return (
-    <SideFrame box={box} selected={selected} node={card.node} says={card.says} onChoose={onChoose}>
+    <SideFrame
+      box={box}
+      selected={selected}
+      node={card.node}
+      ariaLabel={card.ariaLabel}
+      onChoose={onChoose}
+    >
       <rect className="side-mark" x="9" y="9" width="11" height="11" rx="1.5" />
       <text className="side-name" x="26" y="20">
         PD
@@ -83,16 +95,16 @@ function SideFrame({
   box,
   selected,
   node,
-  says,
+  ariaLabel,
   onChoose,
   children,
-}: SideProps & { node: string; says: string; children: React.ReactNode }) {
+}: SideProps & { node: string; ariaLabel: string; children: React.ReactNode }) {
   const ring = { x: -5, y: -5, width: box.width + 10, height: box.height + 10, rx: 9 };
   return (
     <g
       className="side-card"
       transform={`translate(${box.x} ${box.y})`}
-      aria-label={says}
+      aria-label={ariaLabel}
       aria-pressed={selected}
       data-node={node}
       {...button(() => onChoose(node))}

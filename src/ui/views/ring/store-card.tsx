@@ -32,7 +32,7 @@ export const StoreCard = memo(function StoreCard(props: StoreCardProps) {
     <g className="card-place" transform={`translate(${box.x} ${box.y})`}>
       <g
         className={`card card-${card.look}${card.learner ? ' card-learner' : ''}${target ? ' card-target' : ''}`}
-        aria-label={card.says}
+        aria-label={card.ariaLabel}
         aria-pressed={selected}
         data-node={card.node}
         data-mark={card.learner ? 'learner' : card.look}

@@ -7,8 +7,8 @@ import { letterOf } from '../../../projections/words/account-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { TapeWord } from './timeline-commands.tsx';
-import type { TapeWindow } from './timeline-layout.ts';
+import type { TimelineWord } from './timeline-commands.tsx';
+import type { TimelineWindow } from './timeline-layout.ts';
 
 export interface PinnedBand {
   readonly key: string;
@@ -21,23 +21,23 @@ export interface PinnedBand {
   readonly text: string;
 }
 
-export interface PinnedTape {
+export interface PinnedTimeline {
   readonly names: readonly string[];
   readonly bands: readonly PinnedBand[];
   readonly commits: readonly { readonly key: string; readonly at: Micros }[];
   /** At the newest of them. */
-  readonly words: readonly TapeWord[];
+  readonly words: readonly TimelineWord[];
 }
 
 /** A transfer takes about a second. */
 export const PINNED_SPAN: Micros = 3_000_000;
 
-export function pinnedTape(
+export function pinnedTimeline(
   world: World,
   keys: readonly Bytes[],
-  { from, to }: TapeWindow,
+  { from, to }: TimelineWindow,
   now: Micros,
-): PinnedTape {
+): PinnedTimeline {
   const inside = (band: PinnedBand) => band.from <= to && (band.to ?? now) >= from;
   const { list } = world.transactions;
   const touching = list.filter((txn) => keys.some((key) => rowOf(txn, key) !== undefined));

@@ -5,13 +5,13 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { clipped } from '../../kit/words.ts';
 import { useFrameAndLayout, useLive } from '../../session/live.ts';
-import type { TapeLayout } from './timeline-layout.ts';
-import type { PinnedBand, PinnedTape } from './pinned-bands.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
+import type { PinnedBand, PinnedTimeline } from './pinned-bands.ts';
 import '../bank/transfer-panel.css';
 
 interface PinnedProps {
-  readonly tape: PinnedTape;
-  readonly layout: TapeLayout;
+  readonly timeline: PinnedTimeline;
+  readonly layout: TimelineLayout;
   /** From the first band's top to the last one's foot. */
   readonly top: number;
   readonly height: number;
@@ -19,16 +19,16 @@ interface PinnedProps {
 
 const GAP = 3;
 
-export function PinnedBands({ tape, layout, top, height }: PinnedProps) {
-  const pitch = height / tape.names.length;
+export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
+  const pitch = height / timeline.names.length;
   const tall = pitch - GAP;
   const yOf = (row: number) => top + row * pitch;
   return (
     <g className="pinned">
-      {tape.names.map((name, row) => (
+      {timeline.names.map((name, row) => (
         <g key={name}>
           <rect
-            className="tape-future"
+            className="timeline-future"
             x={layout.left}
             y={yOf(row)}
             width={layout.right - layout.left}
@@ -43,10 +43,10 @@ export function PinnedBands({ tape, layout, top, height }: PinnedProps) {
           </text>
         </g>
       ))}
-      {tape.bands.map((band) => (
+      {timeline.bands.map((band) => (
         <Band key={band.key} band={band} layout={layout} y={yOf(band.row)} height={tall} />
       ))}
-      {tape.commits.map(({ key, at }) => (
+      {timeline.commits.map(({ key, at }) => (
         <path
           key={key}
           className="pinned-commit"
@@ -59,7 +59,7 @@ export function PinnedBands({ tape, layout, top, height }: PinnedProps) {
 
 interface BandProps {
   readonly band: PinnedBand;
-  readonly layout: TapeLayout;
+  readonly layout: TimelineLayout;
   readonly y: number;
   readonly height: number;
 }

@@ -1,7 +1,7 @@
-// The tape of all Regions: the number of elections and writes per bucket.
+// The timeline of all Regions: the number of elections and writes per bucket.
 
-import type { TapeLayout } from './timeline-layout.ts';
-import type { TapeBars } from './timeline-model.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
+import type { TimelineBars } from './timeline-model.ts';
 import type { PartProps } from './timeline-model.ts';
 
 /** The row of writes is so high, from its foot. */
@@ -31,9 +31,9 @@ export function Bars({ model, layout, rows }: PartProps) {
 const FULL = 4;
 
 function barPath(
-  { from, bucket }: TapeBars,
+  { from, bucket }: TimelineBars,
   counts: readonly number[],
-  layout: TapeLayout,
+  layout: TimelineLayout,
   { foot, height }: { readonly foot: number; readonly height: number },
 ): string {
   const most = Math.max(FULL, ...counts);

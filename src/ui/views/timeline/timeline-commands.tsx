@@ -3,11 +3,11 @@
 import { textWidth } from '../../kit/text-width.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { useModel } from '../../session/live.ts';
-import { placeTexts, type TapeLayout } from './timeline-layout.ts';
+import { placeTexts, type TimelineLayout } from './timeline-layout.ts';
 import type { CommandModel } from './timeline-model.ts';
 import type { PartProps } from './timeline-model.ts';
 
-export interface TapeWord {
+export interface TimelineWord {
   readonly key: string;
   readonly at: Micros;
   readonly words: string;
@@ -20,7 +20,7 @@ export function Commands({
   layout,
   rows,
   more = [],
-}: PartProps & { readonly more?: readonly TapeWord[] }) {
+}: PartProps & { readonly more?: readonly TimelineWord[] }) {
   const head = usePlayheadX(layout);
   // Of the words, those of commands come first, and the newest of each.
   const wishes = [
@@ -58,7 +58,7 @@ export function Commands({
 /** Words move out of its way in steps. */
 const HEAD_STEP = 4;
 
-const usePlayheadX = (layout: TapeLayout): number =>
+const usePlayheadX = (layout: TimelineLayout): number =>
   useModel((_, now) => Math.round(layout.x(now) / HEAD_STEP) * HEAD_STEP, [layout]);
 
 interface CommandMarkProps extends Pick<PartProps, 'rows'> {

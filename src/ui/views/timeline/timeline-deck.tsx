@@ -1,11 +1,11 @@
-// The deck at the bottom of the screen: transport above, the tape below.
+// The deck at the bottom of the screen: transport above, the timeline below.
 
 import { typeScale, useSize } from '../../kit/use-size.ts';
-import { TapeView } from './timeline-view.tsx';
+import { TimelineView } from './timeline-view.tsx';
 import { Clock, Transport } from './transport.tsx';
 import './timeline.css';
 
-export function TapeDeck({ phone }: { phone: boolean }) {
+export function TimelineDeck({ phone }: { phone: boolean }) {
   const [ref, size] = useSize<HTMLDivElement>();
   return (
     <section className="deck" aria-label="Time">
@@ -13,9 +13,9 @@ export function TapeDeck({ phone }: { phone: boolean }) {
         <Transport short={phone} />
         <Clock short={phone} />
       </div>
-      <div className="deck-tape" ref={ref}>
+      <div className="deck-timeline" ref={ref}>
         {size !== null && (
-          <TapeView
+          <TimelineView
             width={size.width / typeScale()}
             height={size.height / typeScale()}
             labelled={!phone}

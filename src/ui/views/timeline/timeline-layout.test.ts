@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
-  layoutTape,
+  layoutTimeline,
   placeTexts,
   snapped,
-  tapeWindow,
+  timelineWindow,
   usualSpan,
   windowAround,
   zoomed,
@@ -12,16 +12,16 @@ import {
 
 const size = { width: 1440, left: 112, rightMargin: 20 };
 
-describe('the tape', () => {
+describe('the timeline', () => {
   test('a young recording begins at zero', () => {
-    expect(tapeWindow(13_705_000, usualSpan(1308))).toEqual({ from: 0, to: 16_000_000 });
+    expect(timelineWindow(13_705_000, usualSpan(1308))).toEqual({ from: 0, to: 16_000_000 });
   });
 
   test('now is always on it, with some future before it', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 36_000_000_000 }), (now) => {
-        const window = tapeWindow(now, usualSpan(1308));
-        const { x, right } = layoutTape(window, size);
+        const window = timelineWindow(now, usualSpan(1308));
+        const { x, right } = layoutTimeline(window, size);
         expect(window.from).toBeLessThanOrEqual(now);
         expect(x(now)).toBeLessThanOrEqual(right - 0.1 * (right - 112));
         expect(now - window.from).toBeGreaterThanOrEqual(
@@ -32,14 +32,16 @@ describe('the tape', () => {
   });
 
   test('marks stand still while the window does', () => {
-    expect(tapeWindow(9_000_000, usualSpan(1308))).toEqual(tapeWindow(5_000_000, usualSpan(1308)));
-    expect(tapeWindow(21_000_000, usualSpan(1308))).toEqual(
-      tapeWindow(20_000_000, usualSpan(1308)),
+    expect(timelineWindow(9_000_000, usualSpan(1308))).toEqual(
+      timelineWindow(5_000_000, usualSpan(1308)),
+    );
+    expect(timelineWindow(21_000_000, usualSpan(1308))).toEqual(
+      timelineWindow(20_000_000, usualSpan(1308)),
     );
   });
 
   test('an instant and its place belong together', () => {
-    const layout = layoutTape({ from: 0, to: 16_000_000 }, size);
+    const layout = layoutTimeline({ from: 0, to: 16_000_000 }, size);
     expect(layout.at(layout.x(3_250_000))).toBe(3_250_000);
   });
 
@@ -82,7 +84,7 @@ describe('the tape', () => {
   });
 
   test('a touch beside a mark means the mark; elsewhere it means its own instant', () => {
-    const layout = layoutTape({ from: 0, to: 16_000_000 }, size);
+    const layout = layoutTimeline({ from: 0, to: 16_000_000 }, size);
     const marks = [3_000_000, 3_050_000, 9_000_000];
     expect(snapped(layout, layout.x(3_050_000) + 3, marks)).toBe(3_050_000);
     expect(snapped(layout, layout.x(5_000_000), marks)).toBe(5_000_000);

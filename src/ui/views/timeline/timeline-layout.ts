@@ -1,14 +1,14 @@
-// The tape: which stretch of time it shows, and where an instant stands on it. Pure.
+// The timeline: which stretch of time it shows, and where an instant stands on it. Pure.
 
 import { scaleLinear } from 'd3';
 import type { Micros } from '../../../tikv/ids.ts';
 
-export interface TapeWindow {
+export interface TimelineWindow {
   readonly from: Micros;
   readonly to: Micros;
 }
 
-export interface TapeLayout {
+export interface TimelineLayout {
   readonly x: (at: Micros) => number;
   /** The instant at a place. */
   readonly at: (x: number) => Micros;
@@ -21,7 +21,7 @@ const SECOND: Micros = 1_000_000;
 /** The newest moment stands no further right than this. */
 const FULL = 0.88;
 
-export interface TapeSize {
+export interface TimelineSize {
   readonly width: number;
   /** Labels stand left of this. */
   readonly left: number;
@@ -33,7 +33,7 @@ export const usualSpan = (width: number): Micros =>
   (width >= 900 ? 16 : width >= 500 ? 10 : 6) * SECOND;
 
 /** The window begins at zero while the recording is young, and then goes on by steps, so that marks stand still. */
-export function tapeWindow(now: Micros, span: Micros): TapeWindow {
+export function timelineWindow(now: Micros, span: Micros): TimelineWindow {
   if (now <= span * FULL) return { from: 0, to: span };
   const step = span / 4;
   const from = Math.ceil((now - span * FULL) / step) * step;
@@ -41,7 +41,7 @@ export function tapeWindow(now: Micros, span: Micros): TapeWindow {
 }
 
 /** A held window, moved only where the moment that is looked at lies outside. */
-export function windowAround(at: Micros, from: Micros, span: Micros): TapeWindow {
+export function windowAround(at: Micros, from: Micros, span: Micros): TimelineWindow {
   if (at >= from && at <= from + span) return { from, to: from + span };
   const step = span / 8;
   const moved = Math.max(0, Math.floor((at - span / 3) / step) * step);
@@ -57,7 +57,7 @@ export function zoomed(span: Micros, by: 1 | -1, now: Micros): Micros {
 }
 
 /** The instant of the nearest mark, where one is near enough to be meant; else the place's own. */
-export function snapped(layout: TapeLayout, x: number, marks: readonly Micros[]): Micros {
+export function snapped(layout: TimelineLayout, x: number, marks: readonly Micros[]): Micros {
   let best: Micros | null = null;
   for (const mark of marks)
     if (
@@ -70,7 +70,10 @@ export function snapped(layout: TapeLayout, x: number, marks: readonly Micros[])
 
 const SNAP = 6;
 
-export function layoutTape(window: TapeWindow, { width, left, rightMargin }: TapeSize): TapeLayout {
+export function layoutTimeline(
+  window: TimelineWindow,
+  { width, left, rightMargin }: TimelineSize,
+): TimelineLayout {
   const right = width - rightMargin;
   const scale = scaleLinear().domain([window.from, window.to]).range([left, right]);
   const ticks = scale

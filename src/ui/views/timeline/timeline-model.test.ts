@@ -3,13 +3,13 @@ import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
 import { splitStory } from '../../../testing/fixtures/weave-stories.ts';
-import { markAt, tapeModel } from './timeline-model.ts';
+import { markAt, timelineModel } from './timeline-model.ts';
 import { commandMark } from '../../../projections/commands/all.ts';
 
-describe('the tape of the first picture', () => {
+describe('the timeline of the first picture', () => {
   const world = newWorld();
   for (const record of ringStory().records) foldRecord(world, record);
-  const model = tapeModel(world, 1, { from: 0, to: 16_000_000 });
+  const model = timelineModel(world, 1, { from: 0, to: 16_000_000 });
 
   test('nobody, then S1, then nobody', () => {
     expect(model.bands.map((band) => [band.kind, band.text, band.to])).toEqual([
@@ -30,7 +30,7 @@ describe('the tape of the first picture', () => {
   });
 
   test('what lies outside the window is left out', () => {
-    const late = tapeModel(world, 1, { from: 13_000_000, to: 29_000_000 });
+    const late = timelineModel(world, 1, { from: 13_000_000, to: 29_000_000 });
     expect(late.commands).toEqual([]);
     expect(late.bands.map((band) => band.kind)).toEqual(['nobody']);
   });
@@ -57,13 +57,13 @@ describe('the tape of the first picture', () => {
 
 const { records } = await splitStory();
 
-describe('the tape of many Regions', () => {
+describe('the timeline of many Regions', () => {
   const world = newWorld();
   for (const record of records) foldRecord(world, record);
   const window = { from: 0, to: 16_000_000 };
 
   test('of all: elections by bucket, and no terms', () => {
-    const model = tapeModel(world, 3, window, true);
+    const model = timelineModel(world, 3, window, true);
     expect(model.bands).toEqual([]);
     expect(model.campaigns).toEqual([]);
     const { bars } = model;
@@ -79,9 +79,9 @@ describe('the tape of many Regions', () => {
 
   test('of one: its own splits', () => {
     const textsOf = (region: number) =>
-      tapeModel(world, region, window).splits.map(({ text }) => text);
+      timelineModel(world, region, window).splits.map(({ text }) => text);
     expect(textsOf(1013)).toEqual(['R1001 splits at b']);
     expect(textsOf(1005)).toEqual(['R1 splits at h']);
-    expect(tapeModel(world, 1005, window).bars).toBeNull();
+    expect(timelineModel(world, 1005, window).bars).toBeNull();
   });
 });

@@ -1,10 +1,10 @@
-// What the tape shows of a world inside a stretch of time: of one Region who led when, its campaigns and the writes; of all
+// What the timeline shows of a world inside a stretch of time: of one Region who led when, its campaigns and the writes; of all
 // Regions how many elections and writes; and in both cases splits and commands.
 
 import type { World } from '../../../projections/state/world.ts';
 import { nodeName, plural } from '../../../projections/state/format.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
-import type { TapeLayout, TapeWindow } from './timeline-layout.ts';
+import type { TimelineLayout, TimelineWindow } from './timeline-layout.ts';
 import { commandMark } from '../../../projections/commands/all.ts';
 
 export interface Band {
@@ -18,27 +18,27 @@ export interface Band {
   readonly odd: boolean;
 }
 
-export type TapeModel = ReturnType<typeof tapeModel>;
-export type TapeBars = ReturnType<typeof barsOf>;
-export type CommandModel = TapeModel['commands'][number];
+export type TimelineModel = ReturnType<typeof timelineModel>;
+export type TimelineBars = ReturnType<typeof barsOf>;
+export type CommandModel = TimelineModel['commands'][number];
 
 const MOST_MARKS = 400;
 
 /** Of one Region; or (`all`) of all of them, whatever it is. */
-export function tapeModel(world: World, named: RegionId, window: TapeWindow, all = false) {
+export function timelineModel(world: World, named: RegionId, window: TimelineWindow, all = false) {
   const parts = partsOf(world, named, window, all);
   /** Everything at its own moment, for tooltips. */
   const marks = marksOf(parts).filter(({ at }) => at >= window.from && at <= window.to);
   return { ...parts, marks };
 }
 
-function partsOf(world: World, named: RegionId, window: TapeWindow, all: boolean) {
+function partsOf(world: World, named: RegionId, window: TimelineWindow, all: boolean) {
   const inside = (at: Micros) => at >= window.from && at <= window.to;
   const { faults, splits } = world.timeline;
   return {
     region: named,
     ...(all ? NO_REGION : regionPart(world, named, window)),
-    /** Null: one Region is looked at, and the tape is of it. */
+    /** Null: one Region is looked at, and the timeline is of it. */
     bars: all ? barsOf(world, window) : null,
     splits: splits
       .filter(({ at, region, made }) => inside(at) && (all || region === named || made === named))
@@ -60,7 +60,7 @@ function partsOf(world: World, named: RegionId, window: TapeWindow, all: boolean
 
 const NO_REGION: ReturnType<typeof regionPart> = { bands: [], campaigns: [], writes: [] };
 
-function regionPart(world: World, region: RegionId, window: TapeWindow) {
+function regionPart(world: World, region: RegionId, window: TimelineWindow) {
   const inside = (at: Micros) => at >= window.from && at <= window.to;
   const { campaigns, writes } = world.timeline;
   return {
@@ -91,7 +91,7 @@ function regionPart(world: World, region: RegionId, window: TapeWindow) {
 const BUCKETS = 100;
 
 /** Counts for all Regions per bucket: elections, and answered writes. */
-function barsOf(world: World, { from, to }: TapeWindow) {
+function barsOf(world: World, { from, to }: TimelineWindow) {
   const bucket = Math.max(1, Math.round((to - from) / BUCKETS));
   const counts = (ats: readonly Micros[]): number[] => {
     const found = Array.from({ length: BUCKETS }, () => 0);
@@ -126,8 +126,8 @@ function marksOf(model: ReturnType<typeof partsOf>): { at: Micros; text: string 
   ];
 }
 
-/** `: kill S1`: what stands on the tape at an instant; empty where nothing does. */
-export function markAt(model: TapeModel, at: Micros): string {
+/** `: kill S1`: what stands on the timeline at an instant; empty where nothing does. */
+export function markAt(model: TimelineModel, at: Micros): string {
   const texts = model.marks.filter((mark) => mark.at === at).map((mark) => mark.text);
   const named = [...new Set(texts)];
   const { bars } = model;
@@ -177,12 +177,12 @@ const nobodyLed = (from: Micros, to: Micros | null, isFirst: boolean): Band => (
 
 /** What the parts of the drawing are given. */
 export interface PartProps {
-  readonly model: TapeModel;
-  readonly layout: TapeLayout;
+  readonly model: TimelineModel;
+  readonly layout: TimelineLayout;
   readonly rows: Rows;
 }
 
-/** Where the rows stand; a low tape does without its axis. */
+/** Where the rows stand; a low timeline does without its axis. */
 export interface Rows {
   readonly band: number;
   readonly bandHeight: number;

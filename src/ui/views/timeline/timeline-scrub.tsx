@@ -1,5 +1,5 @@
-// The hand on the tape: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
-// edge the tape moves on under the hand. What an instant is, is said beside the pointer.
+// The hand on the timeline: press, drag and click to look back; the playhead as a slider for keys and screen readers. At an
+// edge the timeline moves on under the hand. What an instant is, is said beside the pointer.
 
 import { useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
 import type { World } from '../../../projections/state/world.ts';
@@ -13,17 +13,17 @@ import {
   useLiveModel,
   useLooking,
 } from '../../session/live.ts';
-import { snapped, type TapeLayout, type TapeWindow } from './timeline-layout.ts';
-import { markAt, type TapeModel } from './timeline-model.ts';
+import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
+import { markAt, type TimelineModel } from './timeline-model.ts';
 import { setStretch, zoomBy } from './timeline-stretch.ts';
 
-export interface TapeScrubProps {
-  readonly model: TapeModel;
-  readonly layout: TapeLayout;
-  readonly window: TapeWindow;
+export interface TimelineScrubProps {
+  readonly model: TimelineModel;
+  readonly layout: TimelineLayout;
+  readonly window: TimelineWindow;
 }
 
-/** So near an edge the tape moves on. */
+/** So near an edge the timeline moves on. */
 const EDGE = 24;
 /** How much of the window it moves in a frame at most. */
 const PER_FRAME = 0.02;
@@ -35,12 +35,12 @@ const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
 const liveTenths = (_: World, now: Micros): number => tenths(now);
 
 /** After a quick swipe Chromium starts a fling, even where nothing scrolls, and the next tap only stops it. */
-function preventFlings(tape: HTMLElement | null): void {
+function preventFlings(timeline: HTMLElement | null): void {
   // React's own touch listeners are passive.
-  tape?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
+  timeline?.addEventListener('touchmove', (event) => event.preventDefault(), { passive: false });
 }
 
-export function TapeScrub({ model, layout, window }: TapeScrubProps) {
+export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
   const { source } = useLive();
   const { lookBack } = source;
   const [pointed, setPointed] = useState<Micros | null>(null);
@@ -97,8 +97,8 @@ export function TapeScrub({ model, layout, window }: TapeScrubProps) {
   return (
     <div
       ref={preventFlings}
-      className="tape-scrub"
-      data-testid="tape"
+      className="timeline-scrub"
+      data-testid="timeline"
       onPointerDown={press}
       onPointerMove={move}
       onPointerUp={release}
@@ -117,14 +117,14 @@ function Pointed({
   at,
   model,
   layout,
-}: { at: Micros | null } & Pick<TapeScrubProps, 'model' | 'layout'>) {
+}: { at: Micros | null } & Pick<TimelineScrubProps, 'model' | 'layout'>) {
   const { source } = useLive();
   if (at === null || at > source.liveAt()) return null;
   const x = layout.x(at);
   const left = x > (layout.left + layout.right) / 2;
   return (
-    <div className="tape-pointed" style={{ left: `calc(${x} * var(--px))` }} aria-hidden="true">
-      <span className={left ? 'tape-pointed-words is-left' : 'tape-pointed-words'}>
+    <div className="timeline-pointed" style={{ left: `calc(${x} * var(--px))` }} aria-hidden="true">
+      <span className={left ? 'timeline-pointed-words is-left' : 'timeline-pointed-words'}>
         {clock(at)}&nbsp;s{markAt(model, at)}
       </span>
     </div>
@@ -132,7 +132,7 @@ function Pointed({
 }
 
 /** The playhead as a control. */
-function Handle({ layout }: { layout: TapeLayout }) {
+function Handle({ layout }: { layout: TimelineLayout }) {
   const { source } = useLive();
   const { lookBack } = source;
   const ref = useRef<HTMLDivElement>(null);
@@ -153,7 +153,7 @@ function Handle({ layout }: { layout: TapeLayout }) {
   return (
     <div
       ref={ref}
-      className="tape-handle"
+      className="timeline-handle"
       role="slider"
       tabIndex={0}
       aria-label="Playhead"

@@ -1,4 +1,4 @@
-// Which stretch of time the tape shows: the part that you zoomed to. It does not move while you view the past, so that
+// Which stretch of time the timeline shows: the part that you zoomed to. It does not move while you view the past, so that
 // marks stand still under the hand; else it follows the newest moment.
 
 import { create } from 'zustand';

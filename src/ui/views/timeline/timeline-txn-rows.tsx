@@ -1,18 +1,18 @@
-// Transactions along the tape: a bar for each phase, and the line of the commit point, from which on nothing can undo one.
+// Transactions along the timeline: a bar for each phase, and the line of the commit point, from which on nothing can undo one.
 
 import { useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { useFrameAndLayout, useLive } from '../../session/live.ts';
-import type { TapeLayout } from './timeline-layout.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
 import type { Rows } from './timeline-model.ts';
-import type { TapeTxn } from './timeline-txns.ts';
+import type { TimelineTxn } from './timeline-txns.ts';
 import './timeline-txns.css';
 
 interface RowsProps {
-  readonly txns: readonly TapeTxn[];
+  readonly txns: readonly TimelineTxn[];
   readonly chosen: number | null;
-  readonly layout: TapeLayout;
+  readonly layout: TimelineLayout;
   readonly rows: Rows;
   readonly labelled: boolean;
 }
@@ -22,12 +22,12 @@ export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
   const pitch = height / 3;
   const commit = txns.find(({ startTs }) => startTs === chosen);
   return (
-    <g className="tape-txns">
+    <g className="timeline-txns">
       {txns.map((txn, i) => {
         const y = rows.band + i * pitch;
         return (
           <g key={txn.startTs}>
-            <text className="tape-txn-name" x={labelled ? 20 : 2} y={y + pitch - 4}>
+            <text className="timeline-txn-name" x={labelled ? 20 : 2} y={y + pitch - 4}>
               {txn.name.slice(0, labelled ? 12 : 1)}
             </text>
             {txn.spans.map((span) => (
@@ -44,10 +44,10 @@ export function TxnRows({ txns, chosen, layout, rows, labelled }: RowsProps) {
 }
 
 interface SpanProps {
-  readonly span: TapeTxn['spans'][number];
+  readonly span: TimelineTxn['spans'][number];
   readonly y: number;
   readonly height: number;
-  readonly layout: TapeLayout;
+  readonly layout: TimelineLayout;
 }
 
 /** One that goes on ends at the playhead: its width is set once a frame. */
@@ -63,7 +63,7 @@ function SpanBox({ span, y, height, layout }: SpanProps) {
     words.current?.setAttribute('visibility', fits ? 'visible' : 'hidden');
   });
   return (
-    <g className={`tape-span tape-${span.does}`}>
+    <g className={`timeline-span timeline-${span.does}`}>
       <rect ref={box} x={from} y={y} height={height} />
       <text ref={words} x={from + 6} y={y + height - 3}>
         {span.words}
@@ -75,7 +75,7 @@ function SpanBox({ span, y, height, layout }: SpanProps) {
 interface CommitProps {
   readonly at: Micros;
   readonly name: string;
-  readonly layout: TapeLayout;
+  readonly layout: TimelineLayout;
   readonly rows: Rows;
 }
 
@@ -84,7 +84,7 @@ function CommitPoint({ at, name, layout, rows }: CommitProps) {
   const words = `${name}’s commit point`;
   const fits = x - textWidth(words, 12, true) > layout.left;
   return (
-    <g className="tape-commit">
+    <g className="timeline-commit">
       <path d={`M${x} ${rows.band - 4}V${rows.writes + 9}`} />
       <text x={fits ? x - 4 : x + 4} y={rows.band - 4} textAnchor={fits ? 'end' : 'start'}>
         {words}

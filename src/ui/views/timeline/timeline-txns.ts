@@ -1,4 +1,4 @@
-// The tape of a chosen transaction: a row for it, and for those that it waits for or that wait for it, or were under way
+// The timeline of a chosen transaction: a row for it, and for those that it waits for or that wait for it, or were under way
 // with it. Plain data, made from a world.
 
 import { besideBlockers, txnOf } from '../../../projections/facts/transaction.ts';
@@ -8,7 +8,7 @@ import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-export interface TapeTxn {
+export interface TimelineTxn {
   readonly startTs: number;
   readonly name: string;
   readonly spans: readonly (Pick<TxnSpan, 'does' | 'from' | 'to'> & { readonly words: string })[];
@@ -16,16 +16,16 @@ export interface TapeTxn {
 }
 
 const SECOND: Micros = 1_000_000;
-/** Where a transaction has long begun, the tape is of all again. */
+/** Where a transaction has long begun, the timeline is of all again. */
 const STRETCHES: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
 /** Null: it is unknown, or began too long ago. */
-export function tapeTxns(
+export function timelineTxns(
   world: World,
   now: Micros,
   chosen: number | null,
-): { txns: readonly TapeTxn[]; stretch: Micros } | null {
+): { txns: readonly TimelineTxn[]; stretch: Micros } | null {
   const txn = chosen === null ? null : txnOf(world, chosen);
   if (txn === null) return null;
   const stretch = STRETCHES.find((each) => now - txn.begunAt < each * 0.8);
@@ -42,7 +42,7 @@ export function tapeTxns(
   return { txns: rows.map((each) => rowOf(world, each)), stretch };
 }
 
-const rowOf = (world: World, txn: Transaction): TapeTxn => ({
+const rowOf = (world: World, txn: Transaction): TimelineTxn => ({
   startTs: txn.startTs,
   name: txn.name,
   spans: txnSpans(txn).map((span) => {

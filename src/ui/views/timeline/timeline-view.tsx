@@ -1,9 +1,9 @@
-// The tape: terms, writes and faults along time, with the playhead at the moment shown.
+// The timeline: terms, writes and faults along time, with the playhead at the moment shown.
 
 import { memo, useEffect, useRef } from 'react';
 import { clock, plural } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { PINNED_SPAN, pinnedTape } from './pinned-bands.ts';
+import { PINNED_SPAN, pinnedTimeline } from './pinned-bands.ts';
 import { PinnedBands } from './pinned-timeline.tsx';
 import { usePinned } from '../../session/pins.ts';
 import { Patterns } from '../../kit/patterns.tsx';
@@ -17,25 +17,25 @@ import {
 } from '../../session/live.ts';
 import { useOfAllRegions } from '../../session/use-view.ts';
 import {
-  layoutTape,
-  tapeWindow,
+  layoutTimeline,
+  timelineWindow,
   usualSpan,
   windowAround,
-  type TapeLayout,
-  type TapeWindow,
+  type TimelineLayout,
+  type TimelineWindow,
 } from './timeline-layout.ts';
-import { tapeModel, type Band, type TapeModel } from './timeline-model.ts';
+import { timelineModel, type Band, type TimelineModel } from './timeline-model.ts';
 import { Bars } from './timeline-bars.tsx';
 import { Commands, Cross, Splits } from './timeline-commands.tsx';
 import type { PartProps, Rows } from './timeline-model.ts';
 import { useViewer } from '../../session/viewer-store.ts';
-import { TapeScrub } from './timeline-scrub.tsx';
+import { TimelineScrub } from './timeline-scrub.tsx';
 import { setStretch, useStretch } from './timeline-stretch.ts';
 import { TxnRows } from './timeline-txn-rows.tsx';
-import { tapeTxns } from './timeline-txns.ts';
+import { timelineTxns } from './timeline-txns.ts';
 import './timeline.css';
 
-export interface TapeViewProps {
+export interface TimelineViewProps {
   readonly width: number;
   readonly height: number;
   /** Rows have names at the left. */
@@ -50,50 +50,54 @@ const TALL: Rows = { band: 17, bandHeight: 26, writes: 56, axis: 70 };
 const LOW: Rows = { band: 15, bandHeight: 22, writes: 48, axis: null };
 const TALL_FROM = 84;
 
-export const TapeView = memo(function TapeView({ width, height, labelled }: TapeViewProps) {
+export const TimelineView = memo(function TimelineView({
+  width,
+  height,
+  labelled,
+}: TimelineViewProps) {
   const keys = usePinned();
   const left = labelled ? LABELS : keys.length > 0 ? SHORT_LABELS : 16;
   const inner = width - left - MARGIN;
   const chosen = useViewer(({ selection }) =>
     selection?.type === 'transaction' && keys.length === 0 ? selection.startTs : null,
   );
-  const txns = useLiveModel((world, now) => tapeTxns(world, now, chosen), [chosen]);
+  const txns = useLiveModel((world, now) => timelineTxns(world, now, chosen), [chosen]);
   const usual = txns?.stretch ?? usualSpan(inner);
-  const window = useTapeWindow(keys.length === 0 ? usual : PINNED_SPAN);
+  const window = useTimelineWindow(keys.length === 0 ? usual : PINNED_SPAN);
   const all = useOfAllRegions();
   const model = useLiveModel(
-    (world, _now, region) => tapeModel(world, region, window, all),
+    (world, _now, region) => timelineModel(world, region, window, all),
     [window, all],
   );
   const { lookBack } = useLive().source;
   // From when on the past can be looked at; 0: from the beginning.
   const kept = useLiveModel(() => lookBack.begins(), [lookBack]);
-  const layout = layoutTape(window, { width, left, rightMargin: MARGIN });
+  const layout = layoutTimeline(window, { width, left, rightMargin: MARGIN });
   const rows = height >= TALL_FROM ? TALL : LOW;
   const pinned = useLiveModel(
-    (world, now) => (keys.length === 0 ? null : pinnedTape(world, keys, window, now)),
+    (world, now) => (keys.length === 0 ? null : pinnedTimeline(world, keys, window, now)),
     [keys, window],
   );
   const isOfRegions = pinned === null && txns === null;
   return (
     <>
       <svg
-        className="tape-drawing"
+        className="timeline-drawing"
         viewBox={`0 0 ${width} ${height}`}
         role="img"
-        aria-label={tapeSays(model)}
+        aria-label={timelineSays(model)}
       >
-        <Patterns prefix="tape" />
+        <Patterns prefix="timeline" />
         {pinned !== null && (
           <PinnedBands
-            tape={pinned}
+            timeline={pinned}
             layout={layout}
             top={rows.band}
             height={rows.writes + 8 - rows.band}
           />
         )}
         {labelled && isOfRegions && (
-          <g className="tape-label">
+          <g className="timeline-label">
             <text x="20" y={rows.band + 18}>
               {all ? 'Elections' : `Terms, R${model.region}`}
             </text>
@@ -107,7 +111,7 @@ export const TapeView = memo(function TapeView({ width, height, labelled }: Tape
           <TxnRows {...txns} chosen={chosen} layout={layout} rows={rows} labelled={labelled} />
         )}
         {!labelled && all && isOfRegions && (
-          <text className="tape-inside" x={left + 6} y={rows.band + 14}>
+          <text className="timeline-inside" x={left + 6} y={rows.band + 14}>
             elections, writes
           </text>
         )}
@@ -117,7 +121,7 @@ export const TapeView = memo(function TapeView({ width, height, labelled }: Tape
         <Edges layout={layout} rows={rows} kept={kept} window={window} />
         <Playhead layout={layout} bottom={rows.axis ?? height} />
       </svg>
-      <TapeScrub model={model} layout={layout} window={window} />
+      <TimelineScrub model={model} layout={layout} window={window} />
     </>
   );
 });
@@ -126,7 +130,7 @@ export const TapeView = memo(function TapeView({ width, height, labelled }: Tape
 const Activity = (props: PartProps) => (
   <>
     <rect
-      className="tape-future"
+      className="timeline-future"
       x={props.layout.left}
       y={props.rows.band}
       width={props.layout.right - props.layout.left}
@@ -140,10 +144,10 @@ const Activity = (props: PartProps) => (
 );
 
 /** The visible part of the timeline. It moves in steps, and not while you view the past, so it changes rarely. */
-function useTapeWindow(usual: Micros): TapeWindow {
+function useTimelineWindow(usual: Micros): TimelineWindow {
   const { span: wanted, from } = useStretch();
   const span = wanted ?? usual;
-  const following = useLiveModel((_, now) => tapeWindow(now, span), [span]);
+  const following = useLiveModel((_, now) => timelineWindow(now, span), [span]);
   const around = useModel(
     (_, now) => windowAround(now, from ?? following.from, span),
     [from, following, span],
@@ -154,7 +158,7 @@ function useTapeWindow(usual: Micros): TapeWindow {
   return isPast || from !== null ? around : following;
 }
 
-function tapeSays(model: TapeModel): string {
+function timelineSays(model: TimelineModel): string {
   const { bars } = model;
   const sum = (counts: readonly number[]) => counts.reduce((all, count) => all + count, 0);
   const counts =
@@ -167,7 +171,7 @@ function tapeSays(model: TapeModel): string {
   const bands = model.bands.map((band) => band.text).slice(-4);
   const splits = model.splits.map((split) => split.text).slice(-4);
   const commands = model.commands.map((command) => command.text).slice(-4);
-  return `Tape: ${[...counts, ...bands, ...splits, ...commands].join('; ')}`;
+  return `Timeline: ${[...counts, ...bands, ...splits, ...commands].join('; ')}`;
 }
 
 function Bands({ model, layout, rows }: PartProps) {
@@ -262,7 +266,7 @@ function Campaigns({ model, layout, rows }: PartProps) {
   });
 }
 
-function Axis({ layout, y }: { layout: TapeLayout; y: number }) {
+function Axis({ layout, y }: { layout: TimelineLayout; y: number }) {
   return (
     <g className="axis">
       {layout.ticks.map((tick, i) => (
@@ -284,7 +288,7 @@ function Axis({ layout, y }: { layout: TapeLayout; y: number }) {
 /** What is not kept any more, and what lies after the moment that is looked at. */
 interface EdgesProps extends Omit<PartProps, 'model'> {
   readonly kept: Micros;
-  readonly window: TapeWindow;
+  readonly window: TimelineWindow;
 }
 
 function Edges({ layout, rows, kept, window }: EdgesProps) {
@@ -301,9 +305,9 @@ function Edges({ layout, rows, kept, window }: EdgesProps) {
   const words = `history starts at ${clock(kept)}\u00a0s`;
   return (
     <>
-      <rect ref={later} className="tape-later" y="0" height={bottom} />
+      <rect ref={later} className="timeline-later" y="0" height={bottom} />
       {kept > window.from && (
-        <g className="tape-gone">
+        <g className="timeline-gone">
           <rect x={layout.left} y="0" width={end - layout.left} height={bottom} />
           <path d={`M${end} 2V${bottom}`} />
           {end - layout.left > textWidth(words, 12) + 16 && (
@@ -317,7 +321,7 @@ function Edges({ layout, rows, kept, window }: EdgesProps) {
   );
 }
 
-function Playhead({ layout, bottom }: { layout: TapeLayout; bottom: number }) {
+function Playhead({ layout, bottom }: { layout: TimelineLayout; bottom: number }) {
   const ref = useRef<SVGGElement>(null);
   useFrameAndLayout((now) => {
     setChanged(ref.current, 'transform', `translate(${layout.x(now).toFixed(1)} 0)`);

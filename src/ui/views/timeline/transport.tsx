@@ -9,7 +9,7 @@ import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './timeline-stretch.ts';
 import { SPEEDS, speedWords, stopOf } from '../../session/speed.ts';
 
-/** The left half of the tape's head. */
+/** The left half of the timeline's head. */
 export function Transport({ short }: { short: boolean }) {
   const { session, source } = useLive();
   const state = useSessionState();

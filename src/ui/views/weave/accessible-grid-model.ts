@@ -14,7 +14,7 @@ export interface Place {
 }
 
 export interface TwinCell extends Place {
-  readonly says: string;
+  readonly ariaLabel: string;
   readonly leads: boolean;
   /** From 1, in the order of the keyspace. */
   readonly column: number;
@@ -44,10 +44,12 @@ export function twinModel(
     rows: stores.map((store) => ({
       store,
       cells: sights.flatMap((sight, i) => {
-        const says = cellSays(world, sight, store);
+        const ariaLabel = cellSays(world, sight, store);
         const leads = isAlive(world, store) && sight.replicas.get(store)?.role === 'leader';
         const column = from + i + 1;
-        return says === null ? [] : [{ store, region: sight.mapped.id, says, leads, column }];
+        return ariaLabel === null
+          ? []
+          : [{ store, region: sight.mapped.id, ariaLabel, leads, column }];
       }),
     })),
   };

@@ -194,7 +194,7 @@ interface CellProps {
 }
 
 const Cell = memo(function Cell({ cell, style, stop, onFocus }: CellProps) {
-  const { store, region, says, column } = cell;
+  const { store, region, ariaLabel, column } = cell;
   const { chooseNode } = useTouch(null);
   const chosen = useViewer(
     (viewer) =>
@@ -211,8 +211,8 @@ const Cell = memo(function Cell({ cell, style, stop, onFocus }: CellProps) {
       data-chosen={chosen}
       aria-selected={chosen}
       aria-colindex={column + 1}
-      aria-label={says}
-      title={says}
+      aria-label={ariaLabel}
+      title={ariaLabel}
       tabIndex={stop ? 0 : -1}
       style={style}
       onFocus={() => onFocus({ store, region })}

@@ -135,16 +135,16 @@ export function cellSays(world: World, sight: RegionSight, store: NodeId): strin
   // A narrow cell has no strip and no note. They cost the most, and the words need neither.
   const cell = cellModel(world, sight, store, 2);
   if (replica === undefined || cell === null) return null;
-  let says = `Store ${store.slice(1)}, ${FULL_WORDS[cell.look]} of Region ${sight.mapped.id}`;
-  if (cell.paused) says += ', paused';
-  says += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
-  if (cell.look === 'down') return says;
-  says += `, commit ${commas(replica.commit)}`;
-  if (cell.lag > 0) says += `, ${commas(cell.lag)} behind`;
+  let ariaLabel = `Store ${store.slice(1)}, ${FULL_WORDS[cell.look]} of Region ${sight.mapped.id}`;
+  if (cell.paused) ariaLabel += ', paused';
+  ariaLabel += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
+  if (cell.look === 'down') return ariaLabel;
+  ariaLabel += `, commit ${commas(replica.commit)}`;
+  if (cell.lag > 0) ariaLabel += `, ${commas(cell.lag)} behind`;
   const votes = votesOf(world, replica);
   return votes === null
-    ? says
-    : `${says}, ${votersWho(votes, 'has').length} of ${votes.length} votes`;
+    ? ariaLabel
+    : `${ariaLabel}, ${votersWho(votes, 'has').length} of ${votes.length} votes`;
 }
 
 /** The word in the first line of a cell. */

@@ -4,11 +4,11 @@ import { expect, test } from 'vitest';
 import type { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import { checkScene } from '../scenes/check-scene.ts';
-import { Lab } from './lab.ts';
-import { playScene } from '../scenes/play-scene.ts';
-import { readScene } from '../scenes/scene-reader.ts';
-import type { Scene, SceneSource } from './scene-format.ts';
+import { checkScene } from './check-scene.ts';
+import { Lab } from '../lab/lab.ts';
+import { playScene } from './play-scene.ts';
+import { readScene } from './scene-reader.ts';
+import type { Scene, SceneSource } from '../lab/scene-format.ts';
 
 const READY = { id: 'ready', until: "leader('r1') != null && quiet()", say: 'Ready.' } as const;
 const SOURCE: SceneSource = {
