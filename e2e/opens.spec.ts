@@ -3,7 +3,7 @@ import { openLoom } from './support/live-page.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('T4: other machines may call the server by any name', async ({ request }) => {
+test('the server answers under any host name', async ({ request }) => {
   const answer = await request.get('/', { headers: { host: 'teacher-laptop.local:4173' } });
   expect(answer.status()).toBe(200);
 });

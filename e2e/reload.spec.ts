@@ -106,7 +106,7 @@ async function readBack(page: Page, values: readonly number[]): Promise<void> {
   expect(values.filter((value) => !found.has(value))).toEqual([]);
 }
 
-test('finding 9: the thread that runs the cluster crashes: the page opens it again, and every line is answered', async ({
+test('if the cluster’s thread crashes, the page reopens the cluster and answers every line', async ({
   page,
 }) => {
   /** As the browser ends it when there is no memory left: without a word. */

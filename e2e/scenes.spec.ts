@@ -116,12 +116,12 @@ test('who touches the cluster is told, and can go back to the step', async ({ pa
   await standing(page, 6);
 });
 
-test('C1, C7, C8, T3: the console opens, time may pass, and no Next is lost', async ({ page }) => {
+test('in a scene the console opens, time may pass, and no Next is lost', async ({ page }) => {
   await openElect(page, '&step=3');
   await standing(page, 3);
   await page.getByRole('button', { name: 'All tools' }).click();
   await expect(page.locator('.tools-bar')).toBeVisible();
-  // C7: a link under the pointer is not red, as one that is cut.
+  // A hovered link must not be red like a link that is cut.
   const lane = page.locator('[data-link=s2-s3] .lane-hit');
   const red = await page.evaluate(() => {
     const probe = document.createElement('i');
@@ -138,7 +138,7 @@ test('C1, C7, C8, T3: the console opens, time may pass, and no Next is lost', as
   await lane.hover({ force: true });
   await expect(lane).toHaveCSS('stroke', red);
   await cut.click();
-  // C1, T3: looking something up is no deed, and neither is letting time pass.
+  // Neither a lookup nor letting time pass counts as the visitor’s own action.
   await page.keyboard.press('/');
   await page.keyboard.type('locks');
   await expect(page.getByRole('textbox', { name: 'Command' })).toHaveText('locks');
@@ -157,7 +157,7 @@ test('C1, C7, C8, T3: the console opens, time may pass, and no Next is lost', as
   await page.keyboard.press('PageDown');
   await standing(page, 4);
   expect(await hash(page)).toBe(fourth);
-  // C8: pressed in the very moment in which the button says Next, after a step that took its time.
+  // Press Next the moment it appears, after a slow step.
   await page.evaluate(() => window.lab.run('speed 20ms'));
   await next(page).click();
   await expect(page.getByRole('button', { name: 'Speed up' })).toBeVisible();

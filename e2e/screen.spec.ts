@@ -211,24 +211,26 @@ const playheadErrors = (page: Page): Promise<number[]> =>
       }),
   );
 
-test('C2 to C4, C9 to C11, C13, C14: what visitors met', async ({ page }) => {
+test('focus, layout, context menus and the chosen view hold up in ordinary use', async ({
+  page,
+}) => {
   const run = (line: string) => page.evaluate((text) => window.lab.run(text), line);
   const command = page.getByRole('textbox', { name: 'Command' });
   const answers = page.getByRole('log', { name: 'Answers' });
   await openLoom(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
 
-  // C3: a click leaves the focus on the card, and Space is time's all the same.
+  // A click leaves the focus on the card, but Space still starts and stops time.
   await page.locator('.card[data-node=s2]').click();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Run time' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // C2: once the answers are cleared, what is typed still goes into the console.
+  // After the answers are cleared, typing still goes to the console.
   await page.keyboard.press('/');
   await command.fill('help');
   await page.keyboard.press('Enter');
-  // C13: the name of a group stands beside its words.
+  // A group’s name is next to its words.
   const middle = async (of: ReturnType<Page['locator']>) => {
     const box = await of.boundingBox();
     return (box?.y ?? 0) + (box?.height ?? 0) / 2;
@@ -242,12 +244,12 @@ test('C2 to C4, C9 to C11, C13, C14: what visitors met', async ({ page }) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 
-  // C4: keys that transactions have written are keys.
+  // Keys that transactions wrote count as keys too.
   for (const line of ['begin', 'put ann 1', 'put zoe 1', 'commit', 'wait 1s']) await run(line);
   await expect(page.getByRole('region', { name: 'Transactions' })).toContainText('ann=1');
   await expect(page.getByText('No key has been written yet.')).toBeHidden();
 
-  // C10: no field of a message leaves the panel.
+  // No field of a message overflows the panel.
   await run('put bob 1');
   await run("wait until {messages().some(m => m.kind == 'append')}");
   await page.keyboard.press('v');
@@ -257,13 +259,13 @@ test('C2 to C4, C9 to C11, C13, C14: what visitors met', async ({ page }) => {
   expect(await inspector.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
   await page.keyboard.press('Escape');
 
-  // C9: the playhead is at its place in the very frame in which the timeline moves on.
+  // The playhead moves in the same frame as the timeline.
   await run('speed 5s');
   await run('run');
   for (const error of await playheadErrors(page)) expect(error).toBeLessThan(1);
   await run('stop');
 
-  // C11: the other button on a replica of the Weave, and on a store.
+  // Right-click a replica in the Weave, and a store.
   await run('split joe');
   await run('wait 4s');
   const replica = page.getByRole('gridcell', { name: /^Store 2, \w+ of Region 1,/ });
@@ -276,7 +278,7 @@ test('C2 to C4, C9 to C11, C13, C14: what visitors met', async ({ page }) => {
   await expect(page.getByRole('menu', { name: 'Store 1' })).toBeVisible();
   await page.keyboard.press('Escape');
 
-  // C14: the view is the same after a reload.
+  // The view is the same after a reload.
   const ring = page.getByRole('group', { name: /^Region \d+:/ });
   await page.keyboard.press('Alt+1');
   await expect(ring).toBeVisible();

@@ -153,7 +153,7 @@ test('help knows the words', async () => {
   expect(out).toContain('Try: partition s1|s2,s3');
 });
 
-test('T6: of a run with transactions alone, nothing is claimed', async () => {
+test('a run with only transactions gets no verdict on linearizability', async () => {
   const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
   writeFileSync(file('t.loom'), lines.join('\n'));
   expect(await lab('run', file('t.loom'))).toBe(0);

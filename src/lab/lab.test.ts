@@ -93,7 +93,7 @@ describe('a session', () => {
   });
 });
 
-test.each([1, 2, 3])('T5: election timers set at time 0 hold, seed %i', async (seed) => {
+test.each([1, 2, 3])('election timers set at time 0 hold, seed %i', async (seed) => {
   const lab = await labOf(seed);
   await runAll(lab, ['set-timer s1 1s s2 2s s3 2s', "wait until {leader('r1')}"]);
   expect(leaderOf(lab.world, 1)?.store).toBe('s1');

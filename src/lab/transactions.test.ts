@@ -70,7 +70,7 @@ describe('the first transaction', () => {
     expect(await told(lab, 'c3: get ann')).toEqual(value(null));
   });
 
-  test('C13: without a name they are A, B, C, whoever begins them', async () => {
+  test('unnamed transactions are A, B, C, whichever client begins them', async () => {
     const lab = await labOf();
     await told(lab, 'begin', 'put a 1', 'put b 2', 'commit');
     await give(lab, 'c2: begin', 'c3: begin as mine', 'c1: begin');

@@ -1,4 +1,4 @@
-// Scenes written to hold whoever plays them. Each ends with a sentence, soon. (The review's finding 6.)
+// Scenes written to hang their player. Each must end quickly, with an explanation.
 
 import { expect, test } from 'vitest';
 import { playScene } from './play-scene.ts';

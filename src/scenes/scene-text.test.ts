@@ -47,7 +47,7 @@ test('an older scene may say hi for highlight', () => {
   expect(readSceneText(SCENE.replace('highlight:', 'hi:'))).toEqual(readSceneText(SCENE));
 });
 
-test('T9: an operation that failed says why', async () => {
+test('an operation that failed says why', async () => {
   const twice = SCENE.replace('do: put ann 43', "do: ['begin as one', 'begin as two']")
     .replace('op(1).ended', 'op(2).ended')
     .replace('op(1).ok', "client('c1').last.ok");

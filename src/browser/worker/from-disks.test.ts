@@ -89,7 +89,7 @@ const noticesOf = (room: RunningCluster) =>
     return 'reason' in facts ? { ...facts, reason: undefined } : facts;
   });
 
-test('finding 4: PD and a store destroyed, then an update of Loom: both stay destroyed, and no empty store votes', async () => {
+test('PD and a store destroyed, then an update of Loom: both stay destroyed, and no empty store votes', async () => {
   const stored = new Stored();
   await run(
     await stored.open(),

@@ -22,10 +22,10 @@ async function expectReadBack(lab: Lab): Promise<void> {
 }
 
 test.each([
-  ['finding 2: a clock is set back by undo', ['skew s2 250ms', 'undo']],
-  ['finding B1: a leader is asked to split', ['split-at-leader m at s1']],
+  ['a clock is set back by undo', ['skew s2 250ms', 'undo']],
+  ['a leader is asked to split', ['split-at-leader m at s1']],
   [
-    'finding B2: all timers of nine stores',
+    'all timers of nine stores',
     [4, 5, 6, 7, 8, 9].map((n) => `join s${n}`).concat('wait 1s', 'align-timers', 'spread-timers'),
   ],
 ])('%s', async (_, lines) => {
@@ -52,7 +52,7 @@ test.each([
     `config set location-labels ${repeated(17, (i) => `l${i}`).replaceAll(' ', ',')}`,
   ],
   ['65 keys', `operator add split-region r1 ${repeated(65, (i) => `--keys k${i}`)}`],
-])('finding 2: %s are refused, and nothing is recorded', async (_, line) => {
+])('%s are refused, and nothing is recorded', async (_, line) => {
   const lab = await labOf();
   await runAll(lab, ready);
   const before = lab.export();
@@ -68,7 +68,7 @@ test.each([
     `joint r1 ${repeated(8, (i) => `${i % 2 ? '+' : '-'}s${(i % 3) + 1}`)}`,
   ],
   ['eight timers', `set-timer r1 ${repeated(8, (i) => `s${(i % 3) + 1} 1500ms`)}`],
-])('finding 2: %s, with a store named twice', async (_, line) => {
+])('%s, with a store named twice', async (_, line) => {
   const lab = await labOf();
   await runAll(lab, ready);
   await runAll(lab, [line, 'wait 1s']);
@@ -77,7 +77,7 @@ test.each([
 });
 
 test.each([['config set client.rpc-timeout 1500.5'], ['config set client.rpc-timeout 1500500us']])(
-  'finding 3: `%s` ends nothing',
+  '`%s` does not stop the cluster',
   async (line) => {
     const lab = await labOf();
     await runAll(lab, ready);
@@ -92,7 +92,7 @@ test.each([['config set client.rpc-timeout 1500.5'], ['config set client.rpc-tim
   },
 );
 
-test('finding 3: as many location labels as there may be, and PD can still tell near from far', async () => {
+test('with the most location labels allowed, PD can still tell near from far', async () => {
   const lab = await labOf();
   const lines = ['a=1 b=1', 'a=1 b=2', 'a=1 b=3'].map(
     (labels, i) => `store label s${i + 1} ${labels}`,
@@ -104,7 +104,7 @@ test('finding 3: as many location labels as there may be, and PD can still tell 
   await expectReadBack(lab);
 });
 
-test('finding 9: a Region is split at the key, whatever letters it has', async () => {
+test('a Region is split at the key, whatever letters it has', async () => {
   const lab = await labOf();
   await runAll(lab, [...ready, 'split-at-leader r1 ü 😀', 'wait 1s']);
   await expectReadBack(lab);
@@ -114,7 +114,7 @@ test('finding 9: a Region is split at the key, whatever letters it has', async (
   for (const bound of bounds) expect(bound).toMatch(/^[\0-\xff]*$/);
 });
 
-test('finding 9: a long condition without braces is read at once', async () => {
+test('a long condition without braces is read at once', async () => {
   const lab = await labOf();
   const start = performance.now();
   await lab.run(`wait until x${' '.repeat(90_000)}y`);

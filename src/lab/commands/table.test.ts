@@ -10,7 +10,7 @@ import { describe, entry, type Table } from './table.ts';
 const keys = v.array(v.string());
 const policy = v.picklist(['usekey', 'scan', 'approximate']);
 
-test('finding B1: an entry that knows too little does not compile', () => {
+test('an incomplete entry does not compile', () => {
   const whole: Table<AdminRequest, 'split'> = { split: entry({ policy, keys }, () => 'split') };
   // @ts-expect-error -- a type is missing
   const noType: Table<AdminRequest, 'split' | 'compact-log'> = whole;

@@ -9,7 +9,7 @@ const put = (value: string): TimedCommand => ({
   command: { type: 'request', client: 'c1', request: { type: 'put', key: 'big', value } },
 });
 
-test('finding 2: a full recording refuses the next command, and all that it has is read back', () => {
+test('a full recording refuses the next command, and can still be read back whole', () => {
   const gate = new Gate();
   const small = put('1');
   const commands: TimedCommand[] = Array.from({ length: 100_001 }, () => small);

@@ -56,7 +56,7 @@ function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
   return rows.map(({ key, region, writes }) => [key, region, writes[0]?.shortValue]);
 }
 
-test('finding 8: a store that left a Region, and comes back after its split, has what the others have', () => {
+test('a store that left a Region, and comes back after its split, has what the others have', () => {
   journal.tell('s3', { type: 'raftstore/peer-destroyed', region: 1, peer: 13, reason: 'removed' });
   expect(rowsOn('s3')).toEqual([]);
   for (const store of ['s1', 's2']) split(store);

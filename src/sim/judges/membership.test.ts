@@ -97,7 +97,7 @@ describe('R12 one membership change at a time', () => {
   });
 });
 
-test('R12: a snapshot may bring the joint configuration that is in force already, or the next one', () => {
+test('inv:R12 a snapshot may bring the joint configuration that is in force already, or the next one', () => {
   const journal = settled();
   change(journal, 's3', { votersOutgoing: [101, 102, 103] });
   journal.restore('s3', 9, 6);
@@ -203,7 +203,7 @@ describe('R13 snapshots', () => {
     return { ...journal.region, peers };
   };
 
-  test('finding 1: a change from before a snapshot is applied over it', () => {
+  test('a change from before a snapshot is applied over it', () => {
     const journal = settled();
     journal.restore('s3', 9, 6);
     change(journal, 's3', {});

@@ -256,7 +256,7 @@ test('a snapshot is not asked for while the leader may need the log', async () =
   expect(refused(w)).toContain('not known to be committed');
 });
 
-test('finding 1: a membership change that a slow disk ends late is not applied over a newer snapshot', async () => {
+test('a membership change that a slow disk finishes late is not applied over a newer snapshot', async () => {
   // Whoever is silent counts as there, and gets a snapshot.
   const settings = { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false };
   const w = await TestCluster.start({ stores: 5, settings });

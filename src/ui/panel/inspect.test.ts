@@ -84,7 +84,7 @@ describe('the inspector', () => {
   });
 });
 
-test('C6: a follower follows its leader since there is one, not since it started', async () => {
+test('a follower’s time with its leader counts from the election, not from its own start', async () => {
   const lab = await labOf(7);
   await runAll(lab, ["wait until {leader('r1')}", 'wait 2s']);
   const { world } = lab;
@@ -95,7 +95,7 @@ test('C6: a follower follows its leader since there is one, not since it started
   expect(found?.under).toBe(`follower of ${nodeName(leader.store)} since ${clock(leader.since)}`);
 });
 
-test('B3: a call and its answer lead to the client’s operation; what is asked of PD leads to none', async () => {
+test('a call and its answer link to the client’s operation; a request to PD links to none', async () => {
   const led = new Map<string, Set<string | undefined>>();
   const followed = newWorld();
   const lab = await labOf(7, { clients: 1 }, (records) => {

@@ -41,7 +41,7 @@ describe('looking back', () => {
     expect(changes()).toBe(1);
   });
 
-  test('C5: the events are those that had happened by then', () => {
+  test('the events are those that had happened by then', () => {
     const [list, world] = [newEventList(), newWorld()];
     for (const record of records) {
       listRecord(list, world, record);
