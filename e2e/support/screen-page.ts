@@ -20,7 +20,7 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
   await page.waitForFunction(() => 'loomStill' in window);
   // As one text: Playwright takes long over ten thousand objects.
   await page.evaluate((picture) => {
-    (window as unknown as { loomStaticPage: (still: unknown) => void }).loomStaticPage(
+    (window as unknown as { loomStill: (still: unknown) => void }).loomStaticPage(
       JSON.parse(picture),
     );
   }, JSON.stringify(still));

@@ -174,7 +174,7 @@ export const measureWeave = (): Promise<Figure[]> =>
       await page.goto(`http://127.0.0.1:${PORT}/?still`);
       await page.waitForFunction(() => 'loomStill' in window);
       await page.evaluate((picture) => {
-        (window as unknown as { loomStaticPage(still: unknown): void }).loomStaticPage(
+        (window as unknown as { loomStill(still: unknown): void }).loomStaticPage(
           JSON.parse(picture),
         );
       }, JSON.stringify(still));

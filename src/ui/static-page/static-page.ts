@@ -72,13 +72,13 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
 
 declare global {
   interface Window {
-    loomStaticPage?: (still: StaticPage) => void;
+    loomStill?: (still: StaticPage) => void;
   }
 }
 
 /** The session of the still that a test hands over. */
 export function waitForStaticPage(): Promise<Session> {
   return new Promise((resolve) => {
-    window.loomStaticPage = (still) => resolve(staticSession(still));
+    window.loomStill = (still) => resolve(staticSession(still));
   });
 }
