@@ -5,14 +5,14 @@ import { txnOf } from '../../../projections/facts/transaction.ts';
 import { refusalOf } from '../../../projections/facts/message-kind.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import { letterOf } from '../../../projections/words/account-words.ts';
+import { requestAction, type ActionTone } from '../../../projections/words/txn-request-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keysOf, type TxnRequest } from '../../../tikv/txn/request.ts';
 import { progressOf } from '../../kit/message-path.ts';
 import type { AccountModel } from '../../session/bank-model.ts';
-
-export type MessageTone = 'muted' | 'lo' | 'co' | 'fa';
 
 export interface BankMessage {
   readonly id: string;
@@ -20,7 +20,7 @@ export interface BankMessage {
   readonly teller: number;
   readonly account: number;
   readonly isAnswer: boolean;
-  readonly tone: MessageTone;
+  readonly tone: ActionTone;
   readonly letter: string;
   readonly word: string;
   readonly doomed: boolean;
@@ -64,43 +64,21 @@ function accountOf(
   return places.findIndex((place) => place.region === region);
 }
 
-const WORDS: Readonly<Partial<Record<TxnRequest['type'], readonly [string, MessageTone]>>> = {
-  get: ['read', 'muted'],
-  'batch-get': ['read', 'muted'],
-  prewrite: ['lock', 'lo'],
-  'acquire-pessimistic-lock': ['lock', 'lo'],
-  commit: ['commit', 'co'],
-  rollback: ['undo', 'fa'],
-  'pessimistic-rollback': ['unlock', 'fa'],
-  'check-txn-status': ['ask', 'muted'],
-  'txn-heart-beat': ['keep', 'lo'],
-};
-
 function requestTraits(world: World, request: TxnRequest, keys: readonly Bytes[]) {
   const [first = ''] = keys;
   const many = keys.length === 2 ? 'both' : `${keys.length} keys`;
   const name = keys.length > 1 ? many : shown(first);
-  const startTs =
-    'startTs' in request ? request.startTs : 'version' in request ? request.version : 0;
-  const txn = txnOf(world, startTs);
+  const txn = txnOf(world, startTsOf(request));
   const letter = txn === null ? '' : letterOf(txn).slice(0, 2);
-  // Cleaning up behind another client: the commit timestamp says which way.
-  if (request.type === 'resolve-lock-lite')
-    return request.commitTs === 0
-      ? { letter, word: `unlock ${name}`, tone: 'fa' as const }
-      : { letter, word: `commit ${name}`, tone: 'co' as const };
-  if (request.type === 'resolve-lock') {
-    const [settled] = request.txns;
-    const held = settled === undefined ? null : txnOf(world, settled.startTs);
-    const undone = settled?.commitTs === 0;
-    return {
-      letter: held === null ? '' : letterOf(held).slice(0, 2),
-      word: undone ? 'undo' : 'commit',
-      tone: undone ? ('fa' as const) : ('co' as const),
-    };
-  }
-  const [does, tone] = WORDS[request.type] ?? [request.type.replaceAll('-', ' '), 'muted' as const];
-  return { letter, word: `${does} ${name}`.trim(), tone };
+  const { word, tone } = requestAction(request);
+  return { letter, word: `${word} ${name}`.trim(), tone };
+}
+
+/** The transaction that a request is about. A client that resolves locks acts for the one that left them. */
+function startTsOf(request: TxnRequest): PlainTs {
+  if (request.type === 'resolve-lock') return request.txns[0]?.startTs ?? 0;
+  if ('startTs' in request) return request.startTs;
+  return 'version' in request ? request.version : 0;
 }
 
 function answerTraits({ sign, message }: Flight) {

@@ -11,7 +11,8 @@ import { pathOf } from '../ring/lanes-view.tsx';
 import type { Lane } from '../../kit/lane-route.ts';
 import { laneLength, progressOf, remainsOf, spotOn } from '../../kit/message-path.ts';
 import { useFrameAndLayout, useLive } from '../../session/live.ts';
-import type { BankMessage, MessageTone } from './bank-flights.ts';
+import type { ActionTone } from '../../../projections/words/txn-request-words.ts';
+import type { BankMessage } from './bank-flights.ts';
 import type { BankLayout } from './bank-layout.ts';
 import type { ThreadsProps } from './bank-threads.tsx';
 
@@ -35,7 +36,7 @@ export function BankMessages({
   );
 }
 
-const INKS: Readonly<Record<MessageTone, string>> = {
+const INKS: Readonly<Record<ActionTone, string>> = {
   muted: 'var(--muted)',
   lo: 'var(--lo-text)',
   co: 'var(--co-text)',
@@ -43,7 +44,7 @@ const INKS: Readonly<Record<MessageTone, string>> = {
 };
 
 /** What it changes it has changed behind it. */
-const LEAVES: readonly MessageTone[] = ['co', 'fa'];
+const LEAVES: readonly ActionTone[] = ['co', 'fa'];
 
 interface MessageProps {
   readonly message: BankMessage;
