@@ -33,6 +33,9 @@ export function isAlive(world: World, node: NodeId): boolean {
   return status === 'up' || status === 'paused';
 }
 
+export const isPaused = (world: World, node: NodeId): boolean =>
+  world.nodes[node]?.status === 'paused';
+
 /** Every replica that believes it leads, the newest term first. A leader that is cut off may not know better. */
 export function leadersOf(world: World, region: RegionId): Replica[] {
   return replicasOf(world, region)

@@ -1,19 +1,17 @@
 // The answers to `raft region`, `raft log` and `history`: a Raft group, its log, and what clients asked and got.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
 import { rangeWords } from '../facts/region.ts';
 import { entryAt } from '../state/log-window.ts';
-import { isAlive, leaderOf, replicasOf } from '../facts/questions.ts';
+import { isAlive, isPaused, leaderOf, replicasOf } from '../facts/questions.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { contentWords, entryStateWords } from './entry-words.ts';
 import { endedWords } from './outcome-words.ts';
 import { requestWords } from './request-words.ts';
 import { capital, clock, listed, nodeName, shown } from '../state/format.ts';
-
-const isPaused = ({ nodes }: World, store: NodeId): boolean => nodes[store]?.status === 'paused';
 
 const unknown = (region: RegionId): string => `No store has a replica of Region ${region}.`;
 

@@ -37,17 +37,6 @@ export const progressCells = (world: World, line: PeerProgress): string[] => [
   line.recentActive ? 'yes' : 'no',
 ];
 
-/** What a replica that neither leads nor asks is to its Region. */
-export function memberWord(replica: Replica): string {
-  const { members, peer, initialized, arriving, installing } = replica;
-  if (!initialized) return 'empty';
-  if (arriving !== null || installing !== null) return 'snapshot';
-  if (members.learners.includes(peer)) return 'learner';
-  if (members.demoting.includes(peer)) return 'leaves';
-  if (members.outgoing.length > 0 && !members.outgoing.includes(peer)) return 'new voter';
-  return 'follower';
-}
-
 const STAGES = { kv: 1, raft: 2, data: 3 } as const;
 
 /**

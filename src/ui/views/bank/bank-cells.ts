@@ -11,8 +11,20 @@ import {
 import { txnOf } from '../../../projections/facts/transaction.ts';
 import { regionOfKey } from '../../../projections/facts/key-home.ts';
 import { versionsOn } from '../../../projections/state/mvcc.ts';
-import { isAlive, leaderOf, replicasOf, storesOf } from '../../../projections/facts/questions.ts';
+import {
+  isAlive,
+  isPaused,
+  leaderOf,
+  replicasOf,
+  storesOf,
+} from '../../../projections/facts/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
+import {
+  asksForVotes,
+  replicaStatus,
+  roleWord,
+  statusWord,
+} from '../../../projections/facts/replica-status.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { letterOf } from '../../../projections/words/account-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
@@ -88,25 +100,27 @@ function cellOf(
   replica: Replica,
   { first, own }: { readonly first: number; readonly own: readonly Bytes[] },
 ) {
-  const { store, region, role, term } = replica;
-  const down = !isAlive(world, store);
+  const { store, region, term } = replica;
+  const status = replicaStatus(replica, isAlive(world, store));
   const leads = leaderOf(world, region)?.store === store;
   const entries = Array.from({ length: ENTRIES }, (_, i) => entryOf(world, replica, first + i));
   const lock = own
     .map((key) => versionsOn(world.transactions, store, key)?.lock ?? null)
     .find((each) => each !== null);
   const holder = lock ? txnOf(world, lock.startTs) : null;
-  const word = down ? 'down' : leads ? 'leader' : role === 'leader' ? 'old leader' : role;
+  const said = statusWord(world, replica);
+  const word = said === 'leader' && !leads ? 'old leader' : said;
   const done = entries.findLast(({ state }) => state === 'applied');
-  const ariaLabel = `${nodeName(store)}, ${word} of Region ${region}, term ${term}`;
+  const spoken = isPaused(world, store) ? `paused ${roleWord(replica)}` : word;
+  const ariaLabel = `${nodeName(store)}, ${spoken} of Region ${region}, term ${term}`;
   return {
     store,
     region,
     word,
     term,
-    leads: leads && !down,
-    down,
-    asks: !down && role.endsWith('candidate'),
+    leads,
+    down: status === 'down',
+    asks: asksForVotes(status),
     entries,
     lock: lock ? (holder === null ? '' : letterOf(holder)) : null,
     ariaLabel: done?.word ? `${ariaLabel}, last applied: ${done.word}` : ariaLabel,

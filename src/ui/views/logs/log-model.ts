@@ -16,7 +16,8 @@ import { neededWords } from '../../../projections/words/quorum-words.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../tikv/raftstore/bootstrap.ts';
 import { entryWord } from '../../kit/words.ts';
-import { memberWord, progressWords, shortProgress } from '../../controls/raft/progress-words.ts';
+import { abbreviated, statusWord } from '../../../projections/facts/replica-status.ts';
+import { progressWords, shortProgress } from '../../controls/raft/progress-words.ts';
 import { lastLeaderOf } from '../../session/readings.ts';
 
 export interface LogCell {
@@ -75,8 +76,8 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
   return {
     store: replica.store,
     name: nodeName(replica.store),
-    word: alive ? wordOf(world, replica) : 'down',
-    shortWord: alive ? wordOf(world, replica, true) : 'down',
+    word: statusWord(world, replica),
+    shortWord: abbreviated(statusWord(world, replica)),
     under: alive ? `commit ${commas(replica.commit)}` : 'disk only',
     leads: leads?.store === replica.store,
     down: !alive,
@@ -91,12 +92,6 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
     facts: factsOf(replica, alive),
     short: alive && progress && !stale ? shortProgress(world, progress) : null,
   };
-}
-
-function wordOf(world: World, replica: Replica, short = false): string {
-  if (world.nodes[replica.store]?.status === 'paused') return 'paused';
-  if (short && replica.role === 'pre-candidate') return 'pre-cand.';
-  return replica.role === 'follower' ? memberWord(replica) : replica.role;
 }
 
 function cellsOf(world: World, replica: Replica, from: number, to: number): LogCell[] {

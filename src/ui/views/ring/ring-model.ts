@@ -4,28 +4,29 @@
 import { printWhat } from '../../../lab/commands/clients.ts';
 import type { ClientState, Operation } from '../../../projections/state/clients.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
-import type { Replica } from '../../../projections/state/raft.ts';
+import type { Replica, Role } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { storeOfPeer } from '../../../projections/facts/region.ts';
 import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
-import { leaderOf, leaseOf, membersIn, replicasOf } from '../../../projections/facts/questions.ts';
+import {
+  isAlive,
+  isPaused,
+  leaderOf,
+  leaseOf,
+  membersIn,
+  replicasOf,
+} from '../../../projections/facts/questions.ts';
 import { backOffShort } from '../../../projections/words/outcome-words.ts';
 import { commas, nodeName, plural } from '../../../projections/state/format.ts';
-import { installWords, memberWord } from '../../controls/raft/progress-words.ts';
+import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica-status.ts';
+import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
 import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../session/readings.ts';
 
 /** What a card looks like. `starting`: it runs and has no replica. */
-export type CardLook =
-  | 'leader'
-  | 'follower'
-  | 'candidate'
-  | 'pre-candidate'
-  | 'starting'
-  | 'down'
-  | 'destroyed';
+export type CardLook = Role | 'starting' | 'down' | 'destroyed';
 
 export type StoreCardModel = ReturnType<typeof storeCard>;
 
@@ -91,17 +92,18 @@ function storeCard(world: World, node: NodeState, region: RegionId) {
 function cardOf(world: World, node: NodeState, region: RegionId) {
   const replica = world.replicas[node.id]?.[region] ?? null;
   const write = node.writes[0];
-  const alive = node.status === 'up' || node.status === 'paused';
+  const alive = isAlive(world, node.id);
+  const paused = isPaused(world, node.id);
   const look = lookOf(node, replica);
-  const word = roleWord(world, look, replica, region);
+  const word = cardWord(world, look, replica, region);
   return {
     node: node.id,
     name: nodeName(node.id),
     look,
-    paused: node.status === 'paused',
+    paused,
     /** The role in a word, in full and for narrow cards. */
-    word: node.status === 'paused' ? `${word}, paused` : word,
-    shortWord: node.status === 'paused' ? 'paused' : word === 'pre-candidate' ? 'pre-cand.' : word,
+    word: paused ? `${word}, paused` : word,
+    shortWord: paused ? 'paused' : abbreviated(word),
     term: alive ? (replica?.term ?? null) : null,
     note: alive ? noteOf(replica) : null,
     lastIndex: replica?.log.lastIndex ?? 0,
@@ -135,14 +137,12 @@ function lookOf(node: NodeState, replica: Replica | null): CardLook {
   return replica?.role ?? 'starting';
 }
 
-function roleWord(world: World, look: CardLook, replica: Replica | null, region: RegionId): string {
+function cardWord(world: World, look: CardLook, replica: Replica | null, region: RegionId): string {
   if (look === 'starting' && world.regions[region] !== undefined) return 'no replica';
   if (look !== 'follower' || replica === null) return look === 'destroyed' ? 'disk gone' : look;
-  const member = memberWord(replica);
-  if (member !== 'follower') return member;
-  const leader = leaderOf(world, region);
-  const lag = leader === null ? 0 : leader.log.lastIndex - replica.log.lastIndex;
-  return lag > LAG_WORTH_A_WORD ? `lags ${commas(lag)}` : 'follower';
+  const word = roleWord(replica);
+  const lag = lagOf(replica, leaderOf(world, region));
+  return word === 'follower' && lag > LAG_WORTH_A_WORD ? `lags ${commas(lag)}` : word;
 }
 
 function leaseDial(world: World, replica: Replica): LeaseDialModel | null {

@@ -6,6 +6,7 @@ import { votersWho, type Vote } from '../../../projections/facts/vote.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM } from '../../../tikv/raftstore/bootstrap.ts';
 import { textWidth } from '../../kit/text-width.ts';
+import { asksForVotes } from '../../../projections/facts/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { cardPlaces, type CardPlaces } from './card-places.ts';
@@ -63,7 +64,7 @@ interface FaceProps {
 function LivingFace({ card, box, size }: FaceProps) {
   const at = cardPlaces(size, card.learner);
   const word = wordFor(card, size);
-  const electing = card.look === 'candidate' || card.look === 'pre-candidate';
+  const electing = asksForVotes(card.look);
   const dial = { x: box.width - at.dialRight, y: at.dialY, radius: at.dialRadius };
   return (
     <>

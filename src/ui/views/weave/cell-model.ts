@@ -3,7 +3,12 @@
 import { entryState, lastIndexOf, type EntryState } from '../../../projections/facts/entry.ts';
 import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
-import { isAlive } from '../../../projections/facts/questions.ts';
+import {
+  lagOf,
+  replicaStatus,
+  type ReplicaStatus,
+} from '../../../projections/facts/replica-status.ts';
+import { isAlive, isPaused } from '../../../projections/facts/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import {
   reaches,
@@ -14,16 +19,6 @@ import { commas, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Level } from './detail-levels.ts';
-
-export type CellLook =
-  | 'lead'
-  | 'follow'
-  | 'candidate'
-  | 'pre-candidate'
-  | 'learner'
-  | 'down'
-  /** A message has made it, and it knows nothing yet. */
-  | 'empty';
 
 export type CellModel = NonNullable<ReturnType<typeof cellModel>>;
 
@@ -67,18 +62,18 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
   const replica = sight.replicas.get(store);
   if (replica === undefined) return null;
   const alive = isAlive(world, store);
-  const look = lookOf(sight.mapped, replica, alive);
+  const look = replicaStatus(replica, alive);
   const log = lastIndexOf(world, replica);
   // A tone or a stripe has no room for more.
   const words = level <= 1;
   return {
     store,
     look,
-    paused: world.nodes[store]?.status === 'paused',
+    paused: isPaused(world, store),
     term: alive ? replica.term : replica.disk.term,
     log,
     /** Entries behind the leader. */
-    lag: alive ? lagOf(sight, replica) : 0,
+    lag: alive ? lagOf(replica, sight.leader) : 0,
     /** The last entries of the Region, oldest first. */
     strip: words ? stripOf(world, replica, sight.last) : [],
     votes: alive && words ? votesOf(world, replica) : null,
@@ -87,18 +82,6 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
     /** Of one that is down: the term in which it was the leader. */
     led: !alive && replica.role === 'leader' ? replica.term : null,
   };
-}
-
-const lagOf = ({ leader }: RegionSight, { initialized, log }: Replica): number =>
-  leader !== null && initialized ? Math.max(0, leader.log.lastIndex - log.lastIndex) : 0;
-
-function lookOf(mapped: MappedRegion, replica: Replica, alive: boolean): CellLook {
-  if (!alive) return 'down';
-  if (!replica.initialized) return 'empty';
-  if (replica.role === 'leader') return 'lead';
-  if (replica.role === 'candidate' || replica.role === 'pre-candidate') return replica.role;
-  const role = mapped.region.peers.find(({ id }) => id === replica.peer)?.role;
-  return role === 'Learner' ? 'learner' : 'follow';
 }
 
 const stripOf = (world: World, replica: Replica, last: number): EntryState[] =>
@@ -119,23 +102,14 @@ function noteOf(world: World, replica: Replica): string {
   return reaches(world, replica.store, replica.leader) ? log : 'silent';
 }
 
-const FULL_WORDS: Readonly<Record<CellLook, string>> = {
-  lead: 'leader',
-  follow: 'follower',
-  candidate: 'candidate',
-  'pre-candidate': 'pre-candidate',
-  learner: 'learner',
-  down: 'down',
-  empty: 'empty replica',
-};
-
 /** The cell in words; null where the store has nothing of the Region. */
 export function cellSays(world: World, sight: RegionSight, store: NodeId): string | null {
   const replica = sight.replicas.get(store);
   // A narrow cell has no strip and no note. They cost the most, and the words need neither.
   const cell = cellModel(world, sight, store, 2);
   if (replica === undefined || cell === null) return null;
-  let ariaLabel = `Store ${store.slice(1)}, ${FULL_WORDS[cell.look]} of Region ${sight.mapped.id}`;
+  const role = cell.look === 'empty' ? 'empty replica' : cell.look;
+  let ariaLabel = `Store ${store.slice(1)}, ${role} of Region ${sight.mapped.id}`;
   if (cell.paused) ariaLabel += ', paused';
   ariaLabel += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
   if (cell.look === 'down') return ariaLabel;
@@ -148,9 +122,9 @@ export function cellSays(world: World, sight: RegionSight, store: NodeId): strin
 }
 
 /** The word in the first line of a cell. */
-export const ROLE_WORDS: Readonly<Record<CellLook, string>> = {
-  lead: 'lead',
-  follow: 'follow',
+export const ROLE_WORDS: Readonly<Record<ReplicaStatus, string>> = {
+  leader: 'lead',
+  follower: 'follow',
   candidate: 'cand.',
   'pre-candidate': 'pre-c.',
   learner: 'learn.',

@@ -7,15 +7,9 @@ import { storesOf } from '../../../projections/facts/questions.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import { partitionStory, weaveStory } from '../../../testing/fixtures/weave-stories.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
-import { cellModel, sightOf, type CellLook } from './cell-model.ts';
+import { cellModel, sightOf } from './cell-model.ts';
 import { signColumn, storeSight } from './cell-sign.ts';
 import { LAG_THAT_EMPTIES } from './detail-levels.ts';
-
-/** Tones do not tell these apart. */
-const SAME: Partial<Record<CellLook, CellLook>> = {
-  'pre-candidate': 'candidate',
-  learner: 'follow',
-};
 
 /** What a cell without words is painted from. */
 function looks(world: World, id: RegionId): string[] {
@@ -26,8 +20,8 @@ function looks(world: World, id: RegionId): string[] {
     const cell = cellModel(world, sight, store, 2);
     const runs = storeSight(world, store).alive;
     if (cell === null) return `${runs}`;
-    const lag = cell.look === 'lead' ? 0 : Math.min(LAG_THAT_EMPTIES, cell.lag);
-    return `${runs} ${SAME[cell.look] ?? cell.look} ${lag}`;
+    const lag = cell.look === 'leader' ? 0 : Math.min(LAG_THAT_EMPTIES, cell.lag);
+    return `${runs} ${cell.look} ${lag}`;
   });
 }
 

@@ -1,7 +1,12 @@
 // One number for what a cell without words shows: the cloth compares it in each frame, for thousands of cells, and makes
 // the models only of columns where one has changed. Pure.
 
-import { isAlive } from '../../../projections/facts/questions.ts';
+import {
+  lagOf,
+  replicaStatus,
+  type ReplicaStatus,
+} from '../../../projections/facts/replica-status.ts';
+import { isAlive, isPaused } from '../../../projections/facts/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -17,7 +22,7 @@ export interface StoreSight {
 export const storeSight = (world: World, store: NodeId): StoreSight => ({
   held: world.replicas[store] ?? {},
   alive: isAlive(world, store),
-  paused: world.nodes[store]?.status === 'paused',
+  paused: isPaused(world, store),
 });
 
 /** A column's cells, row by row: `sign` is told each. */
@@ -45,9 +50,17 @@ function leaderIn(stores: readonly StoreSight[], id: RegionId): Replica | null {
   return leader;
 }
 
-const LOOKS = { none: 0, empty: 1, lead: 2, asks: 3, follow: 4 } as const;
+const CODES: Readonly<Record<ReplicaStatus, number>> = {
+  down: 1,
+  empty: 2,
+  leader: 3,
+  candidate: 4,
+  'pre-candidate': 5,
+  follower: 6,
+  learner: 7,
+};
 
-/** The look, whether the store runs or stands still, and how much of the tone is missing. */
+/** Packs the status, the lag, and whether the store is running or paused into one number. */
 function cellSign(
   { alive, paused }: StoreSight,
   replica: Replica | undefined,
@@ -55,14 +68,8 @@ function cellSign(
 ): number {
   const life = (alive ? 2 : 0) + (paused ? 1 : 0);
   if (replica === undefined) return life;
-  const lag = leader === null ? 0 : leader.log.lastIndex - replica.log.lastIndex;
-  return (LOOKS[lookOf(replica)] * 100 + Math.min(LAG_THAT_EMPTIES, Math.max(0, lag))) * 4 + life;
-}
-
-function lookOf({ initialized, role }: Replica): keyof typeof LOOKS {
-  if (!initialized) return 'empty';
-  if (role === 'leader') return 'lead';
-  return role === 'candidate' || role === 'pre-candidate' ? 'asks' : 'follow';
+  const lag = alive ? Math.min(LAG_THAT_EMPTIES, lagOf(replica, leader)) : 0;
+  return (CODES[replicaStatus(replica, alive)] * 100 + lag) * 4 + life;
 }
 
 /** Of neighbours that share a stripe: how many are held, how many lead. */

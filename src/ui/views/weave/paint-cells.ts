@@ -1,5 +1,6 @@
 // Cells on the canvas, by level of detail: with words, without words, as a tone, as a stripe.
 
+import { asksForVotes } from '../../../projections/facts/replica-status.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import type { EntryState } from '../../../projections/facts/entry.ts';
@@ -27,9 +28,8 @@ const lowered = (box: Box): Box => ({
   height: box.height * 0.75,
 });
 
-const isLead = (cell: CellModel): boolean => cell.look === 'lead';
-const asks = (cell: CellModel): boolean =>
-  cell.look === 'candidate' || cell.look === 'pre-candidate';
+const isLead = (cell: CellModel): boolean => cell.look === 'leader';
+const asks = (cell: CellModel): boolean => asksForVotes(cell.look);
 
 function paintGround({ ctx, ink, hatch }: Pen, box: Box, cell: CellModel): void {
   const inner = { x: box.x + 0.5, y: box.y + 0.5, width: box.width - 1, height: box.height - 1 };
