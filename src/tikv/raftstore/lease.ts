@@ -1,6 +1,6 @@
 // The lease of a leader: until when it may answer reads without asking anybody. It is counted from the moment at which
 // something was *sent* that a majority then confirmed, and is shorter than any election timeout, so it ends before
-// followers elect another leader on their own. A late MsgTimeoutNow does not wait for that; see ../differences.md.
+// followers elect another leader on their own. A late MsgTimeoutNow does not wait for that; see manual/differences.md.
 // (TiKV: raftstore/src/store/util.rs Lease)
 
 import type { Micros } from '../ids.ts';

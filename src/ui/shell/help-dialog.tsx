@@ -3,7 +3,7 @@
 import { Tabs } from 'radix-ui';
 import forAuthors from '../../lessons/for-authors.md?raw';
 import forTeachers from '../../lessons/for-teachers.md?raw';
-import differences from '../../tikv/differences.md?raw';
+import differences from '../../manual/differences.md?raw';
 import { LOOM_VERSION } from '../../browser/protocol/version.ts';
 import { blocksOf, Markdown, rowsOf } from '../kit/markdown.tsx';
 import { Window } from '../kit/window.tsx';
