@@ -22,6 +22,7 @@ export interface RecordOf<C> {
 export type EventOf<C> =
   | TikvEvent
   | SimEvent
+  /** A command was given. `op` is the number of the client operation that it starts, if any. */
   | { readonly type: 'command/given'; readonly command: C; readonly op: number | null };
 
 /** How one direction of a link carries messages. */
@@ -44,37 +45,45 @@ export type LossReason =
 
 /** Events of the world around the nodes. Prefix: the file of `sim` that tells them. */
 export type SimEvent =
+  /** The simulation started with this seed and cluster. */
   | { readonly type: 'world/started'; readonly seed: number; readonly cluster: ClusterConfig }
+  /** A node started from its disk. `incarnation` counts its starts. */
   | {
       readonly type: 'node/booted';
       readonly node: NodeId;
       readonly incarnation: number;
       readonly digest: string;
     }
+  /** A node lost power, and with it its memory and its unsynced writes. */
   | {
       readonly type: 'node/killed';
       readonly node: NodeId;
       readonly why: 'command' | 'power-cut' | 'crash';
     }
-  /** A new store, before its first boot. */
+  /** A new node joined the cluster. Its first boot follows. */
   | {
       readonly type: 'node/joined';
       readonly node: NodeId;
       readonly labels: readonly StoreLabel[];
     }
+  /** A node was removed together with its disk. */
   | { readonly type: 'node/destroyed'; readonly node: NodeId }
+  /** A node was frozen. Its inputs wait until it resumes. */
   | { readonly type: 'node/paused'; readonly node: NodeId }
+  /** A paused node runs again. */
   | { readonly type: 'node/resumed'; readonly node: NodeId }
+  /** A node’s clock was given an offset, and a drift in parts per million. */
   | {
       readonly type: 'node/clock-set';
       readonly node: NodeId;
       readonly offset: Micros;
       readonly ppm: number;
     }
+  /** A disk was given a fault, or repaired. */
   | { readonly type: 'disk/fault-set'; readonly node: NodeId; readonly fault: DiskFault }
-  /** A bug of ours: the node stays down. */
+  /** A node hit a bug in Loom and stays down. */
   | { readonly type: 'node/panicked'; readonly node: NodeId; readonly message: string }
-  /** By the sender, with the content. `arrivesAt` null: its fate is already sealed, and it dies at `lostAt`. */
+  /** A node sent a message. If `arrivesAt` is null, the message will be lost at `lostAt`. */
   | {
       readonly type: 'network/sent';
       readonly from: NodeId;
@@ -83,14 +92,14 @@ export type SimEvent =
       readonly arrivesAt: Micros | null;
       readonly lostAt: Micros | null;
     }
-  /** A second copy of the message is on the wire. */
+  /** A second copy of a message is in flight. */
   | {
       readonly type: 'network/duplicated';
       readonly sent: RecordId;
       readonly to: NodeId;
       readonly arrivesAt: Micros;
     }
-  /** By hand: it arrives, or dies as its link had it, at another moment. */
+  /** A command changed when a message arrives or is lost. */
   | {
       readonly type: 'network/rescheduled';
       readonly sent: RecordId;
@@ -98,24 +107,28 @@ export type SimEvent =
       readonly arrivesAt: Micros | null;
       readonly lostAt: Micros | null;
     }
-  /** It stands still on its wire until it is released. */
+  /** A message is held on its link until it is released. */
   | { readonly type: 'network/held'; readonly sent: RecordId; readonly to: NodeId }
-  /** `sent` is the id of the `network/sent` record. */
+  /** A message arrived. `sent` is the id of its `network/sent` record. */
   | { readonly type: 'network/delivered'; readonly sent: RecordId; readonly to: NodeId }
+  /** A message was lost. */
   | {
       readonly type: 'network/lost';
       readonly sent: RecordId;
       readonly to: NodeId;
       readonly reason: LossReason;
     }
+  /** One direction of a link was cut. */
   | { readonly type: 'network/cut'; readonly from: NodeId; readonly to: NodeId }
+  /** One direction of a link works again. */
   | { readonly type: 'network/healed'; readonly from: NodeId; readonly to: NodeId }
+  /** One direction of a link got a new latency, jitter or fault rate. */
   | ({
       readonly type: 'network/link-set';
       readonly from: NodeId;
       readonly to: NodeId;
     } & LinkQuality)
-  /** By the node: a synced write is under way and durable at `durableAt`; unsynced writes are not told. */
+  /** A synced write began. It will be durable at `durableAt`. Unsynced writes have no event. */
   | {
       readonly type: 'disk/write-started';
       readonly queue: DiskQueue;
@@ -123,4 +136,5 @@ export type SimEvent =
       readonly ops: number;
       readonly durableAt: Micros;
     }
+  /** A synced write reached the disk. */
   | { readonly type: 'disk/durable'; readonly queue: DiskQueue; readonly write: number };

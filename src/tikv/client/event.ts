@@ -11,26 +11,25 @@ import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './reques
 
 /** What a transaction's operation comes to; timestamps are PD's. */
 export type ClientTxnEvent =
-  /** All keys are sent, the primary's Region first. */
+  /** A client began to prewrite a transaction’s keys. */
   | {
       readonly type: 'client/txn-prewriting';
       readonly startTs: number;
       readonly primary: Bytes;
       readonly keys: readonly Bytes[];
-      /** How it would be committed, if all goes well. */
+      /** The commit protocol, unless it has to fall back. */
       readonly path: CommitPath;
     }
-  /** It has to be committed in another way than it was begun. */
+  /** A transaction fell back to another commit protocol. */
   | {
       readonly type: 'client/txn-fell-back';
       readonly startTs: number;
       readonly from: CommitPath;
       readonly to: CommitPath;
-      /** One request is not enough, or a store could not say when the commit is. */
+      /** It needs more than one request, or a store could not give a commit timestamp. */
       readonly why: 'several-requests' | 'store';
     }
-  /** Every key is locked; the primary is sent for commit, with the other keys of its Region. With its record the
-   * transaction is committed. */
+  /** All keys are locked, and the client sent the commit of the primary and the other keys in its Region. */
   | {
       readonly type: 'client/txn-committing';
       readonly startTs: number;
@@ -38,7 +37,7 @@ export type ClientTxnEvent =
       readonly primary: Bytes;
       readonly keys: readonly Bytes[];
     }
-  /** A statement of a pessimistic transaction locks keys; it does so again with a newer timestamp after a conflict. */
+  /** A pessimistic transaction asked for locks. After a conflict it asks again with a newer timestamp. */
   | {
       readonly type: 'client/txn-locking';
       readonly startTs: number;
@@ -46,14 +45,14 @@ export type ClientTxnEvent =
       readonly primary: Bytes;
       readonly keys: readonly Bytes[];
     }
-  /** After the primary: the other keys follow, and nobody waits for them. */
+  /** A client began to commit or roll back the remaining keys in the background. */
   | {
       readonly type: 'client/txn-cleaning';
       readonly startTs: number;
       readonly commitTs: number | null;
       readonly keys: readonly Bytes[];
     }
-  /** A lock of another transaction stands in the way; `startTs` is the transaction that met it. */
+  /** The transaction `startTs` ran into another transaction’s lock. */
   | {
       readonly type: 'client/lock-met';
       readonly startTs: number;
@@ -61,20 +60,21 @@ export type ClientTxnEvent =
       readonly lockTs: number;
       readonly primary: Bytes;
     }
-  /** What became of it, asked at its primary. */
+  /** A client learned the status of a lock’s transaction from its primary. */
   | {
       readonly type: 'client/lock-settled';
       readonly startTs: number;
       readonly key: Bytes;
       readonly lockTs: number;
-      /** `unlocked`: its pessimistic lock is over; the transaction itself may go on. */
+      /** `unlocked` means that its pessimistic lock is gone. The transaction itself may go on. */
       readonly status: 'committed' | 'rolled-back' | 'pushed' | 'alive' | 'unlocked';
-      /** Null: it is not committed. */
+      /** Null unless the transaction is committed. */
       readonly commitTs: number | null;
     };
 
 export type ClientEvent =
   | (ClientTxnEvent & { readonly op: number })
+  /** A transaction got its start timestamp. */
   | {
       readonly type: 'client/txn-begun';
       readonly op: number;
@@ -82,7 +82,7 @@ export type ClientEvent =
       readonly startTs: number;
       readonly mode: TxnMode;
     }
-  /** Noted at the client alone. A null value is a delete. */
+  /** A client buffered a write of a transaction. A null value is a delete. */
   | {
       readonly type: 'client/txn-buffered';
       readonly op: number;
@@ -90,6 +90,7 @@ export type ClientEvent =
       readonly key: Bytes;
       readonly value: Bytes | null;
     }
+  /** A transaction ended. */
   | {
       readonly type: 'client/txn-ended';
       readonly op: number;
@@ -97,29 +98,31 @@ export type ClientEvent =
       readonly startTs: number;
       readonly status: 'committed' | 'rolled-back' | 'failed' | 'undetermined';
       readonly commitTs: number | null;
-      /** Null: it is not committed. */
+      /** Null unless the transaction is committed. */
       readonly path: CommitPath | null;
     }
-  /** The client will lose its power at this step of its next commit. Null: it no longer will. */
+  /** A client will lose power at this step of its next commit. Null cancels that. */
   | { readonly type: 'client/trap-set'; readonly step: CommitStep | null }
-  /** It has come there: this is the last thing that it does. */
+  /** A client reached the step at which it loses power. */
   | {
       readonly type: 'client/trap-met';
       readonly op: number;
       readonly startTs: number;
       readonly step: CommitStep;
     }
-  /** The client works on its own from now on. */
+  /** A client started a workload. */
   | { readonly type: 'client/load-started'; readonly load: Load }
+  /** A client’s workload ended. */
   | {
       readonly type: 'client/load-ended';
       readonly load: Load;
-      /** Begun, answered or not. */
+      /** How many it started, answered or not. */
       readonly operations: number;
       readonly why: 'stopped' | 'replaced' | 'time';
     }
+  /** A client started an operation. */
   | { readonly type: 'client/op-started'; readonly op: number; readonly request: ClientRequest }
-  /** The cached Region and the store that the request goes to; `attempt` counts from 1. */
+  /** A client chose the Region and store for a request. `attempt` counts from 1. */
   | {
       readonly type: 'client/routed';
       readonly op: number;
@@ -128,7 +131,7 @@ export type ClientEvent =
       readonly attempt: number;
       readonly cached: boolean;
     }
-  /** A definite refusal, a loss or a time-out, and what the client does about it. */
+  /** A request was refused, lost or timed out, and the client waits before it retries. */
   | {
       readonly type: 'client/backed-off';
       readonly op: number;
@@ -136,12 +139,15 @@ export type ClientEvent =
       readonly kind: BackoffKind;
       readonly waitMs: number;
     }
+  /** A client cached a Region and its leader. */
   | { readonly type: 'client/region-cached'; readonly region: Region; readonly leader: Peer | null }
+  /** A client invalidated a Region in its cache. */
   | {
       readonly type: 'client/region-invalidated';
       readonly regionId: RegionId;
       readonly reason: FixedText;
     }
+  /** An operation ended with this outcome. */
   | {
       readonly type: 'client/op-ended';
       readonly op: number;

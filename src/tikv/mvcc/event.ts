@@ -6,6 +6,7 @@ import type { Verdict } from './rules.ts';
 import type { PlainTs } from './timestamp.ts';
 
 export type MvccEvent =
+  /** A replica wrote a lock on a key. */
   | {
       readonly type: 'mvcc/lock-written';
       readonly key: Bytes;
@@ -21,7 +22,9 @@ export type MvccEvent =
       readonly rollbackTs: readonly PlainTs[];
       readonly shortValue: Bytes | null;
     }
+  /** A replica removed the lock on a key. */
   | { readonly type: 'mvcc/lock-removed'; readonly key: Bytes }
+  /** A replica wrote a commit or rollback record. */
   | {
       readonly type: 'mvcc/write-written';
       readonly key: Bytes;
@@ -33,15 +36,18 @@ export type MvccEvent =
       readonly gcFence: PlainTs | null;
       readonly shortValue: Bytes | null;
     }
+  /** A replica removed a commit or rollback record. */
   | { readonly type: 'mvcc/write-removed'; readonly key: Bytes; readonly commitTs: PlainTs }
+  /** A replica wrote a value that is too long to be kept in its lock. */
   | {
       readonly type: 'mvcc/value-written';
       readonly key: Bytes;
       readonly startTs: PlainTs;
       readonly value: Bytes;
     }
+  /** A replica removed such a value. */
   | { readonly type: 'mvcc/value-removed'; readonly key: Bytes; readonly startTs: PlainTs }
-  /** A read was answered: with the version of `commitTs` (null: through a lock, or there is none). */
+  /** A read returned the version of `commitTs`, which is null if it read through a lock or found no version. */
   | {
       readonly type: 'mvcc/key-read';
       readonly key: Bytes;

@@ -25,16 +25,18 @@ export interface RegionFlow {
 }
 
 export type PdEvent =
+  /** A store bootstrapped the cluster with its first Region. */
   | { readonly type: 'pd/bootstrapped'; readonly region: Region; readonly by: StoreId }
+  /** PD’s record of a store changed, such as its state or labels. */
   | { readonly type: 'pd/store-changed'; readonly store: StoreInfo }
-  /** A heartbeat changed what PD knows of a Region. */
+  /** A heartbeat changed what PD knows about a Region. */
   | {
       readonly type: 'pd/region-learned';
       readonly region: Region;
       readonly leader: Peer;
       readonly term: number;
     }
-  /** A heartbeat says less than PD knows already: it changes nothing. */
+  /** PD refused a heartbeat that is older than what it knows. */
   | {
       readonly type: 'pd/heartbeat-refused';
       readonly regionId: RegionId;
@@ -42,38 +44,40 @@ export type PdEvent =
       readonly term: number;
       readonly verdict: Verdict;
     }
-  /** A heartbeat changed what PD reckons of a Region. */
+  /** A heartbeat changed PD’s figures for a Region’s size and load. */
   | { readonly type: 'pd/region-measured'; readonly regionId: RegionId; readonly flow: RegionFlow }
-  /** PD knows these Regions no more: a newer one holds their keys. */
+  /** PD forgot these Regions, because a newer one holds their keys. */
   | {
       readonly type: 'pd/regions-replaced';
       readonly regions: readonly RegionId[];
       readonly by: RegionId;
     }
-  /** A heartbeat changed what PD knows of a store's load. */
+  /** A heartbeat changed PD’s figures for a store. */
   | { readonly type: 'pd/store-measured'; readonly store: StoreId; readonly stats: StoreStats }
+  /** PD allocated Region and peer ids for a split. */
   | {
       readonly type: 'pd/split-ids-given';
       readonly regionId: RegionId;
       readonly ids: readonly SplitIds[];
     }
-  /** Regions that a split has made, as its leader tells. */
+  /** A leader reported the Regions that a split made. */
   | { readonly type: 'pd/split-reported'; readonly regions: readonly RegionId[] }
-  /** An operator is made and waits for its turn, or starts at once. */
+  /** PD created an operator. It starts at once or waits for its turn. */
   | { readonly type: 'pd/operator-created'; readonly operator: OperatorPlan }
+  /** An operator started. */
   | {
       readonly type: 'pd/operator-started';
       readonly operator: number;
       readonly regionId: RegionId;
     }
-  /** A heartbeat proves step number `step` (from 0) finished. */
+  /** A heartbeat showed that a step of an operator is finished. Steps count from 0. */
   | {
       readonly type: 'pd/operator-step-finished';
       readonly operator: number;
       readonly regionId: RegionId;
       readonly step: number;
     }
-  /** `why` is said where it did not succeed. */
+  /** An operator ended. `why` gives the reason if it did not succeed. */
   | {
       readonly type: 'pd/operator-ended';
       readonly operator: number;
@@ -82,31 +86,35 @@ export type PdEvent =
       readonly status: Exclude<OperatorStatus, 'CREATED' | 'STARTED'>;
       readonly why: FixedText | null;
     }
+  /** PD’s schedulers changed. */
   | { readonly type: 'pd/schedulers-changed'; readonly schedulers: readonly SchedulerInfo[] }
+  /** PD’s store limits, placement rules or Region labels changed. */
   | ({
       readonly type: 'pd/config-changed';
       readonly limits: readonly StoreLimit[];
     } & Placement)
-  /** What a person asked of PD cannot be done; PD's reason. */
+  /** PD refused a command. */
   | {
       readonly type: 'pd/command-refused';
       readonly command: PdCommand;
       readonly reason: FixedText;
     }
+  /** PD answered a Region lookup. */
   | {
       readonly type: 'pd/region-answered';
       readonly to: NodeId;
       readonly region: Region | null;
       readonly leader: Peer | null;
     }
-  /** Below the first no client reads any more, below the second versions may be collected. */
+  /** The safe points moved. No client reads below the first, and versions below the second may be collected. */
   | {
       readonly type: 'pd/safe-point-moved';
       readonly txnSafePoint: number;
       readonly gcSafePoint: number;
     }
-  /** Timestamps below this bound may be given out once it is durable. */
+  /** PD saved a new upper bound for timestamps. It may issue those below once the bound is durable. */
   | { readonly type: 'pd/tso-bound-saved'; readonly boundMs: number }
+  /** PD issued timestamps. */
   | {
       readonly type: 'pd/tso-given';
       readonly to: NodeId;

@@ -40,6 +40,7 @@ export interface DescribedEntry extends LoggedEntry {
 }
 
 export type RaftstoreEvent =
+  /** A store started, with these Regions on its disk. */
   | {
       readonly type: 'raftstore/store-started';
       readonly store: StoreId;
@@ -47,13 +48,15 @@ export type RaftstoreEvent =
       /** Microseconds until its first Raft tick; the others follow at their interval. */
       readonly firstTickIn: Micros;
     }
-  /** The store will not take part: PD has refused it, or knows another disk under its number. */
+  /** A store cannot take part: PD refused it, or knows another disk under its id. */
   | {
       readonly type: 'raftstore/start-refused';
       readonly store: StoreId;
       readonly reason: FixedText;
     }
+  /** A new store initialized its empty disk. */
   | { readonly type: 'raftstore/store-bootstrapped'; readonly store: StoreId }
+  /** A peer started with this state. */
   | {
       readonly type: 'raftstore/peer-started';
       readonly region: Region;
@@ -64,10 +67,10 @@ export type RaftstoreEvent =
       readonly applied: number;
       readonly firstIndex: number;
       readonly lastIndex: number;
-      /** The log that was read back. */
+      /** The log as read from disk. */
       readonly log: readonly DescribedEntry[];
     }
-  /** The leader took a command into its log. `request` is the client's id of the call. */
+  /** The leader appended a client’s command to its log. `request` is the client’s id for the call. */
   | {
       readonly type: 'raftstore/proposed';
       readonly region: RegionId;
@@ -76,14 +79,16 @@ export type RaftstoreEvent =
       readonly client: string;
       readonly request: number;
     }
-  /** Entries reached a log in memory: the content behind each index, for showing. */
+  /** Entries reached a log in memory. This event carries their content. */
   | {
       readonly type: 'raftstore/entries-taken';
       readonly region: RegionId;
       readonly entries: readonly DescribedEntry[];
     }
-  /** A new term or vote went to the disk: it is durable when `disk/durable` names this write, or a later one, of the
-   * raft queue. */
+  /**
+   * A new term or vote is being written. It is durable once `disk/durable` names this write or a later one of
+   * the raft queue.
+   */
   | {
       readonly type: 'raftstore/hard-state-written';
       readonly region: RegionId;
@@ -91,13 +96,14 @@ export type RaftstoreEvent =
       readonly term: number;
       readonly vote: PeerId;
     }
-  /** The log is durable up to and including `index` of `term`. */
+  /** The log is durable up to and including this entry. */
   | {
       readonly type: 'raftstore/persisted';
       readonly region: RegionId;
       readonly index: number;
       readonly term: number;
     }
+  /** A replica applied an entry. */
   | {
       readonly type: 'raftstore/applied';
       readonly region: RegionId;
@@ -106,9 +112,10 @@ export type RaftstoreEvent =
       readonly digest: number;
       /** A rolling digest of the Region's data after this entry. */
       readonly state: number;
-      /** The Region had changed since it was proposed: it has changed nothing. */
+      /** The Region changed after the entry was proposed, so the entry had no effect. */
       readonly refused?: true;
     }
+  /** A store answered a read. */
   | {
       readonly type: 'raftstore/read-served';
       readonly region: RegionId;
@@ -118,7 +125,7 @@ export type RaftstoreEvent =
       readonly request: number;
     }
   // The log is cut at its beginning
-  /** This replica gives up its log to and including `index`; `firstIndex` is the first entry that it keeps. */
+  /** A replica dropped its log up to and including `index`. `firstIndex` is the first entry that it keeps. */
   | {
       readonly type: 'raftstore/log-compacted';
       readonly region: RegionId;
@@ -127,6 +134,7 @@ export type RaftstoreEvent =
       readonly firstIndex: number;
     }
   // What a person, or PD, asks of a Region
+  /** The leader proposed an admin command, such as a split or a membership change. */
   | {
       readonly type: 'raftstore/admin-proposed';
       readonly region: RegionId;
@@ -135,6 +143,7 @@ export type RaftstoreEvent =
       readonly command: string;
       readonly detail: FixedText;
     }
+  /** A store refused an admin command. */
   | {
       readonly type: 'raftstore/admin-refused';
       readonly region: RegionId;
@@ -142,7 +151,7 @@ export type RaftstoreEvent =
       readonly reason: FixedText;
     }
   // Membership
-  /** The entry `index` has made this of the Region, on this replica. */
+  /** Applying the entry `index` changed the Region on this replica. */
   | {
       readonly type: 'raftstore/region-changed';
       readonly region: RegionId;
@@ -150,26 +159,29 @@ export type RaftstoreEvent =
       readonly to: Region;
     }
   // Sleep
-  /** Its peer ticks no more: everybody has everything, and all have agreed. */
+  /** A peer stopped ticking, because all replicas are up to date and agreed to sleep. */
   | { readonly type: 'raftstore/hibernated'; readonly region: RegionId }
+  /** A hibernating peer woke up. */
   | {
       readonly type: 'raftstore/woken';
       readonly region: RegionId;
       readonly why: 'message' | 'request' | 'doubt';
     }
   // Splits
-  /** The leader wants its Region split at these (encoded) keys, and asks PD for ids. */
+  /** The leader asked PD for ids to split its Region at these encoded keys. */
   | {
       readonly type: 'raftstore/split-asked';
       readonly region: RegionId;
       readonly keys: readonly Bytes[];
       readonly why: 'size' | 'keys' | 'half' | 'command';
-      /** Bytes and keys of the Region. */
+      /** The Region’s size in bytes. `count` is its number of keys. */
       readonly size: number;
       readonly count: number;
     }
-  /** The entry `index` has made these of the Region, on this replica: all parts in the order of their keys. The peers of new
-   * ones tell `raftstore/peer-started` next, but for those in `skipped`, which this store knew already. */
+  /**
+   * A replica applied a split. `regions` are the parts in key order. `raftstore/peer-started` follows for each
+   * new one, except those in `skipped`, which the store already had.
+   */
   | {
       readonly type: 'raftstore/region-split';
       readonly region: RegionId;
@@ -178,7 +190,7 @@ export type RaftstoreEvent =
       readonly regions: readonly Region[];
       readonly skipped: readonly RegionId[];
     }
-  /** PD wants something of a Region. Null: it is taken up; else why it is left. */
+  /** The leader got an operator step from PD. `refused` is null if it accepted the step. */
   | {
       readonly type: 'raftstore/order-received';
       readonly region: RegionId;
@@ -186,8 +198,10 @@ export type RaftstoreEvent =
       readonly detail: FixedText;
       readonly refused: FixedText | null;
     }
-  /** A peer has heard of no leader since then, on its node's own clock: it asks the peers on these stores whether it is still
-   * a member, and PD too in the state `ToValidate`. */
+  /**
+   * A peer has heard from no leader since `since`, on its own clock. It asks the stores in `asked` whether it
+   * is still a member, and in the state `ToValidate` also PD.
+   */
   | {
       readonly type: 'raftstore/leader-missing';
       readonly region: RegionId;
@@ -195,14 +209,14 @@ export type RaftstoreEvent =
       readonly since: Micros;
       readonly asked: readonly StoreId[];
     }
-  /** A message has made a peer; it knows nothing until a snapshot comes, and tells `raftstore/peer-started` then. */
+  /** A message created an empty peer. `raftstore/peer-started` follows when its snapshot arrives. */
   | {
       readonly type: 'raftstore/peer-created';
       readonly region: RegionId;
       readonly peer: PeerId;
       readonly verdict: Verdict;
     }
-  /** For good: under this id it never comes back. */
+  /** A peer was destroyed. Its id is never used again. */
   | {
       readonly type: 'raftstore/peer-destroyed';
       readonly region: RegionId;
@@ -210,13 +224,14 @@ export type RaftstoreEvent =
       readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten';
     }
   // Snapshots
-  /** For the peer `to`, which needs what the log no longer has. It is ready after `microseconds`. */
+  /** The leader began to build a snapshot for the peer `to`. It is ready after `microseconds`. */
   | {
       readonly type: 'raftstore/snapshot-generating';
       readonly region: RegionId;
       readonly to: PeerId;
       readonly microseconds: Micros;
     }
+  /** A snapshot is ready to send. */
   | {
       readonly type: 'raftstore/snapshot-generated';
       readonly region: RegionId;
@@ -226,13 +241,14 @@ export type RaftstoreEvent =
       readonly keys: number;
       readonly bytes: number;
     }
+  /** A store refused a snapshot. */
   | {
       readonly type: 'raftstore/snapshot-refused';
       readonly region: RegionId;
       readonly index: number;
       readonly verdict: Verdict;
     }
-  /** To the peer `to`, in so many chunks of data behind the head. */
+  /** A store began to stream a snapshot to the peer `to`: a header, then `chunks` chunks of data. */
   | {
       readonly type: 'raftstore/snapshot-sending';
       readonly region: RegionId;
@@ -242,7 +258,7 @@ export type RaftstoreEvent =
       readonly chunks: number;
       readonly bytes: number;
     }
-  /** `chunk` of `chunks` has come, in its turn; 0 is the head. */
+  /** The next chunk of a snapshot arrived. Chunk 0 is the header. */
   | {
       readonly type: 'raftstore/snapshot-receiving';
       readonly region: RegionId;
@@ -251,7 +267,7 @@ export type RaftstoreEvent =
       readonly chunk: number;
       readonly chunks: number;
     }
-  /** The stream has ended before all had come; what had come is thrown away. */
+  /** A snapshot stream ended early. What had arrived is discarded. */
   | {
       readonly type: 'raftstore/snapshot-broken';
       readonly region: RegionId;
@@ -259,7 +275,10 @@ export type RaftstoreEvent =
       readonly stream: number;
       readonly why: FixedText;
     }
-  /** `kv`: it is on its way to the kv engine; `raft`: the old log goes; `data`: the data are exchanged. */
+  /**
+   * A stage of installing a snapshot began: `kv` writes it to the kv engine, `raft` drops the old log, and
+   * `data` replaces the data.
+   */
   | {
       readonly type: 'raftstore/snapshot-installing';
       readonly region: RegionId;
@@ -267,7 +286,7 @@ export type RaftstoreEvent =
       readonly index: number;
       readonly write: number;
     }
-  /** The data are there, durably; only now it is acknowledged. `state` is the digest of the data. */
+  /** A snapshot’s data is durable, so it can be acknowledged. `state` is the digest of the data. */
   | {
       readonly type: 'raftstore/snapshot-installed';
       readonly region: RegionId;
@@ -276,13 +295,14 @@ export type RaftstoreEvent =
       readonly term: number;
       readonly state: number;
     }
-  /** The leader's lease; `until` is on the node's own clock, null: none. */
+  /** The leader’s lease changed. `until` is on the node’s own clock, or null without a lease. */
   | {
       readonly type: 'raftstore/lease-changed';
       readonly region: RegionId;
       readonly state: 'valid' | 'suspect' | 'none';
       readonly until: Micros | null;
     }
+  /** A store rejected a request with a Region error. */
   | {
       readonly type: 'raftstore/request-refused';
       readonly region: RegionId;

@@ -16,6 +16,7 @@ interface Rejected extends Decided {
 }
 
 export type TxnEvent =
+  /** A store accepted a prewrite. */
   | ({
       readonly type: 'txn/prewritten';
       readonly primary: Bytes;
@@ -23,15 +24,21 @@ export type TxnEvent =
       readonly minCommitTs: PlainTs;
       readonly onePcCommitTs: PlainTs;
     } & Decided)
+  /** A store rejected a prewrite. */
   | ({ readonly type: 'txn/prewrite-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store accepted the commit of these keys. */
   | ({
       readonly type: 'txn/committed';
       readonly keys: readonly Bytes[];
       readonly commitTs: PlainTs;
     } & Decided)
+  /** A store rejected a commit. */
   | ({ readonly type: 'txn/commit-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store accepted the rollback of these keys. */
   | ({ readonly type: 'txn/rolled-back'; readonly keys: readonly Bytes[] } & Decided)
+  /** A store rejected a rollback. */
   | ({ readonly type: 'txn/rollback-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store checked a transaction’s status at its primary key. */
   | ({
       readonly type: 'txn/status-checked';
       readonly primary: Bytes;
@@ -41,19 +48,24 @@ export type TxnEvent =
       readonly commitTs: PlainTs;
       readonly minCommitTs: PlainTs;
     } & Decided)
+  /** A store rejected a status check. */
   | ({ readonly type: 'txn/status-check-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store checked the secondary locks of an async commit. */
   | ({
       readonly type: 'txn/secondaries-checked';
       readonly keys: readonly Bytes[];
       readonly status: string;
       readonly commitTs: PlainTs;
     } & Decided)
+  /** A store resolved a transaction’s locks by committing them or rolling them back. */
   | ({
       readonly type: 'txn/locks-resolved';
       readonly keys: readonly Bytes[];
       readonly commitTs: PlainTs;
     } & Decided)
+  /** A store could not resolve locks. */
   | ({ readonly type: 'txn/resolve-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store granted pessimistic locks. */
   | ({
       readonly type: 'txn/keys-locked';
       readonly keys: readonly Bytes[];
@@ -62,25 +74,32 @@ export type TxnEvent =
       /** Keys that were locked in spite of a newer version, with its commit_ts. */
       readonly conflicts: readonly { readonly key: Bytes; readonly commitTs: PlainTs }[];
     } & Decided)
+  /** A store rejected a request for pessimistic locks. */
   | ({ readonly type: 'txn/lock-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store released pessimistic locks. */
   | ({ readonly type: 'txn/keys-unlocked'; readonly keys: readonly Bytes[] } & Decided)
+  /** A transaction’s heartbeat renewed its primary lock. */
   | ({
       readonly type: 'txn/ttl-extended';
       readonly primary: Bytes;
       readonly ttl: PlainTs;
     } & Decided)
+  /** A store rejected a transaction’s heartbeat. */
   | ({ readonly type: 'txn/heart-beat-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** A store rejected a transactional read. */
   | ({ readonly type: 'txn/read-rejected'; readonly keys: readonly Bytes[] } & Rejected)
+  /** Garbage collection looked for old versions below the safe point, and deleted this many. */
   | {
       readonly type: 'txn/versions-collected';
       readonly safePoint: PlainTs;
       readonly found: number;
       readonly deleted: number;
     }
-  /** The highest timestamp that any read may have used went up. */
+  /** The highest timestamp that a read on this store may have used went up. */
   | { readonly type: 'txn/max-ts-raised'; readonly from: PlainTs; readonly to: PlainTs }
-  /** A command stands in line for a latch, behind another command. */
+  /** A command waits for a latch that another command holds. */
   | { readonly type: 'txn/latch-awaited'; readonly command: number; readonly behind: number }
+  /** A transaction began to wait for another one’s lock. */
   | {
       readonly type: 'txn/lock-wait-started';
       readonly startTs: PlainTs;
@@ -88,6 +107,7 @@ export type TxnEvent =
       readonly lockTs: PlainTs;
       readonly token: number;
     }
+  /** A transaction stopped waiting for a lock. */
   | {
       readonly type: 'txn/lock-wait-ended';
       readonly startTs: PlainTs;
@@ -95,6 +115,7 @@ export type TxnEvent =
       readonly token: number;
       readonly reason: 'released' | 'resumed' | 'timeout' | 'deadlock' | 'cancelled';
     }
+  /** Waiting for this lock would have closed a cycle of waiting transactions. */
   | {
       readonly type: 'txn/deadlock-found';
       readonly startTs: PlainTs;
