@@ -1,4 +1,4 @@
-// The laws of the house, as a test that names file and reason. What a compiler or a linter can hold, they hold; this is the rest.
+// The project's conventions that neither the compiler nor the linter can check. A failure names the file and the reason.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,7 +8,7 @@ import { engineSources } from './scripts/sources.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 
-/** The floors, from the ground up: what each may import besides itself, and which packages. */
+/** The floors from the bottom up, each with the floors and packages that it may import. */
 const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   base: { below: [], packages: ['sorted-btree'] },
   tikv: { below: ['base'], packages: [] },
@@ -35,7 +35,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   },
 };
 
-/** The chapters of tikv: an import goes to its own chapter or to a lower step, never sideways. */
+/** The level of each chapter of tikv. An import stays in its chapter or goes to a lower level. */
 const CHAPTERS: Record<string, number> = {
   node: 5,
   client: 4,
@@ -50,9 +50,9 @@ const CHAPTERS: Record<string, number> = {
 const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
-const isGiven = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
+const isTestData = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);
 
-/** Every file under `folder`, as a path from the root with slashes, in one order. */
+/** Every file under `folder`, sorted, as a path from the root with forward slashes. */
 function filesUnder(folder: string): string[] {
   if (!existsSync(join(root, folder))) return [];
   const entries = readdirSync(join(root, folder), { withFileTypes: true });
@@ -63,9 +63,16 @@ function filesUnder(folder: string): string[] {
     .toSorted();
 }
 
-const read = (path: string) => readFileSync(join(root, path), 'utf8');
+const contents = new Map<string, string>();
 
-/** What a source names as its imports: statements, lazy imports, imported types, workers and other files by address. */
+/** Many tests read every file, so each is read from disk once. */
+function read(path: string): string {
+  const text = contents.get(path) ?? readFileSync(join(root, path), 'utf8');
+  contents.set(path, text);
+  return text;
+}
+
+/** Everything that a source imports: by statement, lazily, as a type, or by URL, as workers are. */
 function importsOf(source: string): string[] {
   const forms = [
     /^\s*(?:import|export)\s[^'"`;]*?\bfrom\s*['"]([^'"]+)['"]/gm,
@@ -76,37 +83,38 @@ function importsOf(source: string): string[] {
   return forms.flatMap((form) => [...source.matchAll(form)].map(([, name = '']) => name));
 }
 
-/** Why `path` may not import `name`, or null where it may. */
-function importBreach(path: string, name: string): string | null {
+/** Why `path` may not import `name`, or null if it may. */
+function importProblem(path: string, name: string): string | null {
   if (OUTSIDE_THE_FLOORS.test(path)) return null;
   const [, floor = '', chapter = ''] = path.split('/');
-  const law = FLOORS[floor];
-  if (!law) return `${path}: ${floor} is no floor`;
-  if (!name.startsWith('.')) return isTest(path) ? null : packageBreach(path, law.packages, name);
+  const allowed = FLOORS[floor];
+  if (!allowed) return `${path}: ${floor} is not a floor`;
+  if (!name.startsWith('.'))
+    return isTest(path) ? null : packageProblem(path, allowed.packages, name);
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
   if (isTest(path) && ['testing', 'storm'].includes(targetFloor)) return null;
   if (targetFloor === floor)
-    return floor === 'tikv' ? chapterBreach(path, chapter, targetChapter) : null;
-  return law.below.includes(targetFloor)
+    return floor === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
+  return allowed.below.includes(targetFloor)
     ? null
-    : `${path}: imports ${name}, and ${floor} does not stand on ${targetFloor}`;
+    : `${path}: imports ${name}, but ${floor} may not use ${targetFloor}`;
 }
 
-function packageBreach(path: string, allowed: string[], name: string): string | null {
+function packageProblem(path: string, allowed: string[], name: string): string | null {
   const [scope = ''] = name.split('/');
   return allowed.includes(scope)
     ? null
-    : `${path}: imports the package ${name}, which is not for this floor`;
+    : `${path}: imports the package ${name}, which this floor may not use`;
 }
 
-function chapterBreach(path: string, chapter: string, target: string): string | null {
-  // Files that stand beside the chapters (ids, config) are the lowest step of all.
+function chapterProblem(path: string, chapter: string, target: string): string | null {
+  // Files directly in tikv, such as ids and config, are the lowest level.
   const step = chapter.includes('.') ? 0 : CHAPTERS[chapter];
   const targetStep = target.includes('.') ? 0 : CHAPTERS[target];
-  if (step === undefined) return `${path}: ${chapter} is no chapter of tikv`;
+  if (step === undefined) return `${path}: ${chapter} is not a chapter of tikv`;
   if (targetStep === undefined)
-    return `${path}: imports from ${target}, which is no chapter of tikv`;
+    return `${path}: imports from ${target}, which is not a chapter of tikv`;
   return chapter === target || targetStep < step || (step === 0 && targetStep === 0)
     ? null
     : `${path}: ${chapter} may not import ${target}`;
@@ -145,6 +153,19 @@ function codeLines(source: string): number {
   }).length;
 }
 
+/** The lines of a source that hold only a comment. */
+const commentsOf = (source: string) => source.match(/^\s*(\/\/|\/?\*).*/gm)?.join('\n') ?? '';
+
+/** The anchors of a Markdown file's headings, such as `#total-order`. */
+const anchorsOf = (path: string) =>
+  [...read(path).matchAll(/^#+ (.*)/gm)].map(
+    ([, title = '']) =>
+      `#${title
+        .toLowerCase()
+        .replaceAll(/[^\w -]/g, '')
+        .replaceAll(' ', '-')}`,
+  );
+
 /** The types of events that a file declares. */
 const eventTypes = (source: string) =>
   [...source.matchAll(/\btype: '([a-z-]+\/[a-z-]+)'/g)].map(([, type = '']) => type);
@@ -159,12 +180,12 @@ const everything = [
 const stemOf = (path: string) => posix.basename(path).replace(/\..*$/, '');
 
 describe('the floors', () => {
-  test('an import goes down, or stays on its floor', () => {
+  test('imports go down or stay on their floor', () => {
     const code = sources.filter((path) => /\.tsx?$/.test(path));
-    const breaches = code.flatMap((path) =>
-      importsOf(read(path)).map((name) => importBreach(path, name)),
+    const problems = code.flatMap((path) =>
+      importsOf(read(path)).map((name) => importProblem(path, name)),
     );
-    expect(breaches.filter((breach) => breach !== null)).toEqual([]);
+    expect(problems.filter((problem) => problem !== null)).toEqual([]);
   });
 
   test.each([
@@ -189,7 +210,7 @@ describe('the floors', () => {
     ['src/cli/loom.ts', 'node:process', true],
     ['src/extra/thing.ts', 'react', false],
   ])('%s imports %s: %s', (path, name, allowed) => {
-    expect(importBreach(path, name) === null).toBe(allowed);
+    expect(importProblem(path, name) === null).toBe(allowed);
   });
 
   test('folders do not import each other in a circle', () => {
@@ -204,7 +225,7 @@ describe('the floors', () => {
     expect(circleIn(uses)).toEqual(['src/base', 'src/tikv', 'src/base']);
   });
 
-  test('every form of import is seen', () => {
+  test('every form of import is recognized', () => {
     const source = [
       "import type { A } from './a.ts';",
       "export {\n  b,\n} from './b.ts';",
@@ -231,31 +252,31 @@ describe('names', () => {
     expect(everything.filter((path) => !path.split('/').every(isKebab))).toEqual([]);
   });
 
-  test('no name says nothing', () => {
-    const empty = /(^|[/.-])(utils?|helpers?|managers?|common|misc|index\.tsx?)([/.-]|$)/;
-    expect(everything.filter((path) => empty.test(path))).toEqual([]);
+  test('no file or folder has a vague name such as utils', () => {
+    const vague = /(^|[/.-])(utils?|helpers?|managers?|common|misc|index\.tsx?)([/.-]|$)/;
+    expect(everything.filter((path) => vague.test(path))).toEqual([]);
   });
 
   test("an event's prefix is the folder that declares it", () => {
     const chapters = sources.filter((path) => /^src\/tikv\/.*\/event\.ts$/.test(path));
-    const abroad = chapters.flatMap((path) => {
+    const misplaced = chapters.flatMap((path) => {
       const folder = posix.basename(posix.dirname(path));
       return eventTypes(read(path))
         .filter((type) => !type.startsWith(`${folder}/`))
         .map((type) => `${path}: ${type}`);
     });
-    expect(abroad).toEqual([]);
+    expect(misplaced).toEqual([]);
   });
 
   test("an event of the simulator begins with the name of one of its files, or of tikv's chapters", () => {
     const declaring = sources.filter((path) => /^src\/sim\/[^/]+\.ts$/.test(path) && !isTest(path));
     const names = new Set([...declaring.map(stemOf), ...Object.keys(CHAPTERS), 'world', 'judge']);
-    const strangers = declaring.flatMap((path) =>
+    const misplaced = declaring.flatMap((path) =>
       eventTypes(read(path))
         .filter((type) => !names.has(type.split('/')[0] ?? ''))
         .map((type) => `${path}: ${type}`),
     );
-    expect(strangers).toEqual([]);
+    expect(misplaced).toEqual([]);
   });
 });
 
@@ -264,12 +285,12 @@ describe('sizes', () => {
     const limitOf = (source: string) =>
       /^\/\* oxlint-disable max-lines -- \S/m.test(source) ? 700 : 400;
     const lines = everything
-      .filter((path) => isCode(path) && !isGiven(path))
+      .filter((path) => isCode(path) && !isTestData(path))
       .map((path) => [path, codeLines(read(path)), limitOf(read(path))] as const);
     expect(lines.filter(([, count, limit]) => count > limit)).toEqual([]);
   });
 
-  test('the entry of a worker is glue', () => {
+  test('a worker’s entry file has at most 150 lines of code', () => {
     const entries = sources.filter((path) => path.endsWith('.worker.ts'));
     expect(entries.filter((path) => codeLines(read(path)) > 150)).toEqual([]);
   });
@@ -280,25 +301,64 @@ describe('sizes', () => {
 });
 
 describe('texts', () => {
-  test('every floor says what it is', () => {
+  test('every floor has a README', () => {
     const floors = new Set(sources.flatMap((path) => /^src\/[^/]+(?=\/)/.exec(path) ?? []));
     expect([...floors].filter((floor) => !sources.includes(`${floor}/README.md`))).toEqual([]);
   });
 
-  test('every style sheet has its place in the order', () => {
+  test('every source file opens with a comment', () => {
+    const code = sources.filter((path) => isCode(path) && !isTest(path) && !isTestData(path));
+    expect(code.filter((path) => !/^(#!.*\n)?\/[/*]/.test(read(path)))).toEqual([]);
+  });
+
+  test('no test name or comment cites a review, a finding or an issue', () => {
+    const citation =
+      /\b(finding|issue) #?[A-Z]?\d|\breview['’]s\b|(['`]|\/\/ )[A-RT-Z]\d+(, [A-Z]\d+)*: [a-z]/;
+    const lines = everything
+      .filter((path) => isCode(path) && !isTestData(path))
+      .flatMap((path) => citation.exec(read(path))?.[0].replace(/^/, `${path}: `) ?? []);
+    expect(lines).toEqual([]);
+  });
+
+  test('comments cite sections of the manual that exist', () => {
+    const citation = /\b([a-z-]+\.md)(#[a-z-]+(?:, #[a-z-]+)*)/g;
+    const broken = everything
+      .filter((path) => isCode(path) && !isTest(path))
+      .flatMap((path) =>
+        [...commentsOf(read(path)).matchAll(citation)].flatMap(([, page = '', anchors = '']) =>
+          anchors
+            .split(', ')
+            .filter((anchor) => !anchorsOf(`src/manual/${page}`).includes(anchor))
+            .map((anchor) => `${path}: ${page}${anchor}`),
+        ),
+      );
+    expect(broken).toEqual([]);
+  });
+
+  test.each(['architecture', 'determinism', 'testing', 'tikv-sources'])(
+    'the source files that %s.md names exist',
+    (page) => {
+      const names = [...read(`src/manual/${page}.md`).matchAll(/`([a-z][a-z./-]*\.tsx?)`/g)];
+      const exists = (name: string) => everything.some((path) => `/${path}`.endsWith(`/${name}`));
+      expect(names.length).toBeGreaterThan(0);
+      expect(names.map(([, name = '']) => name).filter((name) => !exists(name))).toEqual([]);
+    },
+  );
+
+  test('every style sheet is listed in styles.ts', () => {
     const sheets = everything.filter((path) => path.startsWith('src/ui/') && path.endsWith('.css'));
     const order = read('src/ui/styles.ts');
     expect(sheets.filter((path) => !order.includes(`'./${path.slice(7)}'`))).toEqual([]);
   });
 
-  test('nothing is left for later', () => {
+  test('no code has a marker for unfinished work', () => {
     const marker = new RegExp(
       ['FIX', 'TO', 'X'].map((start, i) => `\\b${start}${['ME', 'DO', 'XX'][i]}\\b`).join('|'),
     );
     expect(everything.filter((path) => isCode(path) && marker.test(read(path)))).toEqual([]);
   });
 
-  test('the page passes on the license of each package in it', () => {
+  test('the page ships the license of each package in it', () => {
     const { dependencies } = JSON.parse(read('package.json'));
     const text = licenses();
     for (const [name, version] of Object.entries(dependencies))
@@ -307,7 +367,7 @@ describe('texts', () => {
     expect(text).not.toContain('(undefined)');
   });
 
-  test('nothing depends on one machine', () => {
+  test('no file names a local path or registry', () => {
     const local = /(^|[\s"'`(=])\/(work|root|home|Users)\//m;
     const texts = [
       ...everything.filter((path) => /\.(tsx?|mjs|css|md|json|html|svg|ya?ml|txt)$/.test(path)),

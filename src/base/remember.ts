@@ -1,3 +1,5 @@
+// Memoization for pure functions of a string.
+
 const KEPT = 256;
 
 /** A pure function that keeps its latest answers, and starts over when it has too many. Callers share an answer and never change it. */

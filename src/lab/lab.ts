@@ -2,7 +2,7 @@
 // conductor, moves time until something holds, and knows what is true now. The page reaches it from afar (browser), the
 // command line and the tests have it in hand.
 //
-// What it promises about time (rule 6): while a condition waits, inputs run one at a time, and the command that follows
+// What it promises about time (determinism.md#single-steps): while a condition waits, inputs run one at a time, and the command that follows
 // stands directly after the input that met it. Calls are served in turn; a waiting condition lets others in between its
 // inputs, and what they do is recorded where it was done.
 

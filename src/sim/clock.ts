@@ -1,5 +1,5 @@
 // A node's own clock: virtual time, give or take. It may stand apart and run fast or slow, and it never runs backwards:
-// set back, it stands still until virtual time has caught up. Whole numbers only. (rules 1, 24)
+// set back, it stands still until virtual time has caught up. Whole numbers only. (determinism.md#node-inputs)
 
 import type { Micros } from '../tikv/ids.ts';
 

@@ -115,7 +115,7 @@ export class Conductor {
 
   /**
    * Runs all inputs up to and including the instant `to`, or the end of time; then it is that instant. With `stop`, inputs run one at a time, and
-   * when `stop` answers true after one, it is that input's instant: returns whether this happened. (rules 5, 6) A
+   * when `stop` answers true after one, it is that input's instant: returns whether this happened. (determinism.md#shown-instant, #single-steps) A
    * `stop` that is asked after each `window` only costs no haste: then it is the instant of the window's last input.
    */
   async advance(

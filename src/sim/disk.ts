@@ -1,7 +1,7 @@
 // When a write is durable, and what a power loss takes. Virtual time only: the bytes are a backend's business.
 //
 // A node has two write queues, raft and kv. A synced write is durable after an fsync, together with everything queued
-// before it in its queue; an unsynced one with the next synced one, or after half a second. (rule 8)
+// before it in its queue; an unsynced one with the next synced one, or after half a second. (determinism.md#power-loss)
 
 import { assert } from '../base/assert.ts';
 import { between, type Rng } from '../base/rng.ts';

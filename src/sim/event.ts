@@ -30,7 +30,7 @@ export interface LinkQuality {
   readonly latency: Micros;
   readonly jitter: Micros;
   readonly lossPerMillion: number;
-  /** Raft messages only: client and PD calls can be lost or late, never doubled. (rule 25) */
+  /** Raft messages only: client and PD calls can be lost or late, never doubled. (determinism.md#duplicates) */
   readonly duplicatePerMillion: number;
   readonly reorderPerMillion: number;
 }

@@ -121,7 +121,7 @@ export class MemoryDisk implements DiskBackend {
     return store === 'apply_state' ? this.#applyState : this.#stores.get(store)!;
   }
 
-  /** Values are kept as they are: a node never changes what it has handed out. (rule 18) */
+  /** Values are kept as they are: a node never changes what it has handed out. (determinism.md#immutable-outputs) */
   commit(ops: readonly DiskOp[]): void {
     for (let i = 0; i < ops.length; i++) {
       const op = ops[i]!;

@@ -1,5 +1,5 @@
 // All nodes in this thread, over disks in memory: tests, storms, the command line, fast forward and rewind.
-// Two variants exist for the law alone: one clones everything that enters or leaves a node, one freezes it. (rule 18)
+// Two variants exist for the law alone: one clones everything that enters or leaves a node, one freezes it. (determinism.md#immutable-outputs)
 
 import { clonePlain, deepFreeze, type Plain } from '../base/plain.ts';
 import type { NodeId } from '../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// What can be done to single messages: drop, double, delay, hurry, hold, release. (rules 7, 25)
+// What can be done to single messages: drop, double, delay, hurry, hold, release. (determinism.md#minimum-latency, #duplicates)
 
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { lose } from './record-step.ts';

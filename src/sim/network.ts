@@ -13,7 +13,7 @@ import { compareKeys, isBefore, KIND, type InputKey } from './key.ts';
 import type { Arrival } from './host.ts';
 import type { RecordId } from './record-id.ts';
 
-/** Nothing is faster: the simulation runs windows of this length in parallel. (rule 7) */
+/** Nothing is faster: the simulation runs windows of this length in parallel. (determinism.md#minimum-latency) */
 export const LATENCY_MIN: Micros = 1000;
 /** Messages on all wires together; more is a bug of ours or a storm of its own making. */
 const IN_FLIGHT_MAX = 100_000;

@@ -1,5 +1,5 @@
 // How nodes come to life and lose it. Kill is power loss: memory is gone, and what was not synced; a host that died
-// unasked and a tab that was closed are the same thing, told apart only by who knows what reached a disk. (rules 8, 13, 14)
+// unasked and a tab that was closed are the same thing, told apart only by who knows what reached a disk. (determinism.md#power-loss, #power-cuts, #crashed-workers)
 
 import { must } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -140,7 +140,7 @@ export async function crashNode(
   await killNode(sim, sim.node(command.node), { why: 'crash', cause });
 }
 
-/** The node runs alone to `until`, for what reaches its disk; its messages and records are thrown away. (rule 13) */
+/** The node runs alone to `until`, for what reaches its disk; its messages and records are thrown away. (determinism.md#power-cuts) */
 export async function runKept(sim: Simulation, node: WorldNode, until: InputKey): Promise<void> {
   if (node.host === null) return;
   const arrivals = sim.network

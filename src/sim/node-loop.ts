@@ -1,5 +1,5 @@
 // One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
-// one total order. The same code runs in every host; only the disk under it differs. (determinism: rules 1, 4, 8, 9, 24)
+// one total order. The same code runs in every host; only the disk under it differs. (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
 
 import { assert } from '../base/assert.ts';
 import { newRng } from '../base/rng.ts';

@@ -9,7 +9,7 @@ import type { RecordId } from './record-id.ts';
 import type { NodeStatus } from './commands/refusing.ts';
 import type { Simulation, WorldNode } from './simulation.ts';
 
-/** Arrivals that a paused node keeps waiting; more are lost. (rule 24) */
+/** Arrivals that a paused node keeps waiting; more are lost. (determinism.md#pauses) */
 const WAITING_MAX = 10_000;
 
 /** What one node answered by itself, between windows. */

@@ -58,7 +58,7 @@ export interface SimulationOptions<C> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
   readonly hosts: Hosts;
-  /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (rule 12) */
+  /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (determinism.md#write-ahead) */
   beforeCommand?(timed: Timed<C>, index: number): void | Promise<void>;
 }
 

@@ -69,7 +69,7 @@ test.each(SEEDS)('a power cut at a persist point breaks nothing: seed %d', async
     profile: 'raft',
     seconds: 6,
   });
-  // Who waits for a snapshot that nobody can make stands still until its restart (see the raftstore's README).
+  // A peer that waits for a snapshot that nobody can make stalls until it restarts (differences.md#stores-and-regions).
   const commands = recording.commands.filter(
     ({ command }) => !(command.type === 'admin' && command.request.type === 'request-snapshot'),
   );

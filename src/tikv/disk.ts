@@ -7,7 +7,7 @@ import type { Plain } from '../base/plain.ts';
 /** TiKV has two engines; each is a write queue of its own. */
 export type DiskQueue = 'raft' | 'kv';
 
-/** The object stores of a node's disk, one per kind of key. (The bytes under which TiKV keeps them: tikv/README.md.) */
+/** The object stores of a node's disk, one per kind of key. (tikv-sources.md#a-store-on-disk) */
 export const DISK_STORES = [
   'meta',
   'raft_log',

@@ -1,6 +1,6 @@
 // Where a cluster's nodes run in a browser: each in a worker of its own (the show), or all in this thread (when time flies,
 // on small machines, in browsers without nested workers). Each node has its own database either way. A worker that ends
-// unasked is noticed by its lock, which then comes free. (determinism: rules 9, 13, 14, 16)
+// unasked is noticed by its lock, which then comes free. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
 
 import type { Plain } from '../../base/plain.ts';
 import {

@@ -1,5 +1,5 @@
 // One node over its disk in IndexedDB: in a worker of its own, or beside the others in the conductor's. Holds the lock on
-// the disk's database for as long as it lives, so that no two can ever write it. (determinism: rules 14, 16)
+// the disk's database for as long as it lives, so that no two can ever write it. (determinism.md#crashed-workers, #one-owner)
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest, RunResult } from '../../sim/host.ts';

@@ -1,5 +1,5 @@
 // The newest records, kept on the page for late subscribers. Bounded: older ones are dropped.
-// (determinism: rule 22)
+// (determinism.md#bounded-journal)
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';

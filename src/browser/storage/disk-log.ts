@@ -2,7 +2,7 @@
 // is written to one log, in one transaction: a group, in which all disks stand at one instant. The cluster runs on
 // meanwhile, but nobody hears of what is not in the log yet. Later, and many at a time, the writes go to the disks. After a
 // reload what the log has is written to the disks again, which changes nothing where it was there already.
-// (determinism: rules 9, 13)
+// (determinism.md#disk-commits, #power-cuts)
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';

@@ -79,7 +79,7 @@ export interface CutPoint {
   readonly kept: readonly (readonly [NodeId, InputKey])[];
 }
 
-/** The greatest beginning of a window in any database, or the clock where that is later. (determinism: rule 13) */
+/** The greatest beginning of a window in any database, or the clock where that is later. (determinism.md#power-cuts) */
 export function cutPoint(clock: Clock, disks: readonly FoundDisk[]): CutPoint {
   let until = clock.after === null ? startOf(0) : justAfter(clock.after);
   let at = clock.at;

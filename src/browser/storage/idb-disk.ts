@@ -1,6 +1,6 @@
 // A node's disk in IndexedDB: a database of its own, an object store for each kind of key, so that the browser's own tools
 // show a TiKV store's disk. One transaction a window holds everything that falls due inside it and says which window
-// that was. (determinism: rules 9, 11, 13; the model is sim/memory-disk.ts)
+// that was. (determinism.md#disk-commits, #power-cuts; the model is sim/memory-disk.ts)
 //
 // Keys of the column families are stored as binary, which IndexedDB orders bytewise; the others as they are. Values are
 // plain data, stored readably.

@@ -1,5 +1,5 @@
 // Who owns what, across threads and tabs: the browser's own locks. A lock is released by its holder, or when the holder's
-// thread ends in any way, which is how the death of a worker is noticed. (determinism: rule 16)
+// thread ends in any way, which is how the death of a worker is noticed. (determinism.md#one-owner)
 
 import { own, type OwnershipOptions } from './ownership.ts';
 

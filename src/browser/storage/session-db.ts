@@ -1,5 +1,5 @@
 // What a cluster's databases hold beside the disks: for each generation the beginning of its recording, the commands, and
-// how far the clock had come. A command is here before it is carried out. (determinism: rules 12, 15, 16)
+// how far the clock had come. A command is here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
 
 import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';

@@ -1,6 +1,6 @@
 // The recording on its way to the session database: a command is durable before it is carried out, the clock follows at
 // most once a second of the wall. Where the browser refuses to store, the cluster goes on, the page says so, and what is
-// missing is stored with the next command. (determinism: rule 12)
+// missing is stored with the next command. (determinism.md#write-ahead)
 
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { Clock, SessionDb } from './session-db.ts';

@@ -1,6 +1,6 @@
 // How an animation frame becomes virtual time: exactly as far as the frame shows, farther while nothing is under way, or as
 // far as fits. The engine never passes the instant that is shown, nor one at which a promise is broken.
-// (determinism: rules 5, 6)
+// (determinism.md#shown-instant, #single-steps)
 
 import type { Goal } from '../../lab/conditions/goal.ts';
 import type { Conductor } from '../../sim/conductor.ts';

@@ -1,5 +1,5 @@
 // The clusters of this page: which one is open, and opening, making, deleting and starting over, with all that can go
-// wrong. In the conductor's thread; calls are made one at a time. (determinism: rules 15, 16)
+// wrong. In the conductor's thread; calls are made one at a time. (determinism.md#reloads, #one-owner)
 
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Moment } from '../../lab/recording/moment-link.ts';

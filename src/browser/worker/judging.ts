@@ -1,6 +1,6 @@
 // The judges of a cluster that runs on a page: they take every record, and say where a promise of the database is broken.
 // While a rule is broken on purpose they are on guard: then time is moved input by input, so that it stops directly after
-// the one that broke a promise. (determinism: rule 6)
+// the one that broke a promise. (determinism.md#single-steps)
 
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';

@@ -1,7 +1,7 @@
 // A cluster that runs: its conductor, where its nodes live, and its recording on the way to the database. Made in one of
 // four ways, one function each: new, from a recording, from stored databases after a reload, from the disks alone
 // (from-disks.ts).
-// (determinism: rules 12 to 16)
+// (determinism.md#reloads-and-crashes)
 
 import { assert, must } from '../../base/assert.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';

@@ -1,5 +1,5 @@
 // Records on their way to the page: in batches, one for each pump, and while a long call runs, about fifteen a second. None
-// leaves before it is stored. (determinism: rule 9)
+// leaves before it is stored. (determinism.md#disk-commits)
 
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';

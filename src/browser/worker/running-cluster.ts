@@ -1,5 +1,5 @@
 // The cluster that runs in this thread: opened in one of several ways, with a lab and a fresh journal each time, and ended
-// as closing the tab would end it. What the page shows of it is said here. (determinism: rules 13 to 16)
+// as closing the tab would end it. What the page shows of it is said here. (determinism.md#reloads-and-crashes)
 
 import { Lab, type Linking } from '../../lab/lab.ts';
 import { divergenceOf } from '../../lab/recording/divergence.ts';

@@ -1,5 +1,5 @@
 // A condition that the page waits for while it draws: frames move time towards it, as fast as they show, and stop directly
-// after the input that met it. (determinism: rule 6)
+// after the input that met it. (determinism.md#single-steps)
 
 import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';

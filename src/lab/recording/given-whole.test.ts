@@ -1,5 +1,5 @@
 // A command that several nodes take, and one that a single node takes: whatever host dies at it, the recording says
-// exactly what happened. (rules 3, 14)
+// exactly what happened. (determinism.md#recorded-commands, #crashed-workers)
 
 import { expect, test } from 'vitest';
 import { readRecording, writeRecording } from './recording-format.ts';

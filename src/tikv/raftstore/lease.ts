@@ -1,6 +1,7 @@
 // The lease of a leader: until when it may answer reads without asking anybody. It is counted from the moment at which
 // something was *sent* that a majority then confirmed, and is shorter than any election timeout, so it ends before
-// followers elect another leader on their own. A late MsgTimeoutNow does not wait for that; see manual/differences.md.
+// followers elect another leader on their own. A late MsgTimeoutNow does not wait for that; see
+// differences.md#flaws-that-loom-shares-with-tikv.
 // (TiKV: raftstore/src/store/util.rs Lease)
 
 import type { Micros } from '../ids.ts';

@@ -1,6 +1,6 @@
 // How raw keys and values look in the engine: API V2, every raw key under the prefix `r`, the whole memcomparable; every
 // value followed by a byte of flags. A delete is a tombstone that is put. (TiKV: components/api_version/src/api_v2.rs)
-// Left out, and said in the README: the keyspace id after `r`, the timestamp after the key, TTL.
+// Loom leaves out the keyspace id after `r`, the timestamp after the key, and TTL.
 
 import { remembering } from '../../base/remember.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,3 +1,5 @@
+// A drop-down list whose options can explain themselves.
+
 import { Select } from 'radix-ui';
 import { Icon } from './icon.tsx';
 

@@ -1,3 +1,5 @@
+// The button that closes a dialog, card or notice.
+
 import { Button } from './button.tsx';
 
 /** `closes`: what it closes, for those who hear it. */
