@@ -94,6 +94,7 @@ function importProblem(path: string, name: string): string | null {
   const target = posix.join(posix.dirname(path), name);
   const [, targetFloor = '', targetChapter = ''] = target.split('/');
   if (isTest(path) && ['testing', 'storm'].includes(targetFloor)) return null;
+  if (floor === 'ui' && /^src\/manual\/[^/]+\.md(\?raw)?$/.test(target)) return null;
   if (targetFloor === floor)
     return floor === 'tikv' ? chapterProblem(path, chapter, targetChapter) : null;
   return allowed.below.includes(targetFloor)

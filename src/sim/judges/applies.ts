@@ -1,4 +1,4 @@
-// R5, R10, S8: what state machines do with the log.
+// Invariants R5, R10, S8: what state machines do with the log.
 
 import { called, judgeOf, type Judge } from './judge.ts';
 import { onDisk } from './commits.ts';

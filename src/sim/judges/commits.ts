@@ -1,4 +1,4 @@
-// R6, R7, R8: when an entry counts as committed.
+// Invariants R6, R7, R8: when an entry counts as committed.
 
 import { NONE, pushed } from '../../base/lists.ts';
 import type { RaftHistory, RegionPast } from './raft-history.ts';

@@ -1,4 +1,4 @@
-// R1, R9: who may lead, and who may vote.
+// Invariants R1, R9: who may lead, and who may vote.
 
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import { toldVote, type RaftHistory } from './raft-history.ts';

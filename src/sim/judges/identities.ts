@@ -1,4 +1,4 @@
-// S4, S6, S7: who is who, and which version of a Region is the newest.
+// Invariants S4, S6, S7: who is who, and which version of a Region is the newest.
 
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import { storeNode } from '../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// R14: a leader that answers without asking anybody has to be alone.
+// Invariant R14: a leader that answers without asking anybody has to be alone.
 
 import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// M1, M2, M11, M13: the locks of transactions.
+// Invariants M1, M2, M11, M13: the locks of transactions.
 
 import { textOf } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';

@@ -1,4 +1,4 @@
-// R2, R3, R4: what a log may do, and what two logs have in common.
+// Invariants R2, R3, R4: what a log may do, and what two logs have in common.
 
 import type { RaftHistory, Leadership, RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';

@@ -1,4 +1,4 @@
-// R12, R13, S9: configurations and their changes.
+// Invariants R12, R13, S9: configurations and their changes.
 
 import type { ConfState } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';

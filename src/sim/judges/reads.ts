@@ -1,4 +1,4 @@
-// R15: what a read may miss.
+// Invariant R15: what a read may miss.
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';

@@ -1,4 +1,4 @@
-// M3 to M6 and M12: a transaction has one outcome, on all its keys.
+// Invariants M3 to M6 and M12: a transaction has one outcome, on all its keys.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';

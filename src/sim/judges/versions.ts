@@ -1,4 +1,4 @@
-// M7 to M10, M15: versions stay as they are, and reads see the right ones.
+// Invariants M7 to M10, M15: versions stay as they are, and reads see the right ones.
 
 import { textOf } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';

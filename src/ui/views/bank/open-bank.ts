@@ -1,5 +1,6 @@
-// Opening the bank: two clients, two accounts with 100 each, in Regions of their own. In a cluster that holds data already the
-// bank is a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
+// Opening the bank: two clients, two accounts with 100 each, in separate Regions, because in one Region a single log entry
+// would commit both and hide the two phases. If the cluster already holds data, the bank gets a new cluster. Every step is a
+// line of the recording, as if the visitor had typed it.
 
 import { create } from 'zustand';
 import type { Session } from '../../../browser/protocol/session-types.ts';
