@@ -47,7 +47,7 @@ const CHAPTERS: Record<string, number> = {
   kv: 1,
 };
 
-const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|scripts\/|[^/]*$)/;
+const OUTSIDE_THE_FLOORS = /^src\/(testing\/|manual\/|cli\/|package\/|scripts\/|[^/]*$)/;
 const isTest = (path: string) => /\.test\.tsx?$/.test(path);
 const isCode = (path: string) => /\.(tsx?|mjs|css)$/.test(path);
 const isTestData = (path: string) => /(^|\/)(testdata|screenshots)(\/|$)/.test(path);

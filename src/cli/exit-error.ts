@@ -28,3 +28,14 @@ export function readOptions<const T extends NonNullable<ParseArgsConfig['options
     throw new ExitError(2, `${(error as Error).message}\n\n${usage}`);
   }
 }
+
+/** Runs work that can fail for reasons outside Loom, and reports such a failure without a stack trace. */
+export async function orExit<T>(work: () => T | Promise<T>, what?: string): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof ExitError) throw error;
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new ExitError(1, what === undefined ? reason : `${what}: ${reason}`);
+  }
+}

@@ -1,4 +1,4 @@
-// `npm run lab -- grade CHALLENGE FOLDER`: what a class has handed in, as a table for a spreadsheet.
+// `loom grade`: what a class has handed in, as a table for a spreadsheet.
 
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';

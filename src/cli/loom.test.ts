@@ -148,6 +148,17 @@ test.each([
   expect(err).toMatch(message);
 });
 
+test.each([
+  [['--help'], /serve +Serves the page[^]*storm +Runs/],
+  [['--version'], /^\d+\.\d+\.\d+\n$/],
+  [['scene', '--help'], /loom scene NAME\|FILE/],
+  [['help', 'site'], /loom site FOLDER/],
+  [['storm', '--seeds', '0'], /0 storms, 0 broken/],
+])('%j prints %s', async (args, words) => {
+  expect(await lab(...args)).toBe(0);
+  expect(out).toMatch(words);
+});
+
 test('help knows the words', async () => {
   expect(await lab('help', 'partition')).toBe(0);
   expect(out).toContain('Try: partition s1|s2,s3');

@@ -1,20 +1,25 @@
-// The command line of `npm run storm` and `npm run bench`: options, --help and exit codes.
+// What every command-line program shares: `--help`, exit codes, and errors without a stack trace.
 
 import { ExitError } from './exit-error.ts';
 
-/** Runs `main`, which returns the exit code: 0 for success, 1 for a failure. A bad command line prints the usage and gives 2. */
+/** Returns the exit code; nothing means 0. */
+export type Main = (args: string[]) => Promise<number | void>;
+
+/** Runs `main` and sets the exit code: 0 for success, 1 for a failure, 2 for a bad command line. */
 export async function runProgram(
   usage: string,
-  main: (args: string[]) => Promise<number>,
+  main: Main,
+  args = process.argv.slice(2),
 ): Promise<void> {
-  const args = process.argv.slice(2);
+  process.exitCode = 0;
   if (args.includes('--help') || args.includes('-h')) return say(usage);
   try {
-    process.exitCode = await main(args);
+    process.exitCode = (await main(args)) ?? 0;
   } catch (error) {
-    if (!(error instanceof ExitError) && !isUnread(error)) throw error;
-    process.stderr.write(`${error.message}\n\n${usage}`);
-    process.exitCode = 2;
+    const exit = isUnread(error) ? new ExitError(2, `${error.message}\n\n${usage}`) : error;
+    if (!(exit instanceof ExitError)) throw exit;
+    if (exit.message !== '') process.stderr.write(`${exit.message}\n`);
+    process.exitCode = exit.code;
   }
 }
 

@@ -1,4 +1,4 @@
-// `npm run lab -- scene NAME|FILE` and `npm run lab -- scenes [--golden]`: scenes without a page.
+// `loom scene`, `loom check` and `npm run lab -- scenes`: scenes without a page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { CHALLENGES, SCENES } from '../lessons/catalogue.ts';
@@ -15,12 +15,11 @@ import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { OperationLog } from './operations.ts';
+import { say } from './program.ts';
 import { readLimited } from './read-file.ts';
 
 /** From the root of the sources, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
-
-const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
 /** Plays one scene, step by step. `--json` prints its canonical text instead, `--save FILE` writes its recording. */
 export async function runScene(args: readonly string[]): Promise<void> {

@@ -1,4 +1,4 @@
-// `npm run storm`: random faults under load, seed after seed; a failing seed is the bug report. Prints what each mixed storm
+// `loom storm`: random faults under load, seed after seed; a failing seed is the bug report. Prints what each mixed storm
 // drew, what broke, and figures at the end. The exit code is 1 if something broke.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -8,7 +8,7 @@ import { writeRecording } from '../lab/recording/recording-format.ts';
 import { ExitError } from './exit-error.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
-import { runProgram, say, wholeNumber } from './program.ts';
+import { say, wholeNumber } from './program.ts';
 import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
 import { BANKS, PROFILES, STORES_IN_TURN } from '../storm/storm-profiles.ts';
 import { rulesAtWork } from '../storm/storm-rules.ts';
@@ -16,11 +16,11 @@ import { KNOWN_CAUSES, StormCounts, type StormResult } from '../storm/storm-run.
 import { drawMix, mixText, type Mix } from '../storm/swarm-mix.ts';
 import { runSwarm } from '../storm/swarm-storm.ts';
 
-const USAGE = `npm run storm -- [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
+export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
 
   --seeds N      how many storms, one for each seed (20)
   --from S       the first seed (1)
-  --seconds V    virtual seconds of weather for each (drawn; 60 with a profile)
+  --seconds V    virtual seconds of faults for each (drawn; 60 with a profile)
   --stores N     1 to 7 (drawn; 3, 5 and 7 in turn with a profile)
   --clients N    1 to 4 (drawn; 3 with a profile)
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
@@ -29,8 +29,7 @@ const USAGE = `npm run storm -- [--seeds N] [--from S] [--seconds V] [--stores N
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
-  --save-all     also writes the recordings of storms that pass
-`;
+  --save-all     also writes the recordings of storms that pass`;
 
 /** 1 where nobody notices that a rule is broken. */
 async function breakEach(...which: Parameters<typeof rulesAtWork>): Promise<number> {
@@ -70,7 +69,7 @@ function play(
   return runSwarm(seed, mix, broken);
 }
 
-await runProgram(USAGE, async (args) => {
+export async function runStorms(args: string[]): Promise<number> {
   const { values: options } = parseArgs({
     args,
     options: {
@@ -124,4 +123,4 @@ await runProgram(USAGE, async (args) => {
   say(`${seeds} storms, ${failed} broken; ${Math.round(time / 1e6)} virtual s in ${wall} s`);
   for (const [name, count] of Object.entries(counts)) say(`${`${count}`.padStart(12)} ${name}`);
   return failed === 0 ? 0 : 1;
-});
+}

@@ -1,15 +1,16 @@
-// What `npm start` says about the addresses at which it serves the page.
+// What `loom serve` says about the addresses at which it serves the page.
 
-/** @param {{ local: string[], network: string[] }} urls @returns {string} */
-export function describeAddresses({ local, network }) {
-  /** @param {string[]} urls */
-  const list = (urls) => urls.map((url) => `    ${url}`);
+import type { Addresses } from '../package/server.ts';
+
+/** `command` is how the user starts the server: `npm start` or `loom serve`. */
+export function describeAddresses({ local, network }: Addresses, command: string): string {
+  const list = (urls: readonly string[]) => urls.map((url) => `    ${url}`);
   if (network.length === 0)
     return [
       'Loom is at',
       ...list(local),
       '',
-      'Only this computer can open it. For a class on your network, run: npm start 0.0.0.0',
+      `Only this computer can open it. For a class on your network, run: ${command} 0.0.0.0`,
     ].join('\n');
   return [
     network.length === 1

@@ -1,0 +1,317 @@
+// `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the judges' verdict and the hash.
+
+import { closeSync, openSync, writeSync } from 'node:fs';
+import { isTrue } from '../base/expression-interpreter.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { Conductor } from '../sim/conductor.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { rebase } from '../sim/rebase.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { editionWords } from '../projections/words/edition-words.ts';
+import { clock, commas, nodeName } from '../projections/state/format.ts';
+import { momentOf } from '../projections/words/moment.ts';
+import { divergenceWords } from '../lab/recording/divergence-words.ts';
+import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
+import { Lab, type Linking } from '../lab/lab.ts';
+import { readLink, type Moment } from '../lab/recording/moment-link.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
+import {
+  canonicalJson,
+  clusterProblem,
+  readRecording,
+  seedProblem,
+  type RecordingFile,
+} from '../lab/recording/recording-format.ts';
+import { RULES } from '../lab/verbs/raft-looks.ts';
+import { Judged } from './judged.ts';
+import { OperationLog } from './operations.ts';
+import { Progress } from './progress.ts';
+import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { ExitError, readOptions } from './exit-error.ts';
+import { readLimited } from './read-file.ts';
+import { EffectPrinter } from './effect-printer.ts';
+
+export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
+                   [--seed N] [--set name=value] [--save FILE] [--quiet]
+
+  FILE          a recording (JSON, as the page saves it) or a script: console lines, after
+                stores N, clients N, seed N and set NAME VALUE. With - the file comes from standard input.
+  LINK          a link to a moment, as Share copies it, in quotes
+  --expect E    what must be true in the end, such as "leaders('r1').length == 1"; else the exit code is 1.
+                May be given more than once.
+  --break RULES breaks rules on every node from the start, such as M03,raft/vote-log
+  --history F   writes what the clients asked for and what they got to F, as JSON
+  --trace FILE  writes the journal to FILE, one JSON object per line
+  --seed N      uses another seed
+  --set n=v     changes a setting, such as --set network.latency=40
+  --save FILE   writes a recording of this run to FILE
+  --quiet       prints only the result`;
+
+const text = { type: 'string' } as const;
+const texts = { type: 'string', multiple: true } as const;
+const OPTIONS = {
+  ...{
+    expect: texts,
+    break: texts,
+    set: texts,
+    history: text,
+    trace: text,
+    save: text,
+    seed: text,
+  },
+  quiet: { type: 'boolean' },
+} as const;
+
+type Plan = ReturnType<typeof readPlan>;
+
+function readPlan(args: readonly string[]) {
+  const given = readOptions(args, OPTIONS, { usage: RUN_USAGE, which: 'The file is missing.' });
+  const settings: Record<string, number | boolean> = {};
+  for (const setting of given.set ?? []) {
+    const problem = setSetting(settings, setting);
+    if (problem !== null) throw new ExitError(2, problem);
+  }
+  const seed = given.seed === undefined ? null : readSeed(given.seed);
+  return { ...given, settings, seed, broken: (given.break ?? []).flatMap(readRules) };
+}
+
+function readSeed(text: string): number {
+  const seed = /^\d{1,10}$/.test(text) ? Number(text) : -1;
+  if (seedProblem(seed) !== null)
+    throw new ExitError(2, `--seed must be a whole number below 2^32, not ${text}.`);
+  return seed;
+}
+
+/** Rules by any of their names, with commas between. */
+function readRules(text: string): string[] {
+  return text.split(',').map((name) => {
+    const rule = ruleIdOf(name.trim());
+    if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${RULES}`);
+    return rule;
+  });
+}
+
+function readText(file: string): string {
+  try {
+    const read = readLimited(file);
+    if (!read.ok) throw new Error(read.reason);
+    return read.text;
+  } catch (error) {
+    throw new ExitError(
+      2,
+      `Cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}
+
+const progress = new Progress();
+
+function say(text: string): void {
+  progress.clear();
+  process.stdout.write(`${text}\n`);
+}
+
+const showReplayed = (done: Micros, of: Micros): void =>
+  progress.show(
+    () => `Replaying: ${Math.floor((100 * done) / of)}% (${clock(done)} of ${clock(of)} s)`,
+  );
+
+const operations = new OperationLog();
+
+/** Passes each new record to the lab, the printed events, the judges and the trace. */
+function reader(lab: Lab, judged: Judged, trace: number | null, telling: EffectPrinter | null) {
+  return (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      telling?.take(lab, record);
+      lab.take([record]);
+      operations.take(lab, record);
+    }
+    judged.take(records);
+    if (trace === null || records.length === 0) return;
+    writeSync(trace, `${records.map((record) => canonicalJson(record)).join('\n')}\n`);
+  };
+}
+
+function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
+  const broken = [...new Set([...(cluster.broken ?? []), ...plan.broken])];
+  const changed = {
+    ...cluster,
+    settings: { ...cluster.settings, ...plan.settings },
+    ...(broken.length === 0 ? {} : { broken }),
+  };
+  const problem = clusterProblem(changed);
+  if (problem !== null) throw new ExitError(2, problem);
+  return changed;
+}
+
+type Running = {
+  lab: Lab;
+  /** Null with `--quiet`. */
+  telling: EffectPrinter | null;
+  onRecords: (records: readonly JournalRecord[]) => void;
+};
+
+async function runScript(script: Script, plan: Plan, running: Running): Promise<void> {
+  const { lab, telling } = running;
+  let line = 0;
+  const onRecords: Running['onRecords'] = (records) => {
+    running.onRecords(records);
+    progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
+  };
+  const cluster = changedCluster(script.cluster, plan);
+  const seed = plan.seed ?? script.seed;
+  lab.attach(await Conductor.start({ seed, cluster, hosts: memoryHosts(), onRecords }));
+  for (const { number, text } of script.lines) {
+    line = number;
+    const at = lab.conductor.now;
+    const answer = await lab.run(text);
+    if (!answer.ok) {
+      const place =
+        answer.from === null
+          ? ''
+          : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
+      throw new ExitError(
+        1,
+        `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
+      );
+    }
+    if (telling === null || answer.kind === 'nothing') continue;
+    const shown =
+      answer.kind === 'text' ? answer.text : answer.kind === 'command' ? answer.line : text.trim();
+    say(
+      `${clock(at).padStart(9)}  ${shown}${answer.kind === 'command' && answer.op !== null ? `  (operation ${answer.op})` : ''}`,
+    );
+    if (answer.kind === 'command' && answer.note) say(`${''.padStart(9)}  ${answer.note}`);
+    if (answer.kind === 'command') telling.follow(answer);
+    for (const news of telling.news(lab)) say(news);
+  }
+}
+
+/** Returns what there is to say about how the recording fitted. */
+async function runRecording(
+  { recording, hash }: RecordingFile,
+  plan: Plan,
+  { lab, onRecords }: Running,
+): Promise<readonly string[]> {
+  const cluster = changedCluster(recording.cluster, plan);
+  const changed = { ...recording, cluster, seed: plan.seed ?? recording.seed };
+  if (plan.quiet !== true)
+    for (const { at, command } of recording.commands)
+      say(`${clock(at).padStart(9)}  ${printCommand(command)}`);
+  if (recording.base !== undefined) lab.begin(recording.base);
+  const onProgress = ({ at }: { at: Micros }) => showReplayed(at, recording.end?.at ?? 0);
+  const rebased = await rebase(changed, null, { onRecords, onProgress });
+  lab.attach(rebased.conductor);
+  // With another seed, setting or rule, another history is what was asked for.
+  if (
+    changed.seed !== recording.seed ||
+    canonicalJson(cluster) !== canonicalJson(recording.cluster)
+  )
+    return droppedWords(rebased.dropped).map((line) => `Left out: ${line}`);
+  const divergence = divergenceOf(rebased, hash);
+  if (divergence === null) return [];
+  const notice = `This history may differ from the recorded one. ${divergenceWords(divergence)}`;
+  return [notice, ...divergence.dropped.map((line) => `  ${line}`)];
+}
+
+/** Whether nothing was broken. */
+function printResult(lab: Lab, judged: Judged): boolean {
+  const { world, conductor } = lab;
+  say('');
+  for (const line of operations.lines(lab)) say(line);
+  for (const region of Object.keys(world.regions)) {
+    const { chip } = momentOf(world, Number(region), conductor.now);
+    say(`Region ${region}: ${chip}`);
+  }
+  const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
+  for (const { id, panic } of bugs)
+    say(`${nodeName(id)} stopped because of a bug in Loom: ${panic}`);
+  const { lines, broken } = judged.words(conductor.recording().base === undefined);
+  for (const line of lines) say(line);
+  say(`time ${clock(conductor.now)}`);
+  say(`records ${commas(conductor.records)}`);
+  say(`hash ${conductor.hash()}`);
+  return bugs.length === 0 && !broken;
+}
+
+/** What a link leads to; null: the name is a file's. */
+function linkOf(name: string): Moment | null {
+  if (/^https?:/.test(name) && !name.includes('#m='))
+    throw new ExitError(2, 'This link has no `#m=`. Put the whole link in quotes.');
+  if (!name.includes('#m=')) return null;
+  const read = readLink(name);
+  if (!read.ok) throw new ExitError(2, read.reason);
+  return read.moment;
+}
+
+function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
+  let isMet = true;
+  for (const text of expressions) {
+    const found = lab.evaluate(text);
+    if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+    const holds = isTrue(found.value);
+    const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+    say(holds ? `expected ${text}: true` : `expected ${text}: false.${were}`);
+    isMet &&= holds;
+  }
+  return isMet;
+}
+
+export async function runFile(args: readonly string[]): Promise<void> {
+  const plan = readPlan(args);
+  const link = linkOf(plan.name);
+  const text = link === null ? readText(plan.name) : '';
+  const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
+  const onLinking = async (place: Linking | null) => {
+    if (place !== null) showReplayed(place.done, place.of);
+  };
+  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
+  const judged = new Judged();
+  const telling = plan.quiet === true ? null : new EffectPrinter();
+  const running = { lab, telling, onRecords: reader(lab, judged, trace, telling) };
+  try {
+    let notices: readonly string[] = [];
+    if (link !== null) {
+      notices = await runRecording(link, plan, running);
+    } else if (/^\s*\{/.test(text)) {
+      const read = readRecording(text);
+      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
+      notices = await runRecording(read, plan, running);
+    } else {
+      const read = readScript(text);
+      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
+      await runScript(read.script, plan, running);
+    }
+    if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
+    if (plan.history !== undefined) writeOut(plan.history, judged.history());
+    const isFine = printResult(lab, judged);
+    const { edition } = lab.conductor.recording();
+    const lacks = editionWords(edition);
+    if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
+    for (const line of notices) say(line);
+    const isMet = checkExpectations(lab, plan.expect ?? []);
+    if (!isFine || !isMet) throw new ExitError(1, '');
+  } finally {
+    progress.clear();
+    if (trace !== null) closeSync(trace);
+  }
+}
+
+const writeOut = (file: string, text: string): void => {
+  const out = openForWriting(file);
+  writeSync(out, text);
+  closeSync(out);
+};
+
+function openForWriting(file: string): number {
+  try {
+    return openSync(file, 'w');
+  } catch (error) {
+    throw new ExitError(
+      2,
+      `Cannot write ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}

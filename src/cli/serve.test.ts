@@ -1,0 +1,87 @@
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import type * as Server from '../package/server.ts';
+import { serveFolder } from '../package/server.ts';
+import { serve } from './serve.ts';
+import { copySite } from './site.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'loom-serve-'));
+const page = join(folder, 'page');
+let out = '';
+
+vi.mock('../package/built-page.ts', () => ({ builtPage: () => page, isCheckout: () => false }));
+vi.mock('../package/server.ts', async (original) => {
+  const real = await original<typeof Server>();
+  return {
+    async serveFolder(...args: Parameters<typeof serveFolder>) {
+      const served = await real.serveFolder(...args);
+      onTestFinished(() => served.close());
+      return served;
+    },
+  };
+});
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(folder, path)), { recursive: true });
+  writeFileSync(join(folder, path), text);
+}
+const read = (path: string) => readFileSync(join(folder, path), 'utf8');
+
+const SCRIPT = 'void 0;\n'.repeat(500);
+for (const name of ['index.html', 'files.json', 'service-worker.js', 'licenses.txt'])
+  write(`page/${name}`, `Loom's ${name}`);
+write('page/assets/a.js', SCRIPT);
+write('page/assets/a.js.map', '{}');
+
+beforeEach(() => {
+  out = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((out += String(text))));
+  return () => void vi.restoreAllMocks();
+});
+afterAll(() => rmSync(folder, { recursive: true }));
+
+test('serve prints an address at which the page is, compressed', async () => {
+  await serve(['127.0.0.1', '0']);
+  expect(out).toContain('run: loom serve 0.0.0.0');
+  const address = /http:\S+/.exec(out)?.[0] ?? '';
+  expect(await (await fetch(`${address}?seed=7`)).text()).toBe("Loom's index.html");
+  const script = await fetch(`${address}assets/a.js`, { headers: { range: 'bytes=9-2' } });
+  expect(script.headers.get('content-type')).toBe('text/javascript');
+  expect(await script.text()).toBe(SCRIPT);
+  const compressed = await fetch(`${address}assets/a.js`);
+  expect(compressed.headers.get('content-encoding')).toBe('gzip');
+  expect((await fetch(`${address}lessons/none.yaml`)).status).toBe(404);
+});
+
+test('a port that is taken is an error, unless the next one will do', async () => {
+  const { port } = await serveFolder(page);
+  const taken = ['--host', '127.0.0.1', '--port', `${port}`];
+  await expect(serve(taken)).rejects.toThrow(`Port ${port} is in use. Choose another`);
+  await expect(serve(['--or-next', ...taken, '--exact'])).rejects.toThrow('is in use');
+  await serve(['--or-next', ...taken]);
+  expect(Number(/:(\d+)\//.exec(out)?.[1])).toBeGreaterThan(port);
+  await expect(serve(['--port', '70000'])).rejects.toThrow('`70000` is not a port');
+});
+
+test('site copies the page, and keeps every file of the user', async () => {
+  const site = join(folder, 'www/loom');
+  await copySite([site]);
+  expect(read('www/loom/assets/a.js')).toBe(SCRIPT);
+  expect(existsSync(join(site, 'assets/a.js.map'))).toBe(false);
+
+  write('www/index.html', 'mine');
+  for (const flags of [[], ['--update']])
+    await expect(copySite([join(folder, 'www'), ...flags])).rejects.toThrow('is not empty');
+  await expect(copySite([join(folder, 'www/index.html')])).rejects.toThrow('is a file');
+  expect(read('www/index.html')).toBe('mine');
+
+  write('www/loom/index.html', 'older');
+  write('www/loom/assets/mine.yaml', 'mine');
+  await expect(copySite([site])).rejects.toThrow('add --update');
+  expect(read('www/loom/index.html')).toBe('older');
+  await copySite([site, '--update']);
+  expect(read('www/loom/index.html')).toBe("Loom's index.html");
+  expect(read('www/loom/assets/mine.yaml')).toBe('mine');
+});

@@ -1,0 +1,69 @@
+// `loom serve` and `npm start`: serves the page until Ctrl-C.
+
+import { parseArgs } from 'node:util';
+import { builtPage, isCheckout } from '../package/built-page.ts';
+import { serveFolder, type Served } from '../package/server.ts';
+import { describeAddresses } from './addresses.ts';
+import { ExitError, orExit } from './exit-error.ts';
+import { say } from './program.ts';
+
+export const SERVE_USAGE = `loom serve [--port N] [--host H] [--or-next | --exact]
+
+  --port N   the port; 0 is any free one (4173, or the next free one)
+  --host H   the address to listen on; 0.0.0.0 lets other machines in (localhost)
+  --or-next  uses the next free port if N is taken, as npm start does
+  --exact    never uses another port
+
+  A bare port or address works too: loom serve 0.0.0.0 5000`;
+
+const PORT_MAX = 65_535;
+/** How many ports after a taken one are tried. */
+const TRIES = 100;
+
+const command = (): string => (isCheckout() ? 'npm start' : 'loom serve');
+
+export async function serve(args: string[]): Promise<void> {
+  const { port, host, mayMove } = readPlan(args);
+  const folder = await orExit(builtPage);
+  const last = mayMove ? Math.min(port + TRIES, PORT_MAX) : port;
+  const served = await listen(folder, host, port, last);
+  if (port !== 0 && served.port !== port) say(`Port ${port} is in use, so Loom uses another.`);
+  say(`\n${describeAddresses(served, command())}\n\nCtrl-C ends it.`);
+}
+
+function readPlan(args: string[]): { port: number; host: string; mayMove: boolean } {
+  const { values, positionals } = parseArgs({
+    args,
+    allowPositionals: true,
+    options: {
+      port: { type: 'string' },
+      host: { type: 'string', default: 'localhost' },
+      exact: { type: 'boolean', default: false },
+      'or-next': { type: 'boolean', default: false },
+    },
+  });
+  // PowerShell swallows the `--` before npm's arguments, and npm then keeps the flags for itself.
+  for (const word of positionals) values[/^\d+$/.test(word) ? 'port' : 'host'] = word;
+  const { port = '4173', host } = values;
+  const example = `Try: ${command()} 0.0.0.0 5000`;
+  if (!/^\d+$/.test(port) || Number(port) > PORT_MAX)
+    throw new ExitError(2, `\`${port}\` is not a port. ${example}`);
+  // Node would take an empty host for every address of the machine.
+  if (host === '') throw new ExitError(2, `The host is empty. ${example}`);
+  const mayMove = !values.exact && (values['or-next'] || values.port === undefined);
+  return { port: Number(port), host, mayMove };
+}
+
+async function listen(folder: string, host: string, port: number, last: number): Promise<Served> {
+  try {
+    return await serveFolder(folder, port, host);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'EADDRINUSE' && port < last) return listen(folder, host, port + 1, last);
+    const another = `Choose another: ${command()} ${port === 8000 ? 8001 : 8000}`;
+    if (code === 'EADDRINUSE') throw new ExitError(1, `Port ${port} is in use. ${another}`);
+    if (code === 'EACCES') throw new ExitError(1, `You may not use port ${port}. ${another}`);
+    const remedy = 'Use localhost, 0.0.0.0, or an address of this computer.';
+    throw new ExitError(1, `Cannot listen on ${host} (${message}). ${remedy}`);
+  }
+}

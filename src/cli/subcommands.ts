@@ -1,0 +1,105 @@
+// The table of `loom`'s subcommands. A new row appears in `loom --help` and works with `npm run lab --` too.
+
+import { LOOM_VERSION } from '../browser/protocol/version.ts';
+import { helpText } from '../lab/console/all.ts';
+import { ExitError } from './exit-error.ts';
+import { gradeFolder } from './grade.ts';
+import { runProgram, say, type Main } from './program.ts';
+import { RUN_USAGE, runFile } from './run.ts';
+import { checkFiles, runScene } from './scenes.ts';
+import { serve, SERVE_USAGE } from './serve.ts';
+import { copySite, SITE_USAGE } from './site.ts';
+import { runStorms, STORM_USAGE } from './storm.ts';
+
+export interface Subcommand {
+  readonly name: string;
+  /** Its line in `loom --help`. */
+  readonly summary: string;
+  /** Its arguments and options, for `loom NAME --help`. */
+  readonly usage: string;
+  readonly main: Main;
+}
+
+export const SUBCOMMANDS: readonly Subcommand[] = [
+  { name: 'serve', summary: 'Serves the page.', usage: SERVE_USAGE, main: serve },
+  {
+    name: 'site',
+    summary: 'Copies the page to a folder, for any web server.',
+    usage: SITE_USAGE,
+    main: copySite,
+  },
+  {
+    name: 'run',
+    summary: 'Runs a script, a recording or a link without a page.',
+    usage: RUN_USAGE,
+    main: runFile,
+  },
+  {
+    name: 'scene',
+    summary: 'Plays a built-in scene or a YAML file, step by step.',
+    usage: `loom scene NAME|FILE [--json] [--save FILE]
+
+  --json       prints the scene as canonical JSON instead
+  --save FILE  writes a recording of this run to FILE`,
+    main: runScene,
+  },
+  {
+    name: 'check',
+    summary: 'Checks the steps, questions and challenge of a scene.',
+    usage: `loom check NAME|FILE…
+
+  Every step must succeed, every question must have an answer, and the challenge's solutions must
+  solve it. Its wrong ways must not, and neither must doing nothing.`,
+    main: checkFiles,
+  },
+  {
+    name: 'grade',
+    summary: 'Replays what students handed in, and prints a table as CSV.',
+    usage: `loom grade CHALLENGE FOLDER
+
+  CHALLENGE  a built-in challenge, or a YAML file
+  FOLDER     the links and files that students handed in; a single file works too`,
+    main: gradeFolder,
+  },
+  {
+    name: 'storm',
+    summary: 'Runs clusters under random faults, and checks every rule.',
+    usage: STORM_USAGE,
+    main: runStorms,
+  },
+];
+
+function overview(table: readonly Subcommand[]): string {
+  const rows = table.map(({ name, summary }) => `  ${name.padEnd(12)}${summary}`);
+  return `Loom runs a whole TiKV cluster in one browser tab, or on the command line.
+
+loom COMMAND [OPTIONS]
+
+${rows.join('\n')}
+
+loom COMMAND --help   the options of one command
+loom help [WORD]      the console commands that scripts use, or one of them
+loom --version
+
+In a checkout, write \`npm run lab --\` for \`loom\`.`;
+}
+
+const helpOf = ({ summary, usage }: Subcommand): string => `${summary}\n\n${usage}`;
+
+/** Runs the subcommand that the command line names, and sets the exit code. */
+export async function runLoom(table: readonly Subcommand[]): Promise<void> {
+  const [verb = 'help', ...args] = process.argv.slice(2);
+  const named = (word: string) => table.find(({ name }) => name === word);
+  const subcommand = named(verb);
+  if (subcommand !== undefined) return runProgram(helpOf(subcommand), subcommand.main, args);
+  return runProgram(overview(table), async () => {
+    if (verb === '--version' || verb === '-v') return say(LOOM_VERSION);
+    if (verb !== 'help')
+      throw new ExitError(2, `\`${verb}\` is not a command.\n\n${overview(table)}`);
+    const [word] = args;
+    if (word === undefined) return say(`${overview(table)}\n\n${helpText(null)}`);
+    // The console has a `run` too.
+    const meant = word === 'run' ? undefined : named(word);
+    say(meant === undefined ? helpText(word) : helpOf(meant));
+  });
+}

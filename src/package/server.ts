@@ -1,0 +1,50 @@
+// The static server behind `loom serve`, `npm start`, films and the Playwright fixture.
+
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { networkInterfaces } from 'node:os';
+import compression from '@polka/compression';
+import sirv from 'sirv';
+
+export interface Addresses {
+  /** These work only on this computer. */
+  readonly local: readonly string[];
+  readonly network: readonly string[];
+}
+
+export interface Served extends Addresses {
+  readonly port: number;
+  /** The address to open on this computer. */
+  readonly address: string;
+  close(): void;
+}
+
+/** Port 0 is any free one. Rejects with Node's own error, such as `EADDRINUSE`. */
+export async function serveFolder(folder: string, port = 0, host = '127.0.0.1'): Promise<Served> {
+  const compress = compression();
+  // `dev` looks at the disk for each request, so a new build or an added lesson needs no restart.
+  const files = sirv(folder, { dev: true, etag: true });
+  const server = createServer((request, response) => {
+    // The page needs no ranges, and sirv throws on one that ends before it starts.
+    delete request.headers.range;
+    compress(request, response, () => files(request, response));
+  });
+  await once(server.listen(port, host), 'listening');
+  const bound = server.address() as AddressInfo;
+  const { local, network } = addressesOf(host, bound);
+  return {
+    ...{ local, network, port: bound.port, address: local[0] ?? network[0] ?? '' },
+    close: () => server.close().closeAllConnections(),
+  };
+}
+
+function addressesOf(host: string, { address, port }: AddressInfo): Addresses {
+  const url = (name: string) => `http://${name.includes(':') ? `[${name}]` : name}:${port}/`;
+  if (/^127\.|^::1$/.test(address)) return { local: [url(host)], network: [] };
+  if (address !== '0.0.0.0' && address !== '::') return { local: [], network: [url(host)] };
+  const network = Object.values(networkInterfaces())
+    .flatMap((entries) => entries ?? [])
+    .filter(({ family, internal }) => family === 'IPv4' && !internal);
+  return { local: [url('localhost')], network: network.map((entry) => url(entry.address)) };
+}

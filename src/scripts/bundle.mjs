@@ -1,0 +1,59 @@
+// Bundles TypeScript for Node: the package's entries, and the programs behind `npm run lab` and `npm run bench`.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import './closed-pipe.mjs';
+import { cache, ensureInstalled, ensureNode, root } from './house.mjs';
+import { fingerprint } from './sources.mjs';
+
+/**
+ * Writes `NAME.mjs` for each entry into `folder`, which is emptied first.
+ * @param {string[]} entries paths from the project's root
+ * @param {string} folder
+ */
+export async function bundleForNode(entries, folder) {
+  const { build } = await import('vite');
+  await build({
+    root: join(root, 'src'),
+    configFile: join(root, 'vite.config.ts'),
+    logLevel: 'warn',
+    build: {
+      ssr: true,
+      outDir: folder,
+      emptyOutDir: true,
+      copyPublicDir: false,
+      target: 'node20',
+      rolldownOptions: {
+        input: entries.map((entry) => join(root, entry)),
+        external: [/^playwright(?:\/|$)/, 'vite'],
+        output: { entryFileNames: '[name].mjs', chunkFileNames: 'chunk-[hash].mjs', format: 'es' },
+      },
+    },
+  });
+}
+
+/**
+ * Runs a program in this process, after bundling it if a source has changed.
+ * @param {string} entry
+ * @param {string[]} args
+ */
+export async function runEntry(entry, args) {
+  ensureNode();
+  if (!existsSync(join(root, entry))) {
+    console.error(`There is no ${entry} in this version of Loom.`);
+    process.exit(1);
+  }
+  await ensureInstalled();
+  const name = basename(entry, '.ts');
+  const folder = join(cache, name);
+  const program = join(folder, `${name}.mjs`);
+  const stamp = join(folder, 'sources');
+  const sources = fingerprint();
+  if (!existsSync(program) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== sources) {
+    await bundleForNode([entry], folder);
+    writeFileSync(stamp, sources);
+  }
+  // The program finds itself and its own arguments where Node would have put them.
+  process.argv = [process.execPath, program, ...args];
+  await import(pathToFileURL(program).href);
+}
