@@ -72,7 +72,6 @@ export type SilentEvent =
   | 'txn/lock-wait-ended'
   | 'txn/max-ts-raised'
   | 'txn/read-rejected'
-  | 'txn/secondaries-checked'
   | 'txn/ttl-extended'
   | 'txn/versions-collected'
   | 'world/started';

@@ -3,6 +3,10 @@
 
 import type { LoomEvent } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import { asksPrimary } from '../facts/read-at.ts';
+import { txnOf } from '../facts/transaction.ts';
+import type { World } from '../state/world.ts';
 import type { EventLine } from '../words/event-line.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
@@ -27,8 +31,9 @@ export const transactions = {
       'answer',
       `${nodeName(node)} began ${name} at timestamp ${tsWord(world, startTs)}`,
     ),
-  'client/txn-prewriting': ({ op, startTs, keys, primary }, { world, node }) => {
+  'client/txn-prewriting': ({ op, startTs, keys, primary, path }, { world, node }) => {
     const words = `${txnName(world, startTs)} sent prewrites for ${keysWord(keys)}`;
+    if (path === '1pc') return asked(node, op, 'client', `${words}, to commit in one phase`);
     return asked(node, op, 'client', `${words}; the primary is ${shown(primary)}`);
   },
   'client/txn-fell-back': ({ op, startTs, to, why }, { world, node }) => {
@@ -69,13 +74,22 @@ export const transactions = {
   'client/lock-met': ({ op, startTs, key, lockTs, primary }, { world, node }) => {
     const other = txnName(world, lockTs);
     const words = `${whoMet({ world, node }, startTs)} found ${shown(key)} locked by ${other}`;
+    if (!asksPrimary(world)) return asked(node, op, 'refused', words);
     return asked(node, op, 'refused', `${words}, and asked ${other}'s primary, ${shown(primary)}`);
   },
   'client/lock-settled': (event, { world, node }) =>
     asked(node, event.op, 'client', settledWords({ world, node }, event)),
 
-  'txn/prewritten': ({ startTs, keys }, scene) =>
-    answered(scene, 'commit', `locked ${keysWord(keys)} for ${txnName(scene.world, startTs)}`),
+  'txn/prewritten': ({ startTs, keys, onePcCommitTs }, scene) => {
+    const name = txnName(scene.world, startTs);
+    return onePcCommitTs === 0
+      ? answered(scene, 'commit', `locked ${keysWord(keys)} for ${name}`)
+      : answered(
+          scene,
+          'commit',
+          `committed ${keysWord(keys)} of ${name} in one phase, without locks`,
+        );
+  },
   'txn/committed': ({ startTs, keys, commitTs }, { world, ...scene }) => {
     const words = `committed ${keysWord(keys)} of ${txnName(world, startTs)}`;
     return answered(
@@ -104,8 +118,18 @@ export const transactions = {
   'txn/locks-resolved': ({ startTs, keys, commitTs }, scene) => {
     if (keys.length === 0) return null;
     const did = Number(commitTs) > 0 ? 'committed' : 'rolled back';
-    const why = `the primary of ${txnName(scene.world, startTs)} is ${did}`;
+    const why = whyResolved(scene.world, startTs, did);
     return answered(scene, 'commit', `${did} ${keysWord(keys)}: ${why}`);
+  },
+  'txn/secondaries-checked': ({ startTs, keys, status }, scene) => {
+    const name = txnName(scene.world, startTs);
+    const found =
+      status === 'Locked' ? 'still locked' : status === 'Committed' ? 'committed' : 'not locked';
+    return answered(
+      scene,
+      'client',
+      `checked ${keysWord(keys)} for ${name}’s async commit: ${found}`,
+    );
   },
   'txn/lock-wait-started': ({ startTs, key, lockTs }, scene) => {
     const who = txnName(scene.world, startTs);
@@ -132,6 +156,20 @@ export const transactions = {
     );
   },
 } satisfies LinesTable<'client' | 'txn' | 'mvcc'>;
+
+/** What the client that resolves a lock went by. */
+function whyResolved(world: World, startTs: PlainTs, did: 'committed' | 'rolled back'): string {
+  const txn = txnOf(world, startTs);
+  const name = txnName(world, startTs);
+  if (txn?.checked === 'locked' && did === 'committed') return `every key of ${name} was locked`;
+  if (txn?.checked === 'committed') return `another key of ${name} is committed`;
+  if (txn?.checked === 'missing') return `a key of ${name} was not locked`;
+  const primary = txn?.keys.find(({ key }) => key === txn.primary);
+  const isUnasked = did === 'rolled back' && primary !== undefined && primary.end !== 'rolled-back';
+  return isUnasked && !asksPrimary(world)
+    ? `${name}’s lock had expired, and nobody asked its primary`
+    : `the primary of ${name} is ${did}`;
+}
 
 type Rejected = Extract<
   LoomEvent,

@@ -5,7 +5,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { versionsNow, versionsOfKey } from './key-home.ts';
 import type { KeyVersions, Transaction } from '../state/mvcc.ts';
-import { commitOfLock, settledRead } from './read-at.ts';
+import { commitOfLock, missesCommit, settledRead } from './read-at.ts';
+import { isTorn } from './transaction.ts';
 import type { World } from '../state/world.ts';
 
 const NUMBER = /^-?\d{1,15}$/;
@@ -54,6 +55,8 @@ export interface Total {
   readonly sum: number;
   /** The timestamp from which every read has found the same sum; null: the sum has changed since all accounts exist. */
   readonly same: number | null;
+  /** The read sees only part of a transaction, which takes a broken rule. */
+  readonly isPartial: boolean;
 }
 
 /** What a read of all accounts at a timestamp adds up to; null where it cannot find every one of them. */
@@ -67,7 +70,13 @@ export function totalAt(world: World, ts: number): Total | null {
     if (!isNumber(value)) return null;
     sum += Number(value);
   }
-  return { accounts: rows.length, sum, same: sameSince(world, rows, sum) };
+  const isPartial =
+    rows.some((row) => missesCommit(world, row, ts)) ||
+    world.transactions.list.some(
+      (txn) =>
+        isTorn(txn) && (txn.commitTs ?? 0) <= ts && txn.keys.some(({ key }) => accounts.has(key)),
+    );
+  return { accounts: rows.length, sum, same: sameSince(world, rows, sum), isPartial };
 }
 
 /** Walks through all changes in the order of their commits. */
@@ -91,12 +100,15 @@ interface Change {
   readonly value: Bytes | null;
 }
 
-function changesOf(world: World, { key, lock, writes, values }: KeyVersions): Change[] {
+function changesOf(world: World, versions: KeyVersions): Change[] {
+  const { key, lock, writes, values } = versions;
   const changes = writes.flatMap(({ commitTs, startTs, writeType, shortValue }): Change[] => {
     if (writeType !== 'Put' && writeType !== 'Delete') return [];
     const long = values.find((each) => each.startTs === startTs)?.value ?? null;
     return [{ key, at: tsOf(commitTs), value: shortValue ?? long }];
   });
   const at = lock === null ? null : commitOfLock(world, lock);
-  return at === null ? changes : [...changes, { key, at, value: lock?.shortValue ?? null }];
+  return at === null
+    ? changes
+    : [...changes, { key, at, value: settledRead(world, versions, at).value }];
 }

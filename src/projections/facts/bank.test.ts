@@ -1,18 +1,30 @@
 // Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
 
 import { expect, test } from 'vitest';
+import type { Lab } from '../../lab/lab.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import { accountSays, bankHeadline, bankReason, tellerWords } from '../words/account-words.ts';
-import { transferInFocus } from '../words/account-words.ts';
+import {
+  accountRole,
+  accountSays,
+  bankHeadline,
+  tellerWords,
+  transferInFocus,
+} from '../words/account-words.ts';
+import { bankReason, meetingWords } from '../words/bank-reason.ts';
+import { wordsOf } from '../words/line.ts';
 import { stepUnder, stepWords, transferWords } from '../words/transfer-words.ts';
+import { explain } from '../events/all.ts';
+import { foldRecord } from '../fold/fold.ts';
+import { newWorld } from '../state/world.ts';
 import { bankOf } from './bank.ts';
 import { transferSteps } from './transfer.ts';
 
 const KEYS = ['ann', 'bob'];
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
 
-async function bank(apart: boolean) {
-  const lab = await labOf(3, { clients: 2, settings: SETTINGS });
+async function bank(apart: boolean, records: JournalRecord[] = []) {
+  const lab = await labOf(3, { clients: 2, settings: SETTINGS }, (more) => records.push(...more));
   const open = ['begin as open', 'put ann 100', 'put bob 100', 'commit open'];
   await runAll(lab, ["wait until {leader('r1')}", ...open, 'wait until {quiet()}']);
   if (apart) await runAll(lab, ['split bob --txn', 'wait 2s', 'read ann bob', 'c2: read ann bob']);
@@ -22,8 +34,8 @@ async function bank(apart: boolean) {
   /** Every sentence while so many milliseconds pass, each once. */
   const watch = async (ms: number, say = headline): Promise<string[]> => {
     const said = [say()];
-    for (let i = 0; i < ms; i++) {
-      await lab.pass(1000);
+    for (let i = 0; i < ms; i += 10) {
+      await lab.pass(10_000);
       if (said.at(-1) !== say()) said.push(say());
     }
     return said;
@@ -65,7 +77,7 @@ test('a transfer over two Regions: for a while less is stored than a read return
   const steps = transferSteps(lab.world, KEYS, txn);
   expect(txn && transferWords(lab.world, txn)).toBe('c1 moves 30 from ann to bob');
   expect(steps.map((step) => stepWords(lab.world, step, of))).toEqual([
-    'Reads both accounts',
+    'Reads ann and bob',
     'Locks ann, the primary',
     'Locks bob',
     expect.stringMatching(/^Commits ann at timestamp \d+$/),
@@ -150,4 +162,98 @@ test.each(DEATHS)('c1 dies %s: %s', async (step, says, left, then) => {
       .join(' '),
   ).toBe(then);
   expect(now().accounts.some(({ state }) => state === 'locked' || state === 'expired')).toBe(false);
+});
+
+/** Everything that the bank says at this moment, in the picture and in the panel. */
+function everythingSaid(lab: Lab, keys: readonly string[] = KEYS): string {
+  const { world } = lab;
+  const shown = bankOf(world, lab.conductor.now, keys);
+  return [
+    bankHeadline(world, shown),
+    bankReason(world, shown),
+    ...shown.accounts.map((account) => accountRole(account, false)),
+    ...shown.transfers.flatMap((txn) => {
+      const of = { txn, client: txn.client, primary: keys[0] ?? '' };
+      return [
+        transferWords(world, txn),
+        ...meetingWords(txn).map(({ words }) => words),
+        ...transferSteps(world, keys, txn).flatMap((step) => [
+          stepWords(world, step, of),
+          stepUnder(world, step, of),
+        ]),
+      ];
+    }),
+  ].join('\n');
+}
+
+/** The list of events for these records. */
+function linesOf(records: readonly JournalRecord[]): string {
+  const world = newWorld();
+  return records
+    .map((record) => {
+      foldRecord(world, record);
+      return wordsOf(explain(world, record)?.pieces ?? []);
+    })
+    .join('\n');
+}
+
+const OF_TWO_PHASES = /decides for|ann is (not )?committed|ann was (never )?committed|Only ann/;
+
+test('an async commit is decided by all its locks, and whoever recovers it only reads', async () => {
+  const records: JournalRecord[] = [];
+  const { lab, watch } = await bank(true, records);
+  await runAll(lab, ['kill c1 at before-answer', 'move 30 ann bob async']);
+  const said = await watch(1000, () => everythingSaid(lab));
+  await runAll(lab, ['c2: begin as C', 'c2: get ann', 'c2: get bob']);
+  const later = await watch(4000, () => everythingSaid(lab));
+  expect([...said, ...later].join('\n')).not.toMatch(OF_TWO_PHASES);
+  expect(later.join('\n')).not.toMatch(/(c2|Both clients) moves? |A writer has to wait/);
+  expect(later.at(-1)).toContain('c2 checked every key of A and found them all locked');
+  const lines = linesOf(records);
+  expect(lines).toContain('committed bob: every key of A was locked');
+  expect(lines).not.toContain('the primary of A is committed');
+});
+
+test.each(['async', 'pessimistic async'])('%s: the last lock is the commit point', async (mode) => {
+  const { lab, now } = await bank(true);
+  await runAll(lab, ['kill c1 at before-answer', `move 30 ann bob ${mode}`, 'wait 1500ms']);
+  const txn = transferInFocus(now());
+  expect(txn?.committedAt).not.toBeNull();
+  const steps = transferSteps(lab.world, KEYS, txn);
+  expect(steps.map(({ kind, decides }) => `${kind}${decides ? '!' : ''}`).join(' ')).toBe(
+    'read lock lock! answer follow follow',
+  );
+});
+
+test('a one-phase commit has no locks and no primary', async () => {
+  const { lab, watch } = await bank(false);
+  await runAll(lab, [
+    'move 30 ann bob 1pc',
+    "wait until {seen('client/txn-prewriting', e => e.path == '1pc')}",
+  ]);
+  const said = await watch(600, () => everythingSaid(lab));
+  expect(said.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|primary/);
+});
+
+test('with a rule off, the bank does not claim that the total holds', async () => {
+  const { lab, now, headline } = await bank(true);
+  await runAll(lab, ['mutate M20 on', 'kill c1 at before-answer', 'move 30 ann bob', 'wait 1s']);
+  expect(now()).toMatchObject({ read: 170, isWrong: true });
+  expect(bankReason(lab.world, now())).toBe(
+    'Reads ignore locks now. A read takes the old value of bob, although A is committed.',
+  );
+  await runAll(lab, ['mutate M20 off', 'mutate M23 on', 'wait 4s', 'c2: read ann bob', 'wait 1s']);
+  expect(now()).toMatchObject({ stored: 170, isWrong: true });
+  expect(headline()).toBe('Only part of A took effect: ann is committed, but bob was rolled back.');
+  expect(everythingSaid(lab)).not.toMatch(/had to follow|asked ann/);
+});
+
+test('keys that hold no numbers are not called accounts', async () => {
+  const { lab, watch } = await bank(false);
+  const doctors = ['amy', 'ben'];
+  await runAll(lab, ['begin', 'put amy on', 'put ben on', 'commit', 'wait 1s']);
+  const said = await watch(1, () => everythingSaid(lab, doctors));
+  await runAll(lab, ['begin', 'get amy', 'get ben', 'put amy off', 'put ben on', 'commit']);
+  said.push(...(await watch(1200, () => everythingSaid(lab, doctors))));
+  expect(said.join('\n')).not.toMatch(/account|money|transfer|total|adds? up|move/i);
 });

@@ -3,11 +3,13 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
+import { canTalk, cutFrom } from './reach.ts';
 import { regionOfKey, versionsOfKey } from './key-home.ts';
 import type { KeyVersions, Transaction } from '../state/mvcc.ts';
-import { readAt, settledRead, type Resolved } from './read-at.ts';
+import { canDecide, storesOf } from './questions.ts';
+import { asksPrimary, missesCommit, readAt, settledRead, type Resolved } from './read-at.ts';
 import type { World } from '../state/world.ts';
-import { expiryOf, txnOf } from './transaction.ts';
+import { expiryOf, isTorn, txnOf } from './transaction.ts';
 
 /** `committed` and `undone`: by a transfer that is still of interest. */
 export type AccountState = 'free' | 'locked' | 'expired' | 'committed' | 'undone';
@@ -17,8 +19,10 @@ export interface Account {
   readonly region: RegionId | null;
   /** The newest committed value, as the leader has it; null: there is none. */
   readonly stored: Bytes | null;
-  /** What any new read returns: a reader that finds a lock asks its primary. */
+  /** What any new read returns, under the rules that are in force; null: nothing, or it gets no answer. */
   readonly read: Bytes | null;
+  /** That read misses a commit, because a rule is off. */
+  readonly isMisread: boolean;
   readonly state: AccountState;
   /** The transaction behind this state. */
   readonly txn: Transaction | null;
@@ -37,13 +41,27 @@ export interface Bank {
   /** Null where a value is no number. */
   readonly stored: number | null;
   readonly read: number | null;
+  /** Why nobody can say what a new read returns; null: it is certain. */
+  readonly outage: Outage | null;
+  /** A read sees only part of a transaction. */
+  readonly isWrong: boolean;
+  /** False if a key holds something that is not a number: then these are not accounts. */
+  readonly isMoney: boolean;
 }
+
+/** PD hands out no timestamp, a Region has no majority, or a broken rule leaves the result to a race. */
+export type Outage =
+  | { readonly type: 'pd' | 'race' }
+  | { readonly type: 'region'; readonly key: Bytes };
 
 /** A client in front of the accounts. */
 export interface Teller {
   readonly client: NodeId;
   /** Since when it is dead; null: it lives. */
   readonly deadSince: Micros | null;
+  /** The nodes that it cannot talk to, because a link is cut. */
+  readonly cutFrom: readonly NodeId[];
+  readonly isPaused: boolean;
   /** Its newest transfer of those that are of interest. */
   readonly txn: Transaction | null;
   /** What it works on. */
@@ -54,14 +72,41 @@ export interface Teller {
 
 export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank {
   const transfers = transfersOf(world, keys);
-  const accounts = keys.map((key) => accountOf(world, now, key, transfers));
+  const outage = outageOf(world, keys);
+  const accounts = keys
+    .map((key) => accountOf(world, now, key, transfers))
+    .map((account) => (outage === null ? account : { ...account, read: null }));
   return {
     accounts,
     transfers,
     tellers: tellersOf(world, transfers),
     stored: sumOf(accounts.map(({ stored }) => stored)),
     read: sumOf(accounts.map(({ read }) => read)),
+    outage,
+    isWrong: accounts.some(({ isMisread }) => isMisread) || transfers.some(isTorn),
+    isMoney: accounts.every(({ stored }) => stored === null || BALANCE.test(stored)),
   };
+}
+
+function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
+  const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
+  if (!Object.values(world.nodes).some(({ id, kind }) => kind === 'pd' && runs(id)))
+    return { type: 'pd' };
+  // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
+  const isAwaited = (key: Bytes) => {
+    const lock = versionsOfKey(world, key)?.lock;
+    return lock?.useAsyncCommit === true && lock.primary === key && world.at < expiryOf(lock);
+  };
+  if (!asksPrimary(world) && keys.some(isAwaited)) return { type: 'race' };
+  const isServed = (region: RegionId | null) =>
+    region === null ||
+    storesOf(world).some(
+      (store) =>
+        runs(store) &&
+        canDecide(world, region, (voter) => runs(voter) && canTalk(world, store, voter)),
+    );
+  const key = keys.find((each) => !isServed(regionOfKey(world, each)));
+  return key === undefined ? null : { type: 'region', key };
 }
 
 /** So long that every sum is still a whole number. */
@@ -79,7 +124,13 @@ function accountOf(
   transfers: readonly Transaction[],
 ): Account {
   const versions = versionsOfKey(world, key);
-  const base = { key, region: regionOfKey(world, key), primary: null, expiresAt: null };
+  const base = {
+    key,
+    region: regionOfKey(world, key),
+    primary: null,
+    expiresAt: null,
+    isMisread: false,
+  };
   if (versions === null)
     return { ...base, stored: null, read: null, state: 'free', txn: null, other: null };
   const { lock } = versions;
@@ -90,6 +141,7 @@ function accountOf(
       ...base,
       stored,
       read: settledRead(world, versions, newest).value,
+      isMisread: missesCommit(world, versions, newest),
       state: now >= expiryOf(lock) ? 'expired' : 'locked',
       txn: txnOf(world, lock.startTs),
       other: lock.lockType === 'Pessimistic' ? null : valueAt(versions, newest, 'committed'),
@@ -121,7 +173,7 @@ function lastChange(
 }
 
 function valueAt(versions: KeyVersions, ts: number, resolved: Resolved | null): Bytes | null {
-  const { result } = readAt(versions, ts, resolved);
+  const { result } = readAt(versions, ts, { resolved });
   return result.type === 'found' ? result.value : null;
 }
 
@@ -154,6 +206,15 @@ function overAt({ endedAt, keys }: Transaction): Micros | null {
   return ends.some((end) => end === null) ? null : Math.max(...ends.map(Number));
 }
 
+/** The total that a transaction began with; null if that is no longer known. */
+export const totalBefore = (world: World, { accounts }: Bank, txn: Transaction): number | null =>
+  sumOf(
+    accounts.map(({ key }) => {
+      const versions = versionsOfKey(world, key);
+      return versions === null ? null : valueAt(versions, txn.startTs, 'passed');
+    }),
+  );
+
 /** Two clients: those with a transfer first. */
 const TELLERS = 2;
 
@@ -168,6 +229,8 @@ function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
     return {
       client,
       deadSince: dead ? node.since : null,
+      cutFrom: cutFrom(world, client),
+      isPaused: node?.status === 'paused',
       txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
       got: last !== undefined && last.startedAt >= since ? readBy(last) : [],

@@ -7,10 +7,12 @@ import { appendTs, encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeLock, newLock, type Lock } from '../../tikv/mvcc/lock.ts';
 import { readKey, type ReadResult } from '../../tikv/mvcc/point-getter.ts';
 import { MvccReader } from '../../tikv/mvcc/reader.ts';
-import { lockBlocksRead, type Verdict } from '../../tikv/mvcc/rules.ts';
+import { lockBlocksRead, type Broken, type Verdict } from '../../tikv/mvcc/rules.ts';
 import { tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { encodeWrite, newRollback, newWrite, type WriteType } from '../../tikv/mvcc/write.ts';
-import { txnOf } from './transaction.ts';
+import { primaryDecides } from '../../tikv/txn/rules.ts';
+import { regionOfKey, versionsOfKey } from './key-home.ts';
+import { expiryOf, txnOf } from './transaction.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 
@@ -36,11 +38,59 @@ function readerOf(versions: KeyVersions): MvccReader {
 /** What a client that has asked a lock's primary tells the store about the lock. */
 export type Resolved = 'committed' | 'passed';
 
-/** When the transaction that holds a lock was committed, as its primary says; null: it is not. */
-export function commitOfLock(world: World, { startTs, minCommitTs }: LockRow): number | null {
-  const txn = txnOf(world, startTs);
-  if (txn === null || txn.committedAt === null) return null;
-  return txn.commitTs ?? Number(minCommitTs);
+/** The commit that a key's records hold for a transaction; null if there is none, or a rollback. */
+function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): number | null {
+  const record = versions?.writes.find((write) => write.startTs === startTs);
+  return record === undefined || record.writeType === 'Rollback' ? null : tsOf(record.commitTs);
+}
+
+/** The commit timestamp that a client finds for a lock's transaction, in the records that it would check. Null: none. */
+export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
+  const versions = versionsOfKey(world, primary);
+  // The page keeps only so many keys. For one that it has forgotten, the transaction's own history has to do.
+  if (versions === null) {
+    const txn = txnOf(world, startTs);
+    return txn === null || txn.committedAt === null ? null : txn.commitTs;
+  }
+  const { lock } = versions;
+  if (lock?.startTs !== startTs) return commitIn(versions, startTs);
+  if (!lock.useAsyncCommit) return null;
+  let commitTs = tsOf(lock.minCommitTs);
+  for (const key of lock.secondaries) {
+    const other = versionsOfKey(world, key);
+    if (other?.lock?.startTs !== startTs) return commitIn(other, startTs);
+    if (!other.lock.useAsyncCommit) return null;
+    commitTs = Math.max(commitTs, tsOf(other.lock.minCommitTs));
+  }
+  return commitTs;
+}
+
+/** False while the rule is off by which only the primary decides what becomes of a lock. */
+export const asksPrimary = ({ broken }: World): boolean =>
+  !primaryDecides({ key: '', primary: '', startTs: 0 }, false, broken).holds;
+
+/** Without that rule, a client that reads all keys rolls back an expired lock at once, unless it met the primary's first. */
+export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
+  const { primary, startTs } = lock;
+  if (asksPrimary(world) || key === primary || world.at < expiryOf(lock)) return false;
+  const isOpen = versionsOfKey(world, primary)?.lock?.startTs === startTs;
+  return !(isOpen && primary < key && regionOfKey(world, primary) === regionOfKey(world, key));
+}
+
+/** That rollback also undoes an async commit: it arrives before the check of all keys does. */
+const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
+  secondaries.some((key) => {
+    const lock = versionsOfKey(world, key)?.lock;
+    return lock?.startTs === startTs && skipsPrimary(world, key, lock);
+  });
+
+/** Whether a read takes the old value although the key's lock belongs to a commit that it should see. That takes a broken rule. */
+export function missesCommit(world: World, versions: KeyVersions, ts: number): boolean {
+  const { lock } = versions;
+  if (lock === null || world.broken.length === 0) return false;
+  if (readAt(versions, ts, {}).result.type !== 'locked') return false;
+  const isDue = (commitOfLock(world, lock) ?? Infinity) <= ts;
+  return isDue && settledRead(world, versions, ts).asked === null;
 }
 
 export interface SettledRead {
@@ -52,25 +102,37 @@ export interface SettledRead {
   readonly asked: Bytes | null;
 }
 
-/** What a client's read finds in the end: where a lock is in its way, it asks the lock's primary and reads again. */
+/**
+ * What a client's read finds in the end, under the rules that are in force. Where a lock is in its way, it finds out what
+ * became of that transaction and reads again.
+ */
 export function settledRead(world: World, versions: KeyVersions, ts: number): SettledRead {
-  const { lock } = versions;
-  const first = readAt(versions, ts).result;
-  const blocked = first.type === 'locked' && lock !== null;
-  const committed = blocked ? commitOfLock(world, lock) : null;
-  const isSeen = committed !== null && committed <= ts;
-  const result = blocked ? readAt(versions, ts, isSeen ? 'committed' : 'passed').result : first;
-  const asked = blocked ? lock.primary : null;
+  const { key, lock } = versions;
+  let { result } = readAt(versions, ts, { broken: world.broken });
+  let asked: Bytes | null = null;
+  if (result.type === 'locked' && lock !== null) {
+    asked = skipsPrimary(world, key, lock) ? null : lock.primary;
+    const committed = asked === null || isUndercut(world, lock) ? null : commitOfLock(world, lock);
+    const resolved = committed !== null && committed <= ts ? 'committed' : 'passed';
+    ({ result } = readAt(versions, ts, { resolved }));
+  }
   return result.type === 'found'
     ? { value: result.value, commitTs: result.commitTs, asked }
     : { value: null, commitTs: null, asked };
 }
 
-/** A snapshot-isolation read of the key. `resolved`: it met the key's lock before, and asked. */
+interface Reading {
+  /** The reader has met the key's lock before, and knows what became of it. */
+  readonly resolved?: Resolved | null;
+  /** The rules that are off. */
+  readonly broken?: Broken;
+}
+
+/** One snapshot-isolation read of the key at a store. */
 export function readAt(
   versions: KeyVersions,
   ts: number,
-  resolved: Resolved | null = null,
+  { resolved = null, broken = [] }: Reading,
 ): ReadAt {
   const { key } = versions;
   const reader = readerOf(versions);
@@ -82,10 +144,10 @@ export function readAt(
     bypassLocks: told('passed'),
     accessLocks: told('committed'),
     isReplicaRead: false,
-    broken: [],
+    broken,
   };
   const result = readKey(reader, { key, lock }, options);
-  return { result, lock: lock === null ? null : lockBlocksRead(lock, { key, ts }, []) };
+  return { result, lock: lock === null ? null : lockBlocksRead(lock, { key, ts }, broken) };
 }
 
 function opsOf({ key, lock, writes, values }: KeyVersions): KvOp[] {

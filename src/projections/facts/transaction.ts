@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { versionsNow } from './key-home.ts';
-import type { LockRow, Transaction } from '../state/mvcc.ts';
+import type { LockRow, Transaction, TxnKey } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 
 export type TxnState =
@@ -55,6 +55,15 @@ export const lockedKeys = ({ keys }: Transaction): Bytes[] =>
   keys
     .filter(({ lockedAt, endedAt }) => lockedAt !== null && endedAt === null)
     .map(({ key }) => key);
+
+/** Its keys with that end, in the order in which they were locked. */
+export const keysEnded = ({ keys }: Transaction, end: TxnKey['end']): Bytes[] =>
+  keys.filter((row) => row.end === end).map(({ key }) => key);
+
+/** One key is committed and another is not, for good or ahead of the commit point. That takes a broken rule. */
+export const isTorn = (txn: Transaction): boolean =>
+  keysEnded(txn, 'committed').length > 0 &&
+  (txn.committedAt === null || keysEnded(txn, 'rolled-back').length > 0);
 
 export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
   world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;

@@ -3,6 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
+import type { MoveRequest } from '../../tikv/client/request.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { regionOfKey } from './key-home.ts';
 import type { Transaction } from '../state/mvcc.ts';
@@ -23,6 +24,8 @@ export interface TransferStep {
   /** The log entry that did it; null: none, or none that is still kept. */
   readonly entry: { readonly region: RegionId; readonly index: number } | null;
   readonly state: 'done' | 'now' | 'ahead';
+  /** The commit point follows this step. */
+  readonly decides: boolean;
 }
 
 type Does = Extract<EntryContent, { type: 'txn' }>['does'];
@@ -33,6 +36,7 @@ export function transferSteps(
   accounts: readonly Bytes[],
   txn: Transaction | null,
 ): TransferStep[] {
+  if (txn !== null && onlyReads(world, txn)) return [readStep(txn, accounts)];
   if (txn !== null && (txn.waits !== null || txn.phase === 'failed')) return stepsBehind(txn);
   const keys = txn === null || txn.buffer.length === 0 ? accounts : txn.buffer.map(([key]) => key);
   const groups = byRegion(world, keys.toSorted(), txn?.primary ?? null);
@@ -42,16 +46,27 @@ export function transferSteps(
     latest(txn, group, ({ endedAt, end }) => (end === 'committed' ? endedAt : null));
   const done = (kind: StepKind, group: readonly Bytes[], at: Micros | null, does?: Does) => {
     const entry = at === null || txn === null || !does ? null : entryOf(world, txn, group, does);
-    return { kind, keys: group, at, entry };
+    return { kind, keys: group, at, entry, decides: kind === 'commit' };
   };
   const answeredAt = txn?.phase === 'committed' ? txn.endedAt : null;
+  const path = txn?.path ?? '2pc';
+  const locks = groups.map((group, i) => ({
+    ...done('lock', group, locked(group), 'prewrite'),
+    decides: path === 'async' && i === groups.length - 1,
+  }));
+  const commit = done(
+    'commit',
+    first,
+    txn?.committedAt ?? null,
+    path === '1pc' ? 'prewrite' : 'commit',
+  );
+  const late = path === 'async' ? groups : others;
   const steps = [
     done('read', keys, readAt(txn)),
-    ...groups.map((group) => done('lock', group, locked(group), 'prewrite')),
-    done('commit', first, txn?.committedAt ?? null, 'commit'),
+    ...{ '2pc': [...locks, commit], async: locks, '1pc': [commit] }[path],
     // Its keys are those that it does not wait for.
-    done('answer', others.flat(), answeredAt),
-    ...others.map((group) => done('follow', group, gone(group), 'commit')),
+    done('answer', late.flat(), answeredAt),
+    ...late.map((group) => done('follow', group, gone(group), 'commit')),
   ];
   const next = steps.find(({ at }) => at === null)?.kind;
   const isOn = txn !== null && (txn.endedAt === null || txn.phase === 'committed');
@@ -61,11 +76,44 @@ export function transferSteps(
   }));
 }
 
+/** The `move` that a transaction carries out; null if somebody runs it by hand. */
+export function moveOf(world: World, txn: Transaction): MoveRequest | null {
+  const { open = [], ended = [] } = world.clients[txn.client] ?? {};
+  // A transfer that starts over gets a number after its name.
+  const name = txn.name.replace(/-\d+$/, '');
+  const asked = [...ended, ...open].findLast(
+    ({ request, startedAt, endedAt }) =>
+      request.type === 'move' &&
+      request.name === name &&
+      startedAt <= txn.begunAt &&
+      (endedAt ?? Infinity) >= txn.begunAt,
+  )?.request;
+  return asked?.type === 'move' ? asked : null;
+}
+
+/** Nothing so far says that it will write. */
+export const onlyReads = (world: World, txn: Transaction): boolean =>
+  txn.buffer.length === 0 && txn.keys.length === 0 && moveOf(world, txn) === null;
+
+function readStep({ reads, waits }: Transaction, accounts: readonly Bytes[]): TransferStep {
+  const keys = [...new Set([...reads, ...(waits === null ? [] : [waits])].map(({ key }) => key))];
+  const at = waits === null ? (reads.at(-1)?.at ?? null) : null;
+  const state = at === null ? 'now' : 'done';
+  return {
+    kind: 'read',
+    keys: keys.length > 0 ? keys : accounts,
+    at,
+    entry: null,
+    state,
+    decides: false,
+  };
+}
+
 function stepsBehind(txn: Transaction): TransferStep[] {
   const { waits, conflict } = txn;
   const met = waits ?? conflict;
   const step = (kind: StepKind, at: Micros | null, state: TransferStep['state']): TransferStep => ({
-    ...{ kind, at, state, entry: null },
+    ...{ kind, at, state, entry: null, decides: false },
     keys: met === null || kind === 'read' ? txn.buffer.map(([key]) => key) : [met.key],
   });
   return [

@@ -78,6 +78,7 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     deadlock: null,
     conflict: null,
     met: [],
+    checked: null,
     killedAt: null,
     commitTs: null,
     committingAt: null,
@@ -176,21 +177,14 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
   switch (event.type) {
     case 'mvcc/lock-written': {
       const txn = ownTxn(world, event.startTs);
-      if (txn === undefined) return;
-      const { key, region } = event;
-      const expiresAt = expiryOf(event);
-      const before = keyOf(txn, key);
-      if (isLocked(txn, key)) {
-        // Its client keeps the lock alive.
-        if (before !== undefined && (before.expiresAt ?? 0) < expiresAt)
-          put(txn, { ...before, expiresAt });
-        return;
-      }
-      put(txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null });
-      if (txn.waits?.key === key) endWait(txn, at);
-      // An async commit is decided when its last key is locked.
-      const isWhole = txn.buffer.every(([each]) => isLocked(txn, each));
-      if (event.useAsyncCommit && isWhole) txn.committedAt ??= at;
+      if (txn !== undefined) lockKey(txn, at, event);
+      return;
+    }
+    case 'txn/secondaries-checked': {
+      const txn = ownTxn(world, event.startTs);
+      // Each Region answers for its own keys, and one that is not locked settles the matter.
+      if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
+        txn.checked = CHECKED[event.status] ?? 'locked';
       return;
     }
     case 'mvcc/write-written': {
@@ -205,7 +199,7 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       put(txn, { key, region, lockedAt, expiresAt, endedAt: before?.endedAt ?? at, end });
       if (end === 'rolled-back') return;
       txn.commitTs ??= Number(event.commitTs);
-      if (key === txn.primary || txn.path === '1pc') txn.committedAt ??= at;
+      if (key === txn.primary || txn.path !== '2pc') txn.committedAt ??= at;
       return;
     }
     case 'mvcc/key-read': {
@@ -247,6 +241,32 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
   }
 }
 
+const CHECKED: Readonly<Record<string, Transaction['checked']>> = {
+  Committed: 'committed',
+  RolledBack: 'missing',
+};
+
+function lockKey(
+  txn: Own<Transaction>,
+  at: Micros,
+  event: Extract<RegionTxnEvent, { type: 'mvcc/lock-written' }>,
+): void {
+  const { key, region } = event;
+  const expiresAt = expiryOf(event);
+  const before = keyOf(txn, key);
+  const kind = event.useAsyncCommit && ({ isAsync: true } as const);
+  if (before !== undefined && before.lockedAt !== null) {
+    // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
+    put(txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });
+  } else {
+    put(txn, { key, region, lockedAt: at, expiresAt, endedAt: null, end: null, ...kind });
+    if (txn.waits?.key === key) endWait(txn, at);
+  }
+  // An async commit is decided when its last key is prewritten, unless another one has been rolled back by then.
+  const isReady = ([each]: Transaction['buffer'][number]) => keyOf(txn, each)?.isAsync === true;
+  if (event.useAsyncCommit && txn.buffer.every(isReady)) txn.committedAt ??= at;
+}
+
 /**
  * A newer version of a key, or the lock of a transaction that began later and will write one: either way an optimistic
  * transaction cannot commit any more. A pessimistic statement locks again with a newer timestamp.
@@ -278,9 +298,6 @@ export function foldUnlocked(world: World, at: Micros, key: Bytes, startTs: numb
 
 const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
   keys.find((each) => each.key === key);
-
-const isLocked = (txn: Own<Transaction>, key: Bytes): boolean =>
-  (keyOf(txn, key)?.lockedAt ?? null) !== null;
 
 function put(txn: Own<Transaction> | undefined, row: TxnKey): void {
   if (txn === undefined) return;

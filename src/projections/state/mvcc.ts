@@ -92,6 +92,8 @@ export interface Transaction {
   readonly conflict: TxnConflict | null;
   /** Clients that ran into its locks, and what they did about it; the newest last. */
   readonly met: readonly LockMeeting[];
+  /** What a client found when it checked the other keys of this async commit; null: nobody has. */
+  readonly checked: 'locked' | 'committed' | 'missing' | null;
   /** The step of its commit at which its client was killed on purpose; null: it was not. */
   readonly killedAt: CommitStep | null;
   readonly commitTs: number | null;
@@ -120,6 +122,8 @@ export interface TxnKey {
   readonly expiresAt: Micros | null;
   /** When its lock was gone. */
   readonly endedAt: Micros | null;
+  /** It was prewritten for an async commit. */
+  readonly isAsync?: true;
   /** `unlocked`: a lock without a change. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
 }

@@ -1,23 +1,47 @@
-// Accounts and the transfers between them: one sentence about the money for each phase, and the reason for what is to be seen.
+// Accounts and the transfers between them: one sentence about the money for each phase, and the labels of the picture.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Micros } from '../../tikv/ids.ts';
-import type { Account, Bank, Teller } from '../facts/bank.ts';
-import { lockedKeys, txnState, type TxnState } from '../facts/transaction.ts';
+import { transferOf } from '../facts/accounts.ts';
+import { totalBefore, type Account, type Bank, type Teller } from '../facts/bank.ts';
+import { moveOf } from '../facts/transfer.ts';
+import { isTorn, keysEnded, lockedKeys, txnState, type TxnState } from '../facts/transaction.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { clock, counted, capital, shown, listed } from '../state/format.ts';
 import { endedWords } from './outcome-words.ts';
-import { keysWord, tsWord } from './txn-words.ts';
+import { transferWords } from './transfer-words.ts';
+import { keysWord } from './txn-words.ts';
 
 /** `B`: also of a transfer that had to start over. */
 export const letterOf = ({ name }: Pick<Transaction, 'name'>): string => name.replace(/-\d+$/, '');
 
-/** The transfer that the sentences are about: one that has something left to do, else the newest. */
+/** The transaction that the sentences are about. A writer with something left to do comes before anyone who reads. */
 export function transferInFocus({ transfers }: Bank): Transaction | null {
   const isOpen = (txn: Transaction) => txn.endedAt === null || lockedKeys(txn).length > 0;
-  return transfers.find(isOpen) ?? transfers.at(-1) ?? null;
+  const isSettledBy = (txn: Transaction, { client, buffer }: Transaction) =>
+    buffer.length === 0 && txn.met.some((met) => met.client === client && met.status !== null);
+  const open = transfers.find(isOpen);
+  if (open === undefined) return transfers.at(-1) ?? null;
+  // A reader that has cleaned up after a dead client is part of that client's story.
+  return transfers.find((txn) => txn.phase === 'abandoned' && isSettledBy(txn, open)) ?? open;
 }
+
+/** What things are called. Keys are accounts only if they hold numbers, and only what moves money is a transfer. */
+export function nounsOf(world: World, bank: Bank, txn: Transaction | null) {
+  const isTransfer = txn !== null && (moveOf(world, txn) ?? transferOf(world, txn)) !== null;
+  const keys = bank.isMoney ? 'accounts' : 'keys';
+  return {
+    isTransfer,
+    keys,
+    all: `${bank.accounts.length === 2 ? 'both' : 'all'} ${keys}`,
+    txn: isTransfer ? 'transfer' : 'transaction',
+    nothing: isTransfer ? 'Nothing has moved' : 'Nothing has changed',
+  };
+}
+
+/** `ann is`, `ann and bob are`. */
+export const keysAre = (keys: readonly Bytes[]): string =>
+  `${keysWord(keys)} ${keys.length === 1 ? 'is' : 'are'}`;
 
 // ---- the headline --------------------------------------------------------------------------------------------
 
@@ -30,21 +54,35 @@ export function bankHeadline(world: World, bank: Bank): string {
   const failure = failedMove(world, bank, txn);
   if (failure !== null) return failure;
   if (txn === null) return restingWords(bank);
+  if (isTorn(txn)) return tornWords(txn);
   const waits = bank.transfers.find(({ waits }) => waits !== null);
-  if (waits !== undefined && txn.phase !== 'abandoned') return waitingWords(bank, waits);
+  if (waits !== undefined && txn.phase !== 'abandoned') return waitingWords(world, bank, waits);
+  const { keys } = nounsOf(world, bank, txn);
   const together = bank.transfers.filter(
     (each) => txnState(each) === 'open' && lockedKeys(each).length === 0,
   );
   if (together.length > 1)
-    return `${together.map(({ client }) => client).join(' and ')} read the accounts at the same time.`;
-  if (bank.transfers.filter((each) => txnState(each) === 'locking').length > 1)
-    return 'Both clients lock the accounts at the same time. The first one gets them.';
+    return `${listed(together.map(({ client }) => client))} read the ${keys} at the same time.`;
+  const [one, other] = bank.transfers.filter((each) => txnState(each) === 'locking');
+  if (one?.buffer.some(([key]) => other?.buffer.some(([each]) => each === key)) === true)
+    return `Both clients try to lock the ${keys} at the same time. The first one gets them.`;
   return phaseWords(world, bank, txn);
 }
 
-function restingWords({ accounts, stored }: Bank): string {
-  const all = stored === null ? '' : `, ${stored} in all`;
-  return `${capital(counted(accounts.length))} ${accounts.length === 1 ? 'account' : 'accounts'}${all}. Move some money.`;
+function restingWords({ accounts, stored, isMoney }: Bank): string {
+  if (!isMoney) return `No transaction is using ${keysWord(accounts.map(({ key }) => key))}.`;
+  if (accounts.length === 1) return 'One account. Pin another key to move money between them.';
+  return `${capital(counted(accounts.length))} accounts, ${stored ?? 0} in all. Move some money.`;
+}
+
+function tornWords(txn: Transaction): string {
+  const committed = keysAre(keysEnded(txn, 'committed'));
+  const undone = keysEnded(txn, 'rolled-back');
+  const rest =
+    undone.length === 0
+      ? `its primary, ${shown(txn.primary ?? '')}, is not`
+      : `${keysWord(undone)} ${undone.length === 1 ? 'was' : 'were'} rolled back`;
+  return `Only part of ${letterOf(txn)} took effect: ${committed} committed, but ${rest}.`;
 }
 
 /** A transfer that has ended without a transaction to show for it: there was not enough money. */
@@ -58,76 +96,83 @@ function failedMove(world: World, { tellers }: Bank, txn: Transaction | null): s
   return null;
 }
 
-function waitingWords({ transfers }: Bank, txn: Transaction): string {
-  const holder = transfers.find(({ startTs }) => startTs === txn.waits?.lockTs);
+function waitingWords(world: World, bank: Bank, txn: Transaction): string {
+  const holder = bank.transfers.find(({ startTs }) => startTs === txn.waits?.lockTs);
   const key = shown(txn.waits?.key ?? '');
   if (holder === undefined) return `${key} is locked, so ${txn.client} waits.`;
+  if (holder.phase === 'abandoned')
+    return `${holder.client} died and left ${key} locked, so ${txn.client} waits until the lock expires.`;
   const who = `${holder.client} locked ${key} first, so ${txn.client} waits.`;
-  return holder.phase === 'abandoned'
-    ? `${holder.client} died and left ${key} locked, so ${txn.client} waits until the lock expires.`
-    : `Both clients move money at the same time. ${who}`;
+  return [txn, holder].every((each) => nounsOf(world, bank, each).isTransfer)
+    ? `Both clients move money at the same time. ${who}`
+    : who;
 }
 
 /** As its client sees it, while nobody has found out. */
-const stateFor = (txn: Transaction): TxnState =>
+export const stateFor = (txn: Transaction): TxnState =>
   txn.phase === 'undetermined' && lockedKeys(txn).length > 0 ? 'undetermined' : txnState(txn);
 
 function phaseWords(world: World, bank: Bank, txn: Transaction): string {
   const name = letterOf(txn);
   const { client, conflict } = txn;
   const locked = lockedKeys(txn);
-  const both = bank.accounts.length === 2 ? 'Both accounts' : 'All accounts';
+  const nouns = nounsOf(world, bank, txn);
+  const written = keysWord(txn.buffer.map(([key]) => key));
   if (world.nodes[client]?.status === 'down' || txn.phase === 'abandoned')
-    return deadWords(bank, txn);
+    return deadWords(world, bank, txn);
   switch (stateFor(txn)) {
     case 'open':
       if (locked.length > 0) return `${name} holds the lock on ${keysWord(locked)}.`;
-      return `${client} reads ${bank.accounts.length === 2 ? 'both accounts' : 'the accounts'}.`;
+      if (txn.buffer.length > 0) return `${name} will write ${written} when it commits.`;
+      return nouns.isTransfer ? `${client} reads ${nouns.all}.` : `${transferWords(world, txn)}.`;
     case 'locking':
     case 'waiting':
-      return `${name} locks ${keysWord(txn.buffer.map(([key]) => key))}.`;
+      return txn.path === '1pc'
+        ? `${name} writes and commits ${written} in one request.`
+        : `${name} locks ${written}.`;
     case 'locked':
-    case 'committing':
-      return `${both} are locked. Nothing has moved yet.`;
+    case 'committing': {
+      const isAll = bank.accounts.every(({ key }) => locked.includes(key)) && locked.length > 1;
+      const held = isAll ? `${capital(nouns.all)} are` : keysAre(locked);
+      return `${held} locked. ${nouns.nothing} yet.`;
+    }
     case 'committed':
-      return `Transfer ${name} is committed, even though ${keysWord(locked)} ${locked.length === 1 ? 'is' : 'are'} still locked.`;
+      return `${capital(nouns.txn)} ${name} is committed, even though ${keysAre(locked)} still locked.`;
     case 'done':
-      return bank.stored === null
-        ? 'The transfer is complete.'
-        : `The transfer is complete. The total is still ${bank.stored}.`;
+      if (!nouns.isTransfer || bank.stored === null) return `The ${nouns.txn} is complete.`;
+      return `The transfer is complete. The total is ${totalBefore(world, bank, txn) === bank.stored ? 'still ' : ''}${bank.stored}.`;
     case 'deadlocked':
-      return `Two transfers wait for each other, and ${name} has to give way.`;
+      return `Two transactions are waiting for each other, so ${name} has to give way.`;
     case 'failed':
-      return conflict === null
-        ? `${name} failed, and nothing has moved.`
-        : `${shown(conflict.key)} changed after ${name} began, so ${client} starts over.`;
+      if (conflict === null) return `${name} failed. ${nouns.nothing}.`;
+      return `${shown(conflict.key)} changed after ${name} began, so ${moveOf(world, txn) === null ? `${name} fails` : `${client} starts over`}.`;
     case 'rolled-back':
     case 'abandoned':
-      return `Transfer ${name} was undone. Nothing has moved.`;
+      return `${capital(nouns.txn)} ${name} was undone. ${nouns.nothing}.`;
     case 'undetermined':
       return `${client} cannot know whether ${name} is committed. A read will find out.`;
   }
 }
 
 /** What a dead client has left, and who cleans up. */
-function deadWords(bank: Bank, txn: Transaction): string {
+function deadWords(world: World, bank: Bank, txn: Transaction): string {
   const { client, keys, committedAt } = txn;
-  const name = letterOf(txn);
+  const nouns = nounsOf(world, bank, txn);
+  const name = `${nouns.txn} ${letterOf(txn)}`;
   const locked = lockedKeys(txn).toSorted();
   const helper = txn.met.at(-1)?.client ?? null;
-  const left = `${keysWord(locked)} ${locked.length === 1 ? 'is' : 'are'}`;
   if (committedAt !== null) {
     if (locked.length > 0)
-      return `${client} died after the commit point. Transfer ${name} is committed, and ${left} still locked.`;
-    return helper === null
-      ? `${client} died, and transfer ${name} is complete all the same.`
-      : `${helper} finished transfer ${name} in ${client}’s place.`;
+      return `${client} died after the commit point. ${capital(name)} is committed, and ${keysAre(locked)} still locked.`;
+    return txn.met.some(({ status }) => status === 'committed')
+      ? `${helper} finished ${name} in ${client}’s place.`
+      : `${client} died, but ${name} is complete.`;
   }
   if (keys.length === 0)
-    return `${client} died before it locked anything. Transfer ${name} is dropped.`;
-  if (locked.length === 0) return `Transfer ${name} is undone. Both accounts are as they were.`;
+    return `${client} died before it locked anything. ${capital(name)} is dropped.`;
+  if (locked.length === 0) return `${capital(name)} is undone. ${nouns.nothing}.`;
   if (keys.some(({ end }) => end === 'rolled-back'))
-    return `${helper ?? 'A reader'} finds the locks expired and undoes transfer ${name}.`;
+    return `${helper ?? 'A reader'} finds the locks expired and undoes ${name}.`;
   const expired = bank.accounts.some(({ state }) => state === 'expired');
   return expired
     ? `${client} died and left ${keysWord(locked)} locked. The ${locked.length === 1 ? 'lock has' : 'locks have'} expired.`
@@ -156,8 +201,13 @@ export function accountFoot({ key, state, txn, other }: Account, short: boolean)
 /** Beside the key: what it is for the transaction that holds or wrote it. */
 export function accountRole({ key, state, txn, primary }: Account, short: boolean): string | null {
   if (state === 'free' || state === 'undone' || txn === null || txn.buffer.length < 2) return null;
-  if (txn.primary === key) return short ? 'decides for both' : 'primary: decides for both';
-  if (primary === null) return null;
+  if (txn.primary === key && txn.path === '2pc') {
+    const decides = `decides for ${txn.buffer.length === 2 ? 'both' : 'all'}`;
+    return short ? decides : `primary: ${decides}`;
+  }
+  if (primary === key && txn.path === 'async')
+    return short ? 'lock lists all keys' : 'its lock lists all keys';
+  if (primary === null || primary === key) return null;
   return short ? `lock says: ask ${shown(primary)}` : `the lock says: ask ${shown(primary)}`;
 }
 
@@ -217,7 +267,7 @@ export function tellerWords(
         ? { words: `${name} holds ${keysWord(held)}`, tone: 'lock' }
         : { words: `${name} is ${op === null ? 'open' : 'reading'}`, tone: 'plain' };
     case 'locking':
-      return { words: `${name} is locking`, tone: 'lock' };
+      return { words: `${name} is ${txn.path === '1pc' ? 'committing' : 'locking'}`, tone: 'lock' };
     case 'locked':
     case 'committing':
       return { words: `${name} is committing`, tone: 'lock' };
@@ -243,94 +293,4 @@ export function tellerWords(
     case 'abandoned':
       return { words: `${name} was undone`, tone: 'fault' };
   }
-}
-
-// ---- the reason, in the middle -------------------------------------------------------------------------------
-
-/** Why the two sums differ, or why they do not; null: the picture says it. */
-export function bankReason(world: World, bank: Bank): string | null {
-  const txn = transferInFocus(bank);
-  if (txn === null) return null;
-  const name = letterOf(txn);
-  const primary = shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
-  const start = tsWord(world, txn.startTs);
-  const [locked] = lockedKeys(txn).filter((key) => key !== txn.primary);
-  if (txn.phase === 'abandoned') return deadReason(bank, txn, primary);
-  const isAllLocked = txn.primary !== null && lockedKeys(txn).includes(txn.primary);
-  switch (stateFor(txn)) {
-    case 'open':
-      return `PD gave ${name} timestamp ${start}. ${name} sees all that was committed before it, and nothing later.`;
-    case 'locking':
-      return `${primary} is the primary. Each lock will say: ask ${primary}. Once ${primary} is committed, so is the whole transfer.`;
-    case 'locked':
-    case 'committing':
-      return `Each lock says: ask ${primary}. ${primary} is not committed, so a read still gets the old values.`;
-    case 'waiting':
-      return `A reader could pass the lock. A writer has to wait, or it would overwrite a change that it has not seen.`;
-    case 'committed':
-      // Of an async commit.
-      if (isAllLocked) return ALL_LOCKED;
-      return locked === undefined
-        ? null
-        : `A read that finds ${shown(locked)} locked asks ${primary}. ${primary} is committed, so ${shown(locked)} counts as ${pendingValue(txn, locked)}.`;
-    case 'done':
-      return txn.commitTs === null
-        ? null
-        : `${name} saw both accounts as of timestamp ${start}. Its change counts from ${tsWord(world, txn.commitTs)} on, so a read from before still adds up.`;
-    case 'undetermined':
-      return `The answer was lost. Only ${primary} knows: if it is committed, so is the transfer.`;
-    case 'deadlocked':
-      return 'Each holds the lock that the other one needs. Only when one gives up its locks can the other go on.';
-    case 'failed':
-      return 'Its result would have been worked out from an old value. It reads again, and tries again.';
-    case 'rolled-back':
-    case 'abandoned':
-      return null;
-  }
-}
-
-const ALL_LOCKED =
-  'With async commit, a transfer counts once all its keys are locked. A read that finds one lock looks for the others.';
-
-function pendingValue({ buffer }: Transaction, key: Bytes): string {
-  const [, value = null] = buffer.find(([each]) => each === key) ?? [];
-  return value === null ? 'deleted' : shown(value);
-}
-
-/** What a reader concludes from what it finds. */
-function deadReason(bank: Bank, txn: Transaction, primary: string): string {
-  const [left] = lockedKeys(txn);
-  if (txn.committedAt !== null && left === txn.primary) return ALL_LOCKED;
-  if (txn.committedAt !== null)
-    return left === undefined
-      ? `${primary} was committed, so the rest had to follow.`
-      : `${primary} is committed, so ${shown(left)} must follow: the next reader finishes the transfer.`;
-  if (txn.keys.length === 0)
-    return 'No store has heard of the transfer, so there is nothing to undo.';
-  const expired = bank.accounts.some(({ state }) => state === 'expired') || left === undefined;
-  return expired
-    ? `${primary} was never committed, and the lock has expired: the transfer never happened.`
-    : `${primary} is not committed, so readers get the old value. Once the lock expires, a reader undoes the transfer.`;
-}
-
-/** What others did when they ran into the locks, each in a sentence. */
-export function meetingWords(txn: Transaction): { readonly at: Micros; readonly words: string }[] {
-  const name = letterOf(txn);
-  const primary = shown(txn.primary ?? '');
-  // One read meets several locks, and does the same about each.
-  return txn.met.flatMap(({ client, op, at, status }, i) => {
-    const met = txn.met.filter((each) => each.op === op && each.status === status);
-    if (status === null || met[0] !== txn.met[i]) return [];
-    const keys = keysWord(met.map(({ key }) => key));
-    const valid = `The ${met.length === 1 ? 'lock' : 'locks'} on ${keys} ${met.length === 1 ? 'was' : 'were'} still valid.`;
-    const expired = `The ${met.length === 1 ? 'lock' : 'locks'} on ${keys} had expired.`;
-    const says: Record<typeof status, string> = {
-      pushed: `${valid} So ${client} may take the old value, and ${name} can only commit after this read.`,
-      alive: `${valid} ${client} waited.`,
-      'rolled-back': `${expired} ${client} asked ${primary}, undid ${name} and read on.`,
-      committed: `${client} asked ${primary}. ${name} was committed, so ${client} finished ${keys} and read the new value.`,
-      unlocked: `${client} removed an old lock on ${keys}.`,
-    };
-    return [{ at, words: says[status] }];
-  });
 }

@@ -1,22 +1,23 @@
 // The steps of a transfer in words: what each does, when it did so and by which log entry, and why there is such a step.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { TransferStep } from '../facts/transfer.ts';
+import { transferOf } from '../facts/accounts.ts';
+import { moveOf, type TransferStep } from '../facts/transfer.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { clock, shown } from '../state/format.ts';
 import { keysWord, tsWord, txnName } from './txn-words.ts';
 
-/** `c1 moves 30 from ann to bob`; null: it does something else. */
-export function transferWords(world: World, txn: Transaction): string | null {
-  const { open = [], ended = [] } = world.clients[txn.client] ?? {};
-  const name = txn.name.replace(/-\d+$/, '');
-  const asked = [...open, ...ended].findLast(
-    ({ request }) => request.type === 'move' && request.name === name,
-  )?.request;
-  return asked?.type === 'move'
-    ? `${txn.client} moves ${asked.amount} from ${shown(asked.from)} to ${shown(asked.to)}`
-    : null;
+/** What a transaction does: `c1 moves 30 from ann to bob`, `c2 reads ann and bob`. */
+export function transferWords(world: World, txn: Transaction): string {
+  const { client, buffer, reads, keys } = txn;
+  const move = moveOf(world, txn) ?? transferOf(world, txn);
+  if (move !== null)
+    return `${client} moves ${move.amount} from ${shown(move.from)} to ${shown(move.to)}`;
+  if (buffer.length > 0) return `${client} writes ${keysWord(buffer.map(([key]) => key))}`;
+  if (keys.length > 0) return `${client} locks ${keysWord(keys.map(({ key }) => key))}`;
+  if (reads.length === 0) return `${client} has not read or written anything yet`;
+  return `${client} reads ${keysWord([...new Set(reads.map(({ key }) => key))])}`;
 }
 
 /** Whose steps they are. `txn` null: it has not begun. */
@@ -35,7 +36,7 @@ export function stepWords(
   const waits = txn?.waits ?? null;
   switch (kind) {
     case 'read':
-      return keys.length === 2 ? 'Reads both accounts' : `Reads ${keysWord(keys)}`;
+      return `Reads ${keysWord(keys)}`;
     case 'lock':
       return `Locks ${keysWord(keys)}${keys.length === 1 && keys[0] === primary ? ', the primary' : ''}`;
     case 'commit': {
@@ -79,17 +80,20 @@ export function stepUnder(
       return 'as of one moment: a timestamp from PD';
     case 'lock':
       if (!keys.includes(primary)) return `its lock will say: ask ${shown(primary)}`;
+      if (txn?.path === 'async') return `the lock on ${shown(primary)} lists all the other keys`;
       return keys.length === 1
         ? 'this key decides for all of them'
         : `${shown(primary)} is the primary: it decides for all`;
     case 'commit':
-      return 'with a second timestamp: later reads see it';
+      return txn?.path === '1pc'
+        ? 'in one request, with a timestamp that the store picks'
+        : 'with a second timestamp: later reads see it';
     case 'answer':
       return keys.length === 0
         ? 'one log entry committed everything'
         : `${keysWord(keys)} may still be locked`;
     case 'follow':
-      return 'in the background, nobody waits for it';
+      return 'in the background; nobody waits for it';
     case 'meet':
     case 'wait':
       return 'two writers cannot hold one lock';

@@ -10,6 +10,7 @@ import { keysWord, tsWord, txnName } from './txn-words.ts';
 export function txnNextWords(world: World, txn: Transaction): string | null {
   const { name, buffer, client, conflict, primary, startTs } = txn;
   const first = shown(primary ?? '');
+  const isAsync = txn.path === 'async';
   switch (txnState(txn)) {
     case 'open':
       if (lockedKeys(txn).length > 0) return 'It keeps its locks until it ends.';
@@ -17,8 +18,12 @@ export function txnNextWords(world: World, txn: Transaction): string | null {
         ? `It reads every key as of timestamp ${tsWord(world, startTs)}.`
         : `Its writes stay in ${nodeName(client)} until it commits.`;
     case 'locking':
-      return 'It locks all its keys before it commits any of them.';
+      if (txn.path === '1pc') return 'One request writes and commits all its keys, without locks.';
+      return isAsync
+        ? 'It is committed as soon as all its keys are locked.'
+        : 'It locks all its keys before it commits any of them.';
     case 'locked':
+      if (txn.path !== '2pc') return 'It is committed as soon as all its prewrites are stored.';
       return 'Nothing is committed yet. It gets the timestamp of its commit from PD.';
     case 'committing':
       return `${name} is committed when a majority of stores has the commit of ${first}.`;
@@ -32,7 +37,7 @@ export function txnNextWords(world: World, txn: Transaction): string | null {
     case 'committed': {
       const left = lockedKeys(txn);
       const are = left.length === 1 ? 'is' : 'are';
-      return `${name} can no longer fail. ${keysWord(left)} ${are} still locked, and a client that meets the lock asks ${first}.`;
+      return `${name} can no longer fail. ${keysWord(left)} ${are} still locked, and a client that meets the lock ${isAsync ? 'checks all its keys' : `asks ${first}`}.`;
     }
     case 'failed':
       return conflict === null
@@ -40,6 +45,8 @@ export function txnNextWords(world: World, txn: Transaction): string | null {
         : `${txnName(world, conflict.startTs)} changed ${shown(conflict.key)} after ${name} began. If ${name} wrote too, that change would be lost.`;
     case 'abandoned':
     case 'undetermined':
+      if (isAsync)
+        return 'A client that meets an expired lock checks all its keys. If all are locked it commits them, and otherwise it rolls them back.';
       return 'A client that meets one of its locks asks the primary, and then commits or rolls back the key.';
     default:
       return null;

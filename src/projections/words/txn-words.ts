@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
-import { lockedKeys, txnOf, txnState } from '../facts/transaction.ts';
+import { isTorn, keysEnded, lockedKeys, txnOf, txnState } from '../facts/transaction.ts';
 import { ordinalOf, type Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { listed, shown } from '../state/format.ts';
@@ -23,13 +23,14 @@ export const txnName = (world: World, startTs: PlainTs): string =>
 export function txnStateWords(world: World, txn: Transaction): string {
   const { buffer, primary, commitTs, conflict, waits } = txn;
   const locked = lockedKeys(txn);
+  if (isTorn(txn)) return `only ${keysWord(keysEnded(txn, 'committed'))} committed`;
   switch (txnState(txn)) {
     case 'open':
       if (locked.length > 0) return `holds ${keysWord(locked)}`;
       return buffer.length === 0 ? 'reading' : `will write ${keysWord(buffer.map(([key]) => key))}`;
     case 'locking': {
       const left = buffer.map(([key]) => key).filter((key) => !locked.includes(key));
-      return `locking ${keysWord(left)}`;
+      return `${txn.path === '1pc' ? 'writing' : 'locking'} ${keysWord(left)}`;
     }
     case 'locked':
       return 'all keys locked';

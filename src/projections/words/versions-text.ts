@@ -5,7 +5,7 @@ import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { valueIn } from '../facts/unseen.ts';
 import { isBare, valueOf, versionsOn, type KeyVersions, type LockRow } from '../state/mvcc.ts';
 import { storeOfKey, versionsNow } from '../facts/key-home.ts';
-import { readAt, settledRead } from '../facts/read-at.ts';
+import { readAt, settledRead, skipsPrimary } from '../facts/read-at.ts';
 import type { World } from '../state/world.ts';
 import { duration, nodeName, plural, shown } from '../state/format.ts';
 import { wordOf } from './line-word.ts';
@@ -123,13 +123,17 @@ export function readWords(
   versions: KeyVersions,
   { ts, me }: { readonly ts: number; readonly me: string },
 ): ReadWords {
-  const { result, lock } = readAt(versions, ts);
+  const { result, lock } = readAt(versions, ts, { broken: world.broken });
   const at = (other: number | 'max') => tsWord(world, other);
   const row = versions.lock;
   const said = { picked: null, blocked: false, value: null, after: '' };
   if (result.type === 'locked') {
-    const { startTs, primary } = result.lock;
-    const before = `A read at ${me} has to resolve lock ${at(startTs)} first. It asks the primary, ${shown(primary)}.`;
+    const { startTs, primary, useAsyncCommit } = result.lock;
+    const how =
+      row !== null && skipsPrimary(world, versions.key, row)
+        ? 'With a rule off, it rolls back the expired lock without asking the primary.'
+        : `It asks the primary, ${shown(primary)}${useAsyncCommit ? ', whose lock lists the other keys to check' : ''}.`;
+    const before = `A read at ${me} has to resolve lock ${at(startTs)} first. ${how}`;
     return { ...said, blocked: true, before, lock: null };
   }
   const about =
@@ -166,5 +170,6 @@ function lockWords(read: string, lock: string, passed: unknown): string {
   if (passed === 'changes-no-data') return `Lock ${lock} changes no data, so it does not block.`;
   if (passed === 'commits-later')
     return `Lock ${lock} must commit after ${read}, because a reader pushed it. It does not block.`;
+  if (passed === null) return `Lock ${lock} should block this read, but reads ignore locks now.`;
   return `Lock ${lock} does not block.`;
 }

@@ -11,13 +11,12 @@ import {
   accountRole,
   accountSays,
   bankHeadline,
-  bankReason,
   letterOf,
-  meetingWords,
   tellerWords,
   transferInFocus,
   type Tone,
 } from '../../projections/words/account-words.ts';
+import { bankReason, meetingWords } from '../../projections/words/bank-reason.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 
@@ -121,8 +120,8 @@ function tellerModel(bank: Bank, teller: Teller) {
   };
 }
 
-function sumsOf({ accounts, stored, read }: Bank) {
-  if (stored === null || read === null || accounts.length < 2) return null;
+function sumsOf({ accounts, stored, read, isWrong, outage }: Bank) {
+  if (stored === null || accounts.length < 2) return null;
   const sum = (values: readonly (Bytes | null)[], total: number) =>
     `${values.map((value) => value ?? '0').join(' + ')} = ${total}`;
   return {
@@ -130,12 +129,20 @@ function sumsOf({ accounts, stored, read }: Bank) {
       accounts.map((account) => account.stored),
       stored,
     ),
-    read: sum(
-      accounts.map((account) => account.read),
-      read,
-    ),
-    total: String(read),
-    differ: stored !== read,
+    read:
+      read === null
+        ? outage?.type === 'race'
+          ? 'uncertain'
+          : 'no answer'
+        : sum(
+            accounts.map((account) => account.read),
+            read,
+          ),
+    total: String(stored),
+    /** A read finds more, or less, than is stored, and rightly so. */
+    differ: read !== null && stored !== read && !isWrong,
+    /** A read fails, or sees half a transfer. */
+    isBad: read === null || isWrong,
   };
 }
 
@@ -168,8 +175,9 @@ function threadOf(bank: Bank, teller: Teller, account: Account): Thread {
   if (txn.waits !== null && account.txn?.startTs === txn.waits.lockTs && isLocked)
     return thread('waits', `held by ${letterOf(account.txn)}`, txn.startTs);
   const row = txn.keys.find(({ key }) => key === account.key);
+  const decides = txn.primary === account.key && txn.path === '2pc';
   if (row?.end === 'committed')
-    return thread('committed', txn.primary === account.key ? 'commit point' : null, txn.startTs);
+    return thread('committed', decides ? 'commit point' : null, txn.startTs);
   if (row?.lockedAt !== undefined && row.lockedAt !== null && row.endedAt === null)
     return thread('locked', null, txn.startTs);
   const isOver = txn.endedAt !== null && txn.phase !== 'committed';

@@ -48,22 +48,22 @@ function Says({ model, layout, guides }: SaysProps) {
   const isHalf = sums?.differ === true && !model.dead && !model.busy;
   useFirstStop(isHalf && guides && !phone);
   // What a reader concludes from the locks of a dead client says more than a sum that has not changed.
-  const concludes = left && reason !== null && sums?.differ !== true;
+  const concludes = left && reason !== null && sums?.differ !== true && sums?.isBad !== true;
   return (
     <div className="bank-middle" style={placeOf(layout.middle)}>
-      {sums !== null && (sums.differ || phone) && (
+      {sums !== null && (sums.differ || sums.isBad || phone) && (
         <dl className="bank-sums">
           <div>
             <dt>Stored right now</dt>
             <dd>{sums.stored}</dd>
           </div>
-          <div className="bank-sum-read">
+          <div className="bank-sum-read" data-bad={sums.isBad || undefined}>
             <dt>What any new read returns</dt>
             <dd>{sums.read}</dd>
           </div>
         </dl>
       )}
-      {sums !== null && !sums.differ && !phone && !concludes && (
+      {sums !== null && !sums.differ && !sums.isBad && !phone && !concludes && (
         <dl className="bank-sums bank-total">
           <div>
             <dt>Total</dt>

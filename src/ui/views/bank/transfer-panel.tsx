@@ -5,7 +5,7 @@ import { Fragment, type KeyboardEvent, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
 import { txnOf } from '../../../projections/facts/transaction.ts';
-import { transferSteps } from '../../../projections/facts/transfer.ts';
+import { onlyReads, transferSteps } from '../../../projections/facts/transfer.ts';
 import { letterOf, transferInFocus } from '../../../projections/words/account-words.ts';
 import { keysWord } from '../../../projections/words/txn-words.ts';
 import { stepUnder, stepWords, transferWords } from '../../../projections/words/transfer-words.ts';
@@ -30,7 +30,9 @@ function panelModel(
   asked: { readonly startTs: number | null; readonly client: NodeId | null },
 ) {
   const bank = bankOf(world, now, keys);
-  const own = bank.transfers.findLast(({ client }) => client === asked.client) ?? null;
+  // The places to kill a client belong to the two-phase commit that a click on one of them runs.
+  const last = bank.transfers.findLast(({ client }) => client === asked.client);
+  const own = last?.path === '2pc' && !onlyReads(world, last) ? last : null;
   const named = asked.startTs === null ? transferInFocus(bank) : txnOf(world, asked.startTs);
   const txn = asked.client === null ? named : own;
   const client = asked.client ?? txn?.client ?? bank.tellers[0]?.client ?? 'c1';
@@ -43,8 +45,13 @@ function panelModel(
     under: stepUnder(world, step, of),
   }));
   return {
-    title: txn === null ? 'A transfer' : `Transaction ${letterOf(txn)}`,
-    under: (txn && transferWords(world, txn)) ?? `${client} moves money between the accounts`,
+    title:
+      txn === null
+        ? bank.isMoney
+          ? 'A transfer'
+          : 'A transaction'
+        : `Transaction ${letterOf(txn)}`,
+    under: txn === null ? `The steps that ${client} will take` : transferWords(world, txn),
     letter: txn === null ? null : letterOf(txn),
     client,
     steps,
@@ -122,12 +129,12 @@ function Steps({
         {!plain && <span className="transfer-under">{step.under}</span>}
       </li>
       {after?.(i)}
-      {step.kind === 'commit' && (
+      {step.decides && (
         <li className="commit-point">
           {plain ? 'commit point' : `commit point: ${letter ?? 'it'} can no longer fail`}
         </li>
       )}
-      {step.kind === 'commit' && after?.(-1)}
+      {step.decides && after?.(-1)}
     </Fragment>
   ));
 }
