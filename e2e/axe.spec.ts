@@ -1,6 +1,6 @@
 // No serious finding of axe, in both themes, on every part of the screen that opens.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
 import { openStand } from './support/action-table.ts';
 import { card, press } from './support/gestures.ts';

@@ -1,7 +1,7 @@
 // The bank by mouse alone: two accounts in two Regions, a transfer, two at once, and a client that dies at each of five steps.
 // What the panel foretells is what comes.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { frames, openLoom, run } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';

@@ -1,14 +1,14 @@
 // What only a page can show of the Chronicle: the read line under hand and keys, and what a click opens. Then the comparison of
 // three protocols, played by the real engine in the page.
 
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import {
   CHRONICLE_CLUSTER,
   CHRONICLE_SEED,
   CHRONICLE_STORY,
 } from '../src/testing/fixtures/chronicle-story.ts';
 import { recorded } from '../src/storm/lab-of.ts';
-import { openLoom } from './support/live-page.ts';
+import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 
@@ -59,8 +59,7 @@ test('one line reads every key at one timestamp', async ({ page }) => {
 });
 
 test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await page.getByRole('button', { name: 'Type a command' }).click();
   const input = page.getByRole('textbox', { name: 'Command' });
   await input.fill('compare move 30 ann bob');

@@ -2,10 +2,10 @@
 // help whose lines can be clicked.
 
 import fc from 'fast-check';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
-import { openLoom, reload } from './support/live-page.ts';
+import { openLoom, openStopped, reload } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 
@@ -99,8 +99,7 @@ test('answers come when they come; & does not wait; lines come back after a relo
 test('beside a command stands what it caused first, and no more; in another history it stays', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.evaluate(() => window.lab.run('wait 3s'));
   await openConsole(page);
@@ -137,8 +136,7 @@ test('beside a command stands what it caused first, and no more; in another hist
 });
 
 test('an error is marked where it is', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await openConsole(page);
   await enter(page, 'partition s1|s9');
   await expect(page.locator('.console-wrong')).toHaveText('s9');
@@ -150,8 +148,7 @@ test('an error is marked where it is', async ({ page }) => {
 });
 
 test('help groups the words, and its lines can be clicked', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await openConsole(page);
   await enter(page, 'help');
   await expect(answers(page).getByRole('heading', { name: 'Network' })).toBeAttached();
@@ -221,8 +218,7 @@ test('time is moved from the console', async ({ page }) => {
 });
 
 test('damaged lines and links: the page stays, and says what is wrong', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await openConsole(page);
   const lines = SAME_LINES.map(({ line }) => line.replace('MESSAGE', 's1#42'));
   for (const line of fc.sample(mutated(lines), { numRuns: 20, seed: 5 })) {

@@ -1,6 +1,6 @@
 // Each thing that a hand can do to a store, a link, a message or the data, in every way that the page has for it.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
 import { doEach, openStand, type Act, type Action, type Ways } from './support/action-table.ts';
 import {

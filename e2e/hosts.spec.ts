@@ -2,7 +2,7 @@
 // IndexedDB, and where nodes move from one to the other; stepped, at a human pace, and as fast as it goes. One page of each kind follows every recording; where the pace
 // changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
 import { openLoom, SMALL_WINDOW } from './support/live-page.ts';
 import {

@@ -1,7 +1,7 @@
 // Everything without a mouse: time, a write, a kill, a restart, a cut, a heal, the console, help. The focus can always be seen.
 
-import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { openLoom, openStopped } from './support/live-page.ts';
 
 const until = (page: Page, expression: string) =>
   page.evaluate((text) => window.lab.until(text, { within: '20s' }), expression);
@@ -191,8 +191,7 @@ test('keys are not taken from a field', async ({ page }) => {
 });
 
 test('every stop of the Tab key can be seen', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   const seen = new Set<string>();
   for (let i = 0; i < 200; i++) {
     await page.keyboard.press('Tab');

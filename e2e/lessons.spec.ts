@@ -1,11 +1,11 @@
 // What a first visit sees, and how a lesson and a challenge are played: without a word of the console.
 
-import { devices, expect, test, type Page } from 'playwright/test';
+import { devices, expect, test, type Page } from './support/test.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
 import { problemWords, readScene } from '../src/scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
-import { openLoom } from './support/live-page.ts';
+import { openLoom, openStopped } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -188,8 +188,7 @@ test.describe('on a phone', () => {
 test('a third of the lessons and challenges give the same journal here as in Node', async ({
   page,
 }) => {
-  await openLoom(page, fast);
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, fast);
   const chosen = [...SCENES, ...CHALLENGES].filter((_, i) => i % 3 === 0);
   expect(chosen.length).toBeGreaterThan(12);
   for (const source of chosen) {

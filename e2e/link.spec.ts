@@ -1,11 +1,11 @@
 // A link to a moment: made, followed in another browser and in the same tab, damaged, of another format, of another history.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
 import { Journal } from '../src/sim/journal.ts';
 import { resum } from '../src/testing/fixtures/resum-link.ts';
 import { closeClipboard } from './support/gestures.ts';
-import { frames, openLoom, run, waitForNotice, waitForPhase } from './support/live-page.ts';
+import { frames, openLoom, openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
@@ -70,8 +70,7 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
 
 test('whoever looks back shares the moment that is looked at', async ({ page, browser }) => {
   await closeClipboard(page);
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await run(page, 'kill s2');
   await page.evaluate(() => window.lab.run('wait 2s'));
@@ -185,8 +184,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
       },
     });
   });
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await page.getByRole('button', { name: 'Copy a link to this moment' }).click();
   await expect(page.getByTestId('console-line')).toContainText(/Copied a link to [\d.]+\ss/);
   const copied = await page.evaluate(() => (globalThis as unknown as { copied: string[] }).copied);

@@ -1,7 +1,7 @@
 // A screen reader user follows an election: by the sentences that are announced, and by the lists that say what is.
 
-import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 /** Everything that is announced from now on. */
@@ -67,8 +67,7 @@ test('an election is heard: the time-out, the question, the votes, the leader', 
 });
 
 test('looking back is heard, and the log is read row by row', async ({ page }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await page.keyboard.press('Shift+ArrowLeft');
   const status = page.getByRole('status', { name: 'Latest events' });
@@ -106,8 +105,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
 });
 
 test('a long log keeps few rows in the page', async ({ page }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   for (let i = 0; i < 40; i++) await page.evaluate((key) => window.lab.run(`put k${key} 1`), i);
   await page.evaluate(() => window.lab.run('wait 8s'));
   await page.keyboard.press('l');

@@ -1,6 +1,6 @@
 // Without motion nothing glides: messages are arrows with a stroke at their progress, and changes are at once.
 
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
 import { showStaticPage, textsInTheWay } from './support/screen-page.ts';
 

@@ -1,7 +1,7 @@
 // The first transaction, typed into the console, and the inspector of its keys: live, and as a still with ten versions, a
 // lock and a rollback.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { mvccStory } from '../src/testing/fixtures/mvcc-story.ts';
 import { openLoom } from './support/live-page.ts';
 import { scrolls, showStaticPage, smallTexts } from './support/screen-page.ts';

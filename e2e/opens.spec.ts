@@ -37,12 +37,14 @@ test('no view needs anything but the page’s own files, and nothing else can be
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();
   expect(complaints).toEqual([]);
 
-  const refused = await page.evaluate(async () => {
+  // The same server under another name is another origin.
+  const elsewhere = `http://localhost:${new URL(page.url()).port}/`;
+  const refused = await page.evaluate(async (address) => {
     const violation = new Promise<string>((tell) => {
       document.addEventListener('securitypolicyviolation', (event) => tell(event.blockedURI));
     });
-    await fetch('https://example.com/').catch(() => undefined);
+    await fetch(address).catch(() => undefined);
     return violation;
-  });
-  expect(refused).toBe('https://example.com/');
+  }, elsewhere);
+  expect(refused).toBe(elsewhere);
 });

@@ -1,8 +1,8 @@
 // `window.lab`, as lab/client/page-api.ts promises it: what it answers, that awaited calls are exact while time is stopped, and
 // that bad input at any of its doors is refused in words and changes nothing.
 
-import { expect, test, type Page } from 'playwright/test';
-import { complete, openLoom, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { complete, openLoom, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
 import { eventfulRecording, inNode } from './support/recordings.ts';
 import type { Recording } from '../src/sim/recording.ts';
 
@@ -113,8 +113,7 @@ test('a recording that is exported opens elsewhere with the same journal, and go
   page,
 }) => {
   const { recording, hash } = await eventfulRecording(33);
-  await openLoom(page, '?seed=31');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=31');
   const text = JSON.stringify(recording);
   expect(await page.evaluate((json) => window.lab.import(json), text)).toEqual({ ok: true });
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);

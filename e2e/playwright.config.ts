@@ -47,6 +47,7 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        ...(process.env['FL'] ?? '').split('|').filter(Boolean),
       ],
     },
   },

@@ -1,6 +1,6 @@
 // A talk: everything on the wall is large enough for the last row, whole and uncovered; a remote leads through it.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { openLoom } from './support/live-page.ts';
 

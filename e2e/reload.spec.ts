@@ -2,7 +2,7 @@
 // kills and restarts. And each time the exported recording, run again in Node, ends with the disks that IndexedDB holds.
 // LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { equalPlain } from '../src/base/plain.ts';
 import { below, between, newRng, pick } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
@@ -10,7 +10,7 @@ import {
   complete,
   diskDigests,
   frames,
-  openLoom,
+  openLoom, openStopped,
   reload,
   run,
   waitForNotice,
@@ -114,8 +114,7 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
     const conductor = page.workers().findLast((worker) => worker.url().includes('conductor'));
     return conductor?.evaluate(() => void setTimeout(() => self.close()));
   };
-  await openLoom(page, '?seed=11');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=11');
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
   const { cluster } = await page.evaluate(() => window.lab.status());
   const waiting = page.evaluate(() => window.lab.until('false', { within: '80000s' }));

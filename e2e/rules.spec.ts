@@ -1,7 +1,7 @@
 // Judges in the page: while all rules hold the chip is green; a rule that is broken on purpose has its banner, and what
 // comes of it stops time and shows its witnesses, now and after a reload.
 
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { openLoom, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 

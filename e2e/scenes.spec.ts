@@ -1,9 +1,9 @@
 // A scene beside the visitor's cluster: it plays in a cluster of its own, goes back by playing again, notices who touches
 // it, follows a remote, comes from a file, and leaves the visitor's cluster as it was.
 
-import { devices, expect, test, type Page } from 'playwright/test';
+import { devices, expect, test, type Page } from './support/test.ts';
 import { termsOf } from '../src/projections/words/terms.ts';
-import { frames, openLoom, run } from './support/live-page.ts';
+import { frames, openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 
 /** So many steps have come about, and time is stopped. */
@@ -36,8 +36,7 @@ async function openElect(page: Page, query = ''): Promise<void> {
 }
 
 test('the visitor’s cluster is as it was when the scene is closed', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   await run(page, 'put ann 43');
   const before = await page.evaluate(async () => [
     await window.lab.hash(),
@@ -206,8 +205,7 @@ async function chooseFile(page: Page, text: string): Promise<void> {
 }
 
 test('a scene from a file: a damaged one changes nothing and says where', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   const before = await hash(page);
   await chooseFile(page, OWN.replace("leader('r1') != null", "leeder('r1') != null"));
   const notice = page.getByRole('status').filter({ hasText: 'could not open own.yaml' });

@@ -1,6 +1,6 @@
 // What stands in place of the picture, or beside it, when something is not as usual: always a page, always a way on.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
 import { axeFindings, showStaticPage, smallTexts, sendStaticPage } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';

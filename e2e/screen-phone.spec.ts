@@ -1,7 +1,7 @@
 // A phone: watch, choose and kill by touch, read what happened. Everything that is touched is large enough.
 
-import { devices, expect, test } from 'playwright/test';
-import { openLoom } from './support/live-page.ts';
+import { devices, expect, test } from './support/test.ts';
+import { openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 
@@ -35,8 +35,7 @@ test('watch, kill by touch, read on', async ({ page }) => {
 });
 
 test('what is touched is at least 44 pixels high and wide', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   for (const tab of ['Stage', 'Client', 'Faults']) {
     await page.getByRole('button', { name: tab, exact: true }).tap();
     const small = await page.evaluate(() =>
@@ -62,8 +61,7 @@ test('what is touched is at least 44 pixels high and wide', async ({ page }) => 
 });
 
 test('the timeline is scrubbed by a finger', async ({ page }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   const timeline = await page.getByTestId('timeline').boundingBox();
   if (timeline === null) throw new Error('a timeline');
@@ -121,8 +119,7 @@ test('a tool is picked up, touches a store and is put down; the squares cut; a l
 test('the event log is one list: whose lines, what led to what, and the way to a moment', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   await page.evaluate(() => window.lab.run('put ann 43'));
   await page.evaluate(() => window.lab.until('op(1).ended', { within: '10s' }));
@@ -162,8 +159,7 @@ test('the event log is one list: whose lines, what led to what, and the way to a
 });
 
 test('commands are typed, and a scene is played, by taps', async ({ page }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   await page.getByRole('button', { name: 'Client', exact: true }).tap();
   await page.getByRole('button', { name: /^Type a command/ }).tap();

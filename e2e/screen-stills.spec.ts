@@ -1,6 +1,6 @@
 // The first picture of the design, drawn from its journal, at every size: complete, readable, without a scrollbar.
 
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { ringStory } from '../src/testing/fixtures/ring-story.ts';
 import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 

@@ -1,8 +1,8 @@
 // The first visit, as the page promises it: a leader, a write, the leader's death, a read from the next one, a reload, and
 // the read again. And a message that is seen under way can still be lost.
 
-import { expect, test, type Page } from 'playwright/test';
-import { frames, openLoom, reload } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { frames, openLoom, openStopped, reload } from './support/live-page.ts';
 import { scrolls, smallTexts } from './support/screen-page.ts';
 
 const until = (page: Page, expression: string, within = '20s') =>
@@ -69,8 +69,7 @@ test('a visitor sees a leader, writes, kills it, reads from the next, reloads, a
 test('a message that is under way can still be lost: its link is cut, and it never arrives', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   expect(await until(page, 'quiet()')).toMatchObject({ met: true });
   await page.evaluate(() => window.lab.run('put a 1'));
@@ -152,8 +151,7 @@ test('starting over can be undone', async ({ page }) => {
 });
 
 test('a bad line teaches, and changes nothing', async ({ page }) => {
-  await openLoom(page, '?seed=7');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7');
   const hash = await page.evaluate(() => window.lab.hash());
   await page.keyboard.press('/');
   await page.getByRole('textbox', { name: 'Command' }).fill('kil s1');
@@ -166,8 +164,7 @@ test('a bad line teaches, and changes nothing', async ({ page }) => {
 });
 
 test('a message’s place is a function of the instant shown', async ({ page }) => {
-  await openLoom(page, '?seed=7');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7');
   expect(await until(page, `messages().length > 0`)).toMatchObject({ met: true });
   const places = () =>
     page.evaluate(() =>

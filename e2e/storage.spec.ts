@@ -1,11 +1,11 @@
 // What becomes of a cluster when the browser's storage is refused, full, damaged, newer than the page, or held by another
 // tab: never a blank page, and nothing lost that was there.
 
-import { expect, test, type Frame, type Page } from 'playwright/test';
+import { expect, test, type Frame, type Page } from './support/test.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import {
   complete,
-  openLoom,
+  openLoom, openStopped,
   reload,
   run,
   waitForPhase,
@@ -20,8 +20,7 @@ const MISSING = { status: 'ok', result: { type: 'get', value: null } };
 
 /** Time stands still, and `ann` is written. */
 async function written(page: Page, query = '?seed=21'): Promise<string> {
-  const { cluster } = await openLoom(page, query);
-  await page.evaluate(() => window.lab.stop());
+  const { cluster } = await openStopped(page, query);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
   return cluster?.id ?? '';
 }

@@ -1,6 +1,6 @@
 // What a teacher does around a lesson: a link that opens at a question, and the runs that a class hands in.
 
-import { expect, test } from 'playwright/test';
+import { expect, test } from './support/test.ts';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { axeFindings } from './support/screen-page.ts';
 

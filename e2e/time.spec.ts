@@ -1,7 +1,7 @@
 // Time in the hand: looking back by drag, by key and by event, running on to what comes next, taking back.
 
-import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { openLoom, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
@@ -13,8 +13,7 @@ const line = (page: Page) => page.getByTestId('console-line');
 
 /** A leader, a write, the leader's death, the next leader; time stands. */
 async function story(page: Page): Promise<number> {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await until(page, "leader('r1') != null");
   await page.evaluate(() => window.lab.run('put a 1'));
   await until(page, 'op(1).ended');
@@ -105,8 +104,7 @@ test('the cluster goes on while one looks back, and the past can be played up to
 test('N runs to the next event that is looked for, Shift N looks back at the one before', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await until(page, "leader('r1') != null");
   await page.evaluate(() => window.lab.run("kill {leader('r1')}"));
   await page.getByRole('button', { name: /^What to look for/ }).click();
@@ -134,12 +132,11 @@ test('N runs to the next event that is looked for, Shift N looks back at the one
 });
 
 test('a condition is checked as it is typed, and time stands where it holds', async ({ page }) => {
-  await openLoom(page, '?seed=7&storage=memory');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&storage=memory');
   await page.getByRole('button', { name: 'until …' }).click();
   const field = page.getByLabel('Run until this is true');
   await field.fill('leadr() != null');
-  await expect(page.getByText(/There is no/)).toBeVisible();
+  await expect(page.getByText(/There is no `leadr`/)).toBeVisible();
   await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
   await field.fill("leader('r1') != null");
   await field.press('Enter');

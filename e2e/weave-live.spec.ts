@@ -1,15 +1,14 @@
 // Many Regions, live: the first split turns the ring into the Weave by itself; a drag asks PD for a leader elsewhere, and
 // PD's operator does it; scissors on the ruler split.
 
-import { expect, test, type Page } from 'playwright/test';
-import { openLoom } from './support/live-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+import { openStopped } from './support/live-page.ts';
 import { shoot } from './support/shots.ts';
 
 const run = (page: Page, line: string) => page.evaluate((text) => window.lab.run(text), line);
 
 async function filled(page: Page): Promise<void> {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, '?seed=7&host=one');
   expect(
     await page.evaluate(() => window.lab.until('leader() != null', { within: '20s' })),
   ).toMatchObject({ met: true });

@@ -1,6 +1,6 @@
 // The pictures of the Weave, drawn from their journals: complete, readable, reachable without a mouse, at every size.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test, type Page } from './support/test.ts';
 import {
   bigStory,
   deadlockStory,

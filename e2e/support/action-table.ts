@@ -1,12 +1,12 @@
 // Things that hands do, each by button, menu and key. Whichever it is, the recording has the line of the common table
 // (src/testing/fixtures/same-line.ts), the journal has the event, and the page shows it.
 
-import { expect, test, type Locator, type Page } from 'playwright/test';
+import { expect, test, type Locator, type Page } from './test.ts';
 import type { LoomEvent } from '../../src/sim/record.ts';
 import { must } from '../../src/base/assert.ts';
 import { SAME_LINES, STAND } from '../../src/testing/fixtures/same-line.ts';
 import { commands, linesSince, messageInList } from './gestures.ts';
-import { openLoom, run } from './live-page.ts';
+import { openStopped, run } from './live-page.ts';
 import { shootThemes } from './shots.ts';
 
 /** By hand. Gets the id of a heartbeat under way, where the deed is about messages. */
@@ -32,8 +32,7 @@ export interface Action extends Ways {
 
 /** The cluster of the table, with a leader, standing still. Threads and disks are not what these tests are about. */
 export async function openStand(page: Page): Promise<void> {
-  await openLoom(page, `?seed=${STAND.seed}&host=one&storage=memory`);
-  await page.evaluate(() => window.lab.stop());
+  await openStopped(page, `?seed=${STAND.seed}&host=one&storage=memory`);
   for (const line of STAND.lines) await run(page, line);
 }
 

@@ -21,6 +21,16 @@ export async function openLoom(page: Page, query = '', phase = 'running'): Promi
   return waitForPhase(page, phase);
 }
 
+/** A file of Loom's origin that runs nothing: a place from which to prepare storage. */
+export const BLANK = '/favicon.svg';
+
+/** Opens the page with time stopped from its first frame. Running time takes a whole core to draw. */
+export async function openStopped(page: Page, query = ''): Promise<SessionState> {
+  if (!page.url().endsWith(BLANK)) await page.goto(BLANK);
+  await page.evaluate(() => sessionStorage.setItem('loom.clock', '{"playing":false}'));
+  return openLoom(page, query);
+}
+
 export async function waitForPhase(page: Page, phase: string): Promise<SessionState> {
   // In one step: a lesson that opens has a cluster of its own, which starts next.
   const found = await page.waitForFunction(

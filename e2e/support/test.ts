@@ -1,0 +1,103 @@
+// The `test` of page tests. Each worker keeps one browser tab and lends it to one test after another, because a tab that has
+// compiled Loom once opens it in less than half the time. Every test still loads the page anew, over empty storage.
+
+import {
+  test as base,
+  type BrowserContext,
+  type BrowserContextOptions,
+  type CDPSession,
+  type Page,
+} from 'playwright/test';
+import { BLANK } from './live-page.ts';
+
+export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
+
+/** After one of these calls a tab is no longer like a new one, so it is closed when the test ends. */
+const LASTING = ['addInitScript', 'route', 'exposeBinding', 'exposeFunction'];
+const LASTING_IN_CONTEXT = [...LASTING, 'newCDPSession', 'grantPermissions', 'setOffline'];
+
+interface Tab {
+  readonly context: BrowserContext;
+  readonly page: Page;
+  readonly devtools: CDPSession;
+  reusable: boolean;
+}
+
+async function openTab(context: BrowserContext): Promise<Tab> {
+  const page = await context.newPage();
+  await page.goto(BLANK);
+  const tab = { context, page, devtools: await context.newCDPSession(page), reusable: true };
+  const watch = (target: object, methods: readonly string[]) => {
+    for (const name of methods) {
+      const method = Reflect.get(target, name) as (...args: unknown[]) => unknown;
+      Reflect.set(target, name, (...args: unknown[]) => {
+        tab.reusable = false;
+        return method.apply(target, args);
+      });
+    }
+  };
+  watch(page, LASTING);
+  watch(context, LASTING_IN_CONTEXT);
+  return tab;
+}
+
+/** Ends Loom and forgets all that the test did, except for the browser's caches. */
+async function clearTab({ context, page, devtools }: Tab): Promise<void> {
+  for (const other of context.pages()) if (other !== page) await other.close();
+  for (const event of ['console', 'pageerror', 'dialog', 'request', 'response'])
+    page.removeAllListeners(event);
+  await page.goto(BLANK);
+  const { origin } = new URL(page.url());
+  await Promise.all([
+    devtools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'indexeddb' }),
+    page.emulateMedia({ media: null, colorScheme: 'light', reducedMotion: 'no-preference' }),
+    page.mouse.move(-1, -1),
+  ]);
+}
+
+async function prepareTab(
+  { page }: Tab,
+  { viewport, storageState }: Pick<BrowserContextOptions, 'viewport' | 'storageState'>,
+): Promise<void> {
+  if (typeof storageState === 'string') throw new Error('Give storageState as an object.');
+  if (viewport) await page.setViewportSize(viewport);
+  await page.evaluate(
+    (items) => {
+      sessionStorage.clear();
+      localStorage.clear();
+      for (const { name, value } of items) localStorage.setItem(name, value);
+    },
+    storageState?.origins.flatMap((origin) => origin.localStorage) ?? [],
+  );
+}
+
+export const test = base.extend<{ tab: Tab }, { tabs: Map<string, Tab> }>({
+  tabs: [
+    async ({ browser: _ }, give) => {
+      const tabs = new Map<string, Tab>();
+      await give(tabs);
+      for (const { context } of tabs.values()) await context.close();
+    },
+    { scope: 'worker' },
+  ],
+  tab: async (
+    { browser, tabs, viewport, storageState, userAgent, hasTouch, isMobile, deviceScaleFactor },
+    give,
+    info,
+  ) => {
+    // A context cannot become another device, so a phone has a tab of its own.
+    const device = JSON.stringify([userAgent, hasTouch, isMobile, deviceScaleFactor]);
+    const tab =
+      tabs.get(device) ??
+      (await openTab(await browser.newContext({ storageState: { cookies: [], origins: [] } })));
+    tabs.delete(device);
+    await prepareTab(tab, { viewport, ...(storageState && { storageState }) });
+    await give(tab);
+    if (!tab.reusable || tab.page.isClosed() || info.status !== 'passed')
+      return tab.context.close();
+    await clearTab(tab);
+    tabs.set(device, tab);
+  },
+  context: ({ tab }, give) => give(tab.context),
+  page: ({ tab }, give) => give(tab.page),
+});
