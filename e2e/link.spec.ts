@@ -5,7 +5,14 @@ import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
 import { Journal } from '../src/sim/journal.ts';
 import { resum } from '../src/testing/fixtures/resum-link.ts';
 import { closeClipboard } from './support/gestures.ts';
-import { frames, openLoom, openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
+import {
+  frames,
+  openLoom,
+  openStopped,
+  run,
+  waitForNotice,
+  waitForPhase,
+} from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 

@@ -47,7 +47,6 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
-        ...(process.env['FL'] ?? '').split('|').filter(Boolean),
       ],
     },
   },

@@ -5,7 +5,8 @@ import { expect, test, type Frame, type Page } from './support/test.ts';
 import type { Recording } from '../src/sim/recording.ts';
 import {
   complete,
-  openLoom, openStopped,
+  openLoom,
+  openStopped,
   reload,
   run,
   waitForPhase,

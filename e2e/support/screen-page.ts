@@ -20,9 +20,7 @@ export async function sendStaticPage(page: Page, still: StillPicture): Promise<v
   await page.waitForFunction(() => 'loomStill' in window);
   // As one text: Playwright takes long over ten thousand objects.
   await page.evaluate((picture) => {
-    (window as unknown as { loomStill: (still: unknown) => void }).loomStaticPage(
-      JSON.parse(picture),
-    );
+    (window as unknown as { loomStill: (still: unknown) => void }).loomStill(JSON.parse(picture));
   }, JSON.stringify(still));
 }
 

@@ -174,9 +174,7 @@ export const measureWeave = (): Promise<Figure[]> =>
       await page.goto(`http://127.0.0.1:${PORT}/?still`);
       await page.waitForFunction(() => 'loomStill' in window);
       await page.evaluate((picture) => {
-        (window as unknown as { loomStill(still: unknown): void }).loomStaticPage(
-          JSON.parse(picture),
-        );
+        (window as unknown as { loomStill(still: unknown): void }).loomStill(JSON.parse(picture));
       }, JSON.stringify(still));
       const cells = page.locator('[role=gridcell]');
       await cells.first().waitFor({ state: 'attached' });
