@@ -9,11 +9,11 @@ const RELEASED = {
   'stop-writes': ['0726bfb5'],
   'lose-a-write': ['c49219b2'],
   'read-old': ['6c0d309c'],
-  'no-winner': ['28f0fe5b'],
+  'no-winner': ['28f0fe5b', 'ed4cf848'],
   'force-snapshot': ['8cf07a83'],
-  'keep-the-promise': ['fc8becb7'],
+  'keep-the-promise': ['fc8becb7', '8c867713'],
   'leave-a-lock': ['2dc63633'],
-  'wrong-total': ['fc53e966'],
+  'wrong-total': ['fc53e966', '90e9e9c3'],
 };
 
 test('every released revision of a challenge is still there to grade by', () => {

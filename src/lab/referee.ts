@@ -16,7 +16,7 @@ import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from './conditions/vocabulary.ts';
 
 export interface Attempt {
-  /** For each goal the milliseconds at which it was met; null: not yet. */
+  /** For each goal the milliseconds at which it was met; null: not yet. A goal for the end is met only while it holds. */
   readonly goals: readonly (number | null)[];
   /** What the referee objects to: the names of broken promises, in their order. */
   readonly broken: readonly string[];
@@ -27,14 +27,33 @@ export interface Attempt {
   readonly failed: string | null;
   /** Milliseconds; null: it is not solved. */
   readonly solvedAt: number | null;
+  /** Why it worked, in the challenge's words; null: it is not solved, or no reason fits. */
+  readonly because: string | null;
   /** Milliseconds at which the time is over; null: there is no limit. */
   readonly endsAt: number | null;
 }
 
-const FRESH = { broken: [], actions: 0, rule: null, failed: null, solvedAt: null, endsAt: null };
+const FRESH = {
+  broken: [],
+  actions: 0,
+  rule: null,
+  failed: null,
+  solvedAt: null,
+  because: null,
+  endsAt: null,
+};
+
+/** Why an attempt that has not failed is not solved either. */
+export function unmetOf({ goals }: Challenge, attempt: Attempt): string[] {
+  const left = goals.filter((_, i) => attempt.goals[i] === null).map(({ text }) => text);
+  return left.length > 0 ? left : ['The goals still hold once the cluster has settled'];
+}
 
 /** What goals can ask beside the vocabulary of conditions. */
-export function refereeFunctions(verdicts: () => readonly Verdict[]): Vocabulary['functions'] {
+export function refereeFunctions(
+  verdicts: () => readonly Verdict[],
+  ruleOff: () => string | null,
+): Vocabulary['functions'] {
   const known = allJudges().map(({ name }) => name);
   return {
     broken: {
@@ -45,6 +64,16 @@ export function refereeFunctions(verdicts: () => readonly Verdict[]): Vocabulary
         if (name !== undefined && !known.includes(name as string))
           throw new BadArgument(`No promise has that name. Use one of: ${known.join(', ')}.`);
         return verdicts().some((each) => !each.holds && (name ?? each.name) === each.name);
+      },
+    },
+    ruleOff: {
+      usage: "ruleOff('M01')",
+      min: 1,
+      max: 1,
+      call: ([name]) => {
+        const id = typeof name === 'string' ? ruleIdOf(name) : null;
+        if (id === null) throw new BadArgument("Name a rule in quotes, such as ruleOff('M01').");
+        return id === ruleOff();
       },
     },
   };
@@ -87,7 +116,13 @@ export class Referee {
     this.#vocabulary = {
       // The clock of whoever moves time may be ahead of the record.
       names: { ...names, now: () => this.#world.at / 1000 },
-      functions: { ...functions, ...refereeFunctions(() => this.#bench.verdicts()) },
+      functions: {
+        ...functions,
+        ...refereeFunctions(
+          () => this.#bench.verdicts(),
+          () => this.#attempt.rule,
+        ),
+      },
     };
     this.#goals = challenge.goals.map(({ when }) => this.#parse(when));
     this.#never = challenge.never.map(({ when }) => this.#parse(when));
@@ -149,7 +184,7 @@ export class Referee {
   }
 
   #judge(at: number): void {
-    const { never, goals, budget } = this.#challenge;
+    const { never, goals, budget, because } = this.#challenge;
     const wrong = this.#never.findIndex((when) => this.#holds(when));
     if (wrong >= 0) return this.#change({ failed: never[wrong]?.text ?? '' });
     const limit = budget.time === null ? null : durationOf(budget.time);
@@ -159,18 +194,14 @@ export class Referee {
       return this.#change({ failed: 'The time is over.' });
     const met = this.#attempt.goals.map((was, i) => {
       const goal = this.#goals[i];
-      if (was !== null || goal === undefined || goals[i]?.end === true) return was;
-      return this.#holds(goal) ? at / 1000 : null;
+      if (goal === undefined || (was !== null && goals[i]?.end !== true)) return was;
+      return this.#holds(goal) ? (was ?? at / 1000) : null;
     });
     if (met.some((each, i) => each !== this.#attempt.goals[i])) this.#change({ goals: met });
-    const isLeft = goals.some(({ end }, i) => end !== true && met[i] === null);
     const waits = goals.some(({ end }) => end === true);
-    if (isLeft || (waits && !isQuiet(this.#world))) return;
-    const last = met.map((was, i) => {
-      const goal = this.#goals[i];
-      return was ?? (goal !== undefined && this.#holds(goal) ? at / 1000 : null);
-    });
-    if (last.every((each) => each !== null)) this.#change({ goals: last, solvedAt: at / 1000 });
+    if (met.includes(null) || (waits && !isQuiet(this.#world))) return;
+    const reason = because.find(({ when }) => when === undefined || this.#holds(this.#parse(when)));
+    this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
   #parse(text: string): Expression {

@@ -152,6 +152,8 @@ export interface ChallengeSource {
   readonly task: Text;
   /** You lost a confirmed write. */
   readonly solved: Text;
+  /** Why it worked, shown after a win. From a list, the first reason whose condition holds at that moment. */
+  readonly because?: Text | readonly ReasonSource[];
   readonly goals: readonly GoalSource[];
   /** What must not happen: the attempt ends there. */
   readonly never?: readonly Omit<GoalSource, 'end'>[];
@@ -170,8 +172,14 @@ export interface ChallengeSource {
 export interface GoalSource {
   readonly text: Text;
   readonly when: string;
-  /** It counts only if it holds in the end, when all others are met and nothing is under way. */
+  /** It is met only while it holds, and has to hold in the end, when all others are met and nothing is under way. */
   readonly end?: true;
+}
+
+export interface ReasonSource {
+  readonly text: Text;
+  /** Without a condition it fits every win. */
+  readonly when?: string;
 }
 
 export interface RuleSource {
@@ -221,7 +229,8 @@ export interface OtherWorld {
   readonly script: readonly Step[];
 }
 
-export interface Challenge extends Omit<Spoken<Required<ChallengeSource>>, 'budget'> {
+export interface Challenge extends Omit<Spoken<Required<ChallengeSource>>, 'budget' | 'because'> {
+  readonly because: readonly Spoken<ReasonSource>[];
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 

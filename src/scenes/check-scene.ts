@@ -4,7 +4,7 @@
 import { must } from '../base/assert.ts';
 import { plural } from '../projections/state/format.ts';
 import { playScene, type Played } from './play-scene.ts';
-import type { Referee } from '../lab/referee.ts';
+import { unmetOf, type Referee } from '../lab/referee.ts';
 import type { Scene } from '../lab/scene-format.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
@@ -89,10 +89,10 @@ async function attemptWith(
     if (!answer.ok) return { solved: false, says: `\`${line}\` is refused: ${answer.reason}` };
   }
   await settle(lab, judge);
-  const { solvedAt, failed, goals, actions } = judge.attempt;
+  const { solvedAt, failed, actions } = judge.attempt;
   if (solvedAt !== null) return { solved: true, says: `solved in ${actions} actions` };
-  const left = scene.challenge?.goals.filter((_, i) => goals[i] === null).map(({ text }) => text);
-  return { solved: false, says: failed ?? `not solved: ${left?.join('; ')}` };
+  const left = unmetOf(must(scene.challenge, 'a challenge'), judge.attempt);
+  return { solved: false, says: failed ?? `not solved: ${left.join('; ')}` };
 }
 
 async function settle(lab: Played['lab'], referee: Referee): Promise<void> {

@@ -13,7 +13,7 @@ import type { HandIn, FoundHandIn } from './hand-in.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Attempt } from '../lab/referee.ts';
+import { unmetOf, type Attempt } from '../lab/referee.ts';
 import type { Challenge, Scene } from '../lab/scene-format.ts';
 
 export type Result =
@@ -170,10 +170,9 @@ const FIRST_RELEASE = '7ea694736c38cae6';
 const OTHER_VERSION = 'This version replays it differently.';
 const EDITED = 'It was edited: replayed, it does not lead where it says.';
 
-function whyNot({ goals }: Challenge, attempt: Attempt): string {
+function whyNot(challenge: Challenge, attempt: Attempt): string {
   if (attempt.failed !== null) return attempt.failed;
-  const left = goals.filter((_, i) => attempt.goals[i] === null).map(({ text }) => text);
-  return `Not reached: ${left.join('; ')}.`;
+  return `Not reached: ${unmetOf(challenge, attempt).join('; ')}.`;
 }
 
 /**

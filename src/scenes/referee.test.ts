@@ -8,7 +8,7 @@ import { checkScene } from './check-scene.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { readScene } from './scene-reader.ts';
-import type { Scene, SceneSource } from '../lab/scene-format.ts';
+import type { ChallengeSource, Scene, SceneSource } from '../lab/scene-format.ts';
 
 const READY = { id: 'ready', until: "leader('r1') != null && quiet()", say: 'Ready.' } as const;
 const SOURCE: SceneSource = {
@@ -111,4 +111,43 @@ test.each([
   const read = readScene({ ...SOURCE, script: [READY, next] });
   expect(read.ok ? '' : read.problem.path.slice(0, 3)).toEqual(['script', 1, 'ask']);
   expect(read.ok ? '' : read.problem.message).toContain(message);
+});
+
+test('a goal for the end is ticked for as long as it holds', async () => {
+  const goals: ChallengeSource['goals'] = [
+    { text: 'A store is down', when: 'stores().some(s => !s.up)', end: true },
+    { text: 'a is saved', when: "key('a').exists" },
+  ];
+  const challenge = { ...SOURCE.challenge!, goals, allow: ['kill', 'restart', 'put'], budget: {} };
+  const { lab, referee } = await playScene(sceneOf({ ...SOURCE, challenge }));
+  const ticksAfter = async (line: string) => {
+    await lab.run(line);
+    await lab.pass(3_000_000);
+    return referee?.attempt.goals.map((at) => at !== null);
+  };
+  expect(await ticksAfter('kill s3')).toEqual([true, false]);
+  expect(await ticksAfter('restart s3')).toEqual([false, false]);
+  expect(await ticksAfter('put a 1')).toEqual([false, true]);
+  expect(referee?.attempt.solvedAt).toBeNull();
+  expect(await ticksAfter('kill s3')).toEqual([true, true]);
+  expect(referee?.attempt.solvedAt).not.toBeNull();
+});
+
+test('a win is explained by the first reason that fits the run', async () => {
+  const reasonAfter = async (because: unknown, ...lines: string[]) => {
+    const goals = [{ text: 'a is saved', when: "key('a').exists" }];
+    const challenge = { ...SOURCE.challenge!, goals, because } as ChallengeSource;
+    const { lab, referee } = await playScene(sceneOf({ ...SOURCE, challenge }));
+    for (const line of [...lines, 'put a 1', 'wait 1s']) await lab.run(line);
+    return referee?.attempt.because;
+  };
+  const reasons = [{ when: "ruleOff('M01')", text: 'A rule was off.' }, { text: 'No reason.' }];
+  expect(await reasonAfter(reasons, 'mutate M01 on')).toBe('A rule was off.');
+  expect(await reasonAfter(reasons)).toBe('No reason.');
+  expect(await reasonAfter({ en: 'Just so.', de: 'Einfach so.' })).toBe('Just so.');
+  expect(await reasonAfter([])).toBeNull();
+  const because = [{ when: 'ruleOf()', text: 'Misspelled.' }];
+  expect(readScene({ ...SOURCE, challenge: { ...SOURCE.challenge, because } })).toMatchObject({
+    problem: { path: ['challenge', 'because', 0, 'when'] },
+  });
 });

@@ -9,7 +9,7 @@ import { HIGHLIGHTS } from './scene-refs.ts';
 const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   '': 'scene',
   ...{ cluster: 'cluster', script: 'step', ask: 'ask', options: 'option', world: 'world' },
-  ...{ challenge: 'challenge', goals: 'goal', never: 'goal', rules: 'rule' },
+  ...{ challenge: 'challenge', goals: 'goal', never: 'goal', because: 'reason', rules: 'rule' },
 };
 
 const LINES: readonly string[] = ['do', 'solution', 'wrong'];

@@ -6,6 +6,7 @@ import type {
   ChallengeSource,
   GoalSource,
   OptionSource,
+  ReasonSource,
   RuleSource,
   SceneSource,
   StepSource,
@@ -76,6 +77,7 @@ const world: Says<WorldSource> = {
 const challenge: Says<ChallengeSource> = {
   task: 'what to reach, as a request: `Make two stores lead at once.`',
   solved: 'the headline when it is reached: `Two stores led at once.`',
+  because: 'why it worked, shown after a win: one text, or a list of reasons',
   goals: 'what has to become true, in any order',
   never: 'what must not happen. The attempt ends there',
   allow: 'the first words of the console lines that may be used, such as `[kill, cut, put]`',
@@ -89,7 +91,12 @@ const challenge: Says<ChallengeSource> = {
 const goal: Says<GoalSource> = {
   text: 'the goal in words',
   when: 'its condition. It counts as soon as it was true once',
-  end: '`true`: it must still hold in the end',
+  end: '`true`: it is ticked only while it holds, and must still hold in the end',
+};
+
+const reason: Says<ReasonSource> = {
+  text: 'why the run won',
+  when: 'its condition. The first reason that holds at the win is shown; without a condition it always does',
 };
 
 const rule: Says<RuleSource> = {
@@ -100,5 +107,5 @@ const rule: Says<RuleSource> = {
 /** By where they stand, in the order in which one meets them. */
 export const SCENE_FIELDS = {
   ...{ scene, cluster, step, ask, option, world },
-  ...{ challenge, goal, rule },
+  ...{ challenge, goal, reason, rule },
 } as const;

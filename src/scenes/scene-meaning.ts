@@ -27,7 +27,10 @@ import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 
 type Problem = SceneProblem | null;
 
-const REFEREE = refereeFunctions(() => []);
+const REFEREE = refereeFunctions(
+  () => [],
+  () => null,
+);
 const VERB_WORDS = VERBS.map(({ word }) => word);
 
 const at = (path: ScenePath, message: string | null): Problem =>
@@ -167,9 +170,10 @@ function askWrong(ask: Ask, path: ScenePath, check: Check): Problem {
 function challengeWrong({ challenge }: Scene, check: Check): Problem {
   if (challenge === null) return null;
   const path = ['challenge'];
-  const condition = ({ when }: { readonly when: string }) => check.expression(when, REFEREE);
-  const { goals, never, allow, rules, solution, wrong } = challenge;
-  for (const [field, list] of Object.entries({ goals, never }))
+  const condition = ({ when }: { readonly when?: string }) =>
+    when === undefined ? null : check.expression(when, REFEREE);
+  const { goals, never, because, allow, rules, solution, wrong } = challenge;
+  for (const [field, list] of Object.entries({ goals, never, because }))
     for (const [i, goal] of list.entries()) {
       const message = condition(goal);
       if (message !== null) return at([...path, field, i, 'when'], message);

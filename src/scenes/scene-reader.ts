@@ -262,9 +262,18 @@ const attempts = v.pipe(
   v.maxLength(12, 'has more than 12 attempts'),
 );
 
+/** One text is short for a list with one reason that always fits. */
+const reasons = v.pipe(
+  v.unknown(),
+  v.transform((given) => (Array.isArray(given) ? given : [{ text: given }])),
+  v.array(v.strictObject({ text: words(LONGEST_SAY), when: v.exactOptional(line) })),
+  v.maxLength(8, 'has more than 8 reasons'),
+);
+
 const challenge = v.strictObject({
   task: words(120),
   solved: words(120),
+  because: v.optional(reasons, []),
   goals: v.pipe(
     v.array(v.strictObject({ ...goal, end: v.exactOptional(v.literal(true)) })),
     v.minLength(1, 'is empty. A challenge needs a goal'),

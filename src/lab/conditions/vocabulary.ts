@@ -1,7 +1,7 @@
 // What conditions can speak about: the state of the cluster, and its history. Names and functions of the expression
 // language for `wait until`, `lab.until`, scenes and goals.
 
-import { bytesOf, textOf } from '../../base/bytes.ts';
+import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { closestWord } from '../../base/closest-word.ts';
 import {
   BadArgument,
@@ -336,10 +336,17 @@ function operationView(operation: Operation | null): Value {
       result !== null && 'pairs' in result
         ? result.pairs.map(([key, at]) => [textOf(key), textOf(at)])
         : null,
+    sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
     reason: outcome !== null && outcome.status !== 'ok' ? whyWords(outcome) : null,
   };
 }
+
+/** What the values add up to; null if one is not a whole number. */
+const sumOf = (pairs: readonly (readonly [Bytes, Bytes])[]): number | null =>
+  pairs.every(([, value]) => /^-?\d{1,15}$/.test(value))
+    ? pairs.reduce((sum, [, value]) => sum + Number(value), 0)
+    : null;
 
 /** What a key holds once everything applied anywhere has reached everybody; of a transactional key, what is committed. */
 function keyView(world: World, key: CallArgument | undefined): Value {

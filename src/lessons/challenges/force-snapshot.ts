@@ -25,6 +25,8 @@ export const forceSnapshot = defineScene({
   challenge: {
     task: 'Make a store need a snapshot.',
     solved: 'The log was not enough, so the store got a snapshot.',
+    because:
+      'The store needed entries that the leader had already removed from its log. The leader could no longer send them one by one, so it sent a copy of all the data instead.',
     goals: [
       { text: 'A leader sends a snapshot', when: "seen('raft/snapshot-sent')" },
       { text: 'A store takes it over', when: "seen('raft/snapshot-restored')" },

@@ -9,6 +9,8 @@ const strike = (store: string) => [
   "wait until {leader('r1') != null && stores().every(s => s.up && peer(s.id).applied + 30 > region('r1').commit)} within 10s",
 ];
 
+const FOUR_KILLED = "count('node/killed', e => stores().some(s => s.id == e.node)) >= 4";
+
 export const keepThePromise = defineScene({
   format: 'loom/1',
   id: 'keep-the-promise',
@@ -32,14 +34,24 @@ export const keepThePromise = defineScene({
   challenge: {
     task: 'Kill four stores, one after the other, and let nobody wait for more than 5 seconds.',
     solved: 'Four stores died, and nobody noticed.',
+    because: [
+      {
+        when: "ev('node/killed').every(k => count('node/killed', e => e.t <= k.t) - count('node/booted', e => e.t <= k.t && e.t >= first('node/killed').t) <= 2)",
+        text: 'At most two stores were down at any moment, so the other three were always a majority. If the leader died, they elected a new one in time, and the client retried.',
+      },
+      {
+        text: 'For a while too few stores were running, and writes had to wait. But you brought them back in time: they still had their logs on disk, and the client kept retrying.',
+      },
+    ],
     goals: [
-      { text: 'Four stores were killed', when: "count('node/killed') >= 4" },
+      { text: 'Four stores were killed', when: FOUR_KILLED },
       {
         text: 'The last one is back, and writes go on',
-        when: "count('node/killed') >= 4 && stores().every(s => s.up) && leader('r1') != null",
+        when: `${FOUR_KILLED} && stores().every(s => s.up) && leader('r1') != null`,
       },
     ],
     never: [
+      { text: 'You killed the client. It has to keep writing.', when: "!client('c1').up" },
       {
         text: 'A client waited for more than 5 seconds.',
         when: "client('c1').open.some(o => now - o.started > 5000)",

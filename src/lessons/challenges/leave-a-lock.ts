@@ -15,6 +15,15 @@ export const leaveALock = defineScene({
   challenge: {
     task: 'Leave a lock behind, and let another client clean it up.',
     solved: 'c2 cleaned up after c1.',
+    because: [
+      {
+        when: "seen('client/lock-settled', e => e.node == 'c2' && e.status == 'committed')",
+        text: 'The lock named its primary, and c2 found out that the transfer was already committed. So c2 finished the transfer. Nobody needs the dead client: the stores hold everything that decides.',
+      },
+      {
+        text: 'The lock had expired, and the transfer had never reached its commit point. So c2 rolled the transfer back. Nobody needs the dead client: the stores hold everything that decides.',
+      },
+    ],
     goals: [
       {
         text: 'A key is locked, and the client that locked it is dead',

@@ -35,6 +35,23 @@ export const loseAWrite = defineScene({
   challenge: {
     task: 'Lose a confirmed write.',
     solved: 'You lost a confirmed write.',
+    because: [
+      {
+        when: "ruleOff('M01')",
+        text: 'A store voted for a candidate whose log lacked joe, and a new leader’s log replaces everyone else’s. With the rule on, stores that have joe refuse that vote, and every majority includes one of them.',
+      },
+      {
+        when: "ruleOff('M10')",
+        text: 'The leader confirmed joe before a majority had it, so the stores without joe could elect a leader on their own. With the rule on, every majority of voters includes a store that has the write.',
+      },
+      {
+        when: "ruleOff('M06')",
+        text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot take back an acknowledgment.',
+      },
+      {
+        text: 'A store without joe became the leader, and only the leader answers reads. With every rule on, a confirmed write is on a majority of disks, and that majority never elects a store that lacks it.',
+      },
+    ],
     goals: [
       {
         text: 'The client hears that joe is saved',

@@ -23,14 +23,16 @@ export const noWinner = defineScene({
   challenge: {
     task: 'Hold an election that nobody wins.',
     solved: 'Nobody won.',
+    because:
+      'Several stores asked for votes in the same term. Each store votes only once per term, so nobody got three of the four votes. It took a new election, in a later term, to find a leader.',
     goals: [
       {
         text: 'Two stores ask for votes in the same term',
         when: "region('r1').candidates.length >= 2",
       },
       {
-        text: 'The next leader has a later term than theirs',
-        when: "leader('r1') != null && ev('raft/became-candidate').some(a => ev('raft/became-candidate').some(b => a.term == b.term && a.node != b.node && region('r1').term > a.term))",
+        text: 'Neither wins, and the next leader has a later term',
+        when: "leader('r1') != null && ev('raft/became-candidate').some(a => ev('raft/became-candidate').some(b => a.term == b.term && a.node != b.node && region('r1').term > a.term) && !seen('raft/became-leader', e => e.term == a.term))",
       },
     ],
     allow: ['kill', 'pause', 'cut', 'campaign', 'restart'],

@@ -33,6 +33,23 @@ export const readOld = defineScene({
   challenge: {
     task: 'Read an old value.',
     solved: 'A client read an old value.',
+    because: [
+      {
+        when: "broken('leader-completeness')",
+        text: 'The change was lost: a store that did not have it became the leader. So c1 read the value from before the change.',
+      },
+      {
+        when: "ruleOff('M13') && broken()",
+        text: 'c1 asked a store that had been replaced as leader, and that store answered from its own old copy. With the rule on, a leader answers only while its lease lasts or after a majority has confirmed it.',
+      },
+      {
+        when: '!broken()',
+        text: 'No promise was broken: ann was written with 100 again, so c1 read the newest value. Try to make it read a value that is really out of date.',
+      },
+      {
+        text: 'c1 was answered by a store that had not applied the change. With every rule on, a store answers only when it knows that it has every confirmed write.',
+      },
+    ],
     goals: [
       {
         text: 'c2 changes ann',

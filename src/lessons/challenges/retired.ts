@@ -4,4 +4,138 @@
 
 import type { SceneSource } from '../../lab/scene-format.ts';
 
-export const RETIRED: readonly SceneSource[] = [];
+const S1_FIRST = { s1: '1100ms', s2: '1900ms', s3: '1900ms' };
+
+/** It was also won when one of the two candidates did win, and was replaced later. */
+const noWinner: SceneSource = {
+  format: 'loom/1',
+  id: 'no-winner',
+  title: 'An election without a winner',
+  seed: 6,
+  cluster: { stores: 4, config: { 'raftstore.prevote': false } },
+  picture: 'cards',
+  steer: [{ electionTimeout: { ...S1_FIRST, s4: '1900ms' } }],
+  script: [
+    {
+      id: 'ready',
+      do: ['put ann 100'],
+      until: "leader('r1') == 's1' && op(1).ended && quiet()",
+      say: 'Four stores, and S1 is the leader.',
+    },
+  ],
+  challenge: {
+    task: 'Hold an election that nobody wins.',
+    solved: 'Nobody won.',
+    goals: [
+      {
+        text: 'Two stores ask for votes in the same term',
+        when: "region('r1').candidates.length >= 2",
+      },
+      {
+        text: 'The next leader has a later term than theirs',
+        when: "leader('r1') != null && ev('raft/became-candidate').some(a => ev('raft/became-candidate').some(b => a.term == b.term && a.node != b.node && region('r1').term > a.term))",
+      },
+    ],
+    allow: ['kill', 'pause', 'cut', 'campaign', 'restart'],
+    budget: { actions: 6 },
+    solution: [['campaign s2', 'campaign s3', 'wait 8s']],
+  },
+};
+
+/** It counted a killed client as a store. */
+const keepThePromise: SceneSource = {
+  format: 'loom/1',
+  id: 'keep-the-promise',
+  title: 'Kill without harm',
+  seed: 5,
+  cluster: { stores: 5 },
+  picture: 'cards',
+  steer: [{ electionTimeout: { ...S1_FIRST, s4: '1900ms', s5: '1900ms' } }],
+  script: [
+    {
+      id: 'busy',
+      do: ['load uniform 20/s'],
+      until: "count('client/op-ended') > 20",
+      say: 'A client writes twenty times a second.',
+    },
+  ],
+  challenge: {
+    task: 'Kill four stores, one after the other, and let nobody wait for more than 5 seconds.',
+    solved: 'Four stores died, and nobody noticed.',
+    goals: [
+      { text: 'Four stores were killed', when: "count('node/killed') >= 4" },
+      {
+        text: 'The last one is back, and writes go on',
+        when: "count('node/killed') >= 4 && stores().every(s => s.up) && leader('r1') != null",
+      },
+    ],
+    never: [
+      {
+        text: 'A client waited for more than 5 seconds.',
+        when: "client('c1').open.some(o => now - o.started > 5000)",
+      },
+    ],
+    allow: ['kill', 'restart'],
+    solution: [['s2', 's3', 's4', 's5'].flatMap((s) => [`kill ${s}`, `restart ${s}`, 'wait 1s'])],
+  },
+};
+
+/** It took every pair of balances that was not on its list for a wrong total, such as 10 and 190. */
+const wrongTotal: SceneSource = {
+  format: 'loom/1',
+  id: 'wrong-total',
+  title: 'Make the bank total wrong',
+  seed: 3,
+  cluster: {
+    stores: 3,
+    clients: 2,
+    config: {
+      'network.jitter': 0,
+      'disk.fsync-jitter': 0,
+      'schedule.leader-schedule-limit': 0,
+      'schedule.region-schedule-limit': 0,
+    },
+    accounts: ['ann', 'bob'],
+  },
+  picture: 'bank',
+  steer: [{ electionTimeout: S1_FIRST }],
+  script: [
+    {
+      id: 'accounts',
+      do: ['begin as setup', 'put ann 100', 'put bob 100', 'commit'],
+      until: "txn('setup').phase == 'done' && locks().length == 0 && quiet()",
+      say: 'ann and bob have 100 each.',
+    },
+    {
+      id: 'two-regions',
+      do: ['split bob --txn'],
+      until: 'regions().length == 2 && regions().every(r => r.leader != null) && quiet()',
+      bind: { $left: 'regions().map(r => r.id).find(id => id != 1)' },
+      say: 'ann and bob are in different Regions.',
+    },
+  ],
+  challenge: {
+    task: 'Make the bank’s total wrong.',
+    solved: 'The total is no longer 200.',
+    goals: [
+      {
+        text: 'A transfer is committed',
+        when: "txns().some(t => t.name != 'setup' && t.committed)",
+      },
+      {
+        text: 'A client reads both accounts, and they do not add up to 200',
+        when: "ops().some(o => o.type == 'read' && o.ok && o.pairs.length == 2 && !['70+130', '100+100', '40+160', '130+70'].includes(o.pairs.at(0).at(1) + '+' + o.pairs.at(1).at(1)))",
+      },
+    ],
+    allow: ['kill', 'restart', 'pause', 'move', 'read', 'cut'],
+    rules: [
+      { rule: 'M26', text: 'Remember what was rolled back' },
+      { rule: 'M20', text: 'Look for locks before you read' },
+      { rule: 'M19', text: 'Fail if a key has changed since you read it' },
+    ],
+    budget: { actions: 6 },
+    solution: [['move 5 ann bob', 'wait 1s', 'read ann bob', 'wait 1s']],
+  },
+};
+
+export const RETIRED: readonly SceneSource[] = [noWinner, keepThePromise, wrongTotal];

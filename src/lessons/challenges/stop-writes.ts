@@ -25,6 +25,27 @@ export const stopWrites = defineScene({
   challenge: {
     task: 'Stop all writes, with as few actions as you can.',
     solved: 'Nobody can write anymore.',
+    because: [
+      {
+        when: "!client('c1').up || ops().some(o => o.status == 'abandoned')",
+        text: 'You stopped the client itself, so it never got its answer. Try again: how many stores have to fail before a working client is stuck?',
+      },
+      {
+        when: 'stores().filter(s => s.up).length < 3',
+        text: 'Fewer than three stores are running. A write counts only when three of the five have it, so the cluster waits rather than risk losing it.',
+      },
+      {
+        when: "!node('pd1').up",
+        text: 'PD is down. A client asks PD where a Region’s leader is, so it cannot find a new one.',
+      },
+      {
+        when: "leader('r1') != null && (link('c1', leader('r1')).cut || link(leader('r1'), 'c1').cut)",
+        text: 'The cluster is fine, but the client cannot reach its leader. Only the leader takes writes, so to this client the cluster looks dead.',
+      },
+      {
+        text: 'For five seconds, the client could not reach a leader with a majority behind it. A write counts only when three of the five stores have it.',
+      },
+    ],
     goals: [
       {
         text: 'A client waits for 5 seconds, and its write is still not done',

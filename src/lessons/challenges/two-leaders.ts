@@ -23,6 +23,15 @@ export const twoLeaders = defineScene({
   challenge: {
     task: 'Make two stores lead at once.',
     solved: 'Two stores led at once.',
+    because: [
+      {
+        when: "leaders('r1').some(s => store(s).status == 'paused')",
+        text: 'The old leader is frozen, so it has no idea that the others elected a new one. That does no harm: a majority has moved on to the newer term, so the old leader cannot commit anything.',
+      },
+      {
+        text: 'The old leader has not heard about the new election yet, so it still believes that it leads. That does no harm: a majority has moved on to the newer term, so the old leader cannot commit anything.',
+      },
+    ],
     goals: [
       { text: 'Two stores both think that they are the leader', when: "leaders('r1').length == 2" },
     ],

@@ -23,6 +23,19 @@ export const wrongTotal = defineScene({
   challenge: {
     task: 'Make the bank’s total wrong.',
     solved: 'The total is no longer 200.',
+    because: [
+      {
+        when: "ruleOff('M20') && !broken('all-or-nothing') && !broken('one-outcome')",
+        text: 'One account was committed while the other was still locked. The read ignored the lock and took the old value, so it saw half a transfer. With the rule on, it would have asked the primary.',
+      },
+      {
+        when: "ruleOff('M26') && broken('one-outcome')",
+        text: 'The transfer was rolled back, but nothing recorded that. A late prewrite locked the key again, and that half was committed. With the rule on, the rollback record turns such a prewrite away.',
+      },
+      {
+        text: 'The read saw one half of a transfer without the other. With every rule on, a read sees all of a transaction or none of it.',
+      },
+    ],
     goals: [
       {
         text: 'A transfer is committed',
@@ -30,7 +43,7 @@ export const wrongTotal = defineScene({
       },
       {
         text: 'A client reads both accounts, and they do not add up to 200',
-        when: "ops().some(o => o.type == 'read' && o.ok && o.pairs.length == 2 && !['70+130', '100+100', '40+160', '130+70'].includes(o.pairs.at(0).at(1) + '+' + o.pairs.at(1).at(1)))",
+        when: "ops().some(o => o.type == 'read' && o.ok && o.pairs.length == 2 && o.sum != 200)",
       },
     ],
     allow: ['kill', 'restart', 'pause', 'move', 'read', 'cut'],

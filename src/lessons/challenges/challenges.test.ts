@@ -1,0 +1,93 @@
+// Learners find other ways than an author's solution. Each has to be judged rightly, and explained by what really happened.
+
+import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import { readScene } from '../../scenes/scene-reader.ts';
+import { runAll } from '../../storm/lab-of.ts';
+import { CHALLENGES } from '../catalogue.ts';
+
+/** The reason that is given for the win; null if these lines do not win. */
+async function outcomeOf(id: string, lines: string): Promise<string | null> {
+  const read = readScene(CHALLENGES.find((scene) => scene.id === id));
+  if (!read.ok) throw new Error(read.problem.message);
+  const { lab, referee } = await playScene(read.scene);
+  // Once the attempt is over, the referee refuses the remaining lines.
+  for (const line of lines.split(' / '))
+    if (referee?.attempt.failed === null) await runAll(lab, [line]);
+  const { solvedAt, because } = must(referee, 'a referee').attempt;
+  return solvedAt === null ? null : (because ?? 'no reason');
+}
+
+const move = 'move 30 ann bob / wait 1s';
+const killClient = 'kill c1 / restart c1';
+const lostJoe = "wait until {leader('r1') != null} / get joe / wait 5s";
+
+test.each([
+  ['wrong-total', `${move} / ${move} / ${move} / read ann bob / wait 1s`],
+  ['wrong-total', 'move 5 ann bob / wait 1s / read ann bob / wait 1s'],
+  [
+    'keep-the-promise',
+    `${killClient} / ${killClient} / ${killClient} / kill s5 / restart s5 / wait 1s`,
+  ],
+  ['no-winner', 'isolate s3 / campaign s2 / campaign s3 / wait 300ms / campaign s4 / wait 300ms'],
+])('%s is not won by: %s', async (id, lines) => {
+  expect(await outcomeOf(id, lines)).toBeNull();
+});
+
+test.each([
+  ['two-leaders', 'pause s1 / campaign s2 / wait 2s', 'is frozen'],
+  ['two-leaders', 'isolate s1 / wait 1100ms / campaign s2 / wait 500ms', 'has not heard'],
+  ['stop-writes', 'kill s1 / kill s2 / kill s3 / put a 1 / wait 6s', 'Fewer than three'],
+  ['stop-writes', 'isolate c1 / put a 1 / wait 6s', 'The cluster is fine'],
+  ['stop-writes', 'put a 1 / kill c1 / wait 6s', 'client itself'],
+  [
+    'lose-a-write',
+    `mutate M10 on / cut s2 s1 / cut s2 s3 / put joe 1 / wait 300ms / kill s2 / ${lostJoe}`,
+    'before a majority had it',
+  ],
+  [
+    'lose-a-write',
+    `mutate M01 on / cut s2 s1 / put joe 1 / wait 300ms / kill s2 / wait 1050ms / campaign s1 / ${lostJoe}`,
+    'voted for',
+  ],
+  [
+    'leave-a-lock',
+    'kill c1 at before-answer / move 30 ann bob / wait 1s / c2: read ann bob / wait 1s',
+    'finished the transfer',
+  ],
+  [
+    'leave-a-lock',
+    'kill c1 at between-locks / move 30 ann bob / wait 5s / c2: read ann bob / wait 1s',
+    'rolled the transfer back',
+  ],
+  [
+    'wrong-total',
+    'mutate M20 on / kill c1 at before-answer / move 30 ann bob / wait 1s / c2: read ann bob / wait 1s',
+    'ignored the lock',
+  ],
+  [
+    'keep-the-promise',
+    ['s2', 's3', 's4', 's5']
+      .map((s) => `kill ${s} / wait 100ms / restart ${s} / wait 100ms`)
+      .join(' / '),
+    'At most two',
+  ],
+  [
+    'keep-the-promise',
+    'kill s2 / kill s3 / kill s4 / kill s5 / wait 100ms / restart s2 / restart s3 / restart s4 / restart s5 / wait 3s',
+    'too few stores',
+  ],
+  ['no-winner', 'campaign s2 / campaign s3 / wait 8s', 'three of the four'],
+])('%s, won by %s, is explained with: %s', async (id, lines, reason) => {
+  expect(await outcomeOf(id, lines)).toContain(reason);
+});
+
+test('every challenge has a reason for any win', () => {
+  for (const { id, challenge } of CHALLENGES) {
+    if (challenge === undefined) continue;
+    const last = Array.isArray(challenge.because) ? challenge.because.at(-1) : challenge.because;
+    expect(last, id).toBeDefined();
+    expect(last, id).not.toHaveProperty('when');
+  }
+});
