@@ -1,5 +1,5 @@
-// What must hold, checked while running. A broken assertion is a bug of ours: it throws, the node that threw stops,
-// and the journal records `node/panicked` with this text. Refusals are never assertions; they are values.
+// Runtime assertions. A failed assertion is a bug in Loom: it throws, the node that threw stops, and the journal
+// records `node/panicked` with the message. Refusals are values, never assertions.
 
 /** A bug found at run time. */
 export class AssertionFailed extends Error {

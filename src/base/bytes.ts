@@ -1,5 +1,5 @@
-// Bytes are strings of one code unit a byte (0 to 255): they compare bytewise with `<`, hash, clone and serve as map
-// keys. Text that people type becomes UTF-8 here; TextEncoder is a host's, so the conversion is ours.
+// Byte strings have one code unit per byte (0 to 255), so they compare bytewise with `<`, clone cheaply and work as map
+// keys. Typed text is converted to UTF-8 by hand, because TextEncoder belongs to the host.
 
 /** A string whose code units are all below 256. */
 export type Bytes = string;
@@ -53,7 +53,7 @@ function decode(bytes: Bytes, at: number, first: number, more: number): number {
   return point < (SMALLEST[more] as number) || point > 0x10ffff || surrogate ? -1 : point;
 }
 
-/** True where every code unit is a byte. */
+/** True if every code unit is a byte. */
 export function isBytes(value: string): boolean {
   for (let i = 0; i < value.length; i++) if (value.charCodeAt(i) > 255) return false;
   return true;
@@ -66,7 +66,7 @@ export function hexOf(bytes: Bytes): string {
   return out;
 }
 
-/** The bytes of a hexadecimal text; null where it is none. */
+/** Decodes hexadecimal text. Null if it is not valid hexadecimal. */
 export function bytesOfHex(hex: string): Bytes | null {
   if (hex.length % 2 !== 0 || !/^[0-9a-f]*$/i.test(hex)) return null;
   let out = '';

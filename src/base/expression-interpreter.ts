@@ -1,5 +1,6 @@
-// Walks a tree over a vocabulary, within a budget of steps. Missing values are null, a member of null is null, and
-// arithmetic with null is null, so that a condition about something that does not exist yet is simply not met.
+// Evaluates an expression tree against a vocabulary, within a budget of steps. Missing values are null, and so are
+// members of null and arithmetic with null. A condition about something that does not exist yet is therefore simply not
+// met.
 
 import { assertNever } from './assert.ts';
 import {

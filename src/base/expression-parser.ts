@@ -1,5 +1,5 @@
-// Text to tree. Everything that can be known without running is refused here, with its place and a remedy: an unknown name,
-// a wrong count of arguments, an assignment, a function where none may stand.
+// Parses an expression. Every error that can be found without running it is reported here, with its position and a
+// remedy: an unknown name, a wrong number of arguments, an assignment, or a function in a place that takes none.
 
 import { closestWord } from './closest-word.ts';
 import {
@@ -283,7 +283,7 @@ class Parser {
     return this.#expression();
   }
 
-  /** `at`: its parameter; `tokens`: how many stand before its body. */
+  /** `at` is the position of its parameter, and `tokens` is how many tokens precede its body. */
   #arrow(at: number, tokens: number): Arrow {
     const name = this.#tokens[at] as Token;
     this.#next += tokens;

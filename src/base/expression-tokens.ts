@@ -1,4 +1,4 @@
-// The words, numbers, texts and signs of an expression, with their places.
+// The tokenizer for expressions: names, numbers, strings and operators, each with its position.
 
 import type { ExpressionProblem, Place } from './expression.ts';
 

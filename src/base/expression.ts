@@ -1,6 +1,6 @@
-// The expression language of conditions and goals: a subset of JavaScript expressions, parsed to this tree and walked by
-// our own interpreter. It cannot loop without a bound, call anything that is not in the vocabulary, or change anything,
-// so that expressions may come from strangers.
+// The expression language of conditions and goals: a subset of JavaScript expressions, with its own syntax tree and
+// interpreter. An expression cannot loop forever, call anything outside the vocabulary, or change anything, so it is
+// safe to take from untrusted sources.
 
 /** What expressions compute with. Missing values are null. A record's own fields are its members. */
 export type Value =
@@ -68,7 +68,7 @@ export type Expression = Place &
       }
   );
 
-/** `entry => entry.term > 5`: stands only where a call takes a predicate. */
+/** `entry => entry.term > 5`. Allowed only as the argument of a function that takes a predicate. */
 export interface Arrow extends Place {
   readonly type: 'arrow';
   readonly parameter: string;
@@ -100,7 +100,7 @@ export interface Predicate {
   /** The same object for the same place in the same parsed expression: a key for what is remembered about it. */
   readonly site: Arrow;
   test(value: Value): Value;
-  /** The same with a small budget of its own, for what asks many values once each. Only where it is closed. */
+  /** The same with a small budget of its own, for callers that test many values once each. Only for closed predicates. */
   testAlone(value: Value): Value;
 }
 

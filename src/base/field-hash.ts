@@ -1,5 +1,5 @@
-// Plain data summed up in 31 bits, for the journal's fingerprint. An object is the sum of its fields, so their order does not
-// matter, and code that knows an object's fields can add them up without looking for their names.
+// Hashes plain data to 31 bits, for the journal's fingerprint. An object's hash is built from the sum of its fields, so
+// their order does not matter, and code that knows the fields can add them up without looking up their names.
 
 export type FieldHash = number;
 
@@ -19,7 +19,7 @@ export const mix = (a: FieldHash, b: FieldHash): FieldHash => {
 
 export const ofBoolean = (value: boolean): FieldHash => (value ? 3 : 2);
 
-/** Of an object whose fields add up to this. */
+/** The hash of an object whose fields add up to `sum`. */
 export const ofFields = (sum: number): FieldHash => mix(OBJECT, sum | 0);
 
 export const ofInteger = (value: number, place: string): FieldHash =>

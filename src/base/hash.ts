@@ -1,6 +1,7 @@
-// Fingerprints. Those that are stored (of data, disks and links) never change: two 32-bit lanes over a canonical writing of plain data.
-// Canonical means: keys in code-unit order, integers and strings tagged and length-prefixed, `undefined`, fractions
-// and anything that is not plain data refused. Not cryptographic; it tells two journals apart, not two enemies.
+// Fingerprints of data, disks and links. They are stored, so the algorithm must never change: two 32-bit lanes over a
+// canonical encoding of plain data. Keys are in code-unit order, and integers and strings are tagged and
+// length-prefixed. `undefined`, fractions and anything else that is not plain data are refused. The hash is not
+// cryptographic.
 
 const { imul } = Math;
 

@@ -1,5 +1,5 @@
-// A queue of what is due, earliest first. The caller's comparison orders items of one instant and never calls two equal, so the
-// order in which they were pushed cannot matter.
+// A priority queue, earliest first. The caller's comparison orders items of the same instant and never reports a tie,
+// so the order of insertion cannot matter.
 
 import { newList } from './lists.ts';
 
@@ -16,7 +16,7 @@ export class Heap<T extends { readonly at: number }> {
     return this.#items.length;
   }
 
-  /** The least item, left where it is. */
+  /** The least item, without removing it. */
   peek(): T | undefined {
     return this.#items.length === 0 ? undefined : this.#items[0];
   }

@@ -1,4 +1,5 @@
-// Lists that are nearly always empty or hold one item. An array's first `push` makes room for seventeen.
+// Lists that nearly always hold at most one item. They avoid an array's first `push`, which allocates room for
+// seventeen.
 
 /**
  * The empty list, shared. Engines take a slower path wherever a frozen array has passed, and treat `[]` as a list of numbers:

@@ -1,5 +1,5 @@
-// Seeded chance. A stream belongs to an owner (a node's incarnation, a directed link, a disk, a workload), never to
-// the moment: what one owner draws cannot depend on who else drew before. (sfc32, by Chris Doty-Humphrey.)
+// Seeded random numbers. Each stream has one owner (a node's incarnation, a directed link, a disk or a workload), so
+// what one owner draws cannot depend on what others drew before. The generator is sfc32, by Chris Doty-Humphrey.
 
 /** The state of one stream: plain data, saved and loaded with its owner. */
 export interface Rng {

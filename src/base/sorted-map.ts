@@ -1,9 +1,9 @@
-// An ordered map from byte strings, with O(1) snapshots (copy on write). The tree is the sorted-btree package's;
-// this file is the only one that knows it.
+// An ordered map with byte strings as keys and O(1) copy-on-write snapshots. This is the only file that uses the
+// sorted-btree package.
 
 import BTreeModule from 'sorted-btree';
 
-// The package is CommonJS: its class is the default export of one loader and a field of it in another.
+// The package is CommonJS, so its class is the default export in one loader and a field of that export in another.
 const BTree = (BTreeModule as unknown as { default?: typeof BTreeModule }).default ?? BTreeModule;
 const compare = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 

@@ -1,6 +1,6 @@
-// Questions of lists that are in order, by halves.
+// Binary search in sorted lists.
 
-/** How many elements `holds` is true of, where those stand before all others. */
+/** Counts the elements that satisfy `holds`. They must all come before the others. */
 export function countWhile<T>(list: readonly T[], holds: (each: T) => boolean): number {
   let low = 0;
   let high = list.length;

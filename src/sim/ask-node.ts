@@ -1,4 +1,5 @@
-// How nodes are told something between two windows: each host takes it first, or dies; then the journal tells it.
+// Gives nodes an input between two windows. Each host first takes it or dies; only then is the result written to the
+// journal.
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -32,7 +33,7 @@ export async function tellNode(
   mergeResult(sim, node, result);
 }
 
-/** A command that is an input of several nodes: all of them take it, or die, then it is told. */
+/** Gives one command to several nodes. It is journaled after all of them have taken it or died. */
 export async function tellNodes(
   sim: Simulation,
   command: Missable,

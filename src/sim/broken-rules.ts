@@ -1,4 +1,4 @@
-// Which rules can be broken on purpose, by whatever name people give them: `M03`, `mut:M03`, `raft/vote-log`.
+// The rules that can be switched off, and the names that people may use for them: `M03`, `mut:M03`, `raft/vote-log`.
 
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { MUTATIONS } from '../tikv/raft/mutations.ts';
@@ -22,7 +22,7 @@ const KNOWN: ReadonlySet<string> = new Set([
 /** All of them: the exercises' names first. */
 export const RULE_NAMES: readonly string[] = [...KNOWN];
 
-/** The names of all mutations, for whoever has named another one. */
+/** The names of all mutations, for the error message about an unknown one. */
 export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
 
 /** Rules that do no harm when they alone are broken, and why. */
@@ -40,7 +40,7 @@ export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'Raft checks the same before it answers.',
 };
 
-/** The id under which the engine knows a rule; null where there is none of that name. */
+/** The id under which the engine knows a rule; null if there is none of that name. */
 export function ruleIdOf(name: string): string | null {
   if (KNOWN.has(name)) return name;
   const mutation = `mut:${name.replace(/^mut:/i, '').toUpperCase()}`;

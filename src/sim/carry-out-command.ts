@@ -1,4 +1,4 @@
-// Carrying out a command: it is checked, recorded, made durable where the host asks for that, and only then done.
+// Carries out a command. It is checked, recorded, and made durable if the host asks for that, before it takes effect.
 
 import type { Command } from './command.ts';
 import { rulesOf } from './commands/all.ts';
@@ -12,7 +12,7 @@ export type Given =
   | { readonly ok: true; readonly op: number | null }
   | { readonly ok: false; readonly reason: string };
 
-/** Why a command cannot be done now; null where it can. A refused command is not recorded. */
+/** Why a command cannot be carried out now, or null if it can. A refused command is not recorded. */
 export function refusal(command: Command, world: Refusing): string | null {
   const rules = rulesOf(command);
   const { statuses } = world;
@@ -39,7 +39,7 @@ export async function giveCommand(
     if (!(error instanceof HostDied)) throw error;
     const recorded = sim.commands[index]?.command;
     const isTold = recorded !== undefined && 'missed' in recorded;
-    // The command never reached the node: what stands in the recording is the death alone.
+    // The command never reached the node, so the recording holds only the crash.
     if (!isTold) await crashNode(sim, { type: 'crash', node: error.node, kept: error.kept }, index);
     const name = error.node.toUpperCase();
     return { ok: false, reason: `${error.message}. This counts as a power loss of ${name}.` };

@@ -1,5 +1,5 @@
-// A node's own clock: virtual time, give or take. It may stand apart and run fast or slow, and it never runs backwards:
-// set back, it stands still until virtual time has caught up. Whole numbers only. (determinism.md#node-inputs)
+// A node's own clock, in whole microseconds. It may be offset from virtual time and run fast or slow, but it never runs
+// backward: after being set back, it stops until virtual time has caught up. (determinism.md#node-inputs)
 
 import type { Micros } from '../tikv/ids.ts';
 
@@ -42,7 +42,7 @@ export function instantOf(clock: Clock, time: Micros, earliest: Micros): Micros 
   return Math.max(earliest, clock.since + passed);
 }
 
-/** From `at` on the clock stands `offset` from virtual time and gains `ppm`. */
+/** From `at` on, the clock is `offset` away from virtual time and gains `ppm`. */
 export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: number }): void {
   readClock(clock, at);
   clock.since = at;

@@ -1,5 +1,5 @@
-// Everything that a click, a scene, a storm or a console line may ask of the world. Commands that act are recorded, as
-// this data; looking and moving time are not commands. One printer makes console lines of them (lab/commands/print-command.ts).
+// Everything that a click, a scene, a storm or a console line can ask of the simulation. Commands are recorded as this
+// data; queries and moving time are not commands. lab/commands/print-command.ts turns them into console lines.
 
 import type { ClientsCommand } from './commands/clients.ts';
 import type { NetworkCommand } from './commands/network.ts';

@@ -139,7 +139,7 @@ export class Conductor {
     return false;
   }
 
-  /** Runs all inputs before `until`; the clock stands at the last of them. */
+  /** Runs all inputs before `until`, and leaves the clock at the last of them. */
   async advanceBefore(until: InputKey): Promise<void> {
     const sim = this.#sim;
     for (;;) {
@@ -158,7 +158,7 @@ export class Conductor {
     this.#sim.now = Math.max(this.#sim.now, at);
   }
 
-  /** Exactly one input; false where there is none. */
+  /** Exactly one input; false if there is none. */
   async step(): Promise<boolean> {
     if (this.#needsUpgrade) await this.#upgrade();
     const next = this.#sim.nextKey();
@@ -167,7 +167,7 @@ export class Conductor {
     return true;
   }
 
-  /** Carries a command out now, and records it; refuses with the reason, and records nothing, where it cannot be done. */
+  /** Carries out a command now and records it. If that is not possible, returns the reason and records nothing. */
   async give(command: Command, options: GiveOptions = {}): Promise<Given> {
     if (this.#needsUpgrade && this.check(command) === null) await this.#upgrade();
     const given = await giveCommand(this.#sim, command, options);
@@ -175,7 +175,7 @@ export class Conductor {
     return given;
   }
 
-  /** Why a command would be refused now; null where it would be carried out. */
+  /** Why a command would be refused now; null if it would be carried out. */
   check(command: Command): string | null {
     return refusal(command, this.#sim.refusing());
   }
@@ -246,7 +246,10 @@ export class Conductor {
     } as unknown as Plain;
   }
 
-  /** Between two windows: every node goes on where hosts start it now. The journal has nothing of it. */
+  /**
+   * Moves every node to the place in which the hosts would start it now. Call it between two windows. It leaves no
+   * trace in the journal.
+   */
   async moveNodes(): Promise<void> {
     const sim = this.#sim;
     const move = async (node: WorldNode): Promise<void> => {

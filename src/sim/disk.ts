@@ -1,7 +1,8 @@
-// When a write is durable, and what a power loss takes. Virtual time only: the bytes are a backend's business.
+// Decides when a write is durable in virtual time, and what a power loss destroys. A backend stores the bytes.
 //
 // A node has two write queues, raft and kv. A synced write is durable after an fsync, together with everything queued
-// before it in its queue; an unsynced one with the next synced one, or after half a second. (determinism.md#power-loss)
+// before it in its queue. An unsynced one is durable with the next synced one, or after half a second.
+// (determinism.md#power-loss)
 
 import { assert } from '../base/assert.ts';
 import { between, type Rng } from '../base/rng.ts';
@@ -18,7 +19,7 @@ export interface PendingWrite {
   dueAt: Micros;
   /** What the node's `persisted` input is caused by. */
   readonly cause: RecordId | null;
-  /** The node was told long ago that this is durable: only now it is. (A disk that lies.) */
+  /** A lying disk reported this write as durable earlier, but only now is it really. */
   readonly flushed: boolean;
 }
 
@@ -149,7 +150,7 @@ export function complete(disk: DiskState, pending: PendingWrite): readonly DiskO
   return NONE;
 }
 
-/** From `at` on the disk has this fault. Writes that stood still go on, each after an fsync. */
+/** Gives the disk this fault from `at` on. Stalled writes continue, each after an fsync. */
 export function faultDisk(disk: DiskState, at: Micros, fault: DiskFault): void {
   disk.fault = fault;
   const { raft, kv } = disk.pending;

@@ -30,7 +30,10 @@ export interface LinkQuality {
   readonly latency: Micros;
   readonly jitter: Micros;
   readonly lossPerMillion: number;
-  /** Raft messages only: client and PD calls can be lost or late, never doubled. (determinism.md#duplicates) */
+  /**
+   * Applies to Raft messages only. Client and PD calls can be lost or late, but are never duplicated.
+   * (determinism.md#duplicates)
+   */
   readonly duplicatePerMillion: number;
   readonly reorderPerMillion: number;
 }

@@ -1,5 +1,5 @@
-// What the conductor needs of a place where a node runs: a worker of its own with IndexedDB, the conductor's own worker,
-// or Node. All of them run sim/node-loop.ts over a disk; they differ in nothing that the journal can see.
+// The interface between the conductor and a place in which a node runs: its own worker with IndexedDB, the conductor's
+// worker, or Node. All of them run sim/node-loop.ts over a disk, and the journal cannot tell them apart.
 
 import type { Settings } from '../tikv/config.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -24,7 +24,7 @@ export interface Boot {
   readonly settings: Settings;
   /** How many stores the cluster begins with. */
   readonly stores: number;
-  /** Where a store stands. */
+  /** A store's location labels. */
   readonly labels: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
@@ -66,7 +66,7 @@ export type RunRequest =
   | { readonly type: 'pause' }
   /** Everything that waited is taken in now, in its order: these arrivals, due timers, finished writes. */
   | { readonly type: 'resume'; readonly key: InputKey; readonly arrivals: readonly Arrival[] }
-  /** The clock stands this far from virtual time from `at` on, and gains this much. */
+  /** From `at` on, the clock has this offset from virtual time and this drift. */
   | { readonly type: 'skew'; readonly at: Micros; readonly offset: Micros; readonly ppm: number }
   | { readonly type: 'disk'; readonly at: Micros; readonly fault: DiskFault }
   /** The whole state of the loop and its node, as plain data. */
@@ -107,7 +107,7 @@ export interface RunResult {
   readonly digest?: string;
 }
 
-/** Thrown (or rejected with) where a host died unasked or could not commit. `kept` says whether the window's write is on its disk. */
+/** A host died unexpectedly or could not commit. `kept` says whether the window's write reached its disk. */
 export class HostDied extends Error {
   override readonly name = 'HostDied';
   readonly node: NodeId;

@@ -1,5 +1,5 @@
-// The order of everything that happened, and its fingerprint. The conductor keeps no record: it numbers them, hashes
-// them and hands them on; views and judges keep what they need. (determinism.md#canonical-hash, #bounded-journal)
+// Numbers and hashes the records. The conductor then hands them on and keeps none; views and judges keep what they
+// need. (determinism.md#canonical-hash, #bounded-journal)
 
 import { hashDigits, hashWords, newHash, type Hash } from '../base/hash.ts';
 import type { Plain } from '../base/plain.ts';

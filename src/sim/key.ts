@@ -1,4 +1,5 @@
-// The one total order of inputs: (at, kind, node, n). Arrival order between threads is never looked at.
+// The total order of inputs: (at, kind, node, n). The order in which threads answer is never used.
+// (determinism.md#total-order)
 
 import { nodeRank, type Micros, type NodeId } from '../tikv/ids.ts';
 
@@ -9,7 +10,7 @@ export type KindRank = (typeof KIND)[keyof typeof KIND];
 /** [at, kind, rank of the node, n]: plain data, compared part by part. */
 export type InputKey = readonly [at: Micros, kind: number, node: number, n: number];
 
-/** Negative, zero or positive as `a` stands before, at or after `b`. */
+/** Negative if `a` comes before `b`, zero if they are equal, and positive otherwise. */
 export function compareKeys(a: InputKey, b: InputKey): number {
   return a[0] - b[0] || a[1] - b[1] || a[2] - b[2] || a[3] - b[3];
 }
@@ -25,8 +26,8 @@ export const keyOf = (at: Micros, kind: KindRank, node: NodeId, n: number): Inpu
   n,
 ];
 
-/** Stands before every input of an instant. */
+/** A key that comes before every input of this instant. */
 export const startOf = (at: Micros): InputKey => [at, -1, 0, 0];
 
-/** Stands directly after `key`: nothing fits between. */
+/** The key directly after `key`; no other fits between them. */
 export const justAfter = (key: InputKey): InputKey => [key[0], key[1], key[2], key[3] + 1];

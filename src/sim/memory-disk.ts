@@ -1,5 +1,6 @@
-// A disk in memory: the durable image, apart from the node's memory. Node and fast forward use it in place of
-// IndexedDB; `node/booted` carries the digest of the image that was read, so the hosts test proves that they agree.
+// A disk in memory: the durable image, kept apart from the node's own state. It replaces IndexedDB in Node and in
+// replays. `node/booted` carries the digest of the image that was read, so equal journals prove that the two agree.
+// (determinism.md#memory-disks)
 
 import { u64Bytes } from '../base/bytes.ts';
 import { digestOf } from '../base/hash.ts';

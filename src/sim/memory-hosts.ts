@@ -1,5 +1,6 @@
-// All nodes in this thread, over disks in memory: tests, storms, the command line, fast forward and rewind.
-// Two variants exist for the law alone: one clones everything that enters or leaves a node, one freezes it. (determinism.md#immutable-outputs)
+// Runs all nodes in this thread over disks in memory, for tests, storms, the command line and replays. Two variants
+// exist only to test determinism: one clones everything that enters or leaves a node, and one freezes it.
+// (determinism.md#immutable-outputs)
 
 import { clonePlain, deepFreeze, type Plain } from '../base/plain.ts';
 import type { NodeId } from '../tikv/ids.ts';

@@ -1,4 +1,5 @@
-// What can be done to single messages: drop, double, delay, hurry, hold, release. (determinism.md#minimum-latency, #duplicates)
+// Operations on single messages: drop, duplicate, delay, deliver now, hold and release.
+// (determinism.md#minimum-latency, #duplicates)
 
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import { lose } from './record-step.ts';
@@ -6,7 +7,7 @@ import { isHeldBy, sameHold, type Flight, type Hold } from './network.ts';
 import { sameId, type RecordId } from './record-id.ts';
 import type { Simulation } from './simulation.ts';
 
-/** The message on its wire, held or not; undefined where it has arrived, died or never was. */
+/** The message in flight, held or not. Undefined if it has arrived, was lost or never existed. */
 export function findMessage(sim: Simulation, sent: RecordId): Flight | undefined {
   return (
     sim.network.inFlight().find((flight) => !flight.word && sameId(flight.sent, sent)) ??
@@ -76,7 +77,7 @@ function reschedule(sim: Simulation, flight: Flight, to: { at: Micros; cause: Re
   sim.emit({ type, sent, to: flight.to, arrivesAt, lostAt }, to.cause);
 }
 
-/** The message stands still from now on. */
+/** Holds the message where it is. */
 export function holdMessage(sim: Simulation, sent: RecordId, cause: RecordId): void {
   for (const flight of takeMessage(sim, sent)) hold(sim, flight, cause);
 }

@@ -1,5 +1,6 @@
-// The wires. A link is directed and has its own stream of chance; each message draws the same count from it, whatever
-// is switched on. Messages of a link arrive in the order in which they were sent, as on TiKV's streams.
+// The simulated network. Each directed link has its own random stream, and every message draws the same number of
+// values from it, whichever faults are on. A link delivers messages in the order in which they were sent, as TiKV's
+// streams do.
 
 import { assert } from '../base/assert.ts';
 import { between, luck, newRng, skip, type Rng } from '../base/rng.ts';
@@ -46,7 +47,7 @@ export interface Sending {
   readonly incarnation: number;
 }
 
-/** When a message arrives, or dies; a doubled one has a twin; a held one has no moment yet. */
+/** When a message arrives or is lost. A duplicated message has a twin, and a held one has no time yet. */
 export interface Fate {
   readonly arrivesAt: Micros | null;
   readonly lostAt: Micros | null;
@@ -61,7 +62,7 @@ export interface Hold {
   readonly to: NodeId | null;
 }
 
-/** A message that stands still, and how much of its way is left. */
+/** A held message, and how much of its travel time is left. */
 export interface Held {
   readonly flight: Flight;
   readonly left: Micros;
@@ -143,10 +144,7 @@ export class Network {
     return (this.#lookahead = least);
   }
 
-  /**
-   * Puts a message on its wire and says what will become of it, as far as it is decided now. Six draws a message,
-   * whatever is switched on.
-   */
+  /** Sends a message and returns its fate, as far as that is decided now. It always draws six random numbers. */
   send(sending: Sending): Fate {
     const { from, to, at } = sending;
     const receiver = this.#receiver(to);
@@ -201,7 +199,7 @@ export class Network {
     this.#add({ ...flight, at, key: nextKeyOf(this.#receiver(flight.to), at) });
   }
 
-  /** The message is the very next input: nothing that has run at this instant stands behind it. */
+  /** Makes the message the very next input, after everything that has already run at this instant. */
   arriveNext(flight: Flight, now: Micros, last: InputKey | null): void {
     const kind =
       last !== null && last[0] === now ? Math.max(last[1], KIND.message) + 1 : KIND.message + 1;
@@ -310,5 +308,5 @@ export function kindOf(message: Message): string {
   return message.type === 'pd-request' ? message.call.type : message.type;
 }
 
-/** Part of an ordered stream, whose sender notices every loss: none is doubled or overtaken by chance. */
+/** Part of an ordered stream whose sender notices every loss. It is never randomly duplicated or overtaken. */
 export const isStreamed = (message: Message): boolean => message.type === 'snapshot-chunk';

@@ -1,5 +1,6 @@
-// How nodes come to life and lose it. Kill is power loss: memory is gone, and what was not synced; a host that died
-// unasked and a tab that was closed are the same thing, told apart only by who knows what reached a disk. (determinism.md#power-loss, #power-cuts, #crashed-workers)
+// Starts and stops nodes. A kill is a power loss, which destroys memory and unsynced writes. A crashed host and a
+// closed tab have the same effect; they differ only in how Loom learns what reached the disk.
+// (determinism.md#power-loss, #power-cuts, #crashed-workers)
 
 import { must } from '../base/assert.ts';
 import type { NodeId } from '../tikv/ids.ts';
@@ -42,8 +43,10 @@ export async function bootNode(sim: Simulation, node: WorldNode, cause: RecordId
   mergeResult(sim, node, result);
 }
 
-/** The newest command begins a life, which may end before its first step: nothing of it was ever there, and the recording
- * says who missed it. Then a replay starts no host for it. The death that was met; null: none. */
+/**
+ * Boots a node for the newest command. If its host dies before the first step, the node counts as never started, and
+ * the recording lists it as `missed` so that a replay starts no host for it. Returns that death, or null.
+ */
 async function bootUnlessMissed(
   sim: Simulation,
   node: WorldNode,
@@ -127,7 +130,7 @@ export async function crash(sim: Simulation, from: InputKey, death: HostDied): P
   await crashNode(sim, { type: 'crash', node: death.node, kept: death.kept });
 }
 
-/** Records the crash and carries it out; `index` where it takes the place of a command that the dead host never had. */
+/** Records the crash and carries it out. With `index`, it replaces a command that the dead host never got. */
 export async function crashNode(
   sim: Simulation,
   command: Crash,

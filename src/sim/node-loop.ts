@@ -1,5 +1,6 @@
-// One node over a window of virtual time: arrivals from the conductor, its own timers, its own disk completions, in the
-// one total order. The same code runs in every host; only the disk under it differs. (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
+// Runs one node through a window of virtual time, taking messages, timers and disk completions in the total order. The
+// same code runs in every host; only the disk differs.
+// (determinism.md#node-inputs, #node-loop, #power-loss, #disk-commits, #pauses)
 
 import { assert } from '../base/assert.ts';
 import { newRng } from '../base/rng.ts';
@@ -69,7 +70,7 @@ interface LoopState {
 }
 
 export interface LoopOptions {
-  /** Stands between the loop and its node: test hosts clone or freeze what passes. */
+  /** Wraps the node, so that test hosts can clone or freeze its inputs and outputs. */
   readonly wrap?: (node: Node) => Node;
   readonly create?: typeof createNode;
 }
@@ -278,7 +279,7 @@ export class NodeLoop {
       this.#arrive(keyOf(at, KIND.message, node, arrival.key[3]), arrival);
   }
 
-  /** One input in, one output out; what it led to is told as one step. */
+  /** Gives the node one input, and reports everything that results as one step. */
   #step(
     key: InputKey,
     cause: RecordId | null,

@@ -1,5 +1,5 @@
-// Plain data on its way between two threads: integers as they are, and everything else in one text. Values are read in the order
-// in which they were written.
+// Packs plain data for another thread: integers as they are, and everything else in one string. Values are read in the
+// order in which they were written.
 
 import { NONE, pushed } from '../base/lists.ts';
 import { interned } from '../base/remember.ts';

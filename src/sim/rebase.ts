@@ -40,7 +40,7 @@ export interface Rebased {
 /** What shows whether a history is the one that was recorded. */
 export type Fitted = Pick<Rebased, 'hash' | 'dropped' | 'fits'>;
 
-/** Where a command, or the end, is in a history. */
+/** The position of a command, or of the end, in a history. */
 export type Place = Pick<TimedCommand, 'at' | 'after'>;
 type Numbered = TimedCommand & Pick<Dropped, 'index'>;
 

@@ -1,4 +1,5 @@
-// Whose record it is, and the how-manieth of its own: the same in every host, known before the merge.
+// A record's id: its node, and its number among that node's records. It is the same in every host, and is known before
+// the merge.
 
 import type { NodeId } from '../tikv/ids.ts';
 

@@ -1,5 +1,5 @@
-// From the answers of nodes to one journal: a node's step is told record by record, and its messages go onto the wires
-// in that order, so that each link's chance is drawn in the same order in every host.
+// Merges the nodes' results into the journal. A step's records are appended and its messages sent in order, so each
+// link draws its random numbers in the same order in every host.
 
 import { assert } from '../base/assert.ts';
 import type { LossReason } from './event.ts';
@@ -68,7 +68,7 @@ export function takeDown(node: WorldNode, status: NodeStatus): void {
   node.waiting = [];
 }
 
-/** A message reaches the end of its wire, or the place where it dies. */
+/** A message arrives, or reaches the point at which it is lost. */
 export function mergeFlight(sim: Simulation, flight: Flight): void {
   sim.ranTo(flight.key);
   const at = flight.key[0];
@@ -95,7 +95,7 @@ export function isFor(node: WorldNode, flight: Flight): boolean {
   return flight.to === node.id && (!flight.word || flight.incarnation === node.incarnation);
 }
 
-/** A message dies; where the transport can notice, its sender hears of it one latency later. */
+/** A message dies; if the transport can notice, its sender hears of it one latency later. */
 export function lose(
   sim: Simulation,
   flight: Flight,

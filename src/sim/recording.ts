@@ -24,7 +24,7 @@ export interface Recording {
   /** Disks to begin with, where history before them cannot be run again. */
   readonly base?: readonly (readonly [NodeId, DiskImage])[];
   readonly commands: readonly TimedCommand[];
-  /** Where it ends: the hash is over the records up to here. Null: an empty session. */
+  /** The end of the recording, up to which the hash is taken. Null for an empty session. */
   readonly end: { readonly at: Micros; readonly after: InputKey | null } | null;
 }
 

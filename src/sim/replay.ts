@@ -1,5 +1,5 @@
-// Running a recording again: the same seed, the same cluster, each command after the same input. What follows is the
-// same journal, byte for byte.
+// Replays a recording. With the same seed and cluster, and each command after the same input, it gives the same
+// journal.
 
 import type { Micros } from '../tikv/ids.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
@@ -31,7 +31,7 @@ export async function replay(recording: Recording, options: ReplayOptions): Prom
   return conductor;
 }
 
-/** The rest of a recording, for a conductor that has come to some point of it: the first commands are done. */
+/** Replays the rest of a recording on a conductor that has already carried out the first commands. */
 export async function replayOn(
   conductor: Conductor,
   recording: Recording,
@@ -102,8 +102,8 @@ export interface Cut {
 }
 
 /**
- * The conductor at a past moment: its recording is the recording up to there. An input is run whole or not at all, so
- * where the last record is in the midst of what one input told, what else that input told is there too.
+ * Returns a conductor at a past moment, with the recording up to there. An input runs completely or not at all, so if
+ * the last record is one of several from the same input, the others are included too.
  */
 export async function replayTo(
   recording: Recording,
@@ -122,7 +122,7 @@ export async function replayTo(
   return conductor;
 }
 
-/** One command or one input of the instant, whichever stands first; false: there is none left. */
+/** Runs this instant's next command or input, whichever comes first. False if none is left. */
 async function oneMore(conductor: Conductor, then: TimedCommand[], at: Micros): Promise<boolean> {
   const [next] = then;
   const after = conductor.recording().end?.after ?? null;

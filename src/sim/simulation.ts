@@ -1,5 +1,5 @@
-// The state of a simulation: nodes, network, journal, recording and the clock. Who changes it: window.ts (time),
-// node-lifecycle.ts (nodes come and go), commands/ (what people ask for). The conductor is the door to all of them.
+// The state of a simulation: nodes, network, journal, recording and clock. It is changed by window.ts (time),
+// node-lifecycle.ts (nodes) and commands/. Other code reaches all of them through the conductor.
 
 import { assert, AssertionFailed } from '../base/assert.ts';
 import { newList } from '../base/lists.ts';
@@ -19,10 +19,10 @@ import { sameId, WORLD, type RecordId } from './record-id.ts';
 import type { NodeStatus, NodeStatuses, Refusing } from './commands/refusing.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 
-/** A node as the conductor sees it: whether it lives, where it runs, what waits for it, and when it acts next. */
+/** A node as the conductor sees it: its status, its host, its waiting inputs, and when it acts next. */
 export interface WorldNode {
   readonly id: NodeId;
-  /** Of a store: where it stands. */
+  /** A store's location labels. */
   readonly labels: readonly StoreLabel[];
   status: NodeStatus;
   host: NodeHost | null;

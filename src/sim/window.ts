@@ -1,5 +1,5 @@
-// One window of virtual time: every node runs its inputs in [from, until), side by side where hosts are threads, and
-// everything of the window — arrivals, steps, losses — is merged in key order.
+// One window of virtual time. Every node runs its inputs in [from, until), in parallel if the hosts are threads. The
+// window's arrivals, steps and losses are then merged in key order.
 
 import { assert } from '../base/assert.ts';
 import { NONE, pushed } from '../base/lists.ts';
@@ -30,8 +30,8 @@ interface Window {
 }
 
 /**
- * Runs the window; afterwards the journal has all of it. `until` is at most one lookahead after `from`. Null: every node
- * answered at once, and it is done.
+ * Runs the window and journals it. `until` is at most one lookahead after `from`. Returns null if every node answered
+ * synchronously.
  */
 export function runWindow(sim: Simulation, from: InputKey, until: InputKey): Promise<void> | null {
   const flights = sim.network.due(until);
@@ -68,7 +68,7 @@ function arrivalsOf(node: WorldNode, flights: readonly Flight[]): readonly Arriv
   return arrivals;
 }
 
-/** Asks one node for its part of the window; null where it has answered already. */
+/** Asks one node for its part of the window; null if it has answered already. */
 function ask(node: WorldNode, window: Window, arrivals: readonly Arrival[]): Promise<void> | null {
   if (node.host === null) return null;
   const { from, until } = window;

@@ -1,6 +1,6 @@
-// Where the nodes of a cluster run. While somebody watches, each has a worker of its own, as every TiKV server has its own
-// machine. When time flies, the way from thread to thread would be most of the work: then they run together in this thread,
-// and their disks beside them. Which it is, is decided between two windows; the journal has nothing of it.
+// Decides where a cluster's nodes run. While the visitor watches, each has its own worker, as each TiKV server has its
+// own machine. At high speed, messages between threads would be most of the work, so the nodes and their disks move
+// into this thread. The switch happens between two windows and leaves no trace in the journal.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskLog } from '../storage/disk-log.ts';

@@ -1,6 +1,6 @@
-// Where a cluster's nodes run in a browser: each in a worker of its own (the show), or all in this thread (when time flies,
-// on small machines, in browsers without nested workers). Each node has its own database either way. A worker that ends
-// unasked is noticed by its lock, which then comes free. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
+// Runs a cluster's nodes in a browser: each in its own worker, or all in this thread (at high speed, on small machines,
+// and in browsers without nested workers). Each node has its own database either way. A crashed worker is noticed
+// because its lock is released. (determinism.md#disk-commits, #power-cuts, #crashed-workers, #one-owner)
 
 import type { Plain } from '../../base/plain.ts';
 import {
@@ -45,7 +45,7 @@ export interface HostsOptions {
   readonly era: (node: NodeId) => number;
   /** True while the cluster is being opened: a node that cannot start then is a failure of the whole, not a crash. */
   readonly opening: () => boolean;
-  /** A node ended unasked. The conductor hears of it too, as a HostDied, when it asks next. */
+  /** A node died unexpectedly. The conductor also learns of this, as a HostDied, on its next request. */
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
 }
 
@@ -56,7 +56,7 @@ export interface BrowserHosts extends Hosts {
   prepare(count: number): Promise<void>;
   /** The nodes that run in a worker of their own now. */
   workers(): NodeId[];
-  /** Ends a node's worker as a crash of the browser would, without a word to anybody; false where it has none. */
+  /** Ends a node's worker without notice, as a browser crash would. False if the node has no worker. */
   terminate(node: NodeId): boolean;
   /** Ends all nodes. */
   stop(): Promise<void>;
@@ -239,7 +239,7 @@ class WorkerHost implements RunningNode {
       this.#thread.terminate();
       throw error;
     }
-    // The worker has its lock now, and we stand behind it.
+    // The worker now holds its lock, and we queue behind it.
     if (!this.#place.options.locks.exclusive) return;
     this.#ended = this.#place.options.locks.hold(this.#place.name);
     void this.#ended.then(() => this.#die('Its thread ended without an error message.'));

@@ -1,5 +1,5 @@
-// One node over its disk in IndexedDB: in a worker of its own, or beside the others in the conductor's. Holds the lock on
-// the disk's database for as long as it lives, so that no two can ever write it. (determinism.md#crashed-workers, #one-owner)
+// One node with its disk in IndexedDB, in its own worker or in the conductor's. It holds the lock on the disk's
+// database while it lives, so there is never a second writer. (determinism.md#crashed-workers, #one-owner)
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest, RunResult } from '../../sim/host.ts';
@@ -69,7 +69,7 @@ export class IdbNode {
   }
 }
 
-/** The disk of a node that comes to life. Throws DamagedData where it cannot be opened. */
+/** The disk of a node that comes to life. Throws DamagedData if it cannot be opened. */
 export async function openDisk({ name, era, exists }: NodePlace): Promise<IdbDisk> {
   if (!exists) return IdbDisk.open(name, era);
   const disk = await IdbDisk.openExisting(name, era);
@@ -78,8 +78,8 @@ export async function openDisk({ name, era, exists }: NodePlace): Promise<IdbDis
 }
 
 /**
- * Where a node that ended inside a window got to: the window's end, if its write is on the disk; null: it is not.
- * Waits until the dead node's transaction has come to its end.
+ * How far a node that died inside a window got: the window's end if its write is on disk, otherwise null. Waits until
+ * the dead node's transaction has finished.
  */
 export async function keptOf(place: NodePlace, from: InputKey | null): Promise<InputKey | null> {
   if (from === null) return null;

@@ -1,4 +1,4 @@
-// The entry of a node's own worker: one node over its disk, asked from the conductor's thread.
+// The entry point of a node's worker, which answers the conductor's thread.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Boot, RunRequest } from '../../sim/host.ts';

@@ -1,5 +1,5 @@
-// The page's clock: animation frames become stretches that the engine is asked for, one at a time; what a busy engine had
-// no time for is asked for with the next. A hidden page moves nothing, and coming back jumps nowhere.
+// The page's clock. It turns animation frames into requests for virtual time, one at a time; what a busy engine could
+// not do is added to the next request. Time does not move while the page is hidden, and does not jump when it returns.
 
 import type { Micros } from '../../tikv/ids.ts';
 import {
@@ -44,7 +44,7 @@ export class FrameClock {
     await this.#pumping;
   }
 
-  /** Time stands still: what was due is let go of. */
+  /** Stops time, and forgets any time that was still owed. */
   stand(): void {
     this.#pace = STANDING;
     this.#due = NOTHING;

@@ -1,5 +1,5 @@
-// `window.lab`: the page's end of the lab (lab/client/page-api.ts), and beside it what only a page has: its clock's play and stop,
-// recordings that are watched, and the threads of its nodes, for teaching and for tests.
+// `window.lab`: the page's implementation of lab/client/page-api.ts. It adds what only a page has, for teaching and
+// tests: play and stop, watching a recording, and the nodes' threads.
 
 import { Client } from '../../lab/client/client.ts';
 import type { PageLab } from '../../lab/client/page-api.ts';
@@ -32,7 +32,7 @@ export function newPageLab(
         : { idle: false, why: 'The page has not drawn the newest events yet.' };
     },
     import: (recording) => call.import(recording, 'end'),
-    /** Where the page stands: its phase, cluster, storage, clock and notices. */
+    /** The page's phase, cluster, storage, clock and notices. */
     status: session.state,
     /** Takes a notice away. */
     dismiss: session.dismiss,
@@ -54,21 +54,18 @@ export function newPageLab(
       if (speed !== undefined) session.setSpeed(microsOf(speed));
       session.play();
     },
-    /** Time stands still, once what is under way has been drawn; then calls that are awaited are exact. */
+    /** Stops time once the current frame is drawn. After that, awaited calls are exact. */
     stop: session.stand,
     /**
-     * Opens a new cluster at the beginning of a recording; as time is moved on, its commands are given where they stand.
-     * Time stops at its end. A command from outside ends this: from there on, history is another.
+     * Opens a new cluster at the start of a recording, and gives its commands as time reaches them. Time stops at its
+     * end. Any other command ends the playback, and the history diverges from there.
      */
     follow: (recording: unknown) => call.import(recording, 'beginning'),
     /** Ends every condition that waits. */
     cancel: call.cancel,
     /** The nodes, and which of them run in a worker of their own. */
     hosts: call.nodes,
-    /**
-     * Ends a node's worker as a crash of the browser would. Nobody is told; the cluster finds out. False where the node has
-     * no worker of its own.
-     */
+    /** Ends a node's worker without notice, as a browser crash would. False if the node has no worker of its own. */
     terminateNode: call.terminate,
   } satisfies PageLab & Record<string, unknown>;
 }

@@ -1,5 +1,5 @@
-// The page's own part of its session: its clock of animation frames, its copy of what the conductor says, and the calls
-// that go through to it. Functions, not methods: views hand them on by themselves.
+// The page's side of a session: its frame clock, its copy of the conductor's state, and the calls that it forwards.
+// They are arrow functions rather than methods, because views pass them around unbound.
 
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { FrameClock } from './frame-clock.ts';
@@ -59,7 +59,7 @@ export class PageSession implements Session {
 
   /** The first call: which cluster this page is about. */
   open(request: OpenRequest): void {
-    // A link is read where it leads: time is stopped there until you run it.
+    // A link opens with time stopped at its moment.
     if (request.link !== null) this.stop();
     this.#caller.call
       .begin(request)
@@ -157,7 +157,7 @@ export class PageSession implements Session {
     this.#onlyToGoal = only;
   }
 
-  /** Time stands still, once the frame that is being computed is there. */
+  /** Stops time once the frame in progress has arrived. */
   readonly stand = (): Promise<void> => {
     this.stop();
     return this.#clock.settled();

@@ -1,5 +1,4 @@
-// Runs that are replayed for the page: hand-ins, each graded by itself, and a run that becomes a lesson. Each in a thread that
-// has no cluster.
+// Replays runs for the page, in threads that have no cluster: hand-ins to grade, and a run that becomes a lesson.
 
 import { ungraded, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';

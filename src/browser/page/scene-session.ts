@@ -1,5 +1,5 @@
-// A scene's session: a conductor's thread of its own, with a cluster in memory. The visitor's cluster, in its own thread,
-// stands meanwhile. What the scene does goes past the session that views use, so what the visitor does beside it is known.
+// A scene's session: its own conductor thread, with a cluster in memory. The visitor's cluster is stopped meanwhile.
+// The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
 
 import type { Scene } from '../../lab/scene-format.ts';
 import { clusterOf, type SceneLab } from '../../scenes/scene-run.ts';
@@ -13,7 +13,7 @@ import type { Done, Session } from '../protocol/session-types.ts';
 /** How a scene moves time: so that one can watch, or as fast as it goes. */
 export type ScenePace = 'shown' | 'fast';
 
-/** Where the cluster stands: how far time has come, in milliseconds, and how many commands it was given. */
+/** How far the cluster has come: its time in milliseconds, and the number of commands that it was given. */
 export interface Standing {
   readonly at: number;
   readonly commands: number;

@@ -1,4 +1,4 @@
-// Opening the page's session: the conductor's thread is started, asked for the cluster that the page is about, and replaced
+// Opens the page's session. It starts the conductor's thread, asks it for the page's cluster, and replaces the thread
 // if it crashes.
 
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
@@ -34,7 +34,7 @@ export async function openSession(
 /** Two ends of a thread so shortly after one another are no accident. */
 const AGAIN_MS = 30_000;
 
-/** A conductor's thread that ends unasked is replaced by another, which opens the same cluster. */
+/** Replaces a crashed conductor thread with a new one, which opens the same cluster. */
 async function replaceEnded(
   first: ConductorThread,
   { session, caller, request }: Ends & { readonly request: Omit<OpenRequest, 'link'> },

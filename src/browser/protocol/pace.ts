@@ -1,5 +1,5 @@
-// How quickly virtual time passes: from the wall time of animation frames to instants that the engine is asked for. Pure;
-// the wall's time comes in as an argument.
+// Paces virtual time: turns the wall time of animation frames into instants for the engine to reach. It is pure,
+// because the wall time is an argument.
 
 import type { Micros } from '../../tikv/ids.ts';
 
@@ -16,12 +16,12 @@ export const OPENING_SPEED: Micros = 250_000;
 export interface Stretch {
   /** It is asked for this much in any case. */
   readonly by: Micros;
-  /** And for this much where nothing is under way, stopping when something is. At least `by`. */
+  /** How far to advance while nothing is happening, stopping as soon as something does. At least `by`. */
   readonly idleBy: Micros;
 }
 
 export interface PaceState {
-  /** The last frame's time stamp; null: time stood still until now. */
+  /** The last frame's timestamp, or null if time was stopped until now. */
   readonly wallMs: number | null;
   /** Virtual time that was due, less than a microsecond. */
   readonly rest: number;
@@ -34,7 +34,7 @@ export interface PaceSettings {
   readonly autoPace: boolean;
 }
 
-/** What a frame at `wallMs` asks for, and the state after it. The first frame after standing still asks for nothing. */
+/** What a frame at `wallMs` asks for, and the new state. The first frame after a stop asks for nothing. */
 export function paceFrame(
   state: PaceState,
   wallMs: number,
@@ -69,7 +69,7 @@ export interface Lag {
 }
 
 export const NO_LAG: Lag = { asked: 0, reached: 0 };
-/** Older frames count less: what is told is about the last second of frames. */
+/** Older frames count less, so the average covers about the last second. */
 const FADING = 59 / 60;
 
 export function noteLag(lag: Lag, asked: Micros, reached: Micros): Lag {

@@ -1,5 +1,5 @@
-// What the page and the conductor's thread say to each other: calls with answers, and news that come unasked. News and
-// answers keep their order, so what an answer tells of has been drawn up to when it arrives.
+// The messages between the page and the conductor's thread: calls with answers, and unsolicited news. They keep their
+// order, so the page has all records up to an answer when that answer arrives.
 
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
@@ -50,7 +50,7 @@ export interface OpenRequest {
   readonly link: string | null;
   /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (whereabouts.ts). */
   readonly host: 'one' | 'workers' | null;
-  /** The cluster to make where there is none yet. */
+  /** The cluster to make if there is none yet. */
   readonly first: ClusterPlan;
   /** The cluster to open; null: the one that was open last. */
   readonly cluster: string | null;
@@ -59,7 +59,7 @@ export interface OpenRequest {
 }
 
 export interface PumpAnswer {
-  /** The recording that was followed has come to its end: time stands still there. */
+  /** The recording that was playing has ended, and time is stopped there. */
   readonly ended: boolean;
 }
 
@@ -76,8 +76,8 @@ export interface NodePlace {
  */
 export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'client'>, Clusters {
   /**
-   * Once, before everything else: opens the cluster of last time, or makes the first one. `linked`: the address's link was
-   * opened, and time stands at its moment.
+   * The first call. Opens the last cluster, or creates the first one. `linked` means that the URL's link was opened,
+   * and time is stopped at its moment.
    */
   begin(request: OpenRequest): { readonly linked: boolean };
   /** A link to this moment, or to a past one. */
@@ -85,8 +85,8 @@ export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'cl
   /** Opens a cluster of its own at the moment that a link leads to. */
   openLink(link: string): Done;
   /**
-   * Moves time on for one frame: by a stretch, or for about as long as a frame lasts. `onlyToGoal`: not at all where no
-   * condition is waited for.
+   * Advances time for one frame: by a stretch, or for about as long as a frame lasts. With `onlyToGoal`, only if a
+   * condition is waiting.
    */
   pump(stretch: Stretch | 'max', onlyToGoal: boolean): PumpAnswer;
   /** The page is hidden or left: how far time has come is stored at once. */
@@ -110,7 +110,7 @@ export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'cl
   /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
   nodes(): readonly NodePlace[];
-  /** Ends a node's worker without a word to anybody; false where it has none. */
+  /** Ends a node's worker without notice. False if the node has no worker. */
   terminate(node: NodeId): boolean;
 }
 

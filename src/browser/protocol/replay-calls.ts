@@ -1,4 +1,4 @@
-// What a conductor's thread does beside a cluster: it replays runs in memory, to grade them or to make a lesson of one.
+// Calls that need no cluster: they replay a run in memory, to grade it or to turn it into a lesson.
 
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
@@ -15,7 +15,7 @@ export interface ReplayCalls {
   handoutOf: typeof handoutOf;
 }
 
-/** Where there are no workers, this is the page's own thread. */
+/** If there are no workers, this is the page's own thread. */
 const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0));
 
 export function replayTable(): Answering<ReplayCalls> {

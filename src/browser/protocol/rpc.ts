@@ -1,5 +1,5 @@
-// Calls between two threads: a typed table of functions on one side, the same functions as promises on the other. What is
-// passed is plain data; a refusal is an answer like any other, and an error that a call throws is thrown at the caller.
+// Calls between two threads: a typed table of functions on one side, and the same functions with promises on the other.
+// Arguments and results are plain data. A refusal is an ordinary answer, and a thrown error is rethrown in the caller.
 
 import { DamagedData } from './stored.ts';
 

@@ -1,5 +1,5 @@
-// What the page may know of its cluster and ask of it: the whole door between `ui` and the threads below. Everything here
-// is plain data or a function; session.ts implements it.
+// The whole interface between `ui` and the threads below it: what the page can read from its cluster and ask it to do.
+// session.ts implements it.
 
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -14,7 +14,7 @@ import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Cut } from '../../sim/replay.ts';
 
-/** Where the page stands. All but `running` are drawn in place of the cluster, or over it. */
+/** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
 export type Phase =
   | { readonly name: 'starting' }
   /**
@@ -42,7 +42,7 @@ export type NewHistory = 'other-build' | 'disks-differ' | 'unreadable' | 'skippe
 export type Notice = { readonly id: number } & (
   | { readonly kind: 'node-died'; readonly node: NodeId; readonly reason: string }
   | { readonly kind: 'storage-full'; readonly node: NodeId; readonly reason: string }
-  /** The browser stores nothing, so time stands still. It goes by itself once there is room. */
+  /** The browser refuses to store data, so time is stopped. The notice disappears once there is room. */
   | { readonly kind: 'nothing-stored'; readonly full: boolean; readonly reason: string }
   /** All data is there, from the disks. Their history could not be run again, and a new one has begun. */
   | {
@@ -51,7 +51,10 @@ export type Notice = { readonly id: number } & (
       /** The place and what is wrong there, for a report; null: nothing is. */
       readonly reason: string | null;
     }
-  /** These nodes have lost their disk, unasked, and count as destroyed. `data`: how much of it the others still hold. */
+  /**
+   * These nodes unexpectedly lost their disks and count as destroyed. `data` says how much of their data the others
+   * still hold.
+   */
   | {
       readonly kind: 'disks-lost';
       readonly nodes: readonly NodeId[];
@@ -134,7 +137,7 @@ export interface RecordListener {
   records(batch: readonly JournalRecord[], reached: Micros): void;
 }
 
-/** A command was taken (and an operation's number, where it began one), or refused with a reason that teaches. */
+/** A command was accepted, with the number of the operation if it started one, or refused with an explanation. */
 export type Given = Read<{ readonly op: number | null }>;
 
 export type Done = Read<unknown>;
@@ -150,7 +153,7 @@ export interface ClusterPlan {
 }
 
 export interface ClusterRow extends ClusterInfo {
-  /** What its databases hold, by our own count; null where it could not be counted. */
+  /** What its databases hold, by our own count; null if it could not be counted. */
   readonly bytes: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
   readonly histories: readonly KeptHistory[];
@@ -170,7 +173,7 @@ export const ORIGINAL = 'original';
 export interface Clusters {
   list(): Promise<{
     readonly clusters: readonly ClusterRow[];
-    /** The browser's estimate for the whole origin, in bytes; null where it gives none. */
+    /** The browser's estimate for the whole origin, in bytes; null if it gives none. */
     readonly usage: number | null;
     readonly quota: number | null;
   }>;
@@ -205,7 +208,7 @@ export interface Session {
   readonly subscribe: (listener: () => void) => () => void;
   /** All records since the start of the recording (as far as they are kept: the newest 200,000), then each new batch. */
   onRecords(listener: RecordListener): () => void;
-  /** The newest records, in order and without a gap: what one can look back at. At least 200,000, where there were so many. */
+  /** The newest records, in order and without gaps, for looking back. At least 200,000, if there were that many. */
   kept(): readonly JournalRecord[];
 
   /**
@@ -217,14 +220,14 @@ export interface Session {
   shownAt(): Micros;
   /** The engine runs towards a distant moment as fast as it can, not frame by frame. */
   rushes(): boolean;
-  /** Call with false when the page is hidden or left, with true when it is back: time stands still between. */
+  /** Call with false when the page is hidden or left, and with true when it is back. Time is stopped in between. */
   setVisible(visible: boolean): void;
 
   play(): void;
   stop(): void;
   /** A violation stops time, except from this call until its result is called: scenes and challenges break rules on purpose. */
   expectViolations(): () => void;
-  /** Stops, then runs exactly one input. Resolves when it is drawn up to. False where nothing will ever come. */
+  /** Stops, and then runs exactly one input. Resolves when that is drawn. False if no input will ever come. */
   step(): Promise<boolean>;
   /** Stops, then runs input after input until the expression of the lab holds; within 60 s of virtual time. */
   until(expression: string): Promise<UntilAnswer>;

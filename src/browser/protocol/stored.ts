@@ -1,5 +1,5 @@
-// What all of Loom's databases have in common: the numbers of their formats, and how opening one can end. A database that
-// was never made, one that is damaged and one that a newer Loom wrote are three different things.
+// What all of Loom's databases share: their format numbers, and the possible results of opening one. A missing
+// database, a damaged one and one that a newer Loom wrote are three different cases.
 
 import { openDB, unwrap, type IDBPDatabase } from 'idb';
 
@@ -22,7 +22,7 @@ export class DamagedData extends Error {
   }
 }
 
-/** What is read, or null where it is damaged. Data that a newer Loom wrote is not: that is thrown on. */
+/** The result, or null if the data is damaged. Data from a newer Loom is not damaged, so that error is rethrown. */
 export async function unlessDamaged<T>(reading: Promise<T>): Promise<T | null> {
   try {
     return await reading;
@@ -42,12 +42,12 @@ export const reasonOf = (error: unknown): string =>
 
 const nameOf = (error: unknown): string => (error instanceof Error ? error.name : '');
 
-/** True where the browser's storage has no room left. */
+/** True if the browser's storage has no room left. */
 export const isQuotaExceeded = (error: unknown): boolean => nameOf(error) === 'QuotaExceededError';
 
 /**
- * Opens a database of Loom's; null where there is none and `create` is false.
- * Throws DamagedData where a newer Loom made it or an object store is missing.
+ * Opens a database of Loom's; null if there is none and `create` is false. Throws DamagedData if a newer Loom made it
+ * or an object store is missing.
  */
 export async function openStored(
   name: string,
@@ -84,8 +84,8 @@ const laterFormat = (name: string): DamagedData =>
   );
 
 /**
- * Opens a database that says in `loom` which format it has, with these object stores; null where there is none and `create`
- * is false. Throws DamagedData where it is not one that this Loom can read.
+ * Opens a database that says in `loom` which format it has, with these object stores; null if there is none and
+ * `create` is false. Throws DamagedData if it is not one that this Loom can read.
  */
 export async function openWithFormat(
   name: string,

@@ -1,6 +1,6 @@
-// Checkpoints: now and then the whole cluster is stored as it is, so that a reload runs only what came after and takes
-// seconds however long the history is. They are a cache: one that is missing, cannot be read, or was taken by another
-// engine costs a longer reload and nothing else.
+// Checkpoints store the whole cluster from time to time, so that a reload replays only what came after and takes
+// seconds, however long the history is. They are a cache: one that is missing, unreadable or from another engine only
+// makes the reload slower.
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import type { Plain } from '../../base/plain.ts';
@@ -33,12 +33,15 @@ export interface Checkpoint {
 
 /** The most records between two checkpoints, except in a long wait. A reload runs them again, with code that is not compiled yet. */
 export const CHECKPOINT_EVERY = 50_000;
-/** Where time passes slowly, checkpoints come up to so many times as often, and still take up only this share of it. */
+/**
+ * While time passes slowly, checkpoints come up to this many times as often, but take at most this share of the wall
+ * time.
+ */
 const OFTENER = 25;
 const SHARE = 0.03;
 /** In the middle of a long wait they are so many times as far apart. Its end makes up for that. */
 const RARER = 4;
-/** A reload begins so far back, where it costs little: the page then has something to look back at. */
+/** If it is cheap, a reload starts this far back, so that the page has something to look back at. */
 const RECENT: Micros = 2_000_000;
 const FEW_RECORDS = 3000;
 const KEPT = 2;
@@ -78,7 +81,7 @@ export class Checkpoints {
     this.#options = options;
   }
 
-  /** Between two windows: takes one where it is time to; null where it is not. */
+  /** Takes a checkpoint if one is due, and otherwise returns null. Call it between two windows. */
   note(conductor: Conductor, rushes = false): Promise<void> | null {
     const { every, wallMs } = this.#options;
     const since = conductor.records - this.#last;
@@ -164,7 +167,7 @@ export async function checkpointBefore(
   }
 }
 
-/** The newest one, or the one before it where that leaves something to look back at and costs little more. */
+/** The newest checkpoint, or the one before it if that leaves something to look back at and costs little more. */
 function bestOf(places: readonly Place[], at: Micros): Place | null {
   const newest = places.at(-1);
   const older = places.at(-2);

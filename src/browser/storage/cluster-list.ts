@@ -1,6 +1,6 @@
-// The clusters of this origin, and of each which generation of databases holds: the rows of `loom/clusters`. A generation
-// is a recording and its disks; starting over begins a new one and flips the row, so nothing is half done. A row that cannot
-// be read does not count, and a cluster without a row gets one again from its databases.
+// The rows of `loom/clusters`: this origin's clusters, each with its current generation. A generation is a recording
+// and its disks. Starting over creates a new one and then switches the row, so it is never half done. An unreadable row
+// is ignored, and a cluster without a row gets one back from its databases.
 
 import { deleteDB, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -75,7 +75,7 @@ export class ClusterList {
     return ((await this.#database.getAll('clusters')) as unknown[]).filter(isEntry);
   }
 
-  /** Null where there is no such cluster, or none that has run. */
+  /** Null if there is no such cluster, or none that has run. */
   async get(id: string): Promise<ClusterEntry | null> {
     return (await this.all()).find((entry) => entry.id === id) ?? null;
   }
@@ -114,13 +114,13 @@ export class ClusterList {
     await this.#database.delete('clusters', id);
   }
 
-  /** The cluster that was deleted last, whose databases are kept; null where there is none. */
+  /** The cluster that was deleted last, whose databases are kept; null if there is none. */
   async deleted(): Promise<ClusterEntry | null> {
     const row: unknown = await this.#database.get('loom', DELETED);
     return isEntry(row) ? row : null;
   }
 
-  /** The cluster's row leaves the list, and stands aside until `forgetDeleted`. All at once. */
+  /** Atomically moves the cluster's row out of the list, and keeps it until `forgetDeleted`. */
   async putAside(entry: ClusterEntry): Promise<void> {
     const change = this.#database.transaction(['clusters', 'loom'], 'readwrite');
     await Promise.all([
@@ -130,7 +130,7 @@ export class ClusterList {
     ]);
   }
 
-  /** What stands aside is back in the list. */
+  /** Returns the row that was put aside to the list. */
   async bringBack(entry: ClusterEntry): Promise<void> {
     const change = this.#database.transaction(['clusters', 'loom'], 'readwrite');
     await Promise.all([
@@ -144,7 +144,7 @@ export class ClusterList {
     await this.#database.delete('loom', DELETED);
   }
 
-  /** The cluster that was opened last, here or in another tab; null where it is gone. */
+  /** The cluster that was opened last, here or in another tab; null if it is gone. */
   async recent(): Promise<string | null> {
     const id: unknown = await this.#database.get('loom', RECENT);
     return typeof id === 'string' && (await this.get(id)) !== null ? id : null;
@@ -194,7 +194,7 @@ async function findClusters(list: ClusterList): Promise<number> {
   return found;
 }
 
-/** The row of a cluster, as far as its databases tell; null where there are none any more. */
+/** Rebuilds a cluster's row from its databases. Null if none are left. */
 async function entryFrom(id: string, name: string): Promise<ClusterEntry | null> {
   const disks = (await databasesUnder(`loom/${id}/`)).flatMap((database) => {
     const [, generation, node] = /\/(\d+)\/([^/]+)$/.exec(database) ?? [];

@@ -1,8 +1,7 @@
-// The writes of nodes that run together in this thread. They reach their disks in two steps. First everything that fell due
-// is written to one log, in one transaction: a group, in which all disks stand at one instant. The cluster runs on
-// meanwhile, but nobody hears of what is not in the log yet. Later, and many at a time, the writes go to the disks. After a
-// reload what the log has is written to the disks again, which changes nothing where it was there already.
-// (determinism.md#disk-commits, #power-cuts)
+// The writes of nodes that share this thread reach their disks in two steps. First, everything that is due goes to one
+// log in one transaction: a group, which captures all disks at one instant. The cluster keeps running meanwhile, but
+// the page sees nothing that is not yet in the log. Later the writes go to the disks in bulk. A reload copies the log
+// to the disks again, which is harmless for writes that were already there. (determinism.md#disk-commits, #power-cuts)
 
 import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -19,7 +18,7 @@ import { openStored, reasonOf } from '../protocol/stored.ts';
 type Writes = Map<string, FinalWrites>;
 
 interface Group {
-  /** All disks stand here once they have it. */
+  /** The instant that all disks have reached once they have this group. */
   readonly clock: Clock;
   readonly writes: readonly (readonly [disk: string, ops: readonly DiskOp[]])[];
 }
@@ -102,7 +101,7 @@ export class DiskLog {
     this.#isLeft = true;
   }
 
-  /** What the browser refuses is tried again until it takes it: time stands still, and nothing is lost. */
+  /** Retries a write until the browser accepts it. Time is stopped meanwhile, so nothing is lost. */
   async #insist(work: () => Promise<unknown>): Promise<void> {
     const { onStuck } = this.#options;
     for (let tries = 0; ; tries++)
@@ -138,7 +137,7 @@ export class DiskLog {
         if (this.#writing === next) this.#writing = null;
         this.#drainInTime();
       });
-    // Whoever waits for it hears of it.
+    // Callers that await it still get the error.
     next.catch(() => undefined);
     return next;
   }
@@ -175,7 +174,7 @@ export class DiskLog {
   #drainInTime(): void {
     const drain = (): void => {
       this.#timer = null;
-      // Whoever leaves the cluster hears of it.
+      // The error surfaces when the cluster is closed.
       this.drain().catch(() => undefined);
     };
     const size = [...this.#logged.values()].reduce((sum, each) => sum + each.size, 0);
@@ -229,8 +228,8 @@ function addTo(writes: Writes, disk: string, ops: readonly DiskOp[]): void {
 }
 
 /**
- * After a reload: brings the disks to where the log ends. Answers with that instant, or with `clock` where that is later. A
- * disk that is gone stays so.
+ * After a reload, brings the disks up to the end of the log. Returns that instant, or `clock` if that is later. A
+ * missing disk stays missing.
  */
 export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock> {
   const database = await open(entry, false);

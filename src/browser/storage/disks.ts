@@ -1,5 +1,5 @@
-// All the disks of a stored generation, as a reload finds them: what each holds, and how far its last transaction went.
-// What becomes of those that are gone or damaged: lost-disks.ts.
+// The disks of a stored generation as a reload finds them: what each holds, and how far its last transaction went.
+// lost-disks.ts handles those that are missing or damaged.
 
 import type { InputKey } from '../../sim/key.ts';
 import { compareKeys, justAfter, startOf } from '../../sim/key.ts';
@@ -22,8 +22,8 @@ export interface FoundDisk {
 }
 
 /**
- * `destroyed`: by a command. `lost`: the database is gone, or so damaged that nobody can tell how far it had come.
- * `damaged`: that can be told, but not all that it holds.
+ * `destroyed`: by a command. `lost`: the database is missing, or too damaged to show how far it got. `damaged`: its
+ * position is readable, but some of its data is not.
  */
 export type DiskState = 'whole' | 'damaged' | 'lost' | 'destroyed';
 
@@ -79,7 +79,7 @@ export interface CutPoint {
   readonly kept: readonly (readonly [NodeId, InputKey])[];
 }
 
-/** The greatest beginning of a window in any database, or the clock where that is later. (determinism.md#power-cuts) */
+/** The latest start of a window in any database, or the clock if that is later. (determinism.md#power-cuts) */
 export function cutPoint(clock: Clock, disks: readonly FoundDisk[]): CutPoint {
   let until = clock.after === null ? startOf(0) : justAfter(clock.after);
   let at = clock.at;

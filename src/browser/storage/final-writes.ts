@@ -1,5 +1,5 @@
-// Many writes to one disk as one: of several to a key only the last counts. A log entry that was appended and compacted
-// meanwhile, or a commit index that moved a hundred times, costs the disk next to nothing.
+// Coalesces many writes to one disk, keeping only the last for each key. A log entry that was appended and then
+// compacted, or a commit index that moved a hundred times, costs the disk almost nothing.
 
 import { orderOf } from '../../sim/memory-disk.ts';
 import type { DiskOp, DiskStore } from '../../tikv/node/node.ts';

@@ -1,9 +1,9 @@
-// A node's disk in IndexedDB: a database of its own, an object store for each kind of key, so that the browser's own tools
-// show a TiKV store's disk. One transaction a window holds everything that falls due inside it and says which window
-// that was. (determinism.md#disk-commits, #power-cuts; the model is sim/memory-disk.ts)
+// A node's disk in IndexedDB: one database, with an object store for each kind of key, so that the browser's developer
+// tools can show it. One transaction per window holds all writes that fall due in it, and names the window.
+// sim/memory-disk.ts is the same in memory. (determinism.md#disk-commits, #power-cuts)
 //
-// Keys of the column families are stored as binary, which IndexedDB orders bytewise; the others as they are. Values are
-// plain data, stored readably.
+// Keys of the column families are stored as binary, which IndexedDB orders bytewise. Other keys and all values are
+// stored as readable plain data.
 
 import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { assert, must } from '../../base/assert.ts';
@@ -58,15 +58,12 @@ export class IdbDisk implements DiskBackend {
     this.#era = era;
   }
 
-  /**
-   * Opens the disk, empty where it is new, for a life of that era. Throws DamagedData where it is not one that this Loom
-   * can read.
-   */
+  /** Opens the disk for a life of that era, creating it if needed. Throws DamagedData if this Loom cannot read it. */
   static async open(name: string, era = 0): Promise<IdbDisk> {
     return new IdbDisk(must(await openWithFormat(name, DISK_STORES), name), era);
   }
 
-  /** Opens a disk that exists; null where there is none. Throws DamagedData as `open` does. */
+  /** Opens a disk that exists; null if there is none. Throws DamagedData as `open` does. */
   static async openExisting(name: string, era = 0): Promise<IdbDisk | null> {
     const database = await openWithFormat(name, DISK_STORES, false);
     return database === null ? null : new IdbDisk(database, era);
@@ -89,7 +86,7 @@ export class IdbDisk implements DiskBackend {
     return image;
   }
 
-  /** The window of the last commit; null where nothing was ever committed. Throws DamagedData where it is unreadable. */
+  /** The window of the last commit; null if nothing was ever committed. Throws DamagedData if it is unreadable. */
   async window(): Promise<StoredWindow | null> {
     const stored = await this.#read(LOOM, () => this.#database.get(LOOM, WINDOW));
     if (stored === undefined) return null;
@@ -98,7 +95,7 @@ export class IdbDisk implements DiskBackend {
     throw new DamagedData(`${this.name}, loom`, 'The last window cannot be read.');
   }
 
-  /** Resolves once the transaction is complete; rejects, with nothing of it written, where the browser refuses it. */
+  /** Resolves when the transaction is complete. If the browser refuses it, rejects and writes nothing. */
   commit(
     ops: readonly DiskOp[],
     window: { readonly from: InputKey; readonly to: InputKey },
@@ -174,7 +171,7 @@ export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   await disk.fill(image).finally(() => disk.close());
 }
 
-/** Takes a disk away; resolves when it is gone, also where it never was. */
+/** Deletes a disk. Resolves when it is gone, even if it never existed. */
 export const deleteDisk = (name: string): Promise<void> => deleteDB(name);
 
 function apply(rows: IDBObjectStore, op: DiskOp): void {
@@ -219,7 +216,7 @@ function storedKey(store: DiskStore, key: DiskKey): StoredKey {
   return bytes;
 }
 
-/** The key as the engine knows it; null where no Loom wrote it. */
+/** The key in the engine's form. Null if Loom cannot have written it. */
 function diskKey(store: DiskStore, stored: IDBValidKey): DiskKey | null {
   if (isColumnFamily(store)) {
     if (!(stored instanceof ArrayBuffer) || stored.byteLength === 0) return null;

@@ -1,5 +1,5 @@
-// Who owns what, across threads and tabs: the browser's own locks. A lock is released by its holder, or when the holder's
-// thread ends in any way, which is how the death of a worker is noticed. (determinism.md#one-owner)
+// Ownership across threads and tabs, by the browser's Web Locks. A lock is also released when its holder's thread ends
+// for any reason, which is how a crashed worker is noticed. (determinism.md#one-owner)
 
 import { own, type OwnershipOptions } from './ownership.ts';
 
@@ -7,7 +7,7 @@ import { own, type OwnershipOptions } from './ownership.ts';
 export type Release = () => void;
 
 export interface Locks {
-  /** False where the browser has no locks: then a lock that is free tells nothing of its last holder. */
+  /** False if the browser has no locks: then a lock that is free tells nothing of its last holder. */
   readonly exclusive: boolean;
   /** Waits for the lock and holds it. Rejects where `signal` aborts the waiting. */
   hold(name: string, signal?: AbortSignal): Promise<Release>;

@@ -1,5 +1,5 @@
-// Disks that a reload does not find as the history says: gone, unreadable or changed. A store whose disk is gone counts as
-// destroyed, as in TiKV, if the others hold all of its data. Everything else is written again from the history.
+// Handles disks that are missing, unreadable or changed after a reload. As in TiKV, a store without its disk counts as
+// destroyed, provided that the others hold all its data. Everything else is rewritten from the history.
 
 import type { DiskImage } from '../../tikv/disk.ts';
 import { parseNodeId, PD_NODE, storeNode, type NodeId } from '../../tikv/ids.ts';

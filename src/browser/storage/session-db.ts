@@ -1,5 +1,5 @@
-// What a cluster's databases hold beside the disks: for each generation the beginning of its recording, the commands, and
-// how far the clock had come. A command is here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
+// The session database holds, for each generation, the start of its recording, its commands and its clock. A command is
+// stored here before it is carried out. (determinism.md#write-ahead, #reloads, #one-owner)
 
 import { deleteDB, unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -42,7 +42,7 @@ export class SessionDb {
     this.#database = database;
   }
 
-  /** Opens it, or makes it. Throws DamagedData where it is there and cannot be read. */
+  /** Opens or creates the database. Throws DamagedData if it exists but cannot be read. */
   static async open(cluster: string): Promise<SessionDb> {
     const name = sessionName(cluster);
     return new SessionDb(must(await openWithFormat(name, STORES), name));
@@ -57,7 +57,7 @@ export class SessionDb {
     await transaction.done;
   }
 
-  /** What is stored of a generation; null where it never began. Throws DamagedData where a row cannot be read. */
+  /** What is stored of a generation; null if it never began. Throws DamagedData if a row cannot be read. */
   async read(generation: number): Promise<StoredSession | null> {
     const transaction = this.#database.transaction(STORES, 'readonly');
     const [head, keys, commands, clock] = await Promise.all([
@@ -100,7 +100,7 @@ export class SessionDb {
     return new Map(pairs.filter((pair): pair is [number, Head] => isHead(pair[1])));
   }
 
-  /** Stores these commands from `index` on, in place of all that stood there, and moves the clock to the last of them. */
+  /** Replaces the commands from `index` on with these, and moves the clock to the last of them. */
   async command(
     generation: number,
     index: number,
@@ -149,7 +149,7 @@ export const deleteSession = (cluster: string): Promise<void> => deleteDB(sessio
 const commandsOf = (generation: number, from = 0): IDBKeyRange =>
   IDBKeyRange.bound([generation, from], [generation, []]);
 
-// What the recording says is checked by the lab, as any recording is; here it is only told from garbage.
+// The lab validates the recording's content, as for any recording. These checks only reject garbage.
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);

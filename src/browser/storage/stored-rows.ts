@@ -1,5 +1,4 @@
-// All of Loom's databases from outside, whatever is in them: how large they are, everything in them as text, and taking
-// them away. Nothing here trusts what it reads.
+// Measures, dumps and deletes Loom's databases, whatever they contain. Nothing here trusts what it reads.
 
 import { deleteDB, openDB } from 'idb';
 import { reasonOf } from '../protocol/stored.ts';
@@ -33,7 +32,7 @@ async function rowsOf(name: string): Promise<[store: string, rows: Row[]][]> {
   }
 }
 
-/** About how many bytes these databases hold, keys and values by their text; null where one cannot be read. */
+/** About how many bytes these databases hold, keys and values by their text; null if one cannot be read. */
 export async function sizeUnder(prefix: string): Promise<number | null> {
   try {
     let bytes = 0;

@@ -1,6 +1,6 @@
-// The recording on its way to the session database: a command is durable before it is carried out, the clock follows at
-// most once a second of the wall. Where the browser refuses to store, the cluster goes on, the page says so, and what is
-// missing is stored with the next command. (determinism.md#write-ahead)
+// Writes the recording to the session database. A command is durable before it is carried out, and the clock is stored
+// at most once per wall second. If the browser refuses to store, the cluster keeps running, the page shows a notice,
+// and the missing commands are stored with the next one. (determinism.md#write-ahead)
 
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { Clock, SessionDb } from './session-db.ts';
@@ -48,7 +48,7 @@ export class WriteAhead {
     }
   }
 
-  /** Stores where the engine stands, as `stand` says: once a second of the wall, or at once where `now` says so. */
+  /** Stores the clock that `stand` returns: once per wall second, or immediately if `now` is set. */
   clock(stand: () => Clock | null, wallMs: number, now = false): void {
     const early = this.#clockWallMs !== null && wallMs - this.#clockWallMs < CLOCK_EVERY_MS;
     if (early && !now) return;

@@ -1,10 +1,10 @@
-// Whether anything is under way that a person would want to watch: a message of a Region's peers or of a client, or a
-// synced write. What stores and PD tell each other all the time is left out. Auto pace hurries while nothing is.
+// Tracks whether anything worth watching is happening: a message between peers or from a client, or a synced write. The
+// routine traffic between stores and PD does not count. Auto pace speeds up while nothing is happening.
 
 import type { JournalRecord } from '../../sim/record.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 
-/** No message and no write takes this long: a disk that is stuck says so. */
+/** No message or write really takes this long. A stuck disk reports such a time. */
 const NEVER: Micros = 2 ** 50;
 
 const isClient = (node: NodeId): boolean => parseNodeId(node)?.kind === 'client';
@@ -27,7 +27,7 @@ export class Activity {
       case 'network/sent': {
         if (event.message.type.startsWith('pd-') && !isClient(event.from) && !isClient(event.to))
           return;
-        // One that is held stands still: there is nothing to watch until it is let go.
+        // A held message does not move, so there is nothing to watch until it is released.
         return this.#lasts(event.arrivesAt ?? event.lostAt ?? 0);
       }
       case 'network/rescheduled':
@@ -43,7 +43,7 @@ export class Activity {
     if (until < NEVER) this.#until = Math.max(this.#until, until);
   }
 
-  /** True where something is under way after the instant `now`. */
+  /** True if something is under way after the instant `now`. */
   at(now: Micros): boolean {
     return this.#until > now;
   }

@@ -1,5 +1,5 @@
-// How an animation frame becomes virtual time: exactly as far as the frame shows, farther while nothing is under way, or as
-// far as fits. The engine never passes the instant that is shown, nor one at which a promise is broken.
+// Advances virtual time for one animation frame: exactly as far as the frame shows, farther while nothing is happening,
+// or as far as fits. The engine never passes the instant that is shown, or one at which an invariant is violated.
 // (determinism.md#shown-instant, #single-steps)
 
 import type { Goal } from '../../lab/conditions/goal.ts';
@@ -20,7 +20,7 @@ export interface Pumped {
   readonly goal: Goal | null;
 }
 
-/** How a stretch ended: as asked, at the end of what is followed or waited for, or where a promise was broken. */
+/** How a stretch ended: as requested, at the end of a playback or wait, or at a violation. */
 type End = 'went' | 'there' | 'promise-broken';
 
 /** Moves time by a stretch. True: what is followed or waited for has come to its end. */
@@ -42,8 +42,8 @@ const BUDGET_MS = 14;
 const FIRST_CHUNK: Micros = 20_000;
 
 /**
- * Moves time for about as long as a frame lasts, or not at all where nothing will happen before you act. True: what is
- * followed or waited for has come to its end.
+ * Advances time for about as long as a frame lasts, or not at all if nothing will happen without a command. True if a
+ * playback or wait has ended.
  */
 export async function pumpMax(pumped: Pumped, wallMs: () => number): Promise<boolean> {
   const { conductor, playback, goal } = pumped;

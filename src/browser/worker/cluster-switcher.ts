@@ -1,5 +1,5 @@
-// The clusters of this page: which one is open, and opening, making, deleting and starting over, with all that can go
-// wrong. In the conductor's thread; calls are made one at a time. (determinism.md#reloads, #one-owner)
+// Opens, creates, deletes and restarts this page's clusters, and handles what can go wrong. It runs in the conductor's
+// thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Moment } from '../../lab/recording/moment-link.ts';
@@ -54,7 +54,7 @@ export class ClusterSwitcher {
   #held: Held | null = null;
   /** Opens again what was open before the last change. */
   #back = (): Promise<void> => this.#openRecent();
-  /** The cluster that is made where there is none. */
+  /** The cluster that is made if there is none. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
 
   constructor(cluster: RunningCluster, locks: Locks) {
@@ -79,7 +79,7 @@ export class ClusterSwitcher {
     return DONE;
   }
 
-  /** This cluster, or what was open last; a first one where there is none. */
+  /** This cluster, or what was open last; a first one if there is none. */
   async #openRecent(id: string | null = null): Promise<void> {
     const entry = (id === null ? null : await this.#list?.get(id)) ?? (await this.#recent());
     if (entry === null) await this.#make(this.#first);
@@ -125,7 +125,7 @@ export class ClusterSwitcher {
     this.#cluster.set({ cluster: infoOf(entry) });
   }
 
-  /** Stores what is known of a cluster, and shows it where it is the one that is open. */
+  /** Stores what is known of a cluster, and shows it if it is the one that is open. */
   async #keep(entry: ClusterEntry): Promise<void> {
     await this.#list?.put(entry);
     if (this.#entry?.id === entry.id) this.#show(entry);
@@ -204,7 +204,7 @@ export class ClusterSwitcher {
     };
   }
 
-  /** A new cluster; in memory, where the storage is full. */
+  /** Creates a cluster, in memory if the storage is full. */
   async #make(plan: ClusterPlan): Promise<void> {
     const entry = await this.#newEntry(plan);
     try {
@@ -274,7 +274,7 @@ export class ClusterSwitcher {
     );
   }
 
-  /** Something else in place of what is open; where that fails, for whatever reason, what was open is opened again. */
+  /** Replaces the open cluster with another. If that fails for any reason, reopens the first. */
   async #instead(begin: () => Promise<void>, discard: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();

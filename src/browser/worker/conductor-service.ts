@@ -1,5 +1,5 @@
-// What the conductor's thread answers to the page: it moves time for frames, carries out what the lab is asked, and leads
-// the page from one cluster to another. Runs in the conductor's worker; where there can be no worker, in the page itself.
+// The conductor's side of the page's calls: it advances time for frames, runs the lab, and switches clusters. It runs
+// in the conductor's worker, or in the page if workers are not available.
 
 import { ask } from '../../lab/client/ask.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
@@ -250,7 +250,7 @@ class ConductorService {
     await this.#onLab(() => shown.hurry(), undefined);
   }
 
-  /** The page is told everything up to where the engine stands, before it hears an answer. */
+  /** Sends the page all records up to the engine's position, before the answer. */
   #flush(running: Running): void {
     if (this.#cluster.running !== running) return;
     this.#cluster.outbox.flush(running.lab.conductor.now);
@@ -305,14 +305,17 @@ class ConductorService {
     }
   }
 
-  /** Something threw while time moved. Where a recording is followed, that may be wrong, and what was open is sound. */
+  /**
+   * Something threw while time moved. During a playback the recording may be at fault, and the previous cluster is
+   * still sound.
+   */
   async #stumbled({ playback }: Running, error: unknown): Promise<void> {
     if (error instanceof LogRefused) return;
     if (playback === null) throw this.#failed(error);
     await this.#inTurn(() => this.#switcher.leaveFollowed(error));
   }
 
-  /** The address's link first; where it leads nowhere, what there was. */
+  /** Opens the URL's link, or the last cluster if that fails. */
   async #open(request: OpenRequest): Promise<{ linked: boolean }> {
     const read = request.link === null ? null : readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);

@@ -1,14 +1,14 @@
-// The conductor's thread as the page sees it: started, and noticed when it ends unasked. A worker that crashes says nothing,
-// so each holds a lock for as long as it lives. That lock comes free when it is gone, never because it is slow or hidden.
+// Starts the conductor's thread, and notices when it dies. A crashed worker sends no message, so each holds a lock
+// while it lives. The lock is released only when the worker is gone, never because it is slow or hidden.
 
 import { browserLocks } from '../storage/locks.ts';
 import { LOOM_VERSION } from '../protocol/version.ts';
 
 export interface ConductorThread {
   readonly port: Worker | MessagePort;
-  /** Resolves with the reason, once the thread has ended: unasked, or by `end`. */
+  /** Resolves with the reason once the thread has crashed or `end` was called. */
   readonly ended: Promise<string>;
-  /** Ends it at once, however busy it is. Nothing that it holds is stored, and no call of it is answered any more. */
+  /** Ends the thread at once, however busy it is. Nothing more is stored, and pending calls get no answer. */
   end(): void;
 }
 
@@ -18,7 +18,7 @@ export interface Up {
   readonly alive: string;
 }
 
-/** The conductor's worker; where the browser starts none (a sandboxed frame), the same code in this thread. */
+/** The conductor's worker; if the browser starts none (a sandboxed frame), the same code in this thread. */
 export async function startConductor(): Promise<ConductorThread> {
   try {
     const worker = new Worker(new URL('./conductor.worker.ts', import.meta.url), {
@@ -56,7 +56,7 @@ function endOf(worker: Worker, lock: string): Promise<string> {
       release();
       ended('The cluster’s thread ended without an error message.');
     };
-    // Where the browser gives no locks, only an error tells.
+    // If the browser has no locks, only an error event reveals a crash.
     watch().catch(() => undefined);
   });
 }

@@ -1,4 +1,4 @@
-// The entry of the conductor's worker. Nodes get workers of their own where a worker may start others.
+// The entry point of the conductor's worker. Nodes get their own workers if the browser supports nested workers.
 
 import { serveConductor } from './conductor-service.ts';
 import type { Up } from './conductor-thread.ts';

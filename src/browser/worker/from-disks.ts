@@ -1,5 +1,5 @@
-// Going on from the disks when their history is not replayed: it was skipped, cannot be read, or leads to other data. A
-// new history begins, with everything that is on the disks and with the faults that the old one left.
+// Continues from the disks when their history is skipped, is unreadable or leads to different data. A new history
+// begins, with everything on the disks and the faults that the old one left.
 
 import type { Plain } from '../../base/plain.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
@@ -28,7 +28,7 @@ import { imagesOf, lostAmong, type Images } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 
-/** Stands in for a recording that cannot be read: the cluster as it was planned, with every node that has a disk. */
+/** Replaces an unreadable recording with the cluster as it was planned, plus every node that has a disk. */
 export async function withoutRecording({ entry }: Home, plan: Plan): Promise<StoredSession> {
   const names = await databasesUnder(`loom/${entry.id}/${entry.generation}/`);
   const planned = nodesOfCluster(plan.cluster);
@@ -98,7 +98,7 @@ function takenSettings(changes: SettingChanges): SettingChanges {
 const rowsOfPd = (base: Images): [string, Plain][] =>
   (base.find(([node]) => node === PD_NODE)?.[1].meta ?? []).map(([key, row]) => [String(key), row]);
 
-/** PD remembers every store that ever was, also where no recording tells of it: its number must not be used again. */
+/** PD remembers every store that ever was, also if no recording tells of it: its number must not be used again. */
 const storesOfPd = (base: Images): NodeId[] =>
   rowsOfPd(base).flatMap(([key]) => {
     const store = /^store\/(\d+)$/.exec(key)?.[1];
@@ -106,8 +106,8 @@ const storesOfPd = (base: Images): NodeId[] =>
   });
 
 /**
- * Time goes on where PD's timestamps may have come to. If it began at 0, they would stand still until it caught up, and
- * the locks of dead clients would never end.
+ * Time resumes at the bound of PD's timestamps. If it began at 0, timestamps would stall until it caught up, and the
+ * locks of dead clients would not expire.
  */
 function boundOfPd(base: Images): Micros {
   const bound = rowsOfPd(base).find(([key]) => key === 'timestamp')?.[1];

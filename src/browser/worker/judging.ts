@@ -1,6 +1,5 @@
-// The judges of a cluster that runs on a page: they take every record, and say where a promise of the database is broken.
-// While a rule is broken on purpose they are on guard: then time is moved input by input, so that it stops directly after
-// the one that broke a promise. (determinism.md#single-steps)
+// Runs the judges over every record of the page's cluster, and reports violations. While a rule is switched off, time
+// moves one input at a time, so that it can stop directly after a violation. (determinism.md#single-steps)
 
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { Violation } from '../../sim/judges/judge.ts';
@@ -31,7 +30,7 @@ export class Judging {
     this.#violations = violations;
   }
 
-  /** What was found so far, oldest first; a new list where it has grown. At most one of each judge. */
+  /** The violations so far, oldest first, at most one per judge. It is a new array whenever it has grown. */
   get violations(): readonly Objection[] {
     return this.#violations;
   }

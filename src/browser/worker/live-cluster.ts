@@ -1,6 +1,5 @@
-// A cluster that runs: its conductor, where its nodes live, and its recording on the way to the database. Made in one of
-// four ways, one function each: new, from a recording, from stored databases after a reload, from the disks alone
-// (from-disks.ts).
+// A running cluster: its conductor, its hosts, and the writer of its recording. There is one function for each way to
+// start it: new, from a recording, from its databases after a reload, or from the disks alone (from-disks.ts).
 // (determinism.md#reloads-and-crashes)
 
 import { assert, must } from '../../base/assert.ts';
@@ -58,7 +57,7 @@ export interface Surroundings {
   readonly onNotStored: (reason: string) => void;
   /** The browser stores nothing, and the cluster waits for it; null: it goes on. */
   readonly onStuck: (error: unknown) => void;
-  /** A reload has found disks gone, damaged or changed, and the history has told what becomes of them. */
+  /** A reload found missing, damaged or changed disks, and has dealt with them using the history. */
   readonly onMended: (mended: Mended) => void;
   readonly wallMs: () => number;
 }
@@ -73,15 +72,15 @@ export interface LiveCluster {
   readonly conductor: Conductor;
   /** Null: everything is in memory. */
   readonly hosts: BrowserHosts | null;
-  /** The engine has come to where it stands: stored at most once a second, or at once. */
+  /** Stores the engine's current time, at most once a second or immediately. */
   noteClock(now: boolean): void;
-  /** Resolves once everything that has happened is stored, so that it may be told; null: it is. */
+  /** Resolves once everything so far is stored and may be shown. Null if it already is. */
   settle(): Promise<void> | null;
   /** Takes a checkpoint if one is due; null: none is. */
   checkpoint(): Promise<void> | null;
-  /** Every node gets a worker of its own, where there can be any. */
+  /** Every node gets a worker of its own, if there can be any. */
   part(): Promise<void>;
-  /** Time is moved from now on, or no more: where that is all that is done, nodes run together. */
+  /** Reports whether time is being moved. If that is all the thread does, the nodes run together. */
   moves(does: boolean): void;
   /** Nobody waits any more for what the browser does not store. */
   leave(): void;
@@ -175,7 +174,7 @@ function live(
   return { hosts, options, goOn, start, stop };
 }
 
-/** Runs one way of starting; where it fails, the nodes that it has started already are ended. */
+/** Runs one way of starting. If it fails, ends the nodes that it has already started. */
 async function starting(parts: Live, start: () => Promise<Conductor>): Promise<LiveCluster> {
   try {
     const cluster = parts.start(await start());
@@ -225,7 +224,10 @@ export async function startAtBeginning(
   return starting(parts, () => Conductor.start({ ...plan, ...parts.options, hosts: parts.hosts }));
 }
 
-/** A new cluster, run unseen to shortly before something happens; `filled`: to where it has a leader and some data. */
+/**
+ * Starts a new cluster and silently runs it until just before something happens, or with `filled` until it has a leader
+ * and some data.
+ */
 export async function startNew(
   home: Home | null,
   plan: Plan,
@@ -251,7 +253,7 @@ const inMemory = (conductor: Conductor): LiveCluster => ({
   stop: () => Promise.resolve(),
 });
 
-/** How long before the first time-out the opening stands. */
+/** How long before the first election timeout a new cluster is first shown. */
 const BEFORE_TIMEOUT: Micros = 150_000;
 const OPENING_AT_MOST: Micros = 10_000_000;
 
@@ -365,8 +367,8 @@ export interface Found {
 }
 
 /**
- * After a reload: the recording is run again in memory, from the checkpoint up to where it was cut; the cut is recorded;
- * then the nodes start from their databases. Throws DisksDiffer, and what `replay` throws, where the databases and the history do not agree.
+ * After a reload, replays the recording in memory from the checkpoint to the cut, records the cut, and starts the nodes
+ * from their databases. Throws DisksDiffer, or what `replay` throws, if the databases and the history disagree.
  */
 export async function startAgain(
   home: Home,

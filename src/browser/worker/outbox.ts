@@ -1,5 +1,5 @@
-// Records on their way to the page: in batches, one for each pump, and while a long call runs, about fifteen a second. None
-// leaves before it is stored. (determinism.md#disk-commits)
+// Sends records to the page in batches: one per frame, or about fifteen a second during a long call. No record is sent
+// before it is stored. (determinism.md#disk-commits)
 
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
@@ -23,7 +23,7 @@ export class Outbox {
   #rushes = false;
   /** Resolves once everything up to now is stored; null: it is. */
   settle: () => Promise<void> | null = () => null;
-  /** Resolves once the page was told everything that was flushed; null: it was. */
+  /** Resolves once everything that was flushed has been sent. Null if it already has. */
   told: Promise<void> | null = null;
   readonly #waiting = new Set<News>();
   #unread = 0;
@@ -77,7 +77,7 @@ export class Outbox {
     this.#send(last.at, true);
   }
 
-  /** Posts what there is, and that the engine stands at `reached`; nothing where that is known. */
+  /** Posts the pending records and the time `reached`, unless the page already has both. */
   flush(reached: Micros): void {
     const isKnown = this.#batch.length === 0 && this.#reached !== null && reached <= this.#reached;
     if (this.#rushes || !isKnown) this.#send(reached, false);

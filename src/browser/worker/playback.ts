@@ -1,5 +1,5 @@
-// A recording that is watched as it happens again. Its commands are given where a rebase gives them, as time gets there,
-// and time stops at its end.
+// Plays a recording for the visitor to watch. Its commands are given as time reaches them, at the positions that a
+// rebase would choose, and time stops at its end.
 
 import type { Conductor } from '../../sim/conductor.ts';
 import { isBefore } from '../../sim/key.ts';

@@ -1,5 +1,5 @@
-// The cluster that runs in this thread: opened in one of several ways, with a lab and a fresh journal each time, and ended
-// as closing the tab would end it. What the page shows of it is said here. (determinism.md#reloads-and-crashes)
+// The cluster that runs in this thread, and the state that the page shows for it. Each opening gets a new lab and
+// journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { Lab, type Linking } from '../../lab/lab.ts';
 import { divergenceOf } from '../../lab/recording/divergence.ts';
@@ -125,12 +125,12 @@ export class RunningCluster {
     this.#options.post({ news: 'state', state: this.#state });
   }
 
-  /** Ends the running again of a recording, where there is any. */
+  /** Ends the running again of a recording, if there is any. */
   endRerun(instead: RerunEnded['instead']): void {
     if (this.#state.phase.name === 'rerunning') this.#rerunEnds = new RerunEnded(instead);
   }
 
-  /** A notice of the same kind about the same node is told once. */
+  /** Shows a notice, unless one of the same kind about the same node was already shown. */
   notice(facts: NoticeFacts): void {
     const same = (notice: Notice) =>
       notice.kind === facts.kind &&
@@ -141,7 +141,7 @@ export class RunningCluster {
     this.set({ notices: [...this.#state.notices, notice] });
   }
 
-  /** Resolves once the page has heard of everything up to now; null: it has. Rejects where it cannot be stored. */
+  /** Resolves once the page has everything up to now, or is null if it already has. Rejects if that cannot be stored. */
   told(): Promise<unknown> | null {
     const settled = this.running?.live.settle() ?? null;
     const { told } = this.outbox;
@@ -160,8 +160,8 @@ export class RunningCluster {
   }
 
   /**
-   * Starts a cluster in the way that `start` says, with a fresh lab and journal. Leaves it running, at the instant where
-   * it stands. Throws what `start` throws.
+   * Starts a cluster by calling `start`, with a new lab and journal, and leaves it open at the instant that it reached.
+   * Throws what `start` throws.
    */
   async run(
     start: (surroundings: Surroundings) => Promise<LiveCluster>,
@@ -231,7 +231,7 @@ export class RunningCluster {
     };
   }
 
-  /** The page has its world from the lab: it is told where to begin. */
+  /** The page gets its initial world from the lab. */
   #followers({
     lab,
     underWay,
@@ -263,7 +263,7 @@ export class RunningCluster {
     };
   }
 
-  /** A promise is broken: whatever waits is ended; the page hears of it after the records that prove it. */
+  /** An invariant is violated, so every wait ends. The page gets the violation after the records that prove it. */
   #judged({ lab, judging }: Pick<Running, 'lab' | 'judging'>): void {
     lab.cancel();
     this.outbox.flush(lab.world.at);
@@ -290,7 +290,7 @@ export class RunningCluster {
     this.notice({ kind: storageFull ? 'storage-full' : 'node-died', node, reason });
   }
 
-  /** A bug came up: the cluster ends as it stands, without another word of its own. */
+  /** After a bug, ends the cluster immediately and sends nothing more. */
   abandon(): void {
     const { running } = this;
     this.running = null;
@@ -321,8 +321,8 @@ export class RunningCluster {
   }
 
   /**
-   * Goes on with a stored cluster, or, where its history cannot be run again, from its disks with a new generation. Throws
-   * DamagedData where a newer Loom wrote it, CannotStart, and RerunEnded.
+   * Continues a stored cluster. If its history cannot be replayed, continues from its disks in a new generation. Throws
+   * DamagedData if a newer Loom wrote it, CannotStart, or RerunEnded.
    */
   async reopen(entry: ClusterEntry, home: Home, anew: NextGeneration): Promise<void> {
     const read = await readStored(home);
@@ -386,7 +386,7 @@ export class RunningCluster {
     const { build, engine } = this.#options;
     const checkpoint = await checkpointBefore(home.entry, clock.at, engine);
     let reason = '';
-    // Where a checkpoint does not lead to what the disks hold, the whole history may.
+    // If the checkpoint does not lead to what the disks hold, the whole history still may.
     for (const from of checkpoint === null ? [null] : [checkpoint, null])
       try {
         await this.run((around) => startAgain(home, { ...found, checkpoint: from }, around));

@@ -26,8 +26,8 @@ interface Place {
 }
 
 /**
- * Runs the recording to its end, or starts it at its beginning to be watched. Returns how its history differs. Of one that
- * is watched, this is not known before its end, where only the notice tells it.
+ * Runs the recording to its end, or starts it from the beginning for playback. Returns how its history differs. For a
+ * playback that is known only at the end, and a notice reports it then.
  */
 export async function startRecording(
   opened: Opened,

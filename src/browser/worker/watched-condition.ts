@@ -1,5 +1,5 @@
-// A condition that the page waits for while it draws: frames move time towards it, as fast as they show, and stop directly
-// after the input that met it. (determinism.md#single-steps)
+// A condition that the page waits for while it draws. Frames move time at the chosen speed, and stop directly after the
+// input that meets the condition. (determinism.md#single-steps)
 
 import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';

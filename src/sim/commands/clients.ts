@@ -1,4 +1,4 @@
-// What clients are asked for: reads, writes, transactions, loads.
+// Commands for clients: reads, writes, transactions and workloads.
 
 import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';

@@ -1,4 +1,4 @@
-// Links, and messages under way.
+// Commands for links and for messages in flight.
 
 import type { NodeId, Micros } from '../../tikv/ids.ts';
 import type { LinkQuality } from '../event.ts';
@@ -41,7 +41,7 @@ export type NetworkCommand =
     }
   /** The same latency on every link of a node. */
   | { readonly type: 'lag'; readonly node: NodeId; readonly latency: Micros }
-  /** Chance that a message on the link is lost, both directions; per million. */
+  /** The probability that a message on the link is lost, in parts per million, for both directions. */
   | { readonly type: 'loss'; readonly a: NodeId; readonly b: NodeId; readonly perMillion: number }
   /** Cuts a link one way. */
   | { readonly type: 'cut'; readonly from: NodeId; readonly to: NodeId }

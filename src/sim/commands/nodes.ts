@@ -1,4 +1,4 @@
-// Nodes, their disks and their clocks; nodes that join; what only hosts report.
+// Commands for nodes, their disks and their clocks, and the reports that only hosts give.
 
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import { parseNodeId, PD_NODE, storeNode, type NodeId, type Micros } from '../../tikv/ids.ts';
@@ -250,7 +250,7 @@ async function freeze(sim: Simulation, command: Of<'pause' | 'resume'>): Promise
   return null;
 }
 
-/** What is around a node changes between two windows: its host hears of it first. */
+/** A node's environment changes between two windows, and its host is notified first. */
 const around = (node: WorldNode, request: RunRequest): Promise<RunResult | null> =>
   node.host === null ? Promise.resolve(null) : ask(node, request);
 

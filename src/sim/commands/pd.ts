@@ -1,4 +1,4 @@
-// What PD is asked. Whether it agrees is PD's own answer, and recorded.
+// Commands for PD. Whether PD agrees is its own decision, which is journaled.
 
 import { PD_NODE } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';

@@ -1,4 +1,4 @@
-// Elections, timers, and what a replica is asked.
+// Commands for elections, timers and single replicas.
 
 import { storeNode, type NodeId, type Micros, type RegionId } from '../../tikv/ids.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';

@@ -1,5 +1,5 @@
-// What a check of a command may look at, and the reasons that several commands share. A reason is a sentence that names the
-// thing and the way out.
+// What a command's check may read, and the refusals that several commands share. A refusal is a sentence that names the
+// problem and a remedy.
 
 import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
 import type { Settings } from '../../tikv/config.ts';
@@ -13,7 +13,7 @@ export type NodeStatuses = ReadonlyMap<NodeId, NodeStatus>;
 
 export interface Refusing {
   readonly statuses: NodeStatuses;
-  /** Where a message is: `raft` tells Raft's from calls; null where nothing of it is under way. */
+  /** Looks up a message in flight, or returns null. `raft` distinguishes Raft messages from calls. */
   message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
   readonly anyHeld: boolean;
   /** What is held as soon as it is sent. */

@@ -8,14 +8,14 @@ import type { Simulation, AnyCommand } from '../simulation.ts';
 import type { Refusing } from './refusing.ts';
 
 export interface GiveOptions {
-  /** For a power cut: where the nodes live from now on. */
+  /** For a power cut: the hosts that run the nodes from now on. */
   readonly swap?: () => Promise<Hosts>;
 }
 
 export interface CommandRules<C> {
   /** The nodes that it names. */
   readonly nodes: (command: C) => readonly NodeId[];
-  /** Why it cannot be done now; null where it can. The nodes that it names are all there. */
+  /** Why it cannot be done now; null if it can. The nodes that it names are all there. */
   readonly refusal: (command: C, world: Refusing) => string | null;
   /** Does it, and tells the journal. Gives the number of the operation that it begins; null: it begins none. */
   readonly carryOut: (sim: Simulation, command: C, options: GiveOptions) => Promise<number | null>;
@@ -40,7 +40,7 @@ export const told =
     return null;
   };
 
-/** Without the nodes that died while they started: the journal tells that where it happens. */
+/** The command without the nodes that died while starting. The journal reports those deaths when they happen. */
 function asWanted({ missed: _missed, ...wanted }: Missable): AnyCommand {
   return wanted;
 }

@@ -1,5 +1,5 @@
-// Who holds which range of keys, as stores tell it: for the judges of Regions. A replica that is taking a snapshot in
-// holds nothing until it has it.
+// Tracks which store holds which range of keys, for the judges of Regions. A replica that is installing a snapshot
+// holds nothing until it has finished.
 
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { partOf } from '../../tikv/raftstore/apply.ts';

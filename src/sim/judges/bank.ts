@@ -1,4 +1,5 @@
-// The total of a bank: money moves between accounts, and none appears or is lost. Who begins the cluster names the accounts.
+// The bank's invariant: money moves between accounts, but none appears or disappears. The cluster's configuration names
+// the accounts.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';

@@ -65,7 +65,7 @@ function changesCommitted(
   };
 }
 
-/** The first entry in [from, to] that is not what was committed first; null where all are. */
+/** The first entry in [from, to] that is not what was committed first; null if all are. */
 function differs(
   { id: region, committed }: RegionPast,
   of: {
@@ -147,7 +147,7 @@ export const onlySomeHave = (holders: readonly unknown[], voters: readonly unkno
     ? `None of ${voters.length} voters has`
     : `Only ${holders.length} of ${voters.length} voters ${holders.length === 1 ? 'has' : 'have'}`;
 
-/** Who has the entry on its disk, where that leaves out some majority; null where every majority meets one of them. */
+/** Null if every majority includes a store with the entry on disk. Otherwise, the stores that have it. */
 export function notOnDisks(
   region: RegionPast,
   conf: Voters,

@@ -36,7 +36,8 @@ type TermRecord = RecordOf<
 >;
 
 /**
- * Across a power loss only what a message has told counts: a vote that reached no disk and no other peer never was.
+ * Across a power loss, only what the peer has sent counts. A vote that reached neither a disk nor another peer had no
+ * effect.
  */
 export const termMonotonic = (): Judge =>
   judgeOf({

@@ -1,4 +1,4 @@
-// Invariant M14: what is collected is garbage. Readers of whom PD knows, locks and later reads need none of it.
+// Invariant M14: garbage collection removes nothing that a lock, a later read or a reader known to PD needs.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';

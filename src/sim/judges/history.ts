@@ -1,5 +1,5 @@
-// What clients have seen: each operation with its call, its end and its answer, as a checker of histories wants it.
-// Read from the journal; an operation without an answer may or may not have happened.
+// The history that clients saw, in the form that a linearizability checker needs: each operation with its call, its end
+// and its answer. An operation without an answer may or may not have happened.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
@@ -16,7 +16,7 @@ interface Timed {
   /** The recording's number of the operation. */
   readonly op: number;
   readonly client: NodeId;
-  /** Places in the journal: an operation that ended before another one was called stands wholly before it. */
+  /** Positions in the journal. An operation that ended before another was called precedes it. */
   readonly call: number;
   /** Null: it has not ended. */
   readonly return: number | null;
@@ -30,7 +30,7 @@ export type HistoryEntry = Timed &
   (
     | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
     | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }
-    /** `value` is the answer: null for no such key, and where there was no answer. */
+    /** `value` is the answer: null for no such key, and if there was no answer. */
     | { readonly operation: 'get'; readonly key: Bytes; readonly value: Bytes | null }
     /** Writes `value` where the key holds `expected`; `found` is what it held. */
     | {
@@ -51,7 +51,7 @@ export type HistoryEntry = Timed &
       }
   );
 
-/** Transactions are other people's business: here are the operations on single, raw keys. */
+/** Only operations on single raw keys. Transactions have their own judges. */
 type RegisterRequest = Extract<ClientRequest, { type: HistoryEntry['operation'] }>;
 
 const REGISTER: readonly ClientRequest['type'][] = ['put', 'delete', 'get', 'cas', 'scan'];

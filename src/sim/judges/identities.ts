@@ -1,4 +1,4 @@
-// Invariants S4, S6, S7: who is who, and which version of a Region is the newest.
+// Invariants S4, S6, S7: the identity of peers, and the order of a Region's epochs.
 
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
 import { storeNode } from '../../tikv/ids.ts';
@@ -10,8 +10,8 @@ import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.t
 type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
 
 /**
- * While a store runs, it never goes back behind what it knows. After a power loss, not behind what its messages have
- * told others: a change that reached neither disk nor wire never was.
+ * A running store never returns to an older epoch. After a power loss, it must not fall behind what it has sent to
+ * others; a change that reached neither the disk nor the network had no effect.
  */
 export function epochMonotonic(): Judge {
   const known: Epochs = new Map();
@@ -82,8 +82,8 @@ interface Going {
 }
 
 /**
- * A store that is destroyed takes its peers with it. A peer that a living store takes out is gone once the disk says so:
- * a power loss before that undoes it.
+ * A destroyed store takes its peers with it. A peer that a running store removes is gone only once that is durable,
+ * because a power loss before then undoes the removal.
  */
 export function noZombie(): Judge {
   const gone = new Map<PeerId, RecordId>();

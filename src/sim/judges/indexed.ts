@@ -1,8 +1,8 @@
-// A stretch of something that is numbered like a log: everything above `base`, without holes.
+// A sequence that is indexed like a log: every index above `base`, without holes.
 
 import { newList } from '../../base/lists.ts';
 
-/** Its fields are no #private ones: a structured clone would leave those out (Chronicle.load). */
+/** The fields are not #private, because a structured clone would leave those out (see RaftHistory.load). */
 export class Indexed<T> {
   private floor: number;
   private items: T[];
@@ -26,7 +26,10 @@ export class Indexed<T> {
     return at >= 0 && at < this.items.length ? this.items[at] : undefined;
   }
 
-  /** Puts an item at `index`; whatever stood there and after is gone. Beyond the end, only the item is known. */
+  /**
+   * Puts an item at `index`, and drops whatever was there or after it. If `index` is beyond the end, only this item is
+   * kept.
+   */
   put(index: number, item: T): void {
     if (index > this.last + 1) this.reset(index - 1);
     else if (index <= this.floor) this.reset(index - 1);
@@ -46,7 +49,7 @@ export class Indexed<T> {
     this.items = newList();
   }
 
-  /** Forgets what stands at or below `index`. */
+  /** Forgets the items at or below `index`. */
   dropTo(index: number): void {
     if (index <= this.floor) return;
     this.items = this.items.slice(index - this.floor);

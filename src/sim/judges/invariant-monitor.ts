@@ -1,5 +1,5 @@
-// All judges, over one journal. Each looks only at the events that it names; a judge that has found something rests:
-// what follows a broken promise proves nothing.
+// Runs all judges over one journal. Each sees only the events that it names. A judge stops after its first violation,
+// because what follows a violation proves nothing.
 
 import { assert } from '../../base/assert.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
@@ -116,7 +116,7 @@ const isWrite = (type: EventType) => type === 'disk/write-started' || type === '
 export class InvariantMonitor {
   readonly #judges: readonly Judge[];
   readonly #past = new RaftHistory();
-  /** Who is still listening, by the type of event. */
+  /** The judges that are still active, by event type. */
   readonly #listening = new Map<EventType, Judge[]>();
   readonly #ofReplication: readonly Judge[];
   readonly #hearsRaftWrites: boolean;

@@ -1,5 +1,5 @@
-// What a judge is. It reads the journal and nothing else, one record after the other, and says so when a promise of the
-// database is broken. Judges stand outside: no node knows of them, and they change nothing.
+// A judge reads the journal, one record at a time, and reports when an invariant is violated. Nodes do not know about
+// judges, and judges change nothing.
 
 import type { Plain } from '../../base/plain.ts';
 import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
@@ -21,8 +21,8 @@ export interface Judge {
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;
   /**
-   * `past` is everything before this record: the Bench takes the record in after all judges have seen it. Null: nothing
-   * is wrong. A judge may keep a memory of its own, so each is for one journal.
+   * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
+   * only after all judges have seen it. A judge may have its own memory, so each serves one journal.
    */
   readonly find: (record: JournalRecord, past: RaftHistory) => Finding | null;
 }
@@ -56,7 +56,7 @@ export interface Violation {
   readonly text: string;
 }
 
-/** What a judge has found at a record; the Bench adds who and when. */
+/** What a judge found at a record. The monitor adds the judge and the time. */
 export interface Finding {
   readonly text: string;
   readonly facts: Violation['facts'];
@@ -97,7 +97,7 @@ export const called = (node: string): string => node.toUpperCase();
 export const replicaKey = (region: RegionId, node: NodeId): number =>
   region * 10_000 + nodeRank(node);
 
-/** Four records in ten. No judge may ask for them, and the chronicle does not get them. */
+/** Four records in ten. No judge may ask for them, and RaftHistory does not get them. */
 export const isUnjudged = (type: EventType) =>
   type === 'network/delivered' ||
   type === 'raft/timeout-set' ||

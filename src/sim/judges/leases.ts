@@ -1,4 +1,4 @@
-// Invariant R14: a leader that answers without asking anybody has to be alone.
+// Invariant R14: a leader that answers reads without asking its followers must be the only leader.
 
 import { SETTINGS } from '../../tikv/config.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
@@ -24,10 +24,10 @@ interface Lease {
 }
 
 /**
- * A lease is good while the holder's clock says so, and of use once the holder has applied an entry of its own term:
- * before that it answers nothing from it. It rests on followers that refuse to vote for so long, and on clocks that run
- * alike: check-quorum switched off, elections by hand and clocks that jump take that away. While clients ask for no
- * reads from leases (`client.lease-reads`), only a read that is answered from one counts.
+ * A lease is valid according to its holder's clock, and usable once the holder has applied an entry of its own term. It
+ * depends on followers that refuse to vote for that long, and on clocks that run at the same rate. Switching off
+ * check-quorum, forcing an election or making a clock jump breaks those assumptions. While `client.lease-reads` is off,
+ * only a read that is actually served from a lease counts.
  */
 export function leaseExclusivity(): Judge {
   const clocks = new Map<NodeId, Clock>();

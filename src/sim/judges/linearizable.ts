@@ -1,13 +1,13 @@
-// Is there one order of all operations that explains every answer? Each operation has to stand somewhere between its
-// call and its end, and each key is a register of its own, so each key is checked alone.
+// Checks whether one order of all operations explains every answer. Each operation must take effect between its call
+// and its end. Each key is a separate register, so each is checked alone.
 //
-// The search is Lowe's just-in-time linearisation ("Testing for linearizability", 2017), a refinement of Wing and
-// Gong's: walk over the calls and ends in their order, keep every state that the key may be in (the value, and which of
-// the running operations have taken effect already), and place an operation at the latest when it ends. States that
-// are equal are kept once. The first end that leaves no state is the answer that nothing explains.
+// The search is Lowe's just-in-time linearization ("Testing for linearizability", 2017), a refinement of Wing and
+// Gong's. It walks over the calls and ends in order, and keeps every distinct state that the key may be in: the value,
+// and which running operations have already taken effect. An operation is placed no later than its end. The first end
+// that leaves no state is the answer that no order explains.
 //
-// Operations without an end may take effect at any time or never. Failed ones have no effect. A scan counts as one
-// read of each key that it covers: that the reads of one scan belong together is not checked.
+// An operation without an end may take effect at any time or never, and a failed one has no effect. A scan counts as
+// one read of each key that it covers; whether those reads are atomic is not checked.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { HistoryEntry } from './history.ts';
@@ -62,7 +62,7 @@ function anyOf(ops: readonly RegisterOp[]): Value[] {
   return [...values];
 }
 
-/** One way how things may stand: the value, and who among the running has taken effect (ascending numbers). */
+/** One possible state: the value, and the running operations that have taken effect, in ascending order. */
 interface State {
   readonly value: Value;
   readonly done: readonly number[];
@@ -192,7 +192,7 @@ class Search {
   #fits({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
     if (step.sets === undefined || done.includes(op) || !allows(step, value)) return false;
-    // What need not happen happens only where the next operation builds on it.
+    // An operation that need not happen is placed only if the next operation builds on it.
     if (end === null && !this.#isWanted(step.sets, done, op)) return false;
     return !this.#hasTwin(done, op);
   }
@@ -203,7 +203,7 @@ class Search {
     return false;
   }
 
-  /** Of several that do the same, the one that ends first goes first. */
+  /** Among operations with the same effect, the one that ends first is placed first. */
   #hasTwin(done: readonly number[], op: number): boolean {
     const { step, end } = this.#op(op);
     for (const other of this.#running) {

@@ -72,7 +72,7 @@ const SETTLED_MAX = 3;
 /** Locks that are remembered; the oldest is forgotten first. */
 const LOCKS_MAX = 1000;
 
-/** How long a lock without an owner stands depends on who meets it. */
+/** There is no time limit, because an orphaned lock stays until another transaction meets it. */
 export function noOrphanLock(): Judge {
   /** How often a transaction has learned that the lock on a key may go. */
   const settled = new Map<string, number>();

@@ -30,7 +30,7 @@ interface Link {
   readonly index: number;
   readonly term: number;
   readonly digest: number;
-  /** Of the entry before; undefined where it is not known. */
+  /** Of the entry before; undefined if it is not known. */
   readonly previous: number | undefined;
 }
 
@@ -166,7 +166,7 @@ function committedBehind(
   return null;
 }
 
-/** Did this leader's log lack the entry? Null where it had it, or where nobody can say any more. */
+/** Whether this leader's log lacked the entry. Null if it had the entry, or if that is no longer known. */
 function lacks(region: RegionPast, leader: Leadership, entry: Entry): true | null {
   if (leader.lastIndex < entry.index) return true;
   const peer = region.peerOn(leader.node);

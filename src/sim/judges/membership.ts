@@ -99,7 +99,10 @@ function nested(
   };
 }
 
-/** What a peer has told of one of its two books, and not yet of the other. */
+/**
+ * A membership change that a peer has reported in one of its two views, Raft's or the Region's, but not yet in the
+ * other.
+ */
 interface Waiting {
   /** Regions after membership changes, in their order: Raft follows. */
   readonly changed: readonly Region[];
@@ -185,7 +188,7 @@ const factsOf = ({ peers }: Region): Finding['facts'] => ({
 const sameIds = (a: readonly number[], b: readonly number[]): boolean =>
   a.toSorted((x, y) => x - y).join() === b.toSorted((x, y) => x - y).join();
 
-/** Null where the configuration is the one that the roles make. */
+/** Null if the configuration is the one that the roles make. */
 function bookProblem(conf: ConfState, region: Region): string | null {
   const { voters, votersOutgoing } = votersOf(region);
   const learners = region.peers.filter(({ role }) => role === 'Learner').map(({ id }) => id);
@@ -217,7 +220,7 @@ function rolesProblem({ peers }: Region): string | null {
 
 /** `conf_ver` counts every change of peers and roles, so it names them. */
 export function peerRoles(): Judge {
-  /** By Region: the newest `conf_ver` that was told, and what it meant. */
+  /** For each Region, the newest `conf_ver` that was reported, and its roles. */
   const known = new Map<number, { confVer: number; roles: string; by: RecordId }>();
   return judgeOf({
     id: 'inv:S9',

@@ -1,4 +1,4 @@
-// What one peer has been told to have: its term and vote, its log in memory and on its disk, and what it has promised.
+// What the journal says about one peer: its term and vote, its log in memory and on disk, and what it has promised.
 
 import { mapped, newList } from '../../base/lists.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
@@ -39,7 +39,7 @@ export class PeerPast {
   vote = 0;
   /** What the disk holds of both, as far as it has said so. */
   readonly kept = { term: 0, vote: 0 };
-  /** The latest term, and the latest vote, that a message has told. */
+  /** The latest term and the latest vote that the peer has sent in a message. */
   toldTerm: { readonly term: number; readonly by: RecordId } | null = null;
   toldVote: { readonly term: number; readonly vote: number; readonly by: RecordId } | null = null;
   readonly log = new Indexed<Entry>(0);
@@ -48,7 +48,7 @@ export class PeerPast {
   applied = 0;
   /** The last entry that it applied before its own disk had it: after a restart it may not know that this one is committed. */
   appliedFirst = 0;
-  /** Of the entry that it applied last in this life; 0: none. */
+  /** The term of the last entry that it applied since it started, or 0. */
   appliedTerm = 0;
   conf: Voters = { voters: [], votersOutgoing: [] };
   /** The record with which this life began. */
@@ -129,7 +129,7 @@ export class PeerPast {
     return Math.min(this.applied, this.committed, this.disk.last);
   }
 
-  /** Of what lies at or below `index` only its being there is known. */
+  /** Forgets the content of the entries at or below `index`, but not that they exist. */
   forget(index: number): void {
     this.log.dropTo(Math.min(index, this.log.last));
     this.disk.dropTo(Math.min(index, this.disk.last));

@@ -1,4 +1,4 @@
-// R11 and the acknowledged write: what is said to others is on disks before it is said.
+// Invariants R11 and durable-ack: a node has something on disk before it promises it to others.
 
 import { NONE, pushed } from '../../base/lists.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
@@ -56,7 +56,7 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
   };
 }
 
-/** The entry up to which the message acknowledges the log, where the disk has none or another one. */
+/** Finds an acknowledgment of an entry that the disk lacks, or has in another version. */
 function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): Finding | null {
   const { message } = envelope;
   const { index, term, reject, to } = message;
@@ -81,7 +81,7 @@ function unwritten(region: RegionPast, peer: PeerPast, envelope: RaftMessage): F
   };
 }
 
-/** A committed entry that the disk had, and has no more: what the peer said of it was worth nothing. */
+/** Finds a committed entry that has disappeared from the disk, which voids the peer's acknowledgment. */
 function lost(
   { region: told, firstIndex, log, peer: id }: RecordOf<'raftstore/peer-started'>['event'],
   { node }: RecordId,

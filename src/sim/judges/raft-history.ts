@@ -1,5 +1,5 @@
-// What has been, as far as the journal tells it: the one memory that all judges share. It believes what it reads and
-// judges nothing. Bounded: what every peer has had on disk and applied for long is given up.
+// The memory that all judges share. It records what the journal says and judges nothing. To stay bounded, it drops
+// entries that every peer stored and applied long ago.
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
@@ -17,7 +17,7 @@ export interface Committed {
   readonly entry: Entry;
   /** The term in which its first witness knew it committed. */
   readonly term: number;
-  /** Who voted then, as far as that witness knew. */
+  /** The voters at that time, as far as the witness knew. */
   readonly conf: Voters;
   readonly by: RecordId;
 }
@@ -115,7 +115,7 @@ export class RegionPast {
   commit(peer: PeerPast, index: number, by: RecordId): void {
     const { committed } = this;
     if (index <= committed.last) return;
-    // What a snapshot stands for cannot be compared entry by entry.
+    // The entries that a snapshot replaces cannot be compared one by one.
     if (peer.log.base > committed.last) committed.reset(peer.log.base);
     for (let i = committed.last + 1; i <= index; i++) {
       const entry = peer.log.at(i);
@@ -150,7 +150,7 @@ const ROLES = {
   'raft/became-leader': 'Leader',
 } as const satisfies Record<string, StateRole>;
 
-/** A chronicle as a structured clone carries it: the same objects, without their classes. */
+/** A RaftHistory after a structured clone: the same objects, without their classes. */
 export interface SavedRaftHistory {
   readonly regions: ReadonlyMap<RegionId, RegionPast>;
   readonly onNode: ReadonlyMap<NodeId, PeerPast[]>;

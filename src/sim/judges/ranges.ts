@@ -1,4 +1,4 @@
-// Invariants S1, S2, S3, S5, and the keys that a Region takes: the Regions are a map of the key space.
+// Invariants S1, S2, S3, S5 and key-in-region: the Regions partition the key space.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { newList } from '../../base/lists.ts';

@@ -44,7 +44,7 @@ export function readIndex(): Judge {
       switch (event.type) {
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
-          // A replica asks again where no answer comes. The leader has the question already.
+          // A replica asks again if no answer comes. The leader has the question already.
           if (!rounds.has(round)) note(rounds, round, record, past.region(event.region));
           return null;
         }
@@ -76,7 +76,7 @@ export function readIndex(): Judge {
               facts: { node, region, index, applied },
               witnesses: [asked?.by],
             };
-          // A lease asks nobody, and what is committed and not applied yet nobody has been told of.
+          // A lease read asks no other peer, and no client knows of an entry that is committed but not yet applied.
           return event.path === 'local' ? null : behind(asked, { node, region, index });
         }
       }

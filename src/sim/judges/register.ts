@@ -1,4 +1,5 @@
-// A history of clients as operations on registers, one register a key: what each needs to find, and what it leaves.
+// Turns a client history into operations on registers, one per key: the value that each must find, and the value that
+// it leaves.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { HistoryEntry } from './history.ts';
@@ -47,7 +48,7 @@ function opsOf(key: Bytes, history: readonly HistoryEntry[]): RegisterOp[] {
   return withoutUnseen(ops.toSorted((a, b) => a.call - b.call));
 }
 
-/** What the operation does to the key; null where it does, and tells, nothing. */
+/** What the operation does to the key. Null if it neither changes nor reveals anything. */
 function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
   if (entry.status === 'fail') return null;
   const known = entry.status === 'ok';
@@ -60,7 +61,7 @@ function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
     case 'cas': {
       if (entry.key !== key) return null;
       const { expected, value, found } = entry;
-      // Without an answer only its effect counts, and it has one only where the comparison holds.
+      // Without an answer only its effect counts, and it has one only if the comparison holds.
       if (!known) return { needs: expected, sets: value };
       // An answer that contradicts itself fits nowhere.
       if (entry.succeeded === (found !== expected)) return { needs: found, refuses: found };
@@ -82,8 +83,8 @@ function scanCovers(scan: Extract<HistoryEntry, { operation: 'scan' }>, key: Byt
 }
 
 /**
- * An operation without an end whose value nobody was ever told of explains nothing: whatever order holds with it holds
- * without it. Leaving these out keeps the number of orders small.
+ * Drops unfinished operations whose value no client ever saw. Any order that is valid with them is valid without them,
+ * and dropping them keeps the search small.
  */
 function withoutUnseen(ops: readonly RegisterOp[]): RegisterOp[] {
   const uses = lastUses(ops);
@@ -94,8 +95,8 @@ const isUsed = ({ sets }: Step, uses: ReadonlyMap<Value, number>): boolean =>
   sets !== undefined && uses.has(sets);
 
 /**
- * Until when a client may still read a value: the last end of an operation that was told of it, or that leads to such
- * a value and may still happen.
+ * The last moment at which a client may read each value: the end of the last operation that saw it, or that leads to
+ * such a value and may still happen.
  */
 export function lastUses(ops: readonly RegisterOp[]): Map<Value, number> {
   const uses = new Map<Value, number>();

@@ -1,5 +1,5 @@
-// The tree by which PD sends clients to Regions: it never goes back. It is told as PD learns it and mirrored here; after a
-// power loss PD begins with what its disk holds, and with no terms. (PD: pkg/core/region.go check, setRegionLocked)
+// Invariant route-monotonic: PD's tree of Regions never goes back. This judge mirrors the tree from PD's events. After
+// a power loss, PD starts from its disk and knows no terms. (PD: pkg/core/region.go check, setRegionLocked)
 
 import { PD_NODE, type RegionId } from '../../tikv/ids.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';

@@ -1,6 +1,6 @@
-// What transactions have done, as far as the journal tells it: the locks and records of each key, as the first replica has
-// applied them, what reads have returned, and what became of each transaction. Nothing that is collected is forgotten for
-// it, so that a transaction cannot have a second fate. Plain data: a structured clone carries it.
+// What the journal says about transactions: each key's locks and records as the first replica applied them, what reads
+// returned, and each transaction's outcome. Garbage collection does not erase this memory, so a second outcome is
+// always noticed. It is plain data, so a structured clone can copy it.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
@@ -12,7 +12,7 @@ export type Told<T extends LoomEvent['type']> = Extract<LoomEvent, { readonly ty
 
 export interface LockPast {
   readonly startTs: Ts;
-  /** Of a prewrite, or `Pessimistic`. */
+  /** The type of the prewrite, or `Pessimistic`. */
   readonly type: string;
   readonly primary: Bytes;
   readonly forUpdateTs: Ts;
@@ -51,7 +51,7 @@ export interface KeyPast {
 
 export interface TxnPast {
   readonly startTs: Ts;
-  /** `C1's t5`, where a client has told. */
+  /** `C1's t5`, if a client has named it. */
   name: string | null;
   primary: Bytes | null;
   /** As the primary's lock lists them, for an async commit. */
@@ -132,7 +132,7 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
   return known;
 }
 
-/** Takes an event in. Changes of versions count where they are applied first; the Chronicle sees to that. */
+/** Records an event. A change to versions counts only on the replica that applies it first; RaftHistory ensures that. */
 export function takeTxn(past: TxnsPast, event: LoomEvent, by: RecordId): void {
   switch (event.type) {
     case 'mvcc/lock-written':
@@ -209,7 +209,7 @@ function writeWritten(past: TxnsPast, event: Told<'mvcc/write-written'>, by: Rec
   known.reads = known.reads.filter(({ readTs }) => readTs >= ts);
 }
 
-/** In its place by `ts`; what stood there is replaced. Nearly always the newest. */
+/** Inserts the write in `ts` order, replacing one with the same `ts`. It is nearly always the newest. */
 function put(writes: WritePast[], write: WritePast): void {
   let i = writes.length;
   while (i > 0 && (writes[i - 1] as WritePast).ts > write.ts) i -= 1;

@@ -48,7 +48,7 @@ export const judgeOfWrites = (
     },
   });
 
-/** `C1’s t5`; where no client has told of it, `T` and its start_ts. */
+/** `C1’s t5`, or `T` and the start_ts if no client has named the transaction. */
 export const txnWords = (past: RaftHistory, startTs: Ts): string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 
@@ -126,7 +126,7 @@ export function primaryDecides(): Judge {
   });
 }
 
-/** What a client was told counts as well: an acknowledged commit is never taken back. One key with both is M3's. */
+/** A commit that was acknowledged to a client counts too. A single key with both outcomes is left to M3. */
 export const allOrNothing = (): Judge =>
   judgeOfWrites({
     id: 'inv:M5',

@@ -147,7 +147,7 @@ export function seesAcknowledged(): Judge {
         return null;
       }
       if (event.type === 'client/op-started') {
-        // Who names a timestamp wants to read the past.
+        // A request that names a timestamp means to read the past.
         const { request } = event;
         const isNow = request.type === 'move' || (request.type === 'begin' && !('at' in request));
         if (!isNow || newest === null) return null;
