@@ -1,4 +1,4 @@
-// A cluster of its own in memory, for programs: no page, no disk, and time moves only when somebody waits.
+// A cluster in memory, for programs. It has no page and no disk, and time moves only while the program waits.
 
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';

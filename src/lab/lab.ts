@@ -1,10 +1,10 @@
-// The lab: the one door to a running cluster. It owns no time and no thread. It reads lines, gives commands to the
-// conductor, moves time until something holds, and knows what is true now. The page reaches it from afar (browser), the
-// command line and the tests have it in hand.
+// The lab is the only interface to a running cluster. It reads lines, gives commands to the conductor, moves time until
+// a condition holds, and knows the current state. It owns no clock and no thread: the page calls it through `browser`,
+// and the command line and tests call it directly.
 //
-// What it promises about time (determinism.md#single-steps): while a condition waits, inputs run one at a time, and the command that follows
-// stands directly after the input that met it. Calls are served in turn; a waiting condition lets others in between its
-// inputs, and what they do is recorded where it was done.
+// While a condition waits, inputs run one at a time, and the next command comes directly after the input that met it
+// (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
+// and their commands are recorded at that point.
 
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
@@ -303,7 +303,7 @@ export class Lab {
       const given = await this.conductor.give(command);
       const at = this.now();
       const { pd } = this.world;
-      // PD has taken the command and says no: that is its answer, and it stands in the recording like any other.
+      // PD received the command and refused it. That is its answer, so the command stays in the recording.
       if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
         return this.#refuse(pd.refused.reason);
       if (!given.ok) return this.#refuse(given.reason);
@@ -432,7 +432,7 @@ export class Lab {
     };
   }
 
-  /** `kill {leader('r1')}`: the name that an expression stands for at this moment. What is recorded is the name. */
+  /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */
   #nameMeant(expression: string): { text: string } | { problem: string } {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;

@@ -49,13 +49,13 @@ export const SCENE_FORMAT = 'loom/1';
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
-/** What chance would decide, pinned before the first step. */
+/** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
   /** How long each store waits for a leader, until its timer is set again: `{ s1: '1200ms' }`. */
   | { readonly electionTimeout: Readonly<Record<string, string>> }
   /** One way through a link, exactly, without jitter. */
   | { readonly latency: { readonly from: string; readonly to: string; readonly ms: number } }
-  /** Messages of a kind (raft-rs's name, or `all`) stand still as soon as they are sent. */
+  /** Holds every message of a kind (raft-rs's name, or `all`) as soon as it is sent. */
   | { readonly hold: { readonly kind: string; readonly from?: string; readonly to?: string } }
   /** Messages that go this way are lost. */
   | { readonly drop: { readonly from: string; readonly to: string } };
@@ -76,7 +76,7 @@ export interface SceneSource {
   readonly format: typeof SCENE_FORMAT;
   readonly id: string;
   readonly title: Text;
-  /** How long it takes somebody who reads everything. */
+  /** How long the scene takes if you read everything. */
   readonly minutes?: number;
   readonly seed: number;
   readonly cluster: {
@@ -133,7 +133,7 @@ export interface OptionSource {
   /** A node's name rings that node in the picture. */
   readonly id: string;
   readonly text: Text;
-  /** Why somebody may think so. */
+  /** Why a learner might choose this option. */
   readonly note?: Text;
   /** Said to those who chose it, in place of the step's own `say`. */
   readonly why?: Text;

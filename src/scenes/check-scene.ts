@@ -13,7 +13,7 @@ import { failureWords } from './scene-run.ts';
 const SETTLES = 30_000_000;
 const STRETCH = 100_000;
 
-/** `played`: the whole scene, where it was played already. */
+/** `played`: the whole scene, if it was played already. */
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
   const { steps, lab } = played ?? (await playScene(scene));
   const failed = steps.find((step) => !step.ok);

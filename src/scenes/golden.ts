@@ -16,7 +16,7 @@ export function goldenOf({ steps, hash }: Played): GoldenScene {
   return { hash, steps: Object.fromEntries(instants) };
 }
 
-/** What differs, as a sentence; null where nothing does. */
+/** What differs, as a sentence; null if nothing does. */
 export function goldenDifference(
   golden: GoldenScene | undefined,
   found: GoldenScene,

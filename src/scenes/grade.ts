@@ -21,7 +21,7 @@ export type Result =
   | 'not-solved'
   /** A build from before editions made it, and this one replays it differently. That is nobody's failure. */
   | 'other-version'
-  /** It does not lead where it says, although every release replays it the same way. */
+  /** The run does not lead to the result that it claims, although every release replays it the same way. */
   | 'edited'
   /** It does not begin as the challenge does. */
   | 'other-challenge'
@@ -279,7 +279,7 @@ export const noteWords = ({ reason, isOfRetired }: Grade): string =>
     .filter((sentence) => sentence !== null)
     .join(' ');
 
-/** `2 of 3`; empty where nothing was judged. */
+/** `2 of 3`, or empty if nothing was judged. */
 export const goalWords = ({ goals }: Grade): string =>
   goals.length === 0 ? '' : `${goals.filter(Boolean).length} of ${goals.length}`;
 

@@ -15,7 +15,7 @@ import {
 export interface HandIn {
   /** The challenge's id; null: a plain link or recording, which does not say. */
   readonly challenge: string | null;
-  /** Of the challenge, when it was played (challenge-revision.ts). Hand-ins of early versions name none. */
+  /** The challenge's revision when it was played (challenge-revision.ts). Hand-ins from early versions have none. */
   readonly revision?: string | null;
   readonly by: string;
   /** Hints that were read, as the learner's page counted them; null: not said. */
@@ -48,7 +48,7 @@ export function writeHandIn({ challenge, revision = null, by, hints, moment }: H
 
 export const isHandInFile = (text: string): boolean => text.includes(`"format":"${FORMAT}"`);
 
-/** The file of a hand-in; `name` is whose it is where it does not say. */
+/** Reads a hand-in's file. `name` is used if the file does not name its author. */
 function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }> {
   let data: Record<string, unknown>;
   try {
@@ -92,8 +92,8 @@ const LINK = /(?:\?([^\s"'<>#?]*))?#m=([\w.-]+)/g;
 export type FoundHandIn = Read<{ readonly handIn: HandIn }> & { readonly by: string };
 
 /**
- * All hand-ins in a text: a file that Loom saved, or links among anything else, such as the table that a learning platform
- * exports. `name` is whose they are where they do not say.
+ * Finds all hand-ins in a text: a file that Loom saved, or links within anything else, such as a learning platform's
+ * export. `name` is used for those that do not name their author.
  */
 export function findHandIns(text: string, name: string): FoundHandIn[] {
   if (/^\s*\{/.test(text)) {

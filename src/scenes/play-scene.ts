@@ -10,11 +10,11 @@ import type { Referee } from '../lab/referee.ts';
 import { clusterOf, SceneRun, type StepAnswer } from './scene-run.ts';
 
 export interface Played {
-  /** Of the scene's challenge, which begins where the last step ended. */
+  /** The referee of the scene's challenge, which begins where the last step ended. */
   readonly referee: Referee | null;
   /** The steps that were played; the last one failed, or all came about. */
   readonly steps: readonly StepAnswer[];
-  /** Of the journal at the end. */
+  /** The journal's hash at the end. */
   readonly hash: string;
   readonly lab: Lab;
   readonly run: SceneRun;

@@ -1,11 +1,11 @@
-// What may come next in a lesson that is being written: fields where they belong, console lines, conditions.
+// Completions for the lesson editor: the fields that fit at the cursor, console lines and conditions.
 
 import type { World } from '../projections/state/world.ts';
 import { completions, type Completion, type Completions } from '../lab/console/completions.ts';
 import { SCENE_FIELDS } from './scene-fields.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
-/** What stands below a field; nothing: the top of the file. */
+/** The part of the format that is nested under each field. The empty name is the top of the file. */
 const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   '': 'scene',
   ...{ cluster: 'cluster', script: 'step', ask: 'ask', options: 'option', world: 'world' },
@@ -45,7 +45,7 @@ function parentOf(before: string, column: number): string {
   return '';
 }
 
-/** Of `['put ann 1', 'ki` the text `ki`. */
+/** For `['put ann 1', 'ki`, the text `ki`. */
 const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimStart() ?? '';
 
 /** As in the console; a condition is one in braces. */

@@ -104,7 +104,7 @@ const rule: Says<RuleSource> = {
   text: 'the rule in words: `Never vote for an older log`',
 };
 
-/** By where they stand, in the order in which one meets them. */
+/** Grouped by the part of the file, in the order in which an author meets them. */
 export const SCENE_FIELDS = {
   ...{ scene, cluster, step, ask, option, world },
   ...{ challenge, goal, reason, rule },

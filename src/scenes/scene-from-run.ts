@@ -127,6 +127,6 @@ async function sentencesOf(recording: Recording): Promise<string[]> {
   return told;
 }
 
-/** The event list tells of a request only what comes of it. */
+/** The event list shows only a request's results, so the request itself is worded here. */
 const askedWords = (command: Command): string =>
   command.type === 'request' ? `${command.client} asks to ${requestWords(command.request)}` : '';

@@ -36,7 +36,7 @@ const VERB_WORDS = VERBS.map(({ word }) => word);
 const at = (path: ScenePath, message: string | null): Problem =>
   message === null ? null : { path, message };
 
-/** The first thing that is wrong; null where the scene can be played. */
+/** The first thing that is wrong; null if the scene can be played. */
 export function meaningProblem(scene: Scene): Problem {
   return clusterWrong(scene) ?? pictureWrong(scene) ?? steerWrong(scene) ?? scriptWrong(scene);
 }

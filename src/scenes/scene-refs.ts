@@ -27,7 +27,7 @@ export const HIGHLIGHTS: readonly string[] = [
   ...Object.values(FORMS).flatMap(({ example }) => example.split(', ')),
 ];
 
-/** Why this highlights nothing; null where it is fine. With a bound name in it, only playing the scene can tell. */
+/** Why this highlights nothing; null if it is fine. With a bound name in it, only playing the scene can tell. */
 export function refProblem(ref: string, nodes: readonly string[]): string | null {
   if (ref === 'pd') return null;
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);

@@ -39,16 +39,16 @@ export interface StepDone {
   readonly lines: readonly string[];
   readonly bound: Readonly<Record<string, Value>>;
   readonly highlight: readonly string[];
-  /** Of its question: the id of the option that has turned out right. */
+  /** The id of the option that turned out to be the right answer to its question. */
   readonly answer: string | null;
   readonly title: string | null;
   readonly say: string;
 }
 
-/** A step that did not: where it ended, why, and what there was. */
+/** A step that failed: where it ended, why, and what was found instead. */
 export interface StepFailed {
   readonly ok: false;
-  /** Of the step; null before the first one. */
+  /** The step's id, or null before the first step. */
   readonly id: string | null;
   /** `do[1]`, `until`, `bind.$term`, `expect[0]`. */
   readonly place: string;
@@ -98,7 +98,7 @@ export class SceneRun {
     return this.#next;
   }
 
-  /** Brings the cluster to where the scene begins, and steers. Null: it stands there. */
+  /** Brings the cluster to the start of the scene, and applies `steer`. Null on success. */
   async begin(): Promise<StepFailed | null> {
     if (this.scene.start === null) {
       const text = opened(this.scene);
@@ -122,7 +122,10 @@ export class SceneRun {
     return answer;
   }
 
-  /** In place of the next step: the world in which another answer to its question is right. `told` hears of each step. */
+  /**
+   * Instead of the next step, plays the variant in which another answer to its question is right. `told` is called for
+   * each step.
+   */
   async other(
     { script }: OtherWorld,
     told: (step: StepAnswer) => void = () => undefined,

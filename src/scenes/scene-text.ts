@@ -9,7 +9,7 @@ import { problemWords, readScene } from './scene-reader.ts';
 const LONGEST = 60_000;
 
 type SceneTextRead = Read<{ readonly scene: Scene }> & {
-  /** Of a refusal that has a place: its line, and the reason without the place. */
+  /** For an error with a position: its line, and the message without the position. */
   readonly mistake?: { readonly line: number; readonly message: string };
 };
 
@@ -112,7 +112,7 @@ function aliasIn(document: Document.Parsed): number | null {
   return found;
 }
 
-/** Where the thing at this path begins; where it is missing, what it is missing in. */
+/** The offset of the node at this path, or of its nearest ancestor if it is missing. */
 function offsetOf(document: Document.Parsed, path: ScenePath): number | null {
   for (let length = path.length; length >= 0; length--) {
     const found: unknown =

@@ -10,7 +10,7 @@ const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
 export const boundNames = (text: string): string[] =>
   [...text.matchAll(PLACE)].map(([, name = '']) => name);
 
-/** What is wrong with a text by itself; null where nothing is. */
+/** What is wrong with a text by itself; null if nothing is. */
 export function textProblem(text: string): string | null {
   const rest = text.replace(PLACE, '');
   return rest.includes('{{') || rest.includes('}}')

@@ -1,5 +1,5 @@
-// What holds of a cluster in which PD rests: one owner for each key, the same for PD and on the stores, and stores as
-// even as the schedulers promise.
+// What must hold once PD has nothing left to do: each key has one owner, PD and the stores agree on it, and the stores
+// are as balanced as the schedulers promise.
 
 import { storeNode, type RegionId, type StoreId } from '../tikv/ids.ts';
 import { LEADER_TOLERANCE } from '../tikv/pd/balance.ts';

@@ -1,5 +1,5 @@
-// A client at work in a bank: it moves money with transactions of every kind, adds up the accounts, now and in the past,
-// collects garbage now and then, and sometimes thinks while its transaction is open.
+// One client's work in a bank storm. It moves money with every kind of transaction, sums the accounts now and in the
+// past, occasionally collects garbage, and sometimes idles with a transaction open.
 
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../tikv/client/request.ts';
@@ -26,7 +26,7 @@ const MODES: readonly TxnMode[] = [
   { pessimistic: true, asyncCommit: true, onePc: true },
 ];
 
-/** Of 100 things that a client does, how many are not payments, and what happens to how many payments of 100. */
+/** Percentages: how many of a client's actions are not payments, and what happens to its payments. */
 export interface Habits {
   readonly collects: number;
   readonly adds: number;
@@ -53,7 +53,7 @@ export interface Bank {
   readonly tell: (breach: Breach) => void;
 }
 
-/** Whoever is at the client does nothing for so long. */
+/** The client is idle for this long. */
 interface Thinking {
   readonly type: 'think';
   readonly ms: number;

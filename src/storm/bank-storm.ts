@@ -1,5 +1,5 @@
-// Storms of money: clients move it between accounts with transactions, over Regions that split and move, while clients,
-// stores and PD lose power at every step.
+// Bank storms: clients move money between accounts in Regions that split and move, while clients, stores and PD lose
+// power at every step.
 
 import { must } from '../base/assert.ts';
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
@@ -161,7 +161,7 @@ export class BankStorm implements StormKind {
   }
 }
 
-/** How a strike begins and how it ends; null: whoever is down comes back by itself. */
+/** The commands that begin and end a strike. Without the second, the node comes back by itself. */
 type Strike = readonly [Command, Command | null];
 
 const isClient = (node: NodeId): boolean => node.startsWith('c');

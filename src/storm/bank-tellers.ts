@@ -26,7 +26,7 @@ import type { Breach, Storm } from './storm-run.ts';
 /** The outcome of a pause, in which the client asked for nothing. */
 const THOUGHT: ClientOutcome = { status: 'ok', result: { type: 'buffered' } };
 
-/** How long an expired lock may remain after a client has run into it in calm weather. */
+/** How long an expired lock may remain after a client has met it, once the faults have ended. */
 const GONE_WITHIN: Micros = 2_000_000;
 
 interface Plan {
@@ -126,7 +126,7 @@ export class Tellers {
     return [];
   }
 
-  /** Everybody pays in before the weather begins. */
+  /** Every account is funded before the faults begin. */
   async open(storm: Storm): Promise<void> {
     const paid = this.#of.accounts.map(
       (key) => ({ type: 'txn-put', key, value: `${EACH}` }) as const,

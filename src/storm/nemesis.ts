@@ -1,4 +1,5 @@
-// The weather of a storm: faults and load drawn from a seed. A profile aims the weather at a chapter, never at one schedule.
+// The nemesis draws a storm's faults and load from its seed. A profile aims it at one chapter of the engine, never at
+// one particular schedule.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import type { Command } from '../sim/command.ts';
@@ -85,7 +86,10 @@ export function request(
   }
 }
 
-/** Reads each key once the weather has passed. The history is judged with these reads, so they must find what was acknowledged. */
+/**
+ * Reads each key after the faults have ended. These reads are part of the history, so they must find what was
+ * acknowledged.
+ */
 export async function unreadable(storm: Storm, keys: readonly string[]): Promise<Breach[]> {
   const wrong: Breach[] = [];
   for (const key of keys) {
@@ -164,7 +168,7 @@ export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Co
 /** Nodes that are down come back sooner than others go: a cluster that is always down shows nothing. */
 function power({ rng, profile }: Nemesis, world: World): Command {
   const all = Object.values(world.nodes);
-  // There a client remembers what it was told.
+  // In that profile, a client has to remember which writes were acknowledged.
   const nodes = profile === 'splits' ? all.filter(({ kind }) => kind !== 'client') : all;
   if (profile === 'leases') return restartFollower(world);
   const down = nodes.filter((node) => node.status === 'down');
@@ -264,7 +268,7 @@ function link({ rng, profile }: Nemesis, world: World): Command {
   };
 }
 
-/** A lying disk breaks promises by itself, so it is no part of any other weather. */
+/** A lying disk violates invariants by itself, so no other profile uses it. */
 function disk({ rng, profile }: Nemesis, node: NodeId): Command {
   if (profile === 'liars') return { type: 'disk', node, fault: { type: 'lying' } };
   const slow = { type: 'slow', by: between(rng, 1, 400) * 1000 } as const;
@@ -317,7 +321,7 @@ function message({ rng }: Nemesis, world: World): Command {
   }
 }
 
-/** Region 1, but where there are others. */
+/** Region 1, unless there are others. */
 function someRegion({ rng, profile }: Nemesis, world: World): RegionId {
   const known = Object.values(world.regions);
   return isSplitting(profile) && known.length > 0 ? pick(rng, known).region.id : 1;

@@ -1,5 +1,6 @@
-// Judges of progress. Once the weather has passed, every operation ends, every Region gets a leader and the replicas that its rules
-// ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for each thing that is stuck.
+// Judges of progress. Once the faults have ended, every operation ends, every Region gets a leader and the replicas
+// that its rules ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for
+// each thing that is stuck.
 
 import { leaderOf, openOperations } from '../projections/facts/questions.ts';
 import type { OperatorState } from '../projections/state/pd.ts';
@@ -14,7 +15,7 @@ import {
 } from '../tikv/pd/placement-rules.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 
-/** In calm weather, one step of an operator takes about a second, even if it sends a snapshot. */
+/** Without faults, one step of an operator takes about a second, even if it sends a snapshot. */
 const STEP_WITHIN: Micros = 12_000_000;
 
 export const operationsLeft = (world: World): string[] =>

@@ -1,4 +1,4 @@
-// Settings under which PD moves nothing by itself, for tests in which a hand does.
+// Settings under which PD moves nothing by itself, for tests that move replicas explicitly.
 
 import type { SettingChanges } from '../tikv/config.ts';
 

@@ -1,5 +1,5 @@
-// A recording run again: as it was lived, with time cut into other windows, and with everything saved and loaded in
-// between. Each way gives the hash of the journal.
+// Replays a recording in three ways: as it ran, with time cut into different windows, and with everything saved and
+// loaded along the way. Each way returns the journal's hash.
 
 import { below, between, newRng } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';
@@ -39,7 +39,7 @@ export async function inCuts(
   for (const timed of recording.commands) {
     for (;;) {
       const next = conductor.nextAt();
-      // An input at the command's own instant may stand on either side of it.
+      // An input at the command's own instant may come before or after it.
       if (next === null || next >= timed.at) break;
       if (below(rng, 2) === 0) await conductor.step();
       else await conductor.advance(Math.min(timed.at - 1, conductor.now + between(rng, 1, 40_000)));

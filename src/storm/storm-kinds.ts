@@ -1,13 +1,13 @@
-// What happens in a storm of each kind, and what must hold when it has passed.
+// The kinds of storms, and what must hold after each.
 //
-// Most kinds are profiles of one weather: clients quarrel about a few keys, and every key can be read in the end.
+// Most kinds are profiles of the nemesis: clients compete for a few keys, and every key must be readable in the end.
 //
-// splits: a cluster grows under faults until it has split fifty times, while PD spreads what grows. In the end the Regions
-// tile the key space, for PD and on the stores, and the stores are as even as the schedulers promise.
+// splits: a cluster grows under faults until it has split fifty times, while PD spreads the Regions. In the end the
+// Regions tile the key space, both in PD and on the stores, and the stores are as balanced as the schedulers promise.
 //
-// generic: the property of TinyKV's GenericTest (kv/test_raftstore/test_test.go): a scan reads exactly what writers were
-// told, whatever is switched on. That is a second writer, messages lost and overtaken, partitions, crashes, members that
-// change, Regions that split; a bit of the seed each.
+// generic: the property of TinyKV's GenericTest (kv/test_raftstore/test_test.go), that a scan reads exactly the
+// acknowledged writes. One bit of the seed each turns on a second writer, lost and reordered messages, partitions,
+// crashes, membership changes and splits.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/facts/questions.ts';
@@ -34,7 +34,7 @@ import { fault, newNemesis, nextAction, pauseBetween, unreadable } from './nemes
 export interface StormPlan {
   readonly seed: number;
   readonly profile: Profile | 'generic' | 'splits';
-  /** Virtual seconds of weather; the calm comes after them. */
+  /** Virtual seconds of faults, before the calm. */
   readonly seconds: number;
   readonly stores?: number;
   readonly clients?: number;
@@ -68,7 +68,7 @@ function nemesis(plan: StormPlan, profile: Profile): StormKind {
   const drawn = newNemesis(plan.seed, profile);
   const settings = {
     ...aimOf(profile).settings,
-    // Without check-quorum a leader goes on sending to whoever is silent: snapshots reach a store whose disk is busy.
+    // Without check-quorum, a leader keeps sending to silent peers, so snapshots reach a store whose disk is busy.
     ...(profile === 'members' ? { 'raftstore.check-quorum': plan.seed % 3 === 0 } : {}),
   };
   return {
@@ -202,7 +202,7 @@ function generic(plan: StormPlan): StormKind {
   const rng = newRng(seed, 'generic storm');
   const settings = {
     ...QUIET_PD,
-    // Members move by hand alone; where they do not, every store has a replica.
+    // Only explicit commands change the membership. Without them, every store has a replica.
     'replication.max-replicas': on.includes('change-peer') ? 3 : 5,
     ...(on.includes('split')
       ? { 'coprocessor.region-split-keys': 20, 'coprocessor.region-max-keys': 30 }

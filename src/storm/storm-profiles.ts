@@ -1,4 +1,4 @@
-// The profiles of storms: at which chapter each aims its faults, and how often it draws them.
+// The storm profiles: which chapter each aims its faults at, and how often it draws them.
 
 import type { SettingChanges } from '../tikv/config.ts';
 import type { Habits } from './bank-counter.ts';
@@ -22,14 +22,14 @@ export type FaultKind =
   | 'timer';
 
 interface Aim {
-  /** Of 100 actions, how many are faults. */
+  /** The percentage of actions that are faults. */
   readonly faults: number;
   /** How often each kind of fault is drawn. */
   readonly kinds: Readonly<Partial<Record<FaultKind, number>>>;
   readonly settings?: SettingChanges;
   /** Keys that the clients quarrel about. */
   readonly keys?: string;
-  /** Where the keys are accounts: what clients do with them. */
+  /** What clients do, if the keys are accounts. */
   readonly habits?: Habits;
 }
 
@@ -93,7 +93,7 @@ const AIMS = {
     kinds: { straggle: 1 },
     settings: { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false },
   },
-  // Nobody asks before it stands for election, and messages come a leadership late, or twice.
+  // No pre-vote, and messages arrive twice or a whole term late.
   elections: {
     faults: 45,
     kinds: { power: 4, cut: 6, link: 12, heal: 4, message: 3, campaign: 3, timer: 2 },
@@ -135,7 +135,7 @@ const AIMS = {
       ...{ message: 3, campaign: 1, drift: 1, timer: 1 },
     },
   },
-  // Who is struck in the middle of a transaction, and how, is said in `bank-storm.ts`.
+  // `bank-storm.ts` decides which nodes are struck in the middle of a transaction, and how.
   bank: {
     faults: 4,
     kinds: {
@@ -154,7 +154,7 @@ const AIMS = {
     keys: 'abcdefgh',
     habits: { collects: 0, adds: 5, looksBack: 0, thinks: 0, shops: 80 },
   },
-  // Clients that leave locks where nobody comes for long, and that read what is old, while garbage is collected.
+  // Clients leave locks on rarely used keys and read old versions, while garbage is collected.
   garbage: {
     faults: 2,
     kinds: { cut: 1, heal: 10, message: 2, admin: 4 },

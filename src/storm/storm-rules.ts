@@ -1,5 +1,5 @@
-// `npm run storm -- --break all`: is every rule needed, and does a judge notice? Each is broken in the weather that aims
-// at its chapter, seed after seed, until a promise is broken.
+// `npm run storm -- --break all` shows that every rule is needed and that a judge notices its absence. Each rule is
+// switched off under the profile for its chapter, seed after seed, until an invariant is violated.
 
 import { HARMLESS_ALONE, RULE_NAMES } from '../sim/broken-rules.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
@@ -33,7 +33,7 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M28': 'garbage',
 };
 
-/** Rules that a mutation breaks alone: its name stands for both. */
+/** Rules that are identical to a mutation. Only the mutation is tried. */
 const TWINS: ReadonlySet<string> = new Set(
   [TXN_MUTATIONS, STORE_MUTATIONS, PD_MUTATIONS].flatMap((names) => Object.values(names)),
 );
@@ -51,7 +51,7 @@ async function breachWithout(rule: string, seed: number): Promise<Breach | null>
   return breach !== null && (await swarmBreach(seed, [])) === null ? breach : null;
 }
 
-/** One line for each rule: in which weather, at which seed, and what was broken first. */
+/** One line for each rule: the profile, the seed, and the first violation. */
 export async function* rulesAtWork(
   from: number,
   seeds: number,

@@ -1,4 +1,4 @@
-// One storm: a cluster, its weather, the calm after it, the judgement, and the same recording once more.
+// Runs one storm: a cluster, its faults, the calm after them, the verdict, and a replay of the recording.
 
 import type { Lab } from '../lab/lab.ts';
 import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
@@ -44,9 +44,9 @@ export interface StormKind {
   readonly knownCause?: (violation: Violation) => KnownCause | null;
   /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
   readonly clear?: (storm: Storm) => Promise<void>;
-  /** Ends what is open and would stay open, while the weather passes. */
+  /** After the faults, ends anything that would otherwise stay open. */
   readonly finish?: (storm: Storm) => Promise<void>;
-  /** What is wrong when the weather has passed, besides what no storm may leave behind. */
+  /** Checks for this kind of storm after the faults, in addition to those for every storm. */
   afterwards(storm: Storm): Promise<readonly Breach[]>;
 }
 
@@ -77,7 +77,7 @@ export class StormCounts {
   missingLock = 0;
 }
 
-/** So long everything may take to go on after the weather has passed. */
+/** How long the cluster may take to recover after the faults have ended. */
 const CALM = 120_000_000;
 /** Checking the shortcuts on every record would make a storm about a third slower. */
 const BATCHES_PER_SAMPLE = 11;
@@ -96,14 +96,14 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
   return storm.judged([...found, await storm.level()], kind.isRunOnce);
 }
 
-/** Whether the weather alone breaks a promise: the first one, and nothing after it. */
+/** Runs only the faults, and stops at the first violation. */
 export async function firstBreach(seed: number, kind: StormKind): Promise<Breach | null> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
   return storm.verdict()[0] ?? null;
 }
 
-/** A cluster with everybody who watches it. What must hold of it is read from its journal alone. */
+/** A cluster with its judges. Everything that is checked is read from its journal. */
 export class Storm {
   readonly counts = new StormCounts();
   /** What every judge says, and bugs of ours. */
@@ -179,7 +179,7 @@ export class Storm {
     }
   }
 
-  /** The weather passes: nothing is broken from here on, and all operations end. Null, or what is wrong. */
+  /** Ends all faults and waits for all operations to finish. Returns what went wrong, or null. */
   async calm(finish?: () => Promise<void>): Promise<Breach | null> {
     await this.mend();
     const left = await this.settle('', () => operationsLeft(this.world).length === 0, finish);
@@ -204,7 +204,7 @@ export class Storm {
       if (load !== null) await conductor.give({ type: 'load-stop', client });
   }
 
-  /** Moves time until it is so. Null; or, where it takes longer than calm may, what is wrong. */
+  /** Moves time until the condition holds. Returns null, or a breach if that takes longer than the calm allows. */
   async settle(
     wrong: string,
     isSo: () => boolean,
@@ -246,7 +246,7 @@ export class Storm {
     );
   }
 
-  /** What is known to be broken, with one order that explains what the clients were told, or none. */
+  /** The violations so far, including a client history that is not linearizable. */
   verdict(): readonly Breach[] {
     const order = checkLinearizable(this.#history.entries());
     this.counts.undecided = Number(order.verdict === 'undecided');
@@ -290,7 +290,7 @@ function isRegionLevel(world: World, region: RegionId): boolean {
   );
 }
 
-/** Null, or where these ranges leave a gap or lie over each other. */
+/** The first gap or overlap between these ranges, or null. */
 export function tilingOf(regions: readonly Region[]): Breach | null {
   const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   let at: string | null = '';

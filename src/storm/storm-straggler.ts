@@ -1,5 +1,6 @@
-// Weather for one store whose disk is so slow that it still counts the voters of several changes ago. As soon as a majority of
-// those is only a minority of today's, the network is cut along that line, and the store is made to run for leader.
+// Faults for one store whose disk is so slow that it still counts the voters of several changes ago. As soon as a
+// majority of those is only a minority of today's voters, the network is cut along that line, and the store is made to
+// campaign.
 
 import { between, luck, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';

@@ -41,7 +41,7 @@ export interface Scene {
   /** The keys in use, in each key space in use. */
   readonly keys: readonly string[];
   readonly spaces: readonly ('raw' | 'txn')[];
-  /** Stores that stay down until the weather has passed. An action may add to it. */
+  /** Stores that stay down until the faults end. An action may add to this list. */
   readonly lost: NodeId[];
   readonly store: NodeId;
   readonly client: NodeId;
@@ -241,7 +241,7 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
   [{ type: 'disk', node, fault: { type: 'none' } }],
 ];
 
-/** A clock that is set back stands still, so it goes back only a little. Leases count on the stores' clocks. */
+/** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
 function jump({ world, rng, has, store, client }: Scene): Blow {
   const node = pick(rng, [PD_NODE, PD_NODE, client, ...(has('lease-reads') ? [] : [store])]);
   const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);

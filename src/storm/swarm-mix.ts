@@ -120,7 +120,7 @@ export interface Mix {
   readonly chapter: Chapter;
   readonly stores: number;
   readonly clients: number;
-  /** Virtual seconds of weather. */
+  /** Virtual seconds of faults. */
   readonly seconds: number;
   /** Mean microseconds between two strikes. */
   readonly pace: number;

@@ -1,5 +1,6 @@
-// An administrator who takes voters away until a Region has only one, while leaders lose power in the middle of these changes. The
-// other membership changes of a storm keep two voters or more, and PD repairs a Region long before chance would shrink it that far.
+// An administrator who removes voters until a Region has only one, while leaders lose power in the middle of these
+// changes. A storm's other membership changes keep at least two voters, and PD repairs a Region long before random
+// faults would shrink it that far.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';

@@ -53,7 +53,7 @@ export const changeableSettings: readonly SettingName[] = [
   'client.rpc-timeout',
 ];
 
-/** The settings with one of them changed; a text where it cannot be. */
+/** The settings with one of them changed, or the reason why that is not possible. */
 export function changeSetting(
   settings: Settings,
   name: SettingName,

@@ -1,6 +1,6 @@
-// The knobs of a cluster, under TiKV's and PD's own names. Each has the value that Loom starts with (teach), scaled so
-// that a person can watch it, and the value of a default TiKV beside it. Durations are milliseconds, sizes are bytes.
-// All of them are whole numbers: the journal's hash takes no others.
+// A cluster's settings, under TiKV's and PD's names. Each has Loom's default (`teach`), scaled so that a person can
+// watch, and TiKV's default. Durations are in milliseconds and sizes in bytes. All are integers, because the journal's
+// hash accepts no fractions.
 
 export interface NumberSetting {
   readonly teach: number;
@@ -333,7 +333,7 @@ export function settingsFrom(changes: SettingChanges): Settings {
   return settings as unknown as Settings;
 }
 
-/** Why these changes cannot be: a sentence with the name, the place and the remedy; null where all is well. */
+/** Why these changes are invalid, as a sentence with the setting's name and a remedy. Null if they are valid. */
 export function settingsProblem(changes: Readonly<Record<string, unknown>>): string | null {
   for (const [name, value] of Object.entries(changes)) {
     const setting = Object.hasOwn(SETTINGS, name)

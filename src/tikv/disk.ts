@@ -1,5 +1,5 @@
-// What a node keeps on its disk, and how it asks for a write: plain data, the same for stores and for PD. When a write
-// is durable is the simulator's business; a node only learns of it.
+// What a node keeps on its disk, and how it requests a write. It is plain data, and the same for stores and PD. The
+// simulator decides when a write is durable, and notifies the node.
 
 import type { Bytes } from '../base/bytes.ts';
 import type { Plain } from '../base/plain.ts';

@@ -1,4 +1,4 @@
-// Who is who. Ids are what TiKV's are: numbers given out by PD, unique in the cluster and never used twice.
+// Ids. As in TiKV, they are numbers that PD allocates, unique in the cluster and never reused.
 
 import { remembering } from '../base/remember.ts';
 
@@ -23,7 +23,7 @@ const PREFIX: readonly [string, NodeKind][] = [
   ['c', 'client'],
 ];
 
-/** Kind and number of a node; null where the text names none. */
+/** A node's kind and number, or null if the text is not a node's name. */
 export const parseNodeId = remembering(
   (text): { readonly kind: NodeKind; readonly number: number } | null => {
     for (const [prefix, kind] of PREFIX) {

@@ -1,4 +1,4 @@
-// Where a node's parts put what they hand out during one step. The parts see a `Sink`; the node takes the output.
+// Collects the output of a node's parts during one step. The parts see a `Sink`, and the node takes the result.
 
 import { NONE, pushed } from '../base/lists.ts';
 import type { Micros, NodeId } from './ids.ts';

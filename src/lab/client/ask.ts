@@ -1,4 +1,4 @@
-// A program asks a client for something, and waits for the outcome. One request of it is one command of the recording.
+// Sends a program's request to a client and waits for the outcome. Each request is one command in the recording.
 
 import type { Operation } from '../../projections/state/clients.ts';
 import { nextTransaction, operation } from '../../projections/facts/questions.ts';
@@ -15,7 +15,7 @@ import { Client } from './client.ts';
 /** Virtual time after which nobody waits any more. Only a lock that is never released takes so long. */
 const WITHIN = '10m';
 
-/** `client` null: any that has no transaction open. One more joins where there is none. */
+/** If `client` is null, uses any client without an open transaction, and adds one if there is none. */
 export async function ask(lab: Lab, request: ClientRequest, client: NodeId | null): Promise<Asked> {
   for (;;) {
     const given = await lab.give(() => commandFor(lab.world, request, client));
@@ -52,7 +52,7 @@ const beginsTxn = ({ request }: Operation): boolean =>
   request.type === 'begin' || request.type === 'move';
 
 async function outcomeOf(lab: Lab, op: number): Promise<ClientOutcome | null> {
-  // Of very many operations, the oldest are forgotten.
+  // With very many operations, the oldest are forgotten.
   await lab.until(`op(${op}) == null || op(${op}).ended`, { within: WITHIN });
   const known = operation(lab.world, op);
   if (known !== null) return known.outcome;

@@ -23,18 +23,18 @@ import type {
 export interface PageLab {
   readonly version: LabVersion;
   /**
-   * One console line. A command that acts is recorded, and the answer comes at once, with the operation's number where it
-   * began one; it does not wait for the operation's end. `wait` moves time and answers when it is over.
+   * Runs one console line. A command is recorded and answered at once, with the operation's number if it started one;
+   * the answer does not wait for the operation to end. `wait` moves time and answers when it is over.
    */
   run(line: string): Promise<RunAnswer>;
   /**
-   * Moves time, one input after another, until the expression holds; it stands directly after the input that made it
-   * true. `within` is virtual time from now: milliseconds, or a duration such as '5s'. 30 s where nothing is said.
+   * Moves time one input after another, and stops directly after the input that makes the expression true. `within` is
+   * virtual time from now, as milliseconds or a duration such as '5s'. The default is 30 s.
    */
   until(expression: string, options?: { readonly within?: number | string }): Promise<UntilAnswer>;
   /** Milliseconds of virtual time. */
   now(): Promise<number>;
-  /** Exactly one input. `moved` is false where nothing will ever come. */
+  /** Runs exactly one input. `moved` is false if no input will ever come. */
   step(): Promise<{ readonly moved: boolean; readonly at: number }>;
   /** What is true now: the world that the screen is drawn from, as plain data. `flights` is a list, oldest first. */
   state(): Promise<World>;

@@ -1,4 +1,4 @@
-// Raw keys: each request stands alone. (client-go: rawkv/rawkv.go)
+// The client for raw keys. Each request is independent of the others. (client-go: rawkv/rawkv.go)
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
@@ -68,7 +68,7 @@ export class RawClient {
     return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
-  /** Writes only where the key has the value `previous`; null: where it does not exist. */
+  /** Writes only if the key has the value `previous`. Null means that the key must not exist. */
   async compareAndSwap(
     key: string,
     previous: string | null,

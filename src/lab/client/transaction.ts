@@ -87,7 +87,10 @@ export class Transaction {
     return answerOf(asked, 'buffered', () => undefined);
   }
 
-  /** Of a pessimistic transaction: locks the keys now. Their newest values; null: the key does not exist. */
+  /**
+   * Locks the keys now, in a pessimistic transaction. Returns their newest values, with null for a key that does not
+   * exist.
+   */
   async lockKeys(
     keys: readonly string[],
     options: LockOptions = {},

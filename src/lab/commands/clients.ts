@@ -27,7 +27,7 @@ const txnName = v.pipe(
   v.string('must be a name'),
   v.regex(TXN_NAME, 'must be a name of letters, digits and hyphens'),
 );
-/** Of a transaction; null: the client finds one, or means the open one. */
+/** A transaction's name. Null lets the client choose one, or means the open transaction. */
 const name = v.nullable(txnName);
 
 const path = describe<ReadPath>(
@@ -165,7 +165,7 @@ const asks =
   (args, client) =>
     does({ type: 'request', client, request: request(args) });
 
-/** Null where nothing is said. */
+/** Null if the line names no read path. */
 function readPath(args: Args): ReadPath | null {
   const path = args.option('path', { type: 'words', words: ['lease', 'read-index', 'replica'] });
   const store = args.option('store', { type: 'node', kinds: ['store'] });
@@ -392,7 +392,7 @@ function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
   return { from, to, limit: limit ?? SCAN_LIMIT };
 }
 
-/** Operations a second where nothing is said. */
+/** The default rate, in operations per second. */
 const RATE = 10;
 const KINDS = ['uniform', 'hot', 'append', 'bank', 'stop'] as const;
 

@@ -173,7 +173,7 @@ function printSplit({ region: id, policy, keys, space }: Split): string {
   return `operator add split-region r${id} --policy ${policy}`;
 }
 
-/** In quotes where it could be taken for a Region. */
+/** Quotes the key if it could be mistaken for a Region. */
 function quotedKey(key: string): string {
   const word = wordOf(key);
   return /^r?\d+$/i.test(word) ? `'${word}'` : word;

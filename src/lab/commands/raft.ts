@@ -85,7 +85,7 @@ export const raft: Table<Command, RaftCommand['type']> = {
 
 const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
 
-/** Where none is named, the one of `leader of r2`, or the first. */
+/** If no Region is named, the one in `leader of r2`, or else the first. */
 function regionOr1(args: Args, after?: RegExp): number {
   return args.isRegion(after) ? args.region() : args.regionSoFar;
 }

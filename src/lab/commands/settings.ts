@@ -1,4 +1,4 @@
-// What holds for every node: settings, and rules broken on purpose.
+// Commands that apply to every node: settings, and rules that are switched off.
 
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';

@@ -1,6 +1,6 @@
-// What the lab knows of each command, and of whatever has several types inside one: what a recording holds of it, and the
-// line that says it. A table has an entry for each type, and an entry knows every field and every value that its type can
-// have. Whatever is left out does not compile.
+// What the lab knows about each command, and about each union inside one: how a recording stores it, and its console
+// line. A table needs an entry for each type, and an entry must cover every field and value of its type, or it does not
+// compile.
 
 import * as v from 'valibot';
 

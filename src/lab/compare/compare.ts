@@ -1,5 +1,5 @@
-// The same transfer three times, each time in a cluster of its own and committed in another way: in two phases, async, in one
-// phase. What comes of it is a timeline as plain data, read from the journals.
+// Runs the same transfer in three separate clusters, with two-phase, async and one-phase commit. The result is a
+// timeline as plain data, read from the journals.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -69,7 +69,7 @@ export interface Reader {
 
 export interface Comparison {
   readonly transfer: TransferToCompare;
-  /** Of every link, one way. */
+  /** The one-way latency of every link. */
   readonly latency: Micros;
   readonly ways: readonly ComparedWay[];
 }
@@ -153,7 +153,7 @@ async function playWay(
   return { ...timelineOf(run.records, { begun, killedAt, path, keys: both }), killedAt, reader };
 }
 
-/** A cluster in memory, and what it has told since `begin`. */
+/** A cluster in memory, and its records since `begin`. */
 class Run {
   readonly records: JournalRecord[];
   readonly #conductor: Conductor;

@@ -1,12 +1,12 @@
-// The value of an expression at this moment, and, where it is not true, what its parts were: an expectation that fails
-// says not only that, but what there was instead.
+// Evaluates an expression now. If it is not true, also reports the values of its parts, so that a failed expectation
+// can say what there was instead.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, Value, Vocabulary } from '../../base/expression.ts';
 
 export interface PartValue {
-  /** As it stands in the expression. */
+  /** As written in the expression. */
   readonly text: string;
   /** As a person reads it. */
   readonly value: string;
@@ -49,7 +49,7 @@ export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {
   return { ok: true, value: result.value, parts: parts.slice(0, PARTS_MAX) };
 }
 
-/** Whether it would be too long if it were written out, where each part stands as often as it is in it. */
+/** Whether the value would be too long to print, counting a shared part each time that it appears. */
 function isTooLarge(value: Value): boolean {
   const rest: Value[] = [value];
   let written = 0;
@@ -76,8 +76,8 @@ function deciding(expression: Expression, vocabulary: Vocabulary): Expression[] 
 }
 
 /**
- * What failed may know why: beside `op(2).ok` stands `op(2).reason`. Where there is no such field, there are others, and
- * an event that did not happen may have another name.
+ * Looks for an explanation: `op(2).reason` next to `op(2).ok`, the available fields if one does not exist, or a similar
+ * name for an event that did not happen.
  */
 function reasonOf(
   part: Expression,

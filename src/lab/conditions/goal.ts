@@ -1,5 +1,5 @@
-// A condition that time is moved towards: looked at after every input, settled when it holds, when it cannot be answered,
-// or when its time is over. Who moves time looks at it; the lab as fast as it goes, the page as fast as it shows.
+// A condition that time is moved toward. It is checked after every input, and is settled when it holds, cannot be
+// evaluated, or times out. The code that moves time checks it: the lab at full speed, the page at the speed shown.
 
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
@@ -9,7 +9,7 @@ import { duration } from '../../projections/state/format.ts';
 import { durationOf, WITHIN_MAX } from '../syntax/line-args.ts';
 import type { UntilAnswer } from '../verbs/answers.ts';
 
-/** How long a condition may wait where nothing is said. */
+/** The default time limit of a condition. */
 export const WITHIN: Micros = 30_000_000;
 
 interface GoalOptions {
@@ -52,7 +52,7 @@ export class Goal {
     this.limit = now + within;
   }
 
-  /** After an input: true where there is nothing left to wait for. */
+  /** Checks the condition after an input. True if the wait is over. */
   look(): boolean {
     if (this.#settled) return true;
     const result = evaluate(this.#expression, this.#vocabulary);
@@ -92,7 +92,7 @@ export class Goal {
 const placed = ({ message, from }: { readonly message: string; readonly from: number }): string =>
   `${message} (at character ${from + 1})`;
 
-/** Microseconds; null where it is no time to wait. */
+/** In microseconds. Null if it is not a valid time limit. */
 function withinOf(within: number | string | undefined): Micros | null {
   if (within === undefined) return WITHIN;
   const micros = typeof within === 'number' ? Math.round(within * 1000) : durationOf(within);

@@ -98,7 +98,7 @@ export class JournalTail {
     return this.#byType.get(type)?.kept ?? [];
   }
 
-  /** What there is of a type, of all that ever came where there is no predicate. */
+  /** The events of a type that match. Without a predicate, this covers all that ever happened. */
   matches(type: string, predicate: Predicate | null): Matches {
     const ofType = this.#byType.get(type);
     if (ofType === undefined) return { count: 0, first: null, last: null };

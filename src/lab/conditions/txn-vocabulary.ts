@@ -12,7 +12,7 @@ import { storeOfKey } from '../../projections/facts/key-home.ts';
 import { versionsOn, type KeyVersions, type Transaction } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 
-/** The newest transaction of that name; null where there is none. */
+/** The newest transaction of that name; null if there is none. */
 export function txnView(world: World, name: CallArgument | undefined): Value {
   if (typeof name !== 'string')
     throw new BadArgument("A transaction's name must be in quotes: txn('A').");
@@ -44,7 +44,7 @@ function viewOf(world: World, txn: Transaction): Value {
   };
 }
 
-/** Null where the key is not locked. */
+/** Null if the key is not locked. */
 export function lockView(world: World, key: CallArgument | undefined): Value {
   const wanted = keyOf(key, 'lock');
   const held = heldLocks(world).find((each) => each.key === wanted);
@@ -71,7 +71,7 @@ const heldView = (
 export const versionViews = (world: World, key: CallArgument | undefined): Value =>
   committedOf(rowsOf(world, keyOf(key, 'versions')));
 
-/** The newest committed version of a key that transactions write; null where it has none. */
+/** The newest committed version of a key that transactions write; null if it has none. */
 export function newestVersion(world: World, key: Bytes): { region: number; value: string } | null {
   const rows = rowsOf(world, key);
   const [newest] = committedOf(rows);

@@ -59,7 +59,7 @@ export function vocabularyOf(seen: Seen): Vocabulary {
 
 type Call = (args: readonly CallArgument[]) => Value;
 
-/** A function by its usage, where arguments that may be left out stand in brackets. */
+/** Defines a function from its usage text, in which optional arguments are in brackets. */
 const fn = (usage: string, call: Call): VocabularyFunction => {
   const names = usage.match(/[[\w]+(?=[\],)])/g) ?? [];
   const min = names.filter((name) => !name.startsWith('[')).length;

@@ -22,7 +22,7 @@ import { VERBS, verbOf } from './all.ts';
 import { KINDS } from '../commands/network.ts';
 
 export interface Completion {
-  /** What stands at the cursor once it is taken. */
+  /** The text at the cursor once the completion is accepted. */
   readonly text: string;
   /** What it is, in a few words. */
   readonly means: string;
@@ -41,12 +41,12 @@ export interface Completions {
 /** More are no help. */
 const OPTIONS_MAX = 60;
 
-/** What may stand at the cursor of a line. */
+/** The completions at the cursor of a line. */
 export function completions(line: string, cursor: number, world: World): Completions {
   const before = line.slice(0, cursor);
   const inBraces = /\{([^}]*)$/.exec(before) ?? /\buntil\s+((?!.*\bwithin\b)[^{]*)$/i.exec(before);
   if (inBraces !== null) return expressionAt(inBraces[1] ?? '', cursor, world);
-  // The word that is being typed; of `s1,s2|s` only what stands behind the last sign.
+  // The word that is being typed. For `s1,s2|s`, only the part after the last separator.
   const typed = /[^\s]*$/.exec(before)?.[0] ?? '';
   const wants = wantsAt(before.slice(0, before.length - typed.length), world);
   const list = wants.some((want) => want.type === 'change' || ('many' in want && want.many));
@@ -61,7 +61,7 @@ export function completions(line: string, cursor: number, world: World): Complet
   };
 }
 
-/** It begins so, or a part of it does: `balance` finds `client.…-balance`. */
+/** Whether the text or one of its parts begins with what was typed: `balance` finds `client.…-balance`. */
 function fits(text: string, typed: string): boolean {
   const [all, part] = [text.toLowerCase(), typed.toLowerCase()];
   return all.startsWith(part) || (part.length > 1 && all.split(/[./-]/).some(startsWith(part)));
@@ -334,7 +334,7 @@ const WORD_MEANS: Readonly<Record<string, string>> = {
 /** Keys that need no quotes of their own. */
 const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.startsWith("'"));
 
-/** What a function takes in quotes, where that is not the name of an event. */
+/** The quoted argument that a function takes, unless it is an event's name. */
 const QUOTED: Readonly<Record<string, Of>> = {
   txn: (world) => world.transactions.list.map(txnOption).toReversed(),
   ...{ key: plainKeys, lock: plainKeys, versions: plainKeys },

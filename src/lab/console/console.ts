@@ -15,7 +15,7 @@ export type LineRead =
 
 const LONGEST = 100_000;
 
-/** Tools of TiKV that may stand before a line that was pasted from a manual, and where they find their server. */
+/** TiKV's tools and their server options, which may precede a line that was pasted from its documentation. */
 const TOOLS =
   /^\s*(?:(?:tiup|tikv-ctl|pd-ctl|ctl)(?::\S*)?\s+)+(?:(?:pd|tikv)\s+)*(?:(?:-u|--pd|--host|--data-dir|--config)\s+\S+\s+)*/i;
 
@@ -47,8 +47,8 @@ export function readLine(line: string, names: Names): LineRead {
 const CONDITION = /^\s*(?:c\d+\s*:\s*)?(?:wait|sleep)\s+until\s+(?=[^{\s])/i;
 
 /**
- * `wait until x == 1` may leave the braces out; then the expression goes to the end of the line, or to `within`. `typedAt`:
- * where a place of the new text is in the line.
+ * `wait until x == 1` may omit the braces; the expression then runs to the end of the line, or to `within`. `typedAt`
+ * maps a position in the new text back to the line.
  */
 function withBraces(line: string): { text: string; typedAt: (at: number) => number } {
   const from = CONDITION.exec(line)?.[0].length;
@@ -80,7 +80,7 @@ function actionOf(
   return action;
 }
 
-/** `c2:` before the command; c1 where nothing is said. */
+/** Reads `c2:` before the command. The default is c1. */
 export function takeClient(words: Token[], names: Names): NodeId {
   const first = words[0];
   const parts = first?.type === 'word' ? /^([a-z]+\d*):(.*)$/i.exec(first.text) : null;

@@ -13,11 +13,11 @@ import { issueWords } from './recording-format.ts';
 const ROOM = 64 * 1024 * 1024;
 
 export class Gate {
-  /** Of the commands so far. */
+  /** The number of commands so far. */
   #count = 0;
   #characters = 0;
 
-  /** Why this command cannot be taken after those that are `recorded`; null where it can. */
+  /** Why this command cannot be taken after those that are `recorded`; null if it can. */
   problem(command: Command, recorded: readonly TimedCommand[], regions = 1): string | null {
     const checked = v.safeParse(COMMANDS.schema, command, { abortEarly: true });
     if (!checked.success) return fieldWords(checked.issues[0]);

@@ -91,7 +91,7 @@ function base64Of(units: Uint8Array): string {
   return out;
 }
 
-/** Null where a character is none of the alphabet's. */
+/** Null if a character is not in the alphabet. */
 function unitsOfBase64(text: string): Uint8Array | null {
   if (text.length % 4 === 1) return null;
   const units = new Uint8Array(Math.floor((text.length * 3) / 4));

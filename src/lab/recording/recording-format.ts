@@ -61,7 +61,7 @@ export function readRecording(given: unknown): Read<RecordingFile> {
   return reason === null ? { ok: true, recording, hash } : refuse(reason);
 }
 
-/** Data goes through text, so that both doors let in the same. */
+/** Data is converted to text first, so that both forms of input are validated alike. */
 function textOfData(given: unknown): string | null {
   try {
     return JSON.stringify(given) ?? null;
@@ -134,7 +134,7 @@ const cluster = v.strictObject({
 const diskKey = v.union([bytes, count, v.strictTuple([count, count])], 'must be a disk key');
 const diskValue = v.custom<Plain>(isPlain, 'must be plain data with whole numbers');
 const entries = v.exactOptional(v.array(v.strictTuple([diskKey, diskValue])));
-/** Of a column family. */
+/** The content of a column family. */
 const data = v.exactOptional(v.array(v.strictTuple([bytes, bytes])));
 const image = v.strictObject({
   meta: entries,
@@ -168,11 +168,11 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   end: v.nullable(v.strictObject(place)),
 } satisfies FieldsOf<WithHash>);
 
-/** What is wrong with a field; its name stands before it. */
+/** What is wrong with a field, worded to follow the field's name. */
 export function issueWords({ kind, type, received, message }: v.BaseIssue<unknown>): string {
   const isField = kind === 'schema' && type === 'strict_object';
   if (isField && received === 'undefined') return 'is missing';
-  // The schema's own words, where it has none of ours.
+  // Falls back to the validator's own message if we supplied none.
   return isField || message.startsWith('Invalid ') ? 'does not belong here' : message;
 }
 
@@ -188,7 +188,7 @@ function placedWords(issue: v.BaseIssue<unknown>): string {
 
 // ---- meaning -------------------------------------------------------------------------------------------------
 
-/** Why a cluster cannot be, as a sentence; null where it can. */
+/** Why a cluster cannot be, as a sentence; null if it can. */
 export function clusterProblem(config: ClusterConfig): string | null {
   const { stores, clients, settings } = config;
   if (!isWhole(stores, 1, STORES_AT_START))
@@ -198,7 +198,7 @@ export function clusterProblem(config: ClusterConfig): string | null {
   return settingsProblem(settings);
 }
 
-/** Why a seed cannot be; null where it can. */
+/** Why a seed cannot be; null if it can. */
 export const seedProblem = (seed: number): string | null =>
   isWhole(seed, 0, SEED_MAX)
     ? null

@@ -51,7 +51,7 @@ export function readScript(text: string): Read<{ readonly script: Script }> {
   return wrong === null ? { ok: true, script: { seed, cluster, lines } } : refuse(wrong);
 }
 
-/** Null where the line was taken as part of the head; 'not a head' where it is a command. */
+/** Null if the line was taken as part of the head; 'not a head' if it is a command. */
 function readHead(head: Head, line: string): string | null {
   const [word = '', ...args] = line
     .replace(/\s#.*$/, '')

@@ -23,10 +23,10 @@ export interface Names {
   /** For a transaction that is begun without a name. */
   nextTransaction?(): string;
   readonly nodes: readonly NodeId[];
-  /** Those of the nodes that run. Where nothing is said, all of them do. */
+  /** The nodes that are running. The default is all of them. */
   readonly running?: readonly NodeId[];
   readonly regions: readonly number[];
-  /** The text that an expression in braces stands for where a name is wanted: `kill {leader('r1')}`. */
+  /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): { readonly text: string } | { readonly problem: string };
 }
 
@@ -50,7 +50,7 @@ export class Args {
   /** The Region that the line has named last, also by `leader of r2`; else the first. */
   regionSoFar = 1;
 
-  /** `wants`: the line is completed at its end; what may stand there is noted in it. */
+  /** With `wants`, the line is being completed, and what may come at its end is collected there. */
   constructor(
     tokens: readonly Token[],
     options: { end: number; usage: string; names: Names; wants?: Want[]; isPdCtl?: boolean },
@@ -64,7 +64,7 @@ export class Args {
     this.#wants = options.wants ?? null;
   }
 
-  /** Nothing is left. Where a line is completed, something may always come. */
+  /** Whether no word is left. While a line is being completed, more can always come. */
   get done(): boolean {
     return this.#wants === null && this.#next >= this.#tokens.length;
   }
@@ -77,7 +77,7 @@ export class Args {
     return this.#next >= this.#tokens.length;
   }
 
-  /** The next word, whatever it is. `what` is said where there is none. */
+  /** Takes the next word, whatever it is. `what` describes it in the error if it is missing. */
   take(what: string, want: Want = { type: 'free', what }): Token {
     const token = this.#tokens[this.#next];
     if (token === undefined && this.#wants !== null) {
@@ -93,7 +93,7 @@ export class Args {
     return token;
   }
 
-  /** Everything that is left; each of it a want. */
+  /** Takes all remaining words, each as a `want`. */
   rest(want: Want): readonly Token[] {
     this.#note(want);
     const rest = this.#tokens.slice(this.#next);
@@ -101,7 +101,7 @@ export class Args {
     return rest;
   }
 
-  /** True, and taken, where the next word is this one (without quotes). `means`: here, for who completes the line. */
+  /** Takes the next word if it is this one, unquoted. `means` describes it for completion. */
   has(word: string, means?: string): boolean {
     const found = this.isWord(word, means);
     if (found) this.#next += 1;
@@ -153,13 +153,13 @@ export class Args {
     return /^[1-9][0-9]*$/.test(token.text) && next?.type === 'word' && after.test(next.text);
   }
 
-  /** The next word, in small letters, where it is one; it stays, and is not what anything here wants. */
+  /** The next word in lowercase, if there is one. It is neither taken nor offered for completion. */
   peek(): string | null {
     const token = this.#tokens[this.#next];
     return token?.type === 'word' ? token.text.toLowerCase() : null;
   }
 
-  /** Where the next word stands, or the end of the line. */
+  /** The position of the next word, or the end of the line. */
   place(): { readonly from: number; readonly to: number } {
     return this.#tokens[this.#next] ?? { from: this.#end, to: this.#end };
   }
@@ -183,7 +183,7 @@ export class Args {
       throw new LineProblem(`\`${token.text}\` does not apply here. ${remedy}`, token);
   }
 
-  /** Where `--name` stands among the words that are left; −1, and noted as an option, where it does not. */
+  /** The index of `--name` among the remaining words. If it is absent, returns −1 and offers it for completion. */
   #placeOf(name: string, short = ''): number {
     const place = this.#tokens.findIndex(
       ({ type, text }, i) =>
@@ -209,7 +209,7 @@ export class Args {
     return this.take(what).bytes;
   }
 
-  /** A key, or where a range of keys begins or ends. */
+  /** A key, or one end of a range of keys. */
   key(what = 'a key'): Token {
     return this.take(what, { type: 'key' });
   }
@@ -371,7 +371,7 @@ function optionParts(token: Token): Token[] {
 /** After `` `soon` is not ``. */
 export const DURATIONS = 'a duration. Try 500ms or 2s.';
 
-/** Whole microseconds; null where the text is no duration. */
+/** In whole microseconds. Null if the text is not a duration. */
 export function durationOf(text: string): Micros | null {
   const parts = /^(\d{1,9}(?:\.\d{1,6})?)(us|µs|ms|s|m)$/i.exec(text);
   if (parts === null) return null;
@@ -443,7 +443,7 @@ function leaderNow(region: number, token: Token, names: Names): string {
   );
 }
 
-/** `s1`, `S1` and, where only stores fit, `1`; `pd` for `pd1`; `leader` for the store that leads `region`. */
+/** Accepts `s1` and `S1`, `1` if only stores fit, `pd` for `pd1`, and `leader` for the store that leads `region`. */
 export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, region = 1): NodeId {
   const typed = isLeader(token, kinds)
     ? leaderNow(region, token, names)

@@ -7,13 +7,13 @@ export interface Token {
   readonly type: 'word' | 'quoted' | 'braces';
   /** As typed, without the quotes or braces; escapes resolved. */
   readonly text: string;
-  /** The UTF-8 of the text; `\xNN` stands for one byte. */
+  /** The text as UTF-8, in which `\xNN` means one byte. */
   readonly bytes: Bytes;
   readonly from: number;
   readonly to: number;
 }
 
-/** What is wrong with a line, and where. Thrown inside the console's parser, which makes a value of it. */
+/** What is wrong with a line, and where. It is thrown inside the console's parser, which turns it into a value. */
 export class LineProblem extends Error {
   override readonly name = 'LineProblem';
   readonly from: number | null;

@@ -1,4 +1,4 @@
-// Of a command that can be written in several ways, the ways that begin as the line does.
+// For a command with several forms, finds the forms that begin as the line does.
 
 /** `operator add transfer-leader r1` wants `operator add transfer-leader|… REGION STORE`, not all that operators can be. */
 export function usageFor(usage: string, words: readonly string[]): string {
@@ -13,7 +13,7 @@ export function usageFor(usage: string, words: readonly string[]): string {
     : fitting.map((way) => `${verb} ${way}`).join(' | ');
 }
 
-/** Small letters are words to be written as they are, with `|` between those to choose from; capitals stand for a name. */
+/** Lowercase words are literal, with `|` between alternatives. Capitals are placeholders. */
 const beginsAs = (way: readonly string[], words: readonly string[]): boolean =>
   words.every((word, i) => {
     const choice = way[i];

@@ -1,10 +1,10 @@
-// What may stand at a place of a line. While a line is completed, its own reader runs over the words before the cursor and
-// notes here what it would take next; so completion knows of every word and needs no grammar of its own.
+// What may come at a position in a line. To complete a line, its ordinary parser runs over the words before the cursor
+// and notes here what it would accept next. Completion therefore knows every word and needs no grammar of its own.
 
 import type { NodeKind } from '../../tikv/ids.ts';
 
 export type Want =
-  /** `means`: of each word, where this place gives it a meaning of its own. */
+  /** `means` describes each word that has a special meaning in this position. */
   | {
       readonly type: 'words';
       readonly words: readonly string[];
@@ -33,7 +33,7 @@ export type Want =
   /** Whatever one likes; `what` says of what kind. */
   | { readonly type: 'free'; readonly what: string };
 
-/** Ends the reading of a line that is completed: what stands at the cursor is noted. */
+/** Stops parsing a line that is being completed, once the candidates at the cursor are noted. */
 export class EndOfLine extends Error {
   override readonly name = 'EndOfLine';
 }

@@ -19,7 +19,7 @@ export type RunAnswer =
       readonly kind: 'command';
       readonly line: string;
       readonly command: Command;
-      /** The number of the journal's record that tells of it: what it causes follows from that. */
+      /** The number of the command's record in the journal, from which its effects can be traced. */
       readonly record: number;
       readonly op: number | null;
       /** The line ended in `&`: who typed it does not want to wait for the operation's end. */
@@ -28,7 +28,7 @@ export type RunAnswer =
       readonly note?: string;
       readonly at: number;
     }
-  /** Time runs, stands, or has another speed from now on. */
+  /** Time now runs, is stopped, or has another speed. */
   | { readonly ok: true; readonly kind: 'pace'; readonly pace: Pace; readonly at: number }
   /** `fragment` is `#m=…`: behind the address of the page it leads to the moment, milliseconds. */
   | {

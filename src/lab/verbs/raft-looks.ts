@@ -1,4 +1,4 @@
-// Words that look at Raft groups, at rules, and at what clients were told. Looking is not recorded and changes nothing.
+// Console queries about Raft groups, rules and the clients' history. Queries are not recorded and change nothing.
 
 import { MUTATION_NAMES, ruleIdOf } from '../../sim/broken-rules.ts';
 import { historyText, raftLogText, raftRegionText } from '../../projections/words/raft-text.ts';
@@ -40,7 +40,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
 ];
 
-/** Of the data, and not of Raft. */
+/** This one is about the data, not about Raft. */
 export const HISTORY: Verb = {
   usage: 'history [KEY]',
   what: 'Lists all operations of clients and how they ended, or those on one key.',

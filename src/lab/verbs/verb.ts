@@ -18,7 +18,7 @@ export type Look =
   /** Null: all words. */
   | { readonly type: 'help'; readonly word: string | null };
 
-/** Time runs, stands, or runs at another speed: virtual microseconds in a second of the wall. */
+/** Run, stop, or run at another speed, in virtual microseconds per wall second. */
 export type Pace =
   | { readonly type: 'run' }
   | { readonly type: 'stop' }
@@ -42,7 +42,7 @@ export type Action =
   | { readonly type: 'help'; readonly word: string | null }
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
-  /** A transfer is played in clusters of its own; this one knows nothing of it. */
+  /** The transfer runs in separate clusters and does not affect this one. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
   /** For the page, which runs time itself. */
   | { readonly type: 'pace'; readonly pace: Pace }

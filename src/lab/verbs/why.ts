@@ -18,7 +18,7 @@ export const WHY_VERBS: readonly Verb[] = [
   },
 ];
 
-/** Where none is named, the one of `leader of r2`, or the first. */
+/** If no Region is named, the one in `leader of r2`, or else the first. */
 const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.region());
 
 function subjectOf(args: Args): WhySubject {

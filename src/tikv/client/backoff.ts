@@ -34,7 +34,7 @@ export const BACKOFF: Readonly<Record<BackoffKind, Kind>> = {
   serverBusy: { baseMs: 400, capMs: 2000, equalJitter: true },
   tikvDiskFull: { baseMs: 100, capMs: 1000, equalJitter: false },
   regionNotInitialized: { baseMs: 20, capMs: 200, equalJitter: false },
-  /** A writer waits for somebody's lock, a reader for a shorter time. */
+  /** A writer waits for another transaction's lock. A reader waits for a shorter time. */
   txnLock: { baseMs: 50, capMs: 600, equalJitter: true },
   txnLockFast: { baseMs: 20, capMs: 600, equalJitter: true },
   txnNotFound: { baseMs: 20, capMs: 200, equalJitter: false },

@@ -23,7 +23,7 @@ export interface Batch<T extends Keyed> {
   readonly isPrimary: boolean;
 }
 
-/** One request for each Region, more where it would be too large; the one with the primary first. Items are in key order. */
+/** One request for each Region, more if it would be too large; the one with the primary first. Items are in key order. */
 export function* batchesOf<T extends Keyed>(
   calls: Calls,
   items: readonly T[],

@@ -180,7 +180,7 @@ export class Client {
     this.#feed({ running, part }, { type: 'waited', ms });
   }
 
-  /** Answers the part that waits for this call, if somebody still does. */
+  /** Answers the part that waits for this call, if there still is one. */
   #endCall(call: number, answer: Answer | PdAnswer): void {
     for (const running of this.#running.values())
       for (const part of running.calls.keys()) {
@@ -223,7 +223,7 @@ export class Client {
     }
   }
 
-  /** Whoever asked is told; what waited behind it in the session has its turn. */
+  /** Reports the outcome, and starts the next operation that waits in the session. */
   #report(running: RunningOperation, outcome: ClientOutcome): void {
     const { op, request } = running;
     running.isReported = true;

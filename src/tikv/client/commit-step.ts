@@ -10,7 +10,7 @@ export const COMMIT_STEPS = [
   'before-primary-commit',
   /** The transaction is committed, and the answer that says so reaches nobody. */
   'before-answer',
-  /** Whoever asked has heard of the commit. The locks that are left stay. */
+  /** The caller has learned of the commit. The remaining locks stay. */
   'before-secondary-commit',
 ] as const;
 

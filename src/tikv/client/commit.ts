@@ -125,7 +125,8 @@ function* prepare(
     path === '2pc' ? 0 : startTs + composeTs(elapsedMs + ASYNC_COMMIT_SAFE_WINDOW, 0);
   const isPessimistic = mode.pessimistic === true;
   const lockTtl = lockTtlOf(sizeOfAll(mutations)) + elapsedMs;
-  // Whoever settles an expired lock has read later than the bound: the commit cannot be computed below that.
+  // A client that resolves an expired lock has read later than the bound, so the commit timestamp cannot be computed
+  // below that.
   const safeTtl = physicalOf(maxCommitTs) - physicalOf(startTs) + 1;
   return {
     ...{ startTs, isPessimistic, forUpdateTs, primary, mutations, maxCommitTs, path, mayBeAsync },
@@ -150,7 +151,7 @@ function fitsAsyncCommit(mutations: readonly KeyMutation[]): boolean {
 
 interface Prewritten {
   readonly locked: readonly KeyMutation[];
-  /** The commit_ts, where it was taken too early; null: it is taken now. */
+  /** The commit_ts, if it was taken too early. Null means that it is taken now. */
   readonly earlyTs: number | null;
 }
 

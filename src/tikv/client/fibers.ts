@@ -15,7 +15,7 @@ export interface Asked {
 interface Fiber {
   readonly id: number;
   readonly body: Part<unknown>;
-  /** Who waits for its end; null: nobody. */
+  /** The group that waits for it to end, if any. */
   readonly group: Group | null;
 }
 
@@ -72,7 +72,7 @@ export class Fibers {
     try {
       done = step();
     } catch (thrown) {
-      // Errors are bugs of ours; how an operation ends is told by other throws.
+      // An Error is a bug in Loom. Operations end by throwing other values.
       if (thrown instanceof Error) throw thrown;
       return this.#end(fiber, { thrown });
     }

@@ -1,6 +1,6 @@
-// A round of garbage collection, which one client does for the whole cluster: a safe point that PD grants, no lock from before
-// it left anywhere, a while until every client has heard of it, and then the versions go. (client-go: tikv/gc.go; TiDB:
-// pkg/store/gcworker)
+// One round of garbage collection, which one client runs for the whole cluster. It gets a safe point from PD, resolves
+// every older lock, waits until all clients know the safe point, and then deletes the old versions.
+// (client-go: tikv/gc.go; TiDB: pkg/store/gcworker)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -24,7 +24,7 @@ export function* collectGarbage(
   const granted = yield* calls.gcState({
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
-    // Who names a safe point means it; else nobody who still reads is disturbed. PD knows who does.
+    // An explicit safe point is used as given. Otherwise it stays behind the open readers, which PD knows.
     behindReaders: wanted === null && !safePointBehindReaders(target, 0, calls.broken).holds,
   });
   const safePoint = granted.txnSafePoint;
@@ -45,7 +45,10 @@ export function* collectGarbage(
   return { safePoint, deleted };
 }
 
-/** Tells PD that somebody reads at this timestamp, as long as the transaction is open. `isOld`: from the beginning. */
+/**
+ * Keeps reporting to PD that a transaction reads at this timestamp, as long as it is open. With `isOld`, it reports
+ * from the start.
+ */
 export function* reportReader(calls: Calls, startTs: number, isOld: boolean): Part<void> {
   const report = (at: number | null) =>
     calls.anew().gcState({ type: 'report-min-start-ts', startTs: at });

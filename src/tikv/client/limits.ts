@@ -1,11 +1,11 @@
-// What a client takes for granted, in client-go's names. Milliseconds of virtual time; where Loom's differs, client-go's value
-// stands behind it.
+// A client's constants, under client-go's names, in milliseconds of virtual time. If Loom's value differs, client-go's
+// follows in parentheses.
 
 /** Lifetime of the locks of a small transaction. */
 export const DEFAULT_LOCK_TTL = 3000;
-/** Of the locks of the largest. */
+/** Lifetime of the locks of the largest transactions. */
 const LOCK_TTL_MAX = 20_000;
-/** Of locks that heartbeats renew. (20,000) */
+/** Lifetime of locks that heartbeats renew. (20,000) */
 export const MANAGED_LOCK_TTL = 4000;
 /** Heartbeats of a transaction end at this age. (3,600,000) */
 export const MAX_TXN_TTL = 600_000;

@@ -83,7 +83,7 @@ export class LoadRunner {
     if (end !== null && sink.now >= end) return this.stop('time');
     this.#turn += 1;
     this.#wait(running);
-    // Chance is drawn for a turn that is left out as well: how slow the cluster is changes no later key.
+    // Random numbers are drawn even for a skipped turn, so that a slow cluster does not change later keys.
     const request = nextRequest(running, rng);
     if (unanswered() >= UNANSWERED_MAX) return;
     this.#running = { ...running, done: running.done + 1 };

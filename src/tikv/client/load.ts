@@ -1,6 +1,6 @@
-// A client that works on its own: one operation after the other, at an even pace in its own time, keys and values by a
-// stream of chance of its own. What it does are operations like any other, with numbers that no command's operation has.
-// (go-ycsb: pkg/workload/core.go; its generators: uniform, hotspot, sequential)
+// A workload: a client runs one operation after another, at an even pace on its own clock, with keys and values from
+// its own random stream. These are ordinary operations, numbered apart from those that commands start. (go-ycsb:
+// pkg/workload/core.go; its generators: uniform, hotspot, sequential)
 
 import { below, luck, pick, type Rng } from '../../base/rng.ts';
 import type { Micros } from '../ids.ts';
@@ -21,7 +21,7 @@ const KEYS = 1000;
 /** Keys that are hot, next to each other, and the share of operations that go to them. */
 const HOT_KEYS = 10;
 const HOT_PER_MILLION = 900_000;
-/** Of `uniform`; the others write only. */
+/** The share of reads in `uniform`. The other workloads only write. */
 const READS_PER_MILLION = 500_000;
 /** Operations of a load that may be unanswered; then it waits, and says nothing of those that it leaves out. */
 export const UNANSWERED_MAX = 32;

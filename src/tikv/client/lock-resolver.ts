@@ -29,7 +29,7 @@ type Status =
   | { readonly type: 'pushed'; readonly ttlMs: number }
   | { readonly type: 'alive'; readonly ttlMs: number };
 
-/** Who met the locks. */
+/** The transaction that met the locks. */
 interface Caller {
   readonly startTs: number;
   /** Commits up to this one matter to it; 0: to a statement that locks, none is pushed. */
@@ -239,7 +239,10 @@ function* unlock(calls: Calls, lock: MetLock): Part<void> {
 
 type ScannedLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 
-/** Settles locks whoever lives behind them: an ordinary transaction is rolled back, an async commit does what it must. */
+/**
+ * Resolves locks even if their owners are alive. An ordinary transaction is rolled back, and an async commit is decided
+ * by its locks.
+ */
 export function* settleForGc(calls: Calls, locks: readonly ScannedLock[]): Part<void> {
   const by = { startTs: 0, callerStartTs: 0 };
   const found: Found[] = [];

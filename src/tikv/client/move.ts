@@ -9,7 +9,7 @@ import type { Calls } from './region-request.ts';
 import type { ClientRequest, ClientResult, MoveRequest } from './request.ts';
 import { Ended, failed, type Part } from './wait.ts';
 
-/** Does one step of the transaction. @throws Ended where it has no result. */
+/** Runs one step of the transaction. @throws Ended if it has no result. */
 export type Step = (request: ClientRequest) => Part<ClientResult>;
 
 type Moved = Extract<ClientResult, { type: 'move' }>;

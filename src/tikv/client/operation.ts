@@ -80,7 +80,7 @@ function* runTransactional(
   return yield* runInTxn(calls, request, txn);
 }
 
-/** The steps of an operation that is a whole transaction: each is done, and told, as a request of its own. */
+/** The steps of an operation that is a whole transaction. Each runs and is reported as a separate request. */
 function stepOf(calls: Calls): Step {
   let txn: OpenTxn | null = null;
   return function* (request) {
@@ -126,7 +126,7 @@ function* runInTxn(
   }
 }
 
-/** Where a transaction begins: now, or at a moment that has been. */
+/** The transaction's start timestamp: now, or a moment in the past. */
 function* startOf(calls: Calls, at: number | null): Part<number> {
   const now = yield* calls.timestamp();
   if (at !== null && at > now) throw failed({ type: 'future-timestamp', at, now });
@@ -148,7 +148,10 @@ function* readNow(
   return value === null ? [] : [[only, value]];
 }
 
-/** The key may have no value: a pessimistic transaction locks it to know, an optimistic one hears of it at its commit. */
+/**
+ * The key must not exist. A pessimistic transaction locks it to find out, and an optimistic one finds out at its
+ * commit.
+ */
 function* insert(calls: Calls, txn: OpenTxn, key: Bytes): Part<void> {
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined && own.value !== null) throw exists(key);

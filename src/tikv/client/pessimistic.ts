@@ -1,5 +1,6 @@
-// A statement that locks keys before it writes them. Where somebody has committed one of them meanwhile, the statement gives
-// its locks back, takes a new for_update_ts and runs again. (client-go: txnkv/transaction/{txn,pessimistic}.go lockKeys)
+// A statement that locks keys before it writes them. If another transaction has committed one of them meanwhile, the
+// statement releases its locks, takes a new for_update_ts and runs again.
+// (client-go: txnkv/transaction/{txn,pessimistic}.go lockKeys)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -26,12 +27,15 @@ import {
   type StoreRequest,
 } from './wait.ts';
 
-/** After a circle that the statement closed with its own locks, whoever waited for them goes first. Milliseconds. */
+/**
+ * After a deadlock that the statement's own locks caused, it pauses this many milliseconds so that their waiters go
+ * first.
+ */
 const AFTER_DEADLOCK = 5;
 
 export interface Statement {
   readonly keys: readonly Bytes[];
-  /** Milliseconds; 0: not at all; null: for ever. */
+  /** In milliseconds. 0 means no wait, and null means no limit. */
   readonly waitMs: number | null;
   readonly onlyIfExists: boolean;
   /** The keys may have no value. */
@@ -234,7 +238,7 @@ class Attempt {
     if (waitedMs >= waitMs) throw failed({ type: 'lock-wait-timeout', waitMs, ...told });
   }
 
-  /** Its own locks are given back, earlier ones stay. Null where the statement runs again. */
+  /** Its own locks are given back, earlier ones stay. Null if the statement runs again. */
   *#failed(calls: Calls, end: Ended): Part<null> {
     const { keys } = this.#statement;
     const { startTs, primary } = this.#txn;

@@ -1,5 +1,5 @@
-// The first phase of a commit: every key is locked, all Regions at the same time. Where the transaction asked for it, the
-// answers themselves commit it: in one phase, or because all locks together say when. (client-go: txnkv/transaction/prewrite.go)
+// The first phase of a commit: every key is locked, in all Regions in parallel. With one-phase or async commit, the
+// answers to these prewrites already commit the transaction. (client-go: txnkv/transaction/prewrite.go)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -200,7 +200,7 @@ function* settleErrors(
     if (error.kind === 'MaxTimestampNotSynced')
       return yield* calls.backOff('maxTsNotSynced', { type: 'refused', error: error.kind });
     if (error.kind !== 'KeyIsLocked') throw failed({ type: 'txn-refused', error });
-    // Whoever locked the key began later, and will have written it in any case where it commits.
+    // The lock's owner began later, so if it commits, its write conflicts in any case.
     if (!txn.isPessimistic && (error.lockVersion as number) > startTs)
       throw failed({ type: 'txn-refused', error: newerLock(startTs, error) });
     locks.push(error);

@@ -24,7 +24,7 @@ export class RegionCache {
     return null;
   }
 
-  /** Takes a Region in, and whatever it overlaps out; false where a newer one is here. */
+  /** Adds a Region and evicts those that it overlaps. False if a newer one is cached. */
   insert(cached: CachedRegion): boolean {
     const { region } = cached;
     const others = [...this.#regions.values()].filter((other) =>
@@ -47,7 +47,7 @@ export class RegionCache {
     return next;
   }
 
-  /** True where it was here. */
+  /** True if it was here. */
   remove(regionId: RegionId): boolean {
     return this.#regions.delete(regionId);
   }

@@ -30,7 +30,7 @@ export interface Answered {
   readonly region: Region;
 }
 
-/** Where a request is about to go, and whether an earlier one may have been executed already. */
+/** A request's destination, and whether an earlier attempt may already have been executed. */
 export interface Target {
   readonly region: Region;
   readonly isRetry: boolean;
@@ -103,7 +103,7 @@ export class Calls {
     }
   }
 
-  /** Of an encoded key. */
+  /** Finds the Region of an encoded key. */
   *locate(key: Bytes): Part<Located> {
     for (;;) {
       const answer = yield { type: 'locate', key };
@@ -229,7 +229,7 @@ export class Calls {
       yield { type: 'set-leader', regionId: region.id, leader };
       return true;
     }
-    // Somebody leads of whom the cache has never heard: it is out of date.
+    // The leader is a peer that the cache does not know, so the cache is out of date.
     if (leader !== null && !region.peers.some(({ id }) => id === leader.id)) {
       yield { type: 'invalidate', regionId: region.id, reason: error.type };
       yield* this.backOff('regionMiss', refused(error.type));
@@ -277,7 +277,7 @@ class Replicas {
   leader: Peer | null;
   #target: Peer | null;
   #last: Peer | null = null;
-  /** The replica that is asked once before all others, whoever leads. */
+  /** The replica that is asked first, once, even if it is not the leader. */
   #first: Peer | null;
 
   constructor(region: Region, leader: Peer | null, first: Peer | null) {
@@ -318,7 +318,7 @@ class Replicas {
     return last;
   }
 
-  /** Asks the one that is said to lead; false where it is no replica, or the one that says so. */
+  /** Switches to the leader that a store named. False if that is not a replica, or is the store itself. */
   follow(leader: Peer): boolean {
     const peer = peerById(this.#region, leader.id);
     if (peer === undefined || peer.id === this.last.id) return false;
@@ -329,7 +329,7 @@ class Replicas {
   }
 }
 
-/** Null where the answer says that the request was not executed. */
+/** Null if the answer says that the request was not executed. */
 function doubtOf(answer: Answer, { storeId }: Peer): Doubt | null {
   const node = storeNode(storeId);
   if (answer.type === 'timed-out') return { type: 'timed-out', node };

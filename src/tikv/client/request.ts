@@ -1,4 +1,4 @@
-// What a person asks a client for, and what the client can truthfully say of it in the end.
+// The requests that a client takes, and the outcomes that it can truthfully report.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
@@ -28,9 +28,9 @@ export type RawClientRequest =
 export interface TxnMode {
   /** Keys are locked before they are written. */
   readonly pessimistic?: true;
-  /** Committed as soon as every key is locked, where it is small enough. */
+  /** Committed as soon as every key is locked, if it is small enough. */
   readonly asyncCommit?: true;
-  /** Committed by its only request, where one is enough. */
+  /** Committed by its only request, if one is enough. */
   readonly onePc?: true;
   /** It only reads, and as of this timestamp. */
   readonly at?: number;
@@ -40,8 +40,9 @@ export interface TxnMode {
 export type CommitPath = '2pc' | 'async' | '1pc';
 
 /**
- * A client is a session: at most one transaction of it is open. While one is, `put`, `get`, `delete` and `scan` belong to
- * it and are told as `txn-…`; those four may also be asked for by that name, and are refused where none is open.
+ * A client is a session with at most one open transaction. While one is open, `put`, `get`, `delete` and `scan` belong
+ * to it and are reported as `txn-…`. They can also be requested under those names, and are then refused if no
+ * transaction is open.
  */
 export type TxnClientRequest =
   /** Null: the client finds a name. */
@@ -65,20 +66,22 @@ export type TxnClientRequest =
       readonly type: 'lock';
       /** At least one. */
       readonly keys: readonly Bytes[];
-      /** Milliseconds to wait for the locks of others; 0: not at all; null: for ever. */
+      /** Milliseconds to wait for other transactions' locks. 0 means no wait, and null means no limit. */
       readonly wait: number | null;
       readonly onlyIfExists?: true;
     };
 
 /** What needs no open transaction, and works beside one. */
 export type SnapshotRequest =
-  /** Several keys as of one timestamp. Null: the open transaction's, or now where none is open. */
+  /** Reads several keys at one timestamp. Null means the open transaction's, or now if none is open. */
   | { readonly type: 'read'; readonly keys: readonly Bytes[]; readonly at: number | null }
   /** Forgets versions that nobody reads any more. Null: older than the life time, and behind every open transaction. */
   | { readonly type: 'gc'; readonly safePoint: number | null };
 
-/** How a read is answered: from the leader's lease where that is valid, by asking a majority, or by the replica on a
- * store, which asks its leader how far it has to have applied. */
+/**
+ * How a read is served: from the leader's lease if that is valid, by asking a majority, or by the replica on a given
+ * store, which asks its leader for a read index.
+ */
 export type ReadPath =
   | { readonly type: 'lease' | 'read-index' }
   | { readonly type: 'replica'; readonly store: StoreId };
@@ -89,7 +92,7 @@ export type MoveRequest = {
   readonly amount: number;
   readonly from: Bytes;
   readonly to: Bytes;
-  /** Of its transaction. Without one the client finds a name; those that follow a conflict have a number behind it. */
+  /** The transaction's name. Without one, the client chooses a name. Retries after a conflict get a number appended. */
   readonly name?: string;
 } & Omit<TxnMode, 'at'>;
 
@@ -116,7 +119,7 @@ export type ClientResult =
   | { readonly type: 'scan'; readonly pairs: readonly (readonly [Bytes, Bytes])[] }
   | { readonly type: 'cas'; readonly succeeded: boolean; readonly previous: Bytes | null }
   | { readonly type: 'begin'; readonly name: string; readonly startTs: number }
-  /** Noted for the commit; no store has heard of it. */
+  /** Buffered for the commit. No store knows of the write yet. */
   | { readonly type: 'buffered' }
   /** `commitTs` null: there was nothing to write. */
   | {

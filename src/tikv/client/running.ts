@@ -39,7 +39,7 @@ export class RunningOperation {
   readonly sleeps: Map<number, number>;
   /** Parts that wait at a step where the client is to be killed. */
   readonly held: Map<number, Reach>;
-  /** Whoever asked has been told the outcome; what is still done is for others. */
+  /** The caller has its outcome. Any remaining work is cleanup in the background. */
   isReported = false;
 
   constructor(begun: Begun, saved?: SavedOperation) {

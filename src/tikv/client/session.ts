@@ -1,5 +1,5 @@
-// A client as a session: at most one open transaction, whose operations run one after the other. What is asked while one
-// is open, or about to be, belongs to it. All of it is plain data.
+// A client as a session: at most one open transaction, whose operations run in order. A request that arrives while a
+// transaction is open or opening belongs to it. The state is plain data.
 
 import type { Micros } from '../ids.ts';
 import type { ClientEvent } from './event.ts';
@@ -62,7 +62,7 @@ export class Session {
     return last === undefined ? this.#txn !== null : last.request.type === 'begin';
   }
 
-  /** True where it has to wait for its turn. */
+  /** True if it has to wait for its turn. */
   waits(asked: Asked): boolean {
     if (this.#running === null && this.#queue.length === 0) return false;
     this.#queue.push(asked);
@@ -74,7 +74,7 @@ export class Session {
     return this.#running === null ? (this.#queue.shift() ?? null) : null;
   }
 
-  /** Why it cannot be done now; null where it begins. */
+  /** Why it cannot be done now; null if it begins. */
   begin({ op, request }: Asked, now: Micros): Failure | null {
     if (!this.#belongs(request) && request.type !== 'cas') return null;
     const refusal = this.#refusal(request);
@@ -101,7 +101,7 @@ export class Session {
       : { type: 'other-transaction', open: txn.name };
   }
 
-  /** The open transaction, for an operation that is part of it. */
+  /** The open transaction, if this operation belongs to it. */
   txnOf({ request }: Asked): OpenTxn | null {
     return this.#belongs(request) ? this.#txn : null;
   }

@@ -1,5 +1,5 @@
-// Reading at one timestamp. Locks on the way are settled, or passed where they are known not to matter; what was read once is
-// not asked for again. (client-go: txnkv/txnsnapshot/{snapshot,scan}.go)
+// Reads at one timestamp. Locks that it meets are resolved, or skipped if they are known not to matter. A key that was
+// read once is not requested again. (client-go: txnkv/txnsnapshot/{snapshot,scan}.go)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -89,7 +89,7 @@ export class Reader {
       if (lock === undefined) continue;
       const lockTs = lock.lockVersion as number;
       first ??= lockTs;
-      // The newest value may be as old as the first lock: whoever comes later is passed.
+      // A read of the newest value only has to be as new as the first lock that it met, so later locks are skipped.
       if (this.#version === 'max' && first !== lockTs) this.#passed.add(lockTs);
       else yield* this.#settle(this.#calls, [lock, ...others]);
     }
@@ -249,7 +249,7 @@ function overlaid(found: Map<Bytes, Bytes>, own: OpenTxn['writes']): (readonly [
   return [...found].toSorted(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Where a scan goes on behind a Region; null: it is at its end. */
+/** The key at which a scan continues after a Region, or null if it is finished. */
 function behind(endKey: Bytes, to: Bytes): Bytes | null {
   // A Region that ends behind all transactional keys is the last one.
   if (endKey === '' || endKey >= TXN_RANGE.to) return null;
@@ -257,7 +257,7 @@ function behind(endKey: Bytes, to: Bytes): Bytes | null {
   return to !== '' && next >= to ? null : next;
 }
 
-/** The locks that stand in the way of this answer. */
+/** The locks that block this answer. */
 function locksIn(response: StoreResponse): MetLock[] {
   const errors =
     response.type === 'refused'

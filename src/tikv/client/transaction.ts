@@ -1,5 +1,5 @@
-// The open transaction of a client: what it has written, locked and read so far. All of it is plain data; no store knows it
-// before a lock or the commit. (client-go: txnkv/transaction/txn.go, internal/unionstore)
+// A client's open transaction: what it has written, locked and read so far, as plain data. No store knows of the
+// transaction before its first lock or its commit. (client-go: txnkv/transaction/txn.go, internal/unionstore)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
@@ -34,9 +34,9 @@ export interface OpenTxn {
   readonly locks: readonly HeldLock[];
   /** Keys that a failed statement may have locked, because a request went unanswered. Absent: none. */
   readonly strays?: { readonly keys: readonly Bytes[]; readonly forUpdateTs: number };
-  /** Of a pessimistic transaction; null: it has locked nothing yet. */
+  /** A pessimistic transaction's primary key, or null if it has locked nothing yet. */
   readonly primary: Bytes | null;
-  /** Of the newest statement that locked something; 0: none. */
+  /** The for_update_ts of the newest statement that locked something, or 0. */
   readonly forUpdateTs: number;
   /** Names the heartbeat that keeps the primary's lock alive; 0: none does. */
   readonly heartbeat: number;

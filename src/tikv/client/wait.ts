@@ -22,7 +22,7 @@ export type StoreResponse = RawResponse | TxnAnswer;
 export const isRead = ({ type }: StoreRequest): boolean =>
   type === 'get' || type === 'scan' || type === 'raw-get' || type === 'raw-scan';
 
-/** What became of a transaction, for ever. `commitTs` null: rolled back. */
+/** A transaction's final outcome. A null `commitTs` means that it was rolled back. */
 export interface Fate {
   readonly startTs: number;
   readonly commitTs: number | null;
@@ -41,7 +41,7 @@ export type Wait =
       readonly attempt: number;
       readonly cached: boolean;
     }
-  /** Of PD. */
+  /** Asks PD for a timestamp. */
   | { readonly type: 'timestamp' }
   | { readonly type: 'ask-pd'; readonly call: GcCall }
   | {
@@ -62,11 +62,11 @@ export type Wait =
   | { readonly type: 'clock' }
   /** Is this transaction open, and this heartbeat (null: any) the one that keeps it alive? */
   | { readonly type: 'is-kept'; readonly startTs: number; readonly heartbeat: number | null }
-  /** Changes the open transaction; nothing happens where it is over. */
+  /** Changes the open transaction. It has no effect if the transaction has ended. */
   | { readonly type: 'note'; readonly startTs: number; readonly change: TxnChange }
   /**
-   * A commit comes to a step at which its client may be killed. `follows`: another part of the commit comes there first;
-   * where the client is to be killed, this part waits for that.
+   * A commit reaches a step at which its client may be killed. With `follows`, another part of the commit gets there
+   * first, and if the client is to be killed, this part waits for that.
    */
   | {
       readonly type: 'reach';
@@ -127,8 +127,8 @@ export interface Fork {
   readonly type: 'fork';
   readonly parts: readonly Part<unknown>[];
   /**
-   * `all`: whoever forks goes on when every part has ended, and is thrown the first failure; `first-failure`: that failure
-   * ends the other parts as well; `none`: nobody waits for them, and their failures do not matter.
+   * `all`: the parent continues when every part has ended, and gets the first failure. `first-failure`: that failure
+   * also ends the other parts. `none`: the parent does not wait, and failures are ignored.
    */
   readonly until: 'all' | 'first-failure' | 'none';
 }

@@ -1,5 +1,5 @@
-// One store's key-value engine in memory: three column families of ordered byte strings, with O(1) snapshots.
-// What reaches the disk, and when, is the store's business; the engine only knows what is written.
+// A store's key-value engine in memory: three column families of ordered byte strings, with O(1) snapshots. The store
+// decides what reaches the disk, and when.
 // (TiKV: components/engine_traits, engine_rocks; the column families of src/storage/mvcc)
 
 import { SortedMap } from '../../base/sorted-map.ts';

@@ -1,5 +1,5 @@
-// What a write batch means, told as events. The batch has all facts, so every replica can report them.
-// Invariant: one event for each operation on a transactional key, in the batch's order; raw keys are passed over.
+// Turns a write batch into events. The batch contains all the facts, so every replica can report them. Invariant: one
+// event for each operation on a transactional key, in the batch's order. Raw keys are skipped.
 
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';

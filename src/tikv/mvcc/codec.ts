@@ -8,8 +8,8 @@ import type { Cf } from '../kv/engine.ts';
 import { TS_MAX } from './timestamp.ts';
 
 /**
- * A record that Loom never wrote: the disk lies. Thrown where it is read, caught at one door (`executeCommand`), where
- * it becomes the error `BadFormat`.
+ * A record that Loom cannot have written, so the disk is damaged. It is thrown when the record is read, and caught only
+ * in `executeCommand`, which turns it into the error `BadFormat`.
  */
 export class DamagedRecord extends Error {
   override readonly name = 'DamagedRecord';

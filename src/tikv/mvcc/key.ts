@@ -30,7 +30,7 @@ export function encodeBytes(bytes: Bytes): Bytes {
   }
 }
 
-/** What `encodeBytes` was given; null where `encoded` is not exactly its result. */
+/** What `encodeBytes` was given; null if `encoded` is not exactly its result. */
 export function decodeBytes(encoded: Bytes): Bytes | null {
   let out = '';
   for (let at = 0; ; at += GROUP + 1) {
@@ -79,7 +79,7 @@ export function truncateTs(engineKey: Bytes): Bytes {
   return engineKey.slice(0, -GROUP);
 }
 
-/** True where `engineKey` is a version of exactly this encoded key. */
+/** True if `engineKey` is a version of exactly this encoded key. */
 export function isVersionOf(engineKey: Bytes, encoded: Bytes): boolean {
   return engineKey.length === encoded.length + GROUP && engineKey.startsWith(encoded);
 }

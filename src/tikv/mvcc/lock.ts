@@ -1,5 +1,5 @@
-// The record of the `lock` column family: who is changing this key, and where that transaction's fate is kept.
-// Invariant: decodeLock(encodeLock(lock)) is the same lock, but for `useOnePc`, which only lives in memory.
+// A record of the `lock` column family: which transaction is changing this key, and where its outcome is decided.
+// Invariant: decodeLock(encodeLock(lock)) is the same lock, except for `useOnePc`, which exists only in memory.
 // (TiKV: components/txn_types/src/lock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -12,7 +12,7 @@ export type LockType = 'Put' | 'Delete' | 'Lock' | 'Pessimistic';
 /** Values up to this many bytes stay inside the record; longer ones go to the `default` column family. */
 export const SHORT_VALUE_MAX_LEN = 255;
 
-/** Where the last Put or Delete below a run of Lock records stands; `ts` 0: there is none. */
+/** The position of the last Put or Delete below a run of Lock records. `ts` is 0 if there is none. */
 export interface LastChange {
   readonly ts: Ts;
   readonly versions: number;
@@ -36,7 +36,7 @@ export interface Lock {
   readonly useOnePc: boolean;
   /** The primary of an async commit lists all other keys. */
   readonly secondaries: readonly Bytes[];
-  /** Transactions that were rolled back on this key while the lock stood: a commit may land exactly there. */
+  /** Transactions that were rolled back on this key while it was locked. A commit may land on exactly such a timestamp. */
   readonly rollbackTs: readonly Ts[];
   /** Carried for records written elsewhere; null: not known. Nothing here writes it. */
   readonly lastChange: LastChange | null;
@@ -107,7 +107,7 @@ const TYPE_OF_FLAG = new Map<string, LockType>([
   ['S', 'Pessimistic'],
 ]);
 
-/** Fields stand in one order, each optional one behind its letter. */
+/** Fields have a fixed order, and each optional one is prefixed with its letter. */
 export function encodeLock(lock: Lock): Bytes {
   let out = FLAG[lock.type] + encodeCompactBytes(lock.primary);
   out += encodeVarU64(lock.startTs) + encodeVarU64(lock.ttl);

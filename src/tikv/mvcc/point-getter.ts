@@ -1,6 +1,5 @@
-// Reads one key at one timestamp, as a client sees it: the lock first, then the versions.
-// Invariant: what is answered can never be contradicted by a commit that comes later; where it could, the lock is named.
-// (TiKV: src/storage/mvcc/reader/point_getter.rs)
+// Reads one key at one timestamp: first its lock, then its versions. Invariant: no later commit can contradict the
+// answer. If one could, the read reports the lock instead. (TiKV: src/storage/mvcc/reader/point_getter.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { gcFencePassed, lockBlocksRead } from './rules.ts';
@@ -26,7 +25,7 @@ export type ReadResult =
   | {
       readonly type: 'found';
       readonly value: Bytes;
-      /** Null where the value was read through the lock of a committed transaction. */
+      /** Null if the value was read through the lock of a committed transaction. */
       readonly commitTs: Ts | null;
       readonly startTs: Ts;
       readonly verdicts: readonly Verdict[];

@@ -14,7 +14,7 @@ import type { Ts } from './timestamp.ts';
 import { decodeWrite } from './write.ts';
 import type { Write } from './write.ts';
 
-/** A write record where it stands. */
+/** A write record with its position. */
 export interface WriteAt {
   readonly commitTs: Ts;
   readonly write: Write;
@@ -26,7 +26,7 @@ export type TxnCommitRecord =
   | { readonly type: 'overlapped-rollback'; readonly commitTs: Ts }
   | { readonly type: 'none'; readonly overlappedWrite: OverlappedWrite | null };
 
-/** Another transaction's commit in the very place where a rollback would stand, and the version after it. */
+/** Another transaction's commit at the exact timestamp that a rollback would use, and the version after it. */
 export interface OverlappedWrite {
   readonly write: Write;
   readonly gcFence: Ts;
@@ -34,7 +34,7 @@ export interface OverlappedWrite {
 
 export class MvccReader {
   readonly snapshot: KvSnapshot;
-  /** Pessimistic locks that live in memory only, by user key; they stand before the lock column family. */
+  /** Pessimistic locks that exist only in memory, by user key. They take precedence over the lock column family. */
   readonly #memory: ReadonlyMap<Bytes, Lock>;
 
   constructor(snapshot: KvSnapshot, memory: ReadonlyMap<Bytes, Lock> = new Map()) {
@@ -76,7 +76,7 @@ export class MvccReader {
     }
   }
 
-  /** The Put that is visible at `ts`; null where the key does not exist there. Locks are not looked at. */
+  /** The Put that is visible at `ts`; null if the key does not exist there. Locks are not looked at. */
   getWrite(key: Bytes, ts: Ts, fenceTs: Ts = ts): WriteAt | null {
     for (const found of this.writes(key, ts)) {
       if (!gcFencePassed(found.write, fenceTs).holds) return null;

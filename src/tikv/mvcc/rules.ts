@@ -56,7 +56,7 @@ export function lockBlocksRead(lock: Lock, read: ReadRequest, broken: Broken): V
   });
 }
 
-/** The reason for which a read passes the lock; null where it does not. */
+/** The reason for which a read passes the lock; null if it does not. */
 function whyPassed(lock: Lock, read: ReadRequest): string | null {
   if (lock.startTs > read.ts) return 'later-transaction';
   if (lock.type === 'Lock' || lock.type === 'Pessimistic') return 'changes-no-data';

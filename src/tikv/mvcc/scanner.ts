@@ -1,5 +1,5 @@
-// Walks user keys in order and reads each of them at one timestamp; a locked key is an answer of its own, not an end.
-// Invariant: for every key the scan says what a point read of the same snapshot and timestamp would say.
+// Reads user keys in order at one timestamp. A locked key is reported as such, and does not end the scan. Invariant:
+// for every key, the scan returns what a point read of the same snapshot and timestamp would.
 // (TiKV: src/storage/mvcc/reader/scanner/{forward,backward}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';

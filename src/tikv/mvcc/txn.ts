@@ -96,7 +96,7 @@ export class MvccTxn {
     this.#memoryLocks = [];
   }
 
-  /** `wasLocked`: a pessimistic lock of this transaction stands on the key. */
+  /** `wasLocked`: this transaction holds a pessimistic lock on the key. */
   putLockForOnePc(key: Bytes, lock: Lock, wasLocked: boolean): void {
     this.#locksForOnePc.push({ key, lock, wasLocked });
   }
@@ -126,7 +126,7 @@ export class MvccTxn {
     this.putLock(key, { ...lock, rollbackTs: [...lock.rollbackTs, this.startTs] });
   }
 
-  /** Deletes the next older record where it is a rollback that nobody needs to keep. */
+  /** Deletes the next older record if it is a rollback that nobody needs to keep. */
   collapsePrevRollback(reader: MvccReader, key: Bytes): void {
     const found = reader.seekWrite(key, this.startTs);
     if (found === null || found.write.type !== 'Rollback') return;

@@ -1,6 +1,6 @@
-// The record of the `write` column family: what became of a transaction on one key. A commit stands at its commit_ts
-// and says where the value is; a rollback stands at its own start_ts and keeps a late prewrite from succeeding.
-// Invariant: decodeWrite(encodeWrite(write)) is the same record. (TiKV: components/txn_types/src/write.rs)
+// A record of the `write` column family: a transaction's outcome on one key. A commit is stored at its commit_ts and
+// points to the value. A rollback is stored at its start_ts, and keeps a late prewrite from succeeding. Invariant:
+// decodeWrite(encodeWrite(write)) is the same record. (TiKV: components/txn_types/src/write.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeU64, encodeVarU64, RecordReader } from './codec.ts';

@@ -1,4 +1,4 @@
-// A client as a node: which of its doors takes which input.
+// A client as a node: routes each input to the right method.
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
@@ -24,7 +24,7 @@ export interface ClientNodeOptions {
   readonly incarnation: number;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** Of the client's loads. */
+  /** The random stream of the client's workloads. */
   readonly loadRng: Rng;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];

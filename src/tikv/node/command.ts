@@ -20,7 +20,7 @@ export type NodeCommand =
   | { readonly type: 'set-timer'; readonly regionId: RegionId; readonly timeout: Micros }
   /** From now on these rules are broken, and no others. */
   | { readonly type: 'break-rules'; readonly rules: readonly string[] }
-  /** A client works on its own until it is told to stop, or its time is over. */
+  /** A client runs a workload until it is stopped or its time is over. */
   | { readonly type: 'load'; readonly load: Load }
   | { readonly type: 'load-stop' }
   /** A client loses its power at this step of its next commit. Null: at none. */

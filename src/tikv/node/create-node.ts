@@ -1,5 +1,5 @@
-// The one constructor of nodes. Hosts call it with plain data and get a machine that knows no clock and no chance but
-// what it is given.
+// The only constructor of nodes. Hosts call it with plain data, and get a state machine with no clock or randomness
+// except what it is given.
 
 import { assert, assertNever, must } from '../../base/assert.ts';
 import { newRng } from '../../base/rng.ts';
@@ -21,11 +21,11 @@ export interface NodeOptions {
   readonly settings: Settings;
   /** How many stores the cluster begins with. */
   readonly stores: number;
-  /** Where a store stands: it tells PD. */
+  /** A store's location labels, which it reports to PD. */
   readonly labels?: readonly StoreLabel[];
   /** Rules that are broken on purpose. */
   readonly broken?: readonly string[];
-  /** Of a store: the disk on which it comes to life. */
+  /** How full a store's disk is when it starts. */
   readonly diskUsage?: Usage;
   /** What `save()` gave: the node goes on from there; else it waits for its boot. */
   readonly saved?: Plain;

@@ -1,6 +1,6 @@
-// The contract of a node: a synchronous, total state machine. One input in; events, messages, writes and timers out.
-// It knows no clock but `now`, draws no chance but its own stream, and never waits: what it waits for arrives as a
-// later input. What it hands out it never changes again.
+// The contract of a node: a synchronous, total state machine. It takes one input and returns events, messages, writes
+// and timers. Its only clock is `now`, and its only randomness is its own stream. It never waits, because results
+// arrive as later inputs, and it never changes what it has returned.
 
 import type { Plain } from '../../base/plain.ts';
 import type { DiskImage, DiskQueue, DiskWrite } from '../disk.ts';

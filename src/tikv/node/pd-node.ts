@@ -1,4 +1,4 @@
-// PD as a node: which of its doors takes which input. (PD: server/server.go)
+// PD as a node: routes each input to the right method. (PD: server/server.go)
 
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';

@@ -8,7 +8,7 @@ import type { PeerFsm } from '../raftstore/peer.ts';
 
 const SECOND = 1_000_000;
 
-/** What PD was told of a Region last. */
+/** The last report of a Region to PD. */
 export interface Report {
   readonly term: number;
   readonly epoch: RegionEpoch;

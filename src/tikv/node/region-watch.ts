@@ -1,5 +1,5 @@
-// What is written to and read from the Regions that a store leads, for PD. Counted where it passes the door of the node,
-// so that nothing inside has to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat; worker/pd.rs)
+// Counts the reads and writes of the Regions that a store leads, for PD. They are counted as they enter the node, so no
+// inner layer needs to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat; worker/pd.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { DiskOp } from '../disk.ts';

@@ -42,10 +42,10 @@ const RETRY_TIMER = 'pd-retry';
 /** How many ticks a starting store waits for PD before it asks again. (TiKV: 3 s, at ticks of one second) */
 const PD_RETRY_TICKS = 3;
 
-/** Where a start has come to. */
+/** The stages of a store's startup. */
 type Stage =
   | 'down'
-  /** Of PD: is this store known already? */
+  /** Asking PD whether it already knows this store. */
   | 'asking'
   | 'writing-region'
   | 'writing-raft-state'

@@ -99,7 +99,7 @@ export class StorePd {
     }
   }
 
-  /** True where the answer is to one of these. */
+  /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
     if (answer.type === 'alloc-id') {
       this.#onId(call, answer.id);
@@ -156,7 +156,7 @@ export class StorePd {
     this.#heartbeatsOfRegions();
   }
 
-  /** True where the timer is one of these. */
+  /** True if the timer is one of these. */
   onTimer(name: string): boolean {
     if (name === STORE_HEARTBEAT_TIMER) this.#heartbeatOfStore();
     else if (name === REGION_HEARTBEAT_TIMER) this.#heartbeatsOfRegions();

@@ -1,6 +1,5 @@
-// Leaders and replicas, spread evenly: from the store with most to the one with least, one at a time, and only where
-// the two are closer to each other afterwards.
-// (PD: pkg/schedule/schedulers/{balance_leader,balance_region,utils}.go)
+// Balances leaders and replicas. It moves one at a time from the store with the most to the one with the fewest, and
+// only if that brings the two closer together. (PD: pkg/schedule/schedulers/{balance_leader,balance_region,utils}.go)
 
 import { below } from '../../base/rng.ts';
 import type { StoreId } from '../ids.ts';
@@ -149,7 +148,7 @@ export function targetOf(
   return target ?? null;
 }
 
-/** In an order of chance. */
+/** In random order. */
 function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
   const order = [...list];
   for (let i = order.length - 1; i > 0; i--) {

@@ -1,5 +1,6 @@
-// The cluster as PD knows it: stores and Regions by their heartbeats, how many replicas there should be and where, and the
-// coordinator that acts on it. What must survive is on PD's disk. (PD: server/cluster/cluster.go)
+// The cluster as PD knows it: stores and Regions from their heartbeats, the wanted number and placement of replicas,
+// and the coordinator that acts on them. Whatever must survive a restart is on PD's disk.
+// (PD: server/cluster/cluster.go)
 
 import type { Rng } from '../../base/rng.ts';
 import { equalPlain, type Plain } from '../../base/plain.ts';
@@ -29,7 +30,7 @@ import {
 
 const STORES_TIMER = 'stores';
 
-/** PD's own settings, as they stand on its disk. */
+/** PD's own settings, as stored on its disk. */
 interface StoredConfig extends StoredPlacement {
   readonly schedulers: readonly StoredScheduler[];
 }
@@ -115,7 +116,7 @@ export class RaftCluster {
 
   // ---- stores ----------------------------------------------------------------------------------------------
 
-  /** Why the store cannot be taken in; null where it is. */
+  /** Why the store cannot be taken in; null if it is. */
   putStore(id: StoreId, labels: readonly StoreLabel[]): string | null {
     const known = this.stores.get(id);
     if (known?.membership === 'Removed') return tombstone(id);
@@ -173,7 +174,7 @@ export class RaftCluster {
 
   // ---- Regions ---------------------------------------------------------------------------------------------
 
-  /** Why the heartbeat is refused; null where it is taken. */
+  /** Why the heartbeat is refused; null if it is taken. */
   onRegionHeartbeat(beat: RegionHeartbeat): string | null {
     const { region, leader, term } = beat;
     const { sink, broken } = this.#parts;
@@ -211,7 +212,7 @@ export class RaftCluster {
     sink.emit({ type: 'pd/region-measured', regionId: beat.region.id, flow: shown });
   }
 
-  /** Why ids are refused; null where the Region may be split as its leader describes it. */
+  /** Why ids are refused; null if the Region may be split as its leader describes it. */
   splitProblem({ id, epoch }: Region): string | null {
     const known = this.regions.byId(id);
     if (known === null) return `Region ${id} is unknown`;
@@ -293,8 +294,8 @@ export class RaftCluster {
   }
 
   /**
-   * PD lets a store go only where enough are left for every replica, and one that may lead. Silent stores count: they have
-   * not been given up. (PD: checkReplicaBeforeOfflineStore)
+   * PD deletes a store only if enough remain for every replica, including one that may lead. Silent stores count,
+   * because PD has not given them up. (PD: checkReplicaBeforeOfflineStore)
    */
   #deleteStore(id: StoreId): string | null {
     const store = this.stores.get(id);

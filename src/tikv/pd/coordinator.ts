@@ -91,7 +91,7 @@ export class Coordinator {
     this.#parts.sink.emit({ type: 'pd/schedulers-changed', schedulers });
   }
 
-  /** The schedulers' timer stands where the next of them is due. */
+  /** Sets the schedulers' timer to when the next one is due. */
   watch(): void {
     const { sink } = this.#parts;
     const at = this.#schedulers.nextAt();
@@ -150,7 +150,10 @@ export class Coordinator {
     return true;
   }
 
-  /** Most Regions have told, and most of those that each store says it has. (PD: prepare_checker.go) */
+  /**
+   * Whether most Regions have reported, both overall and among those that each store says it has.
+   * (PD: prepare_checker.go)
+   */
   #prepared(): boolean {
     if (this.#isPrepared) return true;
     const all = this.#parts.regions().all();

@@ -52,7 +52,7 @@ export interface Average {
   readonly read: number;
 }
 
-/** Of what so many Regions take together. */
+/** The average per Region of this total flow. */
 export function averageOf({ written, read }: Average, regions: number): Average {
   const among = Math.max(1, regions);
   return { written: Math.floor(written / among), read: Math.floor(read / among) };

@@ -14,7 +14,7 @@ type GcCall = Extract<PdCall, { type: 'advance-txn-safe-point' | 'advance-gc-saf
 export class GcState {
   #txnSafePoint: number;
   #gcSafePoint: number;
-  /** Who still reads is not on the disk: after a start PD waits until everybody can have reported. */
+  /** The open readers are not on disk, so after a restart PD waits until every client has had time to report. */
   #startedAt: Micros;
   /** Where each client still reads, and when it said so. */
   readonly #readers: Map<NodeId, readonly [startTs: number, at: Micros]>;
@@ -43,7 +43,7 @@ export class GcState {
     else this.#readers.set(client, [startTs, at]);
   }
 
-  /** What has to be written before it holds; empty where nothing moves. */
+  /** What has to be written before it holds; empty if nothing moves. */
   advance(call: GcCall, now: Micros): DiskOp[] {
     if (call.type === 'advance-gc-safe-point') {
       const target = Math.min(call.target, this.#txnSafePoint);

@@ -143,7 +143,10 @@ function moveFor(
   return propose(view, known, wish, what('admin-move-peer'));
 }
 
-/** Who is to lead says so; else a voter does, and no follower. (PD: AddTransferRegionOperator) */
+/**
+ * The replica that is to lead gets that role. Otherwise a voter leads, never a follower.
+ * (PD: AddTransferRegionOperator)
+ */
 function placeFor(
   view: ClusterView,
   known: KnownRegion,

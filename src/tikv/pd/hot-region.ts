@@ -1,6 +1,7 @@
-// What is written and read much, spread over stores: a hot Region's leader, or a replica of it, leaves the store that takes
-// most where another one would take less even with it. (PD: pkg/schedule/schedulers/hot_region.go; PD weighs bytes,
-// keys and queries against each other and looks at several dimensions at a time, here it is bytes alone)
+// Spreads read and write load over the stores. A hot Region's leader or replica leaves the busiest store if another
+// store would still be less busy with it.
+// (PD: pkg/schedule/schedulers/hot_region.go; PD weighs bytes, keys and queries against each other and looks at several
+// dimensions at a time, here it is bytes alone)
 
 import type { StoreId } from '../ids.ts';
 import { leaderTargets, targetOf } from './balance.ts';

@@ -1,4 +1,4 @@
-// How far stores stand from each other, by their labels: the first level at which two differ counts.
+// The distance between stores, by their labels. The first level at which two stores differ decides.
 // (PD: core/store.go CompareLocation, DistinctScore; filter/filters.go isolationFilter)
 
 import type { KnownStore } from './stores.ts';
@@ -11,7 +11,7 @@ export const LOCATION_LABELS_MAX = 8;
 const valueOf = ({ labels }: KnownStore, key: string): string =>
   labels.find((label) => label.key === key)?.value.toLowerCase() ?? '';
 
-/** 0 where both are in the same place. A store without the label counts as in the same place. */
+/** 0 if both are in the same place. A store without the label counts as being in the same place. */
 function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): number {
   const level = labels.findIndex((key) => {
     const [mine, its] = [valueOf(a, key), valueOf(b, key)];
@@ -20,7 +20,7 @@ function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): numb
   return level < 0 ? 0 : LEVEL ** (labels.length - level - 1);
 }
 
-/** How far a store stands from others: the sum over them, wide levels counting most. */
+/** How far a store is from others: the sum of its distances, in which wider levels count the most. */
 export function distinctScore(
   labels: readonly string[],
   others: readonly KnownStore[],
@@ -32,7 +32,7 @@ export function distinctScore(
   return score;
 }
 
-/** How far apart several stand. */
+/** How well several stores are isolated from each other. */
 export const isolationOf = (labels: readonly string[], stores: readonly KnownStore[]): number =>
   stores.reduce((sum, store, i) => sum + distinctScore(labels, stores.slice(i + 1), store), 0);
 

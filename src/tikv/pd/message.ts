@@ -15,7 +15,7 @@ export interface StoreInfo {
 /** As pd-ctl names them. Offline: it is being emptied; Tombstone: it is empty, and its number never comes back. */
 export type StoreState = 'Up' | 'Disconnected' | 'Down' | 'Offline' | 'Tombstone';
 
-/** Where a store stands, from the widest place to the narrowest: `zone` = `z1`, `host` = `h2`. */
+/** A store's location, from the widest level to the narrowest: `zone` = `z1`, `host` = `h2`. */
 export interface StoreLabel {
   readonly key: string;
   readonly value: string;
@@ -69,7 +69,7 @@ export interface RegionAndLeader {
 }
 
 export type PdCall =
-  /** The first store offers its first Region; PD accepts one such offer for ever. */
+  /** The first store offers the first Region. PD only ever accepts one such offer. */
   | { readonly type: 'bootstrap'; readonly store: StoreId; readonly region: Region }
   | { readonly type: 'is-bootstrapped' }
   | {

@@ -88,8 +88,10 @@ function changesOf({ region }: KnownRegion, wish: Wish, place: BuildPlace): Chan
   return changes;
 }
 
-/** The present leader where it stays, then voters that are there already, then new ones; who leads least comes first.
- * (setTargetLeaderIfNotExist) */
+/**
+ * Prefers the current leader if it stays, then existing voters, then new ones. Among those, the store with the fewest
+ * leaders comes first. (setTargetLeaderIfNotExist)
+ */
 function chooseLeader(known: KnownRegion, wish: Wish, place: BuildPlace): StoreId | null {
   if (wish.leader !== null) return wish.leader;
   const voters = wish.peers.filter(({ role }) => role === 'Voter').map(({ storeId }) => storeId);

@@ -82,7 +82,7 @@ export type OperatorReason =
   | { readonly type: 'too-many'; readonly have: number; readonly want: number }
   | { readonly type: 'store-down'; readonly store: StoreId; readonly silentMs: number }
   | { readonly type: 'store-offline'; readonly store: StoreId }
-  /** The replicas stand farther apart afterwards. */
+  /** The replicas are better isolated afterward. */
   | {
       readonly type: 'location';
       readonly from: StoreId;
@@ -108,7 +108,7 @@ export type OperatorReason =
 export interface OperatorPlan {
   readonly id: number;
   readonly regionId: RegionId;
-  /** Of the Region when the operator was made. */
+  /** The Region's epoch when the operator was created. */
   readonly regionEpoch: RegionEpoch;
   /** PD's name: `balance-leader`, `replace-rule-down-peer`, `admin-transfer-peer`. */
   readonly desc: string;
@@ -131,6 +131,6 @@ export interface SchedulerInfo {
   /** PD's name: `balance-leader-scheduler`. */
   readonly name: string;
   readonly pausedUntil: Micros | null;
-  /** Of evict-leader-scheduler: the stores that must not lead any Region. */
+  /** For evict-leader-scheduler: the stores that must not lead any Region. */
   readonly stores: readonly StoreId[];
 }

@@ -61,7 +61,7 @@ export function stepFinished(step: OperatorStep, operator: Operator, known: Know
 const isVoting = (peer: Peer | undefined): boolean =>
   peer?.role === 'Voter' || peer?.role === 'IncomingVoter';
 
-/** True where none of the peers to be demoted is a plain voter any more. */
+/** True if none of the peers to be demoted is a plain voter any more. */
 const demoted = (region: Region, { demote }: Joint): boolean =>
   demote.every((at) => {
     const role = peerAt(region, at)?.role;
@@ -94,7 +94,7 @@ function changedBy(step: OperatorStep, region: Region): number {
   }
 }
 
-/** Why the step cannot go on as things stand; null where it can. `isUp` says whether a store serves. */
+/** Why the step cannot proceed now, or null if it can. `isUp` says whether a store is serving. */
 export function stepProblem(
   step: OperatorStep,
   { region, leader }: KnownRegion,
@@ -204,8 +204,8 @@ const newPeer = (storeId: StoreId, id: number, role: Peer['role']): Peer => ({ i
 const change = (...changes: OrderedChange[]): RegionOrder => ({ type: 'ChangePeerV2', changes });
 
 /**
- * What operators under way will change yet: leaders and bytes by store. A replica that PD sees already counts where it
- * stands, although its step is not finished before it has the data: counted twice, it would drive others away again.
+ * What running operators have yet to change: leaders and bytes per store. A replica that PD already sees is counted on
+ * its store, although its step ends only when it has the data. Counting it twice would push other replicas away.
  * (PD: operator/influence.go, which does count it twice, and asks for twice the difference before it moves)
  */
 export class Influence {

@@ -1,5 +1,5 @@
-// What people have set for the cluster as a whole: replicas and their places, placement rules, limits of stores. It stands
-// on PD's disk. (PD: server/config/{config,persist_options}.go)
+// The cluster-wide configuration that people set: the number and location of replicas, placement rules and store
+// limits. It is stored on PD's disk. (PD: server/config/{config,persist_options}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, StoreId } from '../ids.ts';
@@ -18,7 +18,7 @@ import { StoreLimits, type StoreLimit } from './store-limit.ts';
 /** (PD: location-labels, none) */
 const LOCATION_LABELS: readonly string[] = ['zone', 'rack', 'host'];
 
-/** As it stands on the disk. Older disks have only the first two. */
+/** As stored on disk. Older disks have only the first two fields. */
 export interface StoredPlacement {
   readonly maxReplicas: number;
   readonly locationLabels: readonly string[];

@@ -1,6 +1,6 @@
-// The placement driver, one node: it accepts the first Region once, answers what is asked about stores and Regions, and
-// gives out ids and timestamps. What it promises is on its disk before it answers. (PD: server/grpc_service.go)
-// Where TiKV runs three PD nodes over etcd, here is one; when it is down, what only PD can do stands still.
+// The placement driver. It accepts the first Region once, answers questions about stores and Regions, and allocates ids
+// and timestamps. Whatever it promises is on its disk before it answers. TiKV runs several PD members over etcd, but
+// Loom has one, so everything that needs PD stops while it is down. (PD: server/grpc_service.go)
 
 import { newRng, type Rng } from '../../base/rng.ts';
 import { microsOf, type SettingName, type Settings } from '../config.ts';

@@ -44,7 +44,7 @@ export interface Placement {
   /** The label in which two replicas must differ; empty: none. */
   readonly isolationLevel: string;
   readonly rules: readonly RuleGroup[];
-  /** Missing where there are none. */
+  /** Missing if there are none. */
   readonly pinned?: readonly PinnedRange[];
 }
 
@@ -77,7 +77,7 @@ export function rulesOf(
   return [{ role: 'voter', count: maxReplicas, constraints: [] }, ...own];
 }
 
-/** Why these groups cannot hold together; null where they can. (checkApplyRules) */
+/** Why these groups cannot hold together; null if they can. (checkApplyRules) */
 export function groupsProblem(groups: readonly RuleGroup[]): string | null {
   for (const startKey of ['', ...groups.map((group) => group.startKey)]) {
     const point = { startKey, endKey: `${startKey}\0` };

@@ -51,8 +51,8 @@ interface Wanted {
 }
 
 /**
- * The best store for one more replica beside `others`; null: there is none. Where the farthest stores are only busy or
- * silent for a moment PD waits for them: a worse place would mean a second move. (SelectStoreToAdd)
+ * The best store for one more replica next to `others`, or null. If the most distant stores are only briefly busy or
+ * silent, PD waits for them, because a worse place would mean a second move. (SelectStoreToAdd)
  */
 export function storeToAdd(
   view: ClusterView,

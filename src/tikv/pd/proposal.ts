@@ -44,7 +44,7 @@ export function propose(
   return { regionId: known.region.id, desc, kinds, priority, reason, steps: built.steps };
 }
 
-/** A proposal that changes nothing but who leads: the first of these stores, or any of them; null where it cannot be. */
+/** A proposal that changes nothing but who leads: the first of these stores, or any of them; null if it cannot be. */
 export function transferLeader(
   view: ClusterView,
   known: KnownRegion,

@@ -30,7 +30,10 @@ export const hasFreeStore = (
         meetsLabels(store.labels, rule.constraints),
     );
 
-/** Replicas on healthy stores that meet every rule, or null if there are none. Replicas stay as they are where they can. */
+/**
+ * Replicas on healthy stores that meet every rule, or null if there are none. Existing replicas stay unchanged if
+ * possible.
+ */
 export function refit(view: ClusterView, known: KnownRegion): TargetPeer[] | null {
   const { region, down } = known;
   const { locationLabels, isolationLevel } = view.placement;

@@ -13,7 +13,7 @@ export interface RuleFit {
   readonly peers: readonly Peer[];
   /** Those of `peers` that still have another role. */
   readonly misfits: readonly Peer[];
-  /** How far apart they stand. */
+  /** How well they are isolated from each other. */
   readonly isolation: number;
 }
 

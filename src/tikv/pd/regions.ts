@@ -16,7 +16,7 @@ import { averageOf, newFlow, type Average, type Flow } from './flow.ts';
 import type { DownPeer } from './message.ts';
 import { heartbeatFresh, unlessBroken, type Verdict } from './rules.ts';
 
-/** Who leads a Region, and in which shape it is. */
+/** A Region's leader and state, from a heartbeat. */
 export interface RegionBeat {
   readonly region: Region;
   /** Null: no heartbeat has come since PD began. */

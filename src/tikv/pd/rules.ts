@@ -18,7 +18,7 @@ export const PD_MUTATIONS: Readonly<Record<string, Verdict['rule']>> = {
 /** The rules of this chapter that can be broken by their own names. */
 export const PD_RULES: readonly Verdict['rule'][] = [...new Set(Object.values(PD_MUTATIONS))];
 
-/** The verdict, but where its rule is broken on purpose: then everything is permitted. */
+/** The verdict, but if its rule is broken on purpose: then everything is permitted. */
 export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {
   if (verdict.holds || broken.length === 0) return verdict;
   const off = broken.some((id) => id === verdict.rule || PD_MUTATIONS[id] === verdict.rule);

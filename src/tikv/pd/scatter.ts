@@ -60,7 +60,7 @@ export class Scatterer {
     return isMoved ? made : `Region ${region.id} is already where scattering would put it.`;
   }
 
-  /** Each replica goes where fewest were put, or stays where that is as good. */
+  /** Each replica goes to the store that has received the fewest, or stays if its own is just as good. */
   #placePeers(view: ClusterView, known: KnownRegion): TargetPeer[] {
     const present = presentPeers(known.region);
     const held = new Set(present.map(({ storeId }) => storeId));
@@ -71,7 +71,7 @@ export class Scatterer {
         const to = this.#bestStore(view, known, { from, taken });
         placed.push({ storeId: to, role });
         taken.add(to);
-        // Where it would go to another replica's store, that one stays, and this one looks again.
+        // If it would go to another replica's store, that replica stays, and this one chooses again.
         if (!held.has(to)) taken.add(from);
       }
     return placed;

@@ -39,7 +39,7 @@ interface Scheduler {
   readonly nextAt: Micros;
 }
 
-/** What stands on PD's disk. */
+/** As stored on PD's disk. */
 export type StoredScheduler = Pick<Scheduler, 'name' | 'stores'>;
 
 export type SavedSchedulers = readonly Scheduler[];
@@ -139,7 +139,7 @@ export class Schedulers {
     return times.length === 0 ? null : Math.min(...times);
   }
 
-  /** Runs those that are due; true where one is paused no more. */
+  /** Runs those that are due; true if one is paused no more. */
   run(now: Micros, view: () => ClusterView, add: (proposal: Proposal) => void): boolean {
     let changed = false;
     this.#list = this.#list.map((each) => {

@@ -9,7 +9,7 @@ const FORGOTTEN_AFTER = 10;
 const PAUSE_MAX = 3;
 
 export interface Setback {
-  /** Of the operator that was given up last. */
+  /** The description of the last operator that was canceled. */
   readonly desc: string;
   readonly times: number;
   /** The stores that did not take a replica or the leadership, the latest last. */

@@ -5,7 +5,7 @@ import type { Micros, StoreId } from '../ids.ts';
 
 export type LimitType = 'add-peer' | 'remove-peer';
 
-/** Replicas a minute. Where a store has none, it has no limit. */
+/** Replicas a minute. If a store has none, it has no limit. */
 export interface StoreLimit {
   readonly store: StoreId;
   readonly type: LimitType;
@@ -14,7 +14,7 @@ export interface StoreLimit {
 
 /** A Region that PD takes for small costs a fifth. */
 const COST = { small: 1, normal: 5 } as const;
-/** Of one unit of cost: what a microsecond brings at a rate of one replica a minute is a whole number. */
+/** One unit of cost, scaled so that a microsecond at a rate of one replica a minute adds a whole number. */
 const TOKEN = 60_000_000 / COST.normal;
 
 export interface Bucket extends StoreLimit {

@@ -23,7 +23,7 @@ export interface KnownStore {
   readonly labels: readonly StoreLabel[];
 }
 
-/** What stands on PD's disk. */
+/** As stored on PD's disk. */
 interface StoredStore {
   readonly id: StoreId;
   readonly state: 'Up' | 'Offline' | 'Tombstone';

@@ -6,7 +6,7 @@ import { assert } from '../../base/assert.ts';
 
 /** Timestamps in one millisecond. */
 export const LOGICAL_MAX = 2 ** 18;
-/** The clock moves on only where it is more than this ahead, and the bound is saved again when it comes this close. */
+/** The clock moves on only if it is more than this ahead, and the bound is saved again when it comes this close. */
 const GUARD_MS = 1;
 /** A call for more timestamps than a millisecond has waits this many updates. */
 const TRIES_MAX = 10;

@@ -116,7 +116,7 @@ export class ClusterView {
     return Math.max(SIZE_MIN, flow.size);
   }
 
-  /** Of a Region, in bytes. */
+  /** The average size of a Region, in bytes. */
   get averageSize(): number {
     const sum = this.all.reduce((total, known) => total + this.sizeOf(known), 0);
     return this.all.length === 0 ? SIZE_MIN : Math.floor(sum / this.all.length);

@@ -1,4 +1,4 @@
-// How a peer stands for election, and how the votes are counted.
+// Starts an election and counts the votes.
 
 import { newMessage, type Draft, type Message } from './message.ts';
 import { openTerm } from './propose.ts';
@@ -36,7 +36,7 @@ function refuse(raft: Raft, verdict: Verdict): void {
     raft.tell({ type: 'raft/campaign-refused', region: raft.region, term: raft.term, verdict });
 }
 
-/** 0 where there is none. A snapshot that no store has yet is nothing to lead with either. */
+/** 0 if there is none. A snapshot that is not stored yet also prevents a campaign. */
 function firstUnappliedConfChange({ log }: Raft): number {
   if (log.applied >= log.committed) return 0;
   const { snapshot } = log.unstable;

@@ -9,7 +9,7 @@ import type { Verdict } from './rules.ts';
 
 const NO_VERDICTS: readonly Verdict[] = NONE;
 
-/** True where the commit index moved. */
+/** True if the commit index moved. */
 export function maybeCommit(raft: Raft): boolean {
   const { log, tracker, rules } = raft;
   const index = indexToCommit(raft);
@@ -72,7 +72,7 @@ export function commitTo(
     });
 }
 
-/** Another peer says that (index, term) is committed: true where the log has it and did not know. */
+/** Another peer says that (index, term) is committed. True if the log has that entry and did not know. */
 export function maybeCommitAt(
   raft: Raft,
   at: { index: number; term: number; by: CommitBasis },

@@ -1,4 +1,4 @@
-// What a peer is told when it starts.                                                    (TiKV: raft-rs config.rs)
+// The configuration that a peer starts with. (TiKV: raft-rs config.rs)
 
 import { RaftError } from './error.ts';
 import { NO_LIMIT } from './entry.ts';
@@ -29,7 +29,7 @@ export interface Config {
   readonly disableProposalForwarding?: boolean;
   /** How far the applied index may run ahead of the peer's own disk. */
   readonly maxApplyUnpersistedLogLimit?: number;
-  /** An integer in [0, n): the only source of chance. */
+  /** Returns an integer in [0, n). It is the only source of randomness. */
   readonly random: (n: number) => number;
   /** Rules to break, by rule (`raft/vote-log`) or by mutation (`mut:M01`). */
   readonly broken?: readonly string[];

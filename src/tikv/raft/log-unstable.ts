@@ -1,5 +1,5 @@
-// The tail of the log that has not been handed to the store, and a snapshot that waits for it. (raft-rs log_unstable.rs)
-// Entry i of `entries` has index `offset + i`. Where there is a snapshot, it ends just before `offset`.
+// The tail of the log that has not been handed to the store, and a snapshot that waits for it. Entry i of `entries` has
+// index `offset + i`. If there is a snapshot, it ends just before `offset`. (raft-rs log_unstable.rs)
 
 import { NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -15,19 +15,19 @@ export class Unstable {
     this.offset = offset;
   }
 
-  /** 0 where only the store knows. */
+  /** 0 if only the store knows. */
   firstIndex(): number {
     return this.snapshot === null ? 0 : this.snapshot.metadata.index + 1;
   }
 
-  /** 0 where only the store knows. */
+  /** 0 if only the store knows. */
   lastIndex(): number {
     const count = this.entries.length;
     if (count > 0) return this.offset + count - 1;
     return this.snapshot === null ? 0 : this.snapshot.metadata.index;
   }
 
-  /** Undefined where only the store knows. */
+  /** Undefined if only the store knows. */
   term(index: number): number | undefined {
     if (index >= this.offset) return this.entries[index - this.offset]?.term;
     const metadata = this.snapshot?.metadata;
@@ -59,7 +59,7 @@ export class Unstable {
     this.snapshot = snapshot;
   }
 
-  /** Puts entries at their indexes; whatever stood at or after the first of them is gone. */
+  /** Puts entries at their indexes, and drops everything at or after the first of them. */
   truncateAndAppend(entries: readonly Entry[]): void {
     const after = (entries[0] as Entry).index;
     const end = this.offset + this.entries.length;

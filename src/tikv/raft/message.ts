@@ -1,5 +1,5 @@
-// What Raft peers say to each other and hand to their host, under the names of TiKV's eraftpb.proto.
-// Ids, terms and indexes are safe integers, 0 = none. All of it is plain data and is never changed once handed out.
+// The messages between Raft peers, under the names of eraftpb.proto. Ids, terms and indexes are safe integers, and 0
+// means none. A message is plain data, and never changes once it is handed out.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NO_ENTRIES, type Entry } from './entry.ts';

@@ -13,7 +13,7 @@ import { Inflights } from './inflights.ts';
 
 export type ProgressState = 'Probe' | 'Replicate' | 'Snapshot';
 
-/** What the journal last said of this peer, so that only a change is told. */
+/** What the journal last said about this peer, so that only changes are reported. */
 export interface ShownProgress {
   matched: number;
   nextIdx: number;
@@ -120,7 +120,7 @@ export class Progress {
     }
   }
 
-  /** An acknowledgement of everything up to `index`. False where it says nothing new. */
+  /** An acknowledgement of everything up to `index`. False if it says nothing new. */
   accept(index: number): boolean {
     const isNew = this.matched < index;
     if (isNew) {
@@ -131,7 +131,7 @@ export class Progress {
     return isNew;
   }
 
-  /** The peer's log does not match at `rejected`, or it wants a snapshot. False where the answer is out of date. */
+  /** The peer's log does not match at `rejected`, or it wants a snapshot. False if the answer is out of date. */
   reject(rejected: number, hint: number, requestSnapshot: number): boolean {
     const wantsSnapshot = requestSnapshot !== 0;
     if (this.state === 'Replicate') {

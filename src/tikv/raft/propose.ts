@@ -67,7 +67,7 @@ export function openTerm(raft: Raft): void {
   appendEntries(raft, [EMPTY]);
 }
 
-/** Appends in the leader's term. False where too much is uncommitted already. */
+/** Appends in the leader's term. False if too much is uncommitted already. */
 export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
   if (!reserve(raft, payloadSize(entries))) return false;
   const { log, term } = raft;

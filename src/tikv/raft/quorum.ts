@@ -16,7 +16,7 @@ export interface Reached {
   readonly matched: number;
 }
 
-/** The greatest index that at least `needed` of the voters have reached. Infinity where there is no voter. */
+/** The greatest index that at least `needed` of the voters have reached. Infinity if there is no voter. */
 export function indexReachedBy(voters: readonly Reached[], needed: number): number {
   if (voters.length === 0) return Infinity;
   let best = 0;
@@ -86,7 +86,7 @@ export function jointGroupCommitted(
   return Math.min(groupIndex(incoming, acked), groupIndex(outgoing, acked));
 }
 
-/** `surplus` counts grants beyond one a voter; it is 0 where votes are counted as they must be. */
+/** `surplus` counts duplicate grants. It is 0 unless the rule against counting them is switched off. */
 function majorityVote(
   voters: readonly number[],
   votes: ReadonlyMap<number, boolean>,
@@ -121,7 +121,7 @@ export function jointVote(
   return first === 'Lost' || second === 'Lost' ? 'Lost' : 'Pending';
 }
 
-/** True where those of whom `has` is true are a majority of both halves. */
+/** True if those of whom `has` is true are a majority of both halves. */
 export function isQuorum({ incoming, outgoing }: Halves, has: (id: number) => boolean): boolean {
   return isMajority(incoming, has) && isMajority(outgoing, has);
 }
@@ -143,7 +143,7 @@ const ackedOf = (
   groupOf: (id) => group?.get(id) ?? 0,
 });
 
-/** Infinity where there is no voter. */
+/** Infinity if there is no voter. */
 export function committedIndex(
   incoming: readonly number[],
   outgoing: readonly number[],

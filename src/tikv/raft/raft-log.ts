@@ -42,7 +42,7 @@ export class RaftLog {
     return this.term(this.lastIndex());
   }
 
-  /** The term at `index`; 0 where the log has none there. */
+  /** The term at `index`, or 0 if the log has no entry there. */
   term(index: number): number {
     const known = this.unstable.term(index);
     if (known !== undefined) return known;
@@ -157,13 +157,13 @@ export class RaftLog {
     return this.committed > since && this.applicable() + 1 > Math.max(since + 1, this.firstIndex());
   }
 
-  /** From `low` to the end, as far as `maxSize` reaches; null where they are compacted. */
+  /** From `low` to the end, as far as `maxSize` reaches; null if they are compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
     const last = this.lastIndex();
     return low > last ? NO_ENTRIES : this.slice(low, last + 1, maxSize);
   }
 
-  /** [low, high), as far as `maxSize` reaches; null where they are compacted. */
+  /** [low, high), as far as `maxSize` reaches; null if they are compacted. */
   slice(low: number, high: number, maxSize = NO_LIMIT): readonly Entry[] | null {
     if (low < this.firstIndex()) return null;
     if (high > this.lastIndex() + 1)
@@ -177,7 +177,7 @@ export class RaftLog {
     return limitSize(stored.concat(unstable.slice(unstable.offset, high)), maxSize);
   }
 
-  /** The first index in [low, high) that holds a conf change; 0 where none does. */
+  /** The first index in [low, high) that holds a conf change; 0 if none does. */
   findConfChange(low: number, high: number): number {
     const PAGE = 256;
     for (let from = Math.max(low, this.firstIndex()); from < high; from += PAGE) {

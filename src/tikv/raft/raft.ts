@@ -1,6 +1,6 @@
-// One peer of one group: its state, and the doors through which it changes role.             (TiKV: raft-rs raft.rs)
-// The role is data; the step files switch on it. Nothing here waits, sends, stores or knows a clock: ticks, messages
-// and answers of the disk come in, and what is to be done goes out through a Ready.
+// One peer of one Raft group: its state, and the functions that change its role. The role is data, and the step files
+// switch on it. Nothing here waits, sends, stores or reads a clock: ticks, messages and disk completions come in, and
+// the work to do goes out through a Ready. (TiKV: raft-rs raft.rs)
 
 import { assert } from '../../base/assert.ts';
 import { newList, NONE, pushed } from '../../base/lists.ts';
@@ -50,7 +50,7 @@ export class Raft {
   msgs: readonly Message[] = NONE;
   readStates = newList<ReadState>();
   events: readonly RaftEvent[] = NONE;
-  /** An answer held back; only where heartbeats are answered one late. */
+  /** An answer held back; only if heartbeats are answered one late. */
   heldAnswer: Message | null = null;
 
   // What may be switched while running.

@@ -74,7 +74,7 @@ export class RawNode {
 
   // ---- what happens to a peer ------------------------------------------------------------------------------
 
-  /** True where there is probably something to handle. */
+  /** True if there is probably something to handle. */
   tick(): boolean {
     this.#mustBeClosed();
     return tick(this.raft);
@@ -113,7 +113,7 @@ export class RawNode {
     this.#stepLocal('MsgPropose', this.id, [context === '' ? entry : { ...entry, context }]);
   }
 
-  /** The host has applied a committed conf change. Throws ConfChangeError where it does not fit. */
+  /** The host has applied a committed conf change. Throws ConfChangeError if it does not fit. */
   applyConfChange(change: ConfChange): ConfState {
     return applyConfChange(this.raft, change);
   }

@@ -27,7 +27,7 @@ export class ReadOnly {
     return this.#pending.size;
   }
 
-  /** Of the newest request; null where none waits. */
+  /** The token of the newest request, or null if none is waiting. */
   lastPendingToken(): Bytes | null {
     return this.#pending.size === 0 ? null : this.#lastToken;
   }
@@ -48,7 +48,7 @@ export class ReadOnly {
     this.#lastToken = status.token;
   }
 
-  /** Who has confirmed the request so far, `from` among them; null where it does not wait. */
+  /** The peers that have confirmed the request so far, including `from`. Null if it is not waiting. */
   acknowledge(from: number, token: Bytes): ReadonlySet<number> | null {
     const status = this.#pending.get(token);
     if (status === undefined) return null;

@@ -52,7 +52,7 @@ export interface ReadyRecord {
   readonly promise: boolean;
 }
 
-/** What the host was told last. */
+/** The state that the last Ready gave the host. */
 export interface Told {
   hs: HardState;
   ss: SoftState;
@@ -60,7 +60,7 @@ export interface Told {
   commitSince: number;
 }
 
-/** The hard state that has to be stored, given what is; the same object where nothing has changed. */
+/** The hard state to store, given the stored one. It is the same object if nothing has changed. */
 export function hardStateToStore(raft: Raft, stored: HardState): HardState {
   const { term, vote } = raft;
   const commit = raft.log.committed;

@@ -23,7 +23,7 @@ export function bcastAppend(raft: Raft): void {
   for (const peer of raft.tracker.peers) if (peer.id !== raft.id) sendAppend(raft, peer);
 }
 
-/** False where nothing was sent: the peer is paused, or there is nothing and `allowEmpty` is not set. */
+/** False if nothing was sent: the peer is paused, or there is nothing and `allowEmpty` is not set. */
 export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean): boolean {
   if (peer.isPaused()) return false;
   if (peer.pendingRequestSnapshot !== 0) return sendSnapshot(raft, peer);
@@ -43,7 +43,7 @@ export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean)
   return true;
 }
 
-/** Puts the entries into an append that still waits in the outbox, where they continue it. */
+/** Puts the entries into an append that still waits in the outbox, if they continue it. */
 function joinWaitingAppend(raft: Raft, peer: Progress, entries: readonly Entry[]): boolean {
   const { msgs } = raft;
   const at = msgs.findIndex((m) => m.msgType === 'MsgAppend' && m.to === peer.id);

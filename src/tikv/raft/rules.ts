@@ -1,5 +1,5 @@
-// The decisions on which Raft's safety rests, each by name. A rule is pure: facts in, verdict and reason out.
-// `holds` always permits: to grant, to accept, to commit, to send. What is done with a verdict is no business of a rule.
+// The named decisions that Raft's safety depends on. A rule is a pure function from facts to a verdict with its reason.
+// `holds` always means permission: to grant, accept, commit or send. The caller acts on the verdict.
 
 export type Fact = number | string | boolean;
 
@@ -41,9 +41,9 @@ export const RULE_IDS = [
   'raft/transfer-caught-up',
 ] as const;
 
-/** Where a rule is more than a yes or a no, or where a choice is free: one word each. */
+/** Choices that are more than a yes or a no, each as one word. */
 export interface Ways {
-  /** Who has to have an entry before it is committed. */
+  /** Which peers must have an entry before it is committed. */
   readonly commitBy: 'majority' | 'leader-alone' | 'half';
   /** What a new leader takes for a peer's next index. */
   readonly firstNext: 'after-last' | 'random';

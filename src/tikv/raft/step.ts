@@ -39,7 +39,7 @@ export function step(raft: Raft, message: Message): void {
   }
 }
 
-/** A message of a higher term. False where it is to be passed over. */
+/** A message of a higher term. False if it is to be passed over. */
 function enterTerm(raft: Raft, message: Message): boolean {
   switch (message.msgType) {
     case 'MsgRequestVote':
@@ -85,7 +85,7 @@ function isSticky(raft: Raft, message: Message): boolean {
   return !verdict.holds;
 }
 
-/** A message of a lower term. True only where a broken rule lets it in. */
+/** A message of a lower term. True only if a broken rule lets it in. */
 function passStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;
   let answered = false;
@@ -93,7 +93,7 @@ function passStale(raft: Raft, message: Message): boolean {
     const { term: messageTerm } = message;
     const taken = raft.rules.appendTerm({ messageTerm, term: raft.term });
     if (taken.holds && msgType === 'MsgAppend' && raft.role === 'Follower') return true;
-    // Without this a peer that went ahead by itself could never be brought back, nor a stale leader told.
+    // Without this answer, a peer whose term ran ahead could never rejoin, and a stale leader would never find out.
     answered = raft.checkQuorum || raft.preVote;
     if (answered) send(raft, newMessage('MsgAppendResponse', message.from));
   } else if (msgType === 'MsgRequestPreVote') {

@@ -1,5 +1,5 @@
-// Where a peer reads what its host has stored, and the store that tests drive.          (TiKV: raft-rs storage.rs)
-// Raft never writes: it says in a Ready what the host has to write.
+// The interface through which a peer reads what its host has stored, and an implementation for tests. Raft never
+// writes; a Ready tells the host what to write. (TiKV: raft-rs storage.rs)
 
 import { assert } from '../../base/assert.ts';
 import { limitSize, NO_LIMIT, type Entry } from './entry.ts';
@@ -19,7 +19,10 @@ export interface RaftState {
   readonly confState: ConfState;
 }
 
-/** Throws StorageError where it cannot answer. Entries firstIndex() … lastIndex() are there, and the term before them. */
+/**
+ * Throws StorageError if it cannot answer. It has the entries from firstIndex() to lastIndex(), and the term before
+ * them.
+ */
 export interface Storage {
   initialState(): RaftState;
   /** [low, high), cut at `maxSize` bytes, at least one entry. */

@@ -4,7 +4,7 @@ import { newMessage } from './message.ts';
 import { abortTransfer, restartElectionTimer, type Raft } from './raft.ts';
 import { step } from './step.ts';
 
-/** True where there is probably something to handle. */
+/** True if there is probably something to handle. */
 export function tick(raft: Raft): boolean {
   return raft.role === 'Leader' ? tickHeartbeat(raft) : tickElection(raft);
 }

@@ -29,7 +29,7 @@ export class Tracker implements Acked {
   peers: readonly Progress[] = [];
   groupCommit = false;
   readonly votes = new Map<number, boolean>();
-  /** Grants counted twice: only where the rule against it is broken. */
+  /** Grants counted twice: only if the rule against it is broken. */
   surplusGrants = 0;
   readonly window: number;
   /** The voters of both halves, as `members` names them. */
@@ -71,7 +71,7 @@ export class Tracker implements Acked {
     return isJoint(this.members);
   }
 
-  /** True where `id` decides by itself. */
+  /** True if `id` decides by itself. */
   isAlone(id: number): boolean {
     const { incoming } = this.members;
     return incoming.length === 1 && incoming[0] === id && !this.isJoint();

@@ -69,7 +69,7 @@ export function maybeCommitByVote(
   const before = raft.log.committed;
   if (!maybeCommitAt(raft, { index: commit, term: commitTerm, by: 'vote' })) return;
   if (raft.role !== 'Candidate' && raft.role !== 'PreCandidate') return;
-  // The set of voters may be about to change: stand back until it has.
+  // The voters may be about to change, so stop campaigning until they have.
   if (raft.log.findConfChange(before + 1, raft.log.committed + 1) !== 0)
     becomeFollower(raft, raft.term, 0);
 }

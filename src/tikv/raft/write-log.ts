@@ -1,11 +1,11 @@
-// Every change of the log goes through here, so that the journal hears of it.
+// Every change to the log goes through here, so that it reaches the journal.
 
 import { mapped } from '../../base/lists.ts';
 import { entryDigest, onceForEntry, type Entry } from './entry.ts';
 import type { LoggedEntry } from './event.ts';
 import type { Raft } from './raft.ts';
 
-/** Writes entries at their indexes; what stood there and after is gone. */
+/** Writes entries at their indexes, and drops everything at or after the first of them. */
 export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   const head = entries[0];
   if (head === undefined) return;

@@ -32,7 +32,7 @@ export interface DataStats {
   digest: number;
 }
 
-/** Who is told of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
+/** Is notified of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
 export interface ApplyObserver {
   /** At a leader: answers the lock check of a follower's read. Only the layer above knows what the bytes mean. */
   readonly checkLocks?: (regionId: RegionId, check: Bytes) => Bytes;
@@ -218,7 +218,7 @@ export class Applier {
     if (admin !== undefined) return this.#changePeers(epoch, admin.changes);
     const current = unlessBroken(epochCurrent(epoch, region.epoch), this.#broken.rules);
     if (!current.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
-    // Who does not look at the epoch does not look at the range.
+    // Without the epoch check, the range is not checked either.
     for (const op of current.facts['broken'] === true ? [] : ops) {
       const key = op.type === 'delete-range' ? op.from : op.key;
       if (!regionHolds(region, key)) return { error: { type: 'KeyNotInRegion', key, region } };
@@ -244,7 +244,7 @@ export class Applier {
     return { error: null, exec: { type: 'log-compacted', index, write: 0 } };
   }
 
-  /** The Region's description goes to the disk with the apply state that says so, synced. */
+  /** The Region's description and the matching apply state go to disk in one synced write. */
   #changePeers(epoch: RegionEpoch, changes: readonly PeerChange[]): ApplyResult {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
@@ -290,7 +290,7 @@ export class Applier {
     return { error: null, exec: { type: 'region-split', regions, skipped, write } };
   }
 
-  /** It was here before, or another peer of it is coming. */
+  /** Whether the Region was here before, or another of its peers is being created. */
   #hasOther({ id, peers }: Region): boolean {
     if (id === this.#regionId) return false;
     if (this.#engines.regionState(id) !== null) return true;

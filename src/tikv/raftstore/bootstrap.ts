@@ -6,7 +6,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { RaftApplyState, RaftLocalState } from './engines.ts';
 import type { Region } from './region.ts';
 
-/** Where the log of a Region begins that was not made by a message. */
+/** The first log index of a Region that was not created by a message. */
 export const RAFT_INIT_LOG_INDEX = 5;
 export const RAFT_INIT_LOG_TERM = 5;
 

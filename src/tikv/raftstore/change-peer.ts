@@ -21,7 +21,7 @@ const ADDS: readonly WantedChange['do'][] = ['join', 'add-peer', 'add-learner'];
 const addsPeer = (region: Region, { do: kind, store }: WantedChange): boolean =>
   ADDS.includes(kind) && peerOn(region, store) === undefined;
 
-/** The changes as a log carries them; a text where they make no sense. `ids` are for new peers. */
+/** The changes as the log carries them, or the reason why they are invalid. `ids` are for new peers. */
 export function changesOf(
   region: Region,
   wanted: readonly WantedChange[],
@@ -68,7 +68,7 @@ function wantProblem(want: WantedChange, known: Peer | undefined): string | null
   }
 }
 
-/** Why a leader does not propose these changes; null where it does. The checks are TiKV's. */
+/** Why a leader does not propose these changes; null if it does. The checks are TiKV's. */
 export function changeProblem(of: {
   readonly region: Region;
   readonly leader: StoreId;
@@ -167,7 +167,7 @@ function logProblem(tracker: Tracker, next: Membership, firstIndex: number): str
     : `a majority of the voters after this change is known to have the log only up to entry ${majorityHas}, but the log begins at ${firstIndex}: wait until they have caught up (rule ${rule})`;
 }
 
-/** The Region after the changes; a text where they no longer fit. */
+/** The Region after the changes, or the reason why they no longer apply. */
 export function regionAfter(region: Region, changes: readonly PeerChange[]): Region | string {
   if (changes.length === 0) return afterLeaving(region);
   const joint = changes.length > 1;

@@ -1,6 +1,6 @@
-// A leader that has proposed a split or a membership change knows that the epoch will be another one before what it
-// proposes next is applied. Who depends on that half of the epoch waits for the change, and is told then which Regions
-// there are; nothing of it goes into the log. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
+// A leader that has proposed a split or a membership change knows that the epoch will change before its next proposal
+// is applied. A request that depends on that half of the epoch stays out of the log. It waits for the change, and is
+// then rejected with the new Regions. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
 
 import { NONE } from '../../base/lists.ts';
 import type { AdminCommand } from './admin-command.ts';

@@ -1,8 +1,9 @@
-// How full the disks are: this store's, and what the others said of theirs with their Raft messages. A leader without room
-// takes no writes and gives its office to a store that has room; one whose majority has none takes no writes either. Entries
-// for a store without room wait, but for as many such stores as a majority needs. An almost full disk still takes what ends
-// transactions or divides Regions. (TiKV: raftstore/src/store/peer.rs check_normal_proposal_with_disk_full_opt,
-// refill_disk_full_peers; kvproto disk_usage.proto, errorpb.proto DiskFull)
+// Tracks how full the disks are: this store's, and the others' as their Raft messages report. A leader with a full disk
+// rejects writes and transfers its leadership to a store with room. A leader without a majority with room also rejects
+// writes. Entries for full stores are held back, except for as many as a majority needs. An almost full disk still
+// accepts writes that end transactions or split Regions.
+// (TiKV: raftstore/src/store/peer.rs check_normal_proposal_with_disk_full_opt, refill_disk_full_peers; kvproto
+// disk_usage.proto, errorpb.proto DiskFull)
 
 import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
@@ -34,7 +35,7 @@ const ROOM: Readonly<Record<Usage, number>> = { Normal: 2, AlmostFull: 1, Alread
 
 export class DiskUsage {
   readonly #storeId: StoreId;
-  /** Of this store. */
+  /** This store's usage. */
   usage: Usage;
   /** Only of those that lack room. */
   readonly #others: Map<StoreId, Usage>;
@@ -61,7 +62,7 @@ export class DiskUsage {
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 
-  /** What stands against a proposal; null: there is room for it. A leader without room gives its office away. */
+  /** The error for a proposal, or null if there is room for it. A leader without room also transfers its leadership. */
   refuses(peer: Leading, opt: DiskFullOpt): DiskFull | null {
     const allowed = opt === 'AllowedOnAlmostFull' ? 'AlmostFull' : 'Normal';
     const isShort = this.#isShort(peer);

@@ -1,6 +1,6 @@
-// A store's two engines: the kv engine (data, apply states, Region states, identity) and the raft engine (logs and raft
-// states). Everything is in memory as it was last written, and every write goes out to the disk as one of the two
-// queues of the node. What a power loss takes is the disk's business; after it, a new `Engines` reads what is left.
+// A store's two engines: the kv engine (data, apply states, Region states, identity) and the raft engine (logs and Raft
+// states). Memory holds everything as last written, and each write also goes to one of the node's two disk queues.
+// After a power loss, a new `Engines` reads what the disk kept.
 // (TiKV: components/engine_traits/src/engines.rs; the keys: components/keys/src/lib.rs)
 
 import { newList, NONE, pushed } from '../../base/lists.ts';

@@ -33,7 +33,7 @@ export class Hibernation {
   readonly #peer: SleepingPeer;
   readonly #settings: Settings;
   #state: GroupState;
-  /** Of a leader: who has agreed to sleep. Of a follower: itself, once it has. */
+  /** On a leader, the peers that have agreed to hibernate. On a follower, itself once it has agreed. */
   #agreed: readonly PeerId[];
   /** The leader has asked since it was disturbed last. */
   #asked: boolean;
@@ -50,7 +50,7 @@ export class Hibernation {
     return this.#state !== 'Ordered';
   }
 
-  /** Something happens. True where it slept. */
+  /** Wakes the peer. True if it was hibernating. */
   wake(): boolean {
     const slept = this.asleep;
     this.#state = 'Ordered';
@@ -120,8 +120,10 @@ export class Hibernation {
       this.#agreed = [...this.#agreed, from];
   }
 
-  /** A message of Raft is here. A heartbeat takes no agreement back; one that asks for nothing lets sleep, and calms who had
-   * doubts. True where it wakes. */
+  /**
+   * Handles a Raft message, and returns true if it wakes the peer. A heartbeat does not cancel an agreement. A plain
+   * one lets the peer sleep on, and reassures a follower that had begun to doubt its leader.
+   */
   onMessage(type: MessageType, plain: boolean): boolean {
     if (type === 'MsgHeartbeat' && (plain || !this.asleep)) {
       if (this.#state === 'PreChaos') this.#state = 'Idle';

@@ -11,7 +11,7 @@ const PREFIXES = { raw: 'r', txn: 'x' } as const;
 /** The bound before all versions of a key. */
 export const boundOf = (space: KeySpace, key: Bytes): Bytes => encodeBytes(PREFIXES[space] + key);
 
-/** The key of a bound; null where it is the edge of the key space, or lies between the two. */
+/** The key of a bound. Null if the bound is the edge of the key space, or lies between the two spaces. */
 export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly key: Bytes } | null {
   const decoded = decodeBytes(bound);
   if (decoded === null) return null;

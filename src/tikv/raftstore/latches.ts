@@ -12,7 +12,7 @@ export class Latches {
     this.#queues = new Map(queues.map(([key, ids]) => [key, [...ids]]));
   }
 
-  /** Queues up for the key; true where the command has the latch at once. */
+  /** Queues up for the key; true if the command has the latch at once. */
   acquire(key: Bytes, command: number): boolean {
     const queue = this.#queues.get(key);
     if (queue === undefined) this.#queues.set(key, [command]);
@@ -20,7 +20,7 @@ export class Latches {
     return queue === undefined;
   }
 
-  /** Gives the latch back; returns the command that has it now, null where nobody waits. */
+  /** Releases the latch. Returns the command that holds it now, or null if none was waiting. */
   release(key: Bytes): number | null {
     const queue = must(this.#queues.get(key), 'the latch that is given back');
     queue.shift();

@@ -25,8 +25,10 @@ export class Lease {
     return now < this.bound.until ? 'valid' : 'expired';
   }
 
-  /** What was sent at `sentAt` is confirmed. False where that is no news: a lease never becomes shorter, and a suspect
-   * one is believed again only beyond its bound. */
+  /**
+   * A majority has confirmed what was sent at `sentAt`. False if that changes nothing: a lease never gets shorter, and
+   * a suspect one becomes valid again only beyond its bound.
+   */
   renew(sentAt: Micros, length: Micros): boolean {
     const until = sentAt + length;
     if (this.bound !== null && until < this.bound.until) return false;
@@ -43,7 +45,7 @@ export class Lease {
     this.bound = null;
   }
 
-  /** True where the lease ends within `advance`. */
+  /** True if the lease ends within `advance`. */
   ending(now: Micros, advance: Micros): boolean {
     return this.bound !== null && now + advance >= this.bound.until;
   }

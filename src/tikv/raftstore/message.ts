@@ -19,7 +19,7 @@ export interface RaftMessage {
   readonly message: RaftCoreMessage;
   readonly startKey?: Bytes;
   readonly endKey?: Bytes;
-  /** How the sender's disk is, where it lacks room. */
+  /** How the sender's disk is, if it lacks room. */
   readonly diskUsage?: Exclude<Usage, 'Normal'>;
   /** Beside Raft, about the Region's sleep or who is a member; `message` says nothing then. (raft_serverpb: ExtraMessage) */
   readonly extra?:
@@ -31,7 +31,7 @@ export interface RaftMessage {
     | 'snapshot-precheck'
     | 'snapshot-precheck-passed'
     | 'snapshot-precheck-refused';
-  /** Of a `check-stale-peer-response`: the members that the sender knew last; `regionEpoch` is theirs. */
+  /** In a `check-stale-peer-response`, the last members that the sender knew. `regionEpoch` belongs to them. */
   readonly checkPeers?: readonly Peer[];
   /** The receiver's peer is gone from the Region; `message` says nothing. */
   readonly isTombstone?: true;
@@ -48,13 +48,13 @@ export interface SnapshotChunk {
   readonly stream: number;
   readonly chunk: number;
   readonly of: number;
-  /** Of all data. */
+  /** The size of the whole data. */
   readonly bytes: number;
   readonly head: RaftMessage | null;
   readonly data: Bytes;
 }
 
-/** The receiver's word at the end of a stream: all has come, or why it takes no more of it. (tikvpb: Done, or a status) */
+/** The receiver's answer at the end of a stream: everything has arrived, or why it stopped. (tikvpb: Done, or a status) */
 export interface SnapshotAnswer {
   readonly type: 'snapshot-answer';
   readonly regionId: RegionId;
@@ -72,7 +72,7 @@ export interface RequestContext {
   readonly peer: Peer;
   /** The term that the client knows; 0 for none. */
   readonly term: number;
-  /** How a read may be answered; a read index where nothing is said. `replica`: by any peer, which asks its leader. */
+  /** How a read may be served. The default is a read index. With `replica`, any peer serves it after asking its leader. */
   readonly read?: 'lease' | 'read-index' | 'replica';
 }
 

@@ -224,7 +224,7 @@ export class PeerAdmin {
     return this.#propose({ type: 'change-peer', changes });
   }
 
-  /** Who has been silent for two of the longest election timeouts counts as lost. */
+  /** A peer that has been silent for twice the longest election timeout counts as lost. */
   #patience(): Micros {
     const ticks = this.#settings['raftstore.raft-election-timeout-ticks'];
     return microsOf(4 * ticks * this.#settings['raftstore.raft-base-tick-interval']);
@@ -345,7 +345,7 @@ export class PeerAdmin {
     const peer = this.#peer;
     const { leader } = peer;
     if (peer.installing || asked.from !== leader?.id) return;
-    // A leader without room may give its office to another one without.
+    // A leader with a full disk may transfer its leadership to another full store.
     if (this.#disk.usage !== 'Normal' && this.#disk.of(leader.storeId) === 'Normal')
       return this.#refuseTransfer(
         `its own disk has no room, and the disk of S${leader.storeId} has`,

@@ -51,9 +51,12 @@ export interface PeerOptions {
   readonly broken: { readonly rules: readonly string[] };
   /** Whose disk is full. */
   readonly disk: DiskUsage;
-  /** The peer itself, where a message has made it and its store knows nothing of it. */
+  /** The peer itself, if a message created it and its store has no record of the peer. */
   readonly created?: { readonly peer: Peer; readonly verdict: Verdict };
-  /** A peer without data was here before: its term and vote are durable with this write, and only then they may be told. */
+  /**
+   * A peer without data was here before. Its term and vote become durable with this write, and may not be sent before
+   * that.
+   */
   readonly inherited?: number;
   /** Raft's settings, but for what the peer knows itself. */
   readonly raft: Omit<Config, 'id' | 'applied'>;
@@ -64,7 +67,7 @@ export interface PeerOptions {
   /** The way that snapshots go. */
   readonly snapshots: {
     send(envelope: RaftMessage): void;
-    /** Keeps a place for one of this Region; false where there is none. */
+    /** Keeps a place for one of this Region; false if there is none. */
     reserve(regionId: RegionId): boolean;
   };
   /** Regions in whose peer something may be new since its store looked. */
@@ -94,18 +97,18 @@ export interface RegionSplit {
 
 /** A Ready whose write is under way, and what waits for it. */
 export interface Unpersisted {
-  /** Of this Ready, or of a later one that had nothing to write. */
+  /** The number of this Ready, or of a later one that had nothing to write. */
   number: number;
   readonly write: number;
   /** What the journal hears once it is durable; null: it has no entries. */
   readonly told: RaftstoreEvent | null;
   /** What this Ready says. */
   readonly envelopes: readonly RaftMessage[];
-  /** Of later ones that had nothing to write: addressed when they leave, as in TiKV. */
+  /** The messages of later Readies that had nothing to write. As in TiKV, they are addressed when they are sent. */
   messages: readonly Message[];
 }
 
-/** Entries up to `index` go from the raft engine once the write of the kv engine that says so is durable. */
+/** Entries up to `index` leave the raft engine once the kv engine's record of the compaction is durable. */
 export interface Compacted {
   readonly write: number;
   readonly index: number;
@@ -115,7 +118,7 @@ export interface Compacted {
 export interface Changing {
   readonly entry: Entry;
   readonly exec: SlowExec;
-  /** The Region as it was: so it is told until then. */
+  /** The Region before the change, which is what the peer reports until then. */
   readonly before: Region;
   /** Committed entries that come after it. */
   readonly rest: Entry[];

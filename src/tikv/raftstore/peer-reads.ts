@@ -18,7 +18,7 @@ import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-q
 import type { Region } from './region.ts';
 import { epochCurrent, leaseValid, readOwnTerm, unlessBroken } from './rules.ts';
 
-/** How a read may be answered. `lease`: from the lease where that is valid, else by a read index. */
+/** How a read may be answered. `lease`: from the lease if that is valid, else by a read index. */
 export type ReadMode = 'lease' | 'read-index' | 'replica';
 
 export interface ReadingPeer {
@@ -112,7 +112,7 @@ export class PeerReads {
   #replicaProblem(): RegionError | null {
     const { regionId, raw } = this.#peer;
     const { disk, storeId } = this.#options;
-    // It gets no entries, and would wait for ever.
+    // It gets no entries, so the read would wait forever.
     if (disk.usage !== 'Normal') return { type: 'DiskFull', storeIds: [storeId] };
     if (raw.raft.leaderId !== 0) return null;
     this.#callLeader();

@@ -66,7 +66,7 @@ export abstract class PeerState {
   readonly epochChecker: CmdEpochChecker;
   readonly hibernation: Hibernation;
   readonly stale: StaleCheck;
-  /** Of a leader. */
+  /** Used only by a leader. */
   readonly heartbeats: PeerHeartbeats;
   /** Until this entry is applied, followers learn of commits at once; then with the next message. Null: none. */
   protected urgentIndex: number | null;
@@ -146,7 +146,7 @@ export abstract class PeerState {
     return { type: 'EpochNotMatch', currentRegions: [this.region] };
   }
 
-  /** While a change of it or a snapshot is on its way to the disk: the Region as it was before. */
+  /** While a change to the Region or a snapshot is on its way to the disk, this is the Region as it was before. */
   get region(): Region {
     if (this.installation?.stage === 'kv')
       return this.installation.before ?? unknownRegion(this.regionId);
@@ -224,8 +224,10 @@ export abstract class PeerState {
     return this.fate;
   }
 
-  /** Where a snapshot or a change of the Region is on its way to the disk, the peer goes once that is there. False: it can go
-   * at once. */
+  /**
+   * If a snapshot or a change to the Region is on its way to the disk, marks the peer for removal after that. False if
+   * it can be removed at once.
+   */
   condemn(reason: Doom): boolean {
     if (!this.installing && this.settled) return false;
     this.condemned = reason;
@@ -267,12 +269,12 @@ export abstract class PeerState {
     return !this.waits && !isWriting && this.storage.initialized;
   }
 
-  /** False while a membership change is on its way to the disk: nobody is told of it. */
+  /** False while a membership change is on its way to the disk, and must not be reported yet. */
   get settled(): boolean {
     return this.changing === null;
   }
 
-  /** Raft has to wait: for a snapshot, or for ever. */
+  /** Raft has to wait, either for a snapshot or forever. */
   protected get waits(): boolean {
     return this.installing || this.fate !== null;
   }
@@ -316,7 +318,7 @@ export abstract class PeerState {
     for (const peer of this.region.peers) if (peer.id !== this.peerId) this.tellBeside(peer, extra);
   }
 
-  /** The same to one of them, or to whoever has asked. */
+  /** Sends the same to one of them, or to the peer that asked. */
   protected tellBeside(toPeer: Peer, extra: NonNullable<RaftMessage['extra']>): void {
     this.options.sink.send(storeNode(toPeer.storeId), {
       type: 'raft',
@@ -336,8 +338,10 @@ export abstract class PeerState {
     if (learnRemoval(answer, { raft: raw.raft, region }, options.broken.rules)) this.handleReady();
   }
 
-  /** Where it has heard of no leader for long, it asks the others whether it is still a member. True: PD has to be asked too.
-   * (fsm/peer.rs on_check_peer_stale_state_tick) */
+  /**
+   * After a long time without a leader, asks the other peers whether this one is still a member. True if PD must be
+   * asked too. (fsm/peer.rs on_check_peer_stale_state_tick)
+   */
   checkStaleState(): boolean {
     if (this.installing || this.isLeader) return false;
     const { sink, settings } = this.options;
@@ -360,7 +364,7 @@ export abstract class PeerState {
     return this.raw.raft.role === 'Leader';
   }
 
-  /** Takes a command into the log; null where Raft takes none now. */
+  /** Takes a command into the log; null if Raft takes none now. */
   propose(data: Bytes, tag: number): { readonly index: number; readonly term: number } | null {
     this.wake('request');
     if (!this.#takesProposals) return null;
@@ -383,7 +387,7 @@ export abstract class PeerState {
     this.raw.setSkipBcastCommit(false);
   }
 
-  /** Takes a membership change into the log; null where Raft takes none now. */
+  /** Takes a membership change into the log; null if Raft takes none now. */
   proposeChange(
     changes: readonly PeerChange[],
     context: Bytes,
@@ -402,7 +406,7 @@ export abstract class PeerState {
     return { index, term: this.term };
   }
 
-  /** It goes for good: everybody who waits is told. Its store takes it out. */
+  /** Destroys the peer and answers every waiting request. Its store then removes the peer. */
   destroy(reason: Doom): void {
     this.fate = reason;
     this.leaveOpen(this.proposals.clear(), 'peer-removed');

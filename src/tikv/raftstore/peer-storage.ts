@@ -1,5 +1,5 @@
-// Where a Raft peer reads what its store has written, and how its Readies are written.
-// Readable at once, durable later: Raft is told when. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
+// Lets a Raft peer read what its store has written, and writes its Readies. A write is readable at once, and Raft is
+// notified later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Micros, PeerId, RegionId } from '../ids.ts';
@@ -112,7 +112,7 @@ export class PeerStorage implements Storage {
 
   // ---- snapshots that are sent --------------------------------------------------------------------------------
 
-  /** The one that is ready, where it will do; else it is made, and Raft asks again. */
+  /** The one that is ready, if it will do; else it is made, and Raft asks again. */
   snapshot(requestIndex: number, to: PeerId): Snapshot {
     const state = this.#snapshot;
     if (state.type === 'ready') {
@@ -139,7 +139,7 @@ export class PeerStorage implements Storage {
     return this.#snapshot.type === 'wanted' ? this.#snapshot.to : null;
   }
 
-  /** Its receiver is to be asked for room now; false where it was asked less than `interval` ago. */
+  /** Whether to ask the receiver for room now. False if it was asked less than `interval` ago. */
   askForRoom(now: Micros, interval: Micros): boolean {
     const state = this.#snapshot;
     if (state.type !== 'wanted') return false;
@@ -204,9 +204,9 @@ export const isJoint = (region: Region): boolean =>
   region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
 /**
- * A power loss may have come between the two engines while a snapshot was installed: the kv engine has it, the raft engine
- * still the old log. Then the raft engine follows now: returns the write, 0 where there is nothing to do.
- * (peer_storage.rs recover_from_applying_state)
+ * A power loss during the installation of a snapshot can leave it in the kv engine while the raft engine still has the
+ * old log. This brings the raft engine up to date. Returns the write, or 0 if there is nothing to do. (peer_storage.rs
+ * recover_from_applying_state)
  */
 export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
   if (engines.regionState(regionId)?.state !== 'Applying') return 0;

@@ -36,8 +36,10 @@ type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
 const PRECHECK_TICKS = 3;
 
 export class PeerFsm extends PeerState {
-  /** After a restart: tells what was found, goes on with a snapshot that was under way, and a lone voter stands for
-   * election at once. `recovery`: the write that brings the raft engine up to such a snapshot; 0: none. */
+  /**
+   * After a restart, reports what was on disk and resumes an interrupted snapshot. A single voter campaigns at once.
+   * `recovery` is the write that brings the raft engine up to that snapshot, or 0.
+   */
   start(recovery = 0): void {
     const { created, engines } = this.options;
     this.touch();
@@ -58,7 +60,7 @@ export class PeerFsm extends PeerState {
 
   tick(): void {
     if (this.hibernation.asleep) return;
-    // Until a snapshot is there it neither misses its leader nor stands for election. (on_raft_base_tick)
+    // While a snapshot is being installed, the peer neither misses its leader nor campaigns. (on_raft_base_tick)
     if (this.installing || this.raw.raft.log.unstable.snapshot !== null) return;
     this.raw.tick();
     if (this.isLeader) this.stale.heard();
@@ -96,7 +98,7 @@ export class PeerFsm extends PeerState {
       this.tellBeside(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
     } else if (extra === 'snapshot-precheck-passed') this.#generate(fromPeer.id);
     else if (extra === 'snapshot-precheck-refused') return;
-    // Who asks misses the leader: a Region that ticks again speaks to its members.
+    // The sender misses the leader. Once the Region ticks again, its members hear from it.
     else if (extra === 'check-stale-peer') this.wake('message');
     else {
       this.wake('message');
@@ -116,7 +118,7 @@ export class PeerFsm extends PeerState {
     if (isOfALeader(msgType)) this.stale.heard();
     if (this.hibernation.onMessage(msgType, message.context === undefined))
       this.tell({ type: 'raftstore/woken', why: 'message' });
-    // Who leads needs room to write. (on_raft_message)
+    // A leader needs room to write. (on_raft_message)
     if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
     if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
     const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
@@ -273,7 +275,7 @@ export class PeerFsm extends PeerState {
     this.tell({ type: 'raftstore/snapshot-installing', stage, index, write });
   }
 
-  /** The data are there. Only now Raft and the leader learn of it. */
+  /** The data is installed. Only now are Raft and the leader notified. */
   #endInstall(at: Installing): void {
     const { number, index, term, messages, before } = at;
     this.installation = null;

@@ -18,7 +18,7 @@ export const encodeRawKey = remembering((key: Bytes): Bytes => encodeBytes(PREFI
 /** Where raw keys end. */
 export const RAW_END: Bytes = encodeBytes(AFTER_PREFIX);
 
-/** The user's key; null where the engine key is not a raw one. */
+/** The user's key; null if the engine key is not a raw one. */
 export function decodeRawKey(encoded: Bytes): Bytes | null {
   const key = decodeBytes(encoded);
   return key !== null && key.startsWith(PREFIX) ? key.slice(PREFIX.length) : null;

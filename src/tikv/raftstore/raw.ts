@@ -22,7 +22,7 @@ import { regionHolds, type Region } from './region.ts';
 import { writeInTermOfRead } from './rules.ts';
 import type { Store } from './store.ts';
 
-/** Commands that one store holds at a time; more are told to come later. (scheduler-pending-write-threshold) */
+/** How many commands a store holds at a time. Further ones are rejected as busy. (scheduler-pending-write-threshold) */
 const COMMANDS_MAX = 64;
 const SCAN_MAX = 10_240;
 
@@ -70,7 +70,7 @@ export class RawCommands {
     if (isRead(request) || this.#latches.acquire(request.key, tag)) this.#begin(tag);
   }
 
-  /** True where the result with this tag is for a raw command. */
+  /** True if the result with this tag is for a raw command. */
   owns(tag: number): boolean {
     return this.#commands.has(tag);
   }
@@ -199,7 +199,7 @@ function isRead(request: RawRequest): request is RawRead {
   return request.type === 'raw-get' || request.type === 'raw-scan';
 }
 
-/** What the client is told once the write is applied; of a compare-and-swap only its comparison can say. */
+/** The client's answer once the write is applied. For a compare-and-swap, the comparison decides it instead. */
 function answerOf(request: RawRequest): RawResponse {
   if (request.type === 'raw-delete') return { type: 'raw-delete' };
   return request.type === 'raw-cas'

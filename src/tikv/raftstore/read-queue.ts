@@ -25,7 +25,7 @@ export interface PendingRead {
   readonly path: 'read-index' | 'replica';
   /** In which it was asked. */
   readonly term: number;
-  /** Of the Region, as the caller knows it. */
+  /** The Region's version, as the caller knows it. */
   readonly version: number;
   /** Null: the round is under way. */
   readonly readIndex: number | null;

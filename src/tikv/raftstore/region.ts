@@ -27,17 +27,17 @@ export interface Region {
   readonly peers: readonly Peer[];
 }
 
-/** True where `key` (encoded) lies in the Region. */
+/** True if `key` (encoded) lies in the Region. */
 export function regionHolds(region: Region, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);
 }
 
-/** True where some key lies in both. */
+/** True if some key lies in both. */
 export function regionsOverlap(a: Region, b: Region): boolean {
   return (b.endKey === '' || a.startKey < b.endKey) && (a.endKey === '' || b.startKey < a.endKey);
 }
 
-/** The peer on a store; undefined where the store holds none. */
+/** The peer on a store; undefined if the store holds none. */
 export function peerOn(region: Region, storeId: StoreId): Peer | undefined {
   return region.peers.find((peer) => peer.storeId === storeId);
 }

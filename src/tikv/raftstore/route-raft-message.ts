@@ -1,5 +1,5 @@
-// What a store makes of a Raft message before any peer sees it: which messages are for a peer that is here, which ones
-// make a peer, which ones tell a peer that it is gone, and which sender has to be told that.
+// Routes a Raft message before any peer sees it. It may go to an existing peer, create a peer, reveal that a peer was
+// removed, or come from a removed peer that must be informed.
 // (TiKV: raftstore/src/store/fsm/store.rs check_msg, maybe_create_peer; fsm/peer.rs check_msg, handle_gc_peer_msg)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -38,7 +38,10 @@ export function wayToPeer(envelope: RaftMessage, region: Region, peer: PeerId): 
   return toPeer.id > peer ? { type: 'destroy', why: 'replaced' } : TAKE;
 }
 
-/** Where no peer of the Region is here. `kept` is what a peer that was here has left; `regions` are those of the store. */
+/**
+ * For a Region without a peer on this store. `kept` is what an earlier peer left behind, and `regions` are the store's
+ * Regions.
+ */
 export function wayToNobody(
   envelope: RaftMessage,
   kept: RegionLocalState | null,
@@ -86,7 +89,7 @@ function isFirst({ msgType, term, entries }: RaftMessage['message']): boolean {
   );
 }
 
-/** Tells the sender that its peer is gone from the Region; `region` is what is known of it here. */
+/** Tells the sender that its peer was removed. `region` is this store's knowledge of the Region. */
 export function goneMessage(envelope: RaftMessage, region: Region): RaftMessage {
   return { ...answerTo(envelope, region), isTombstone: true };
 }

@@ -1,5 +1,5 @@
-// The decisions of the store on which safety rests, each by name: facts in, verdict out. What is done with a verdict is
-// no business of a rule. (TiKV: raftstore/src/store/{util,peer,entry_storage}.rs)
+// The store's named decisions that safety depends on. Each maps facts to a verdict, and the caller acts on the verdict.
+// (TiKV: raftstore/src/store/{util,peer,entry_storage}.rs)
 
 import type { Micros } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
@@ -25,7 +25,7 @@ export const STORE_MUTATIONS: Readonly<Record<string, Verdict['rule']>> = {
 /** The rules of this chapter that can be broken by their own names. */
 export const STORE_RULES: readonly Verdict['rule'][] = [...new Set(Object.values(STORE_MUTATIONS))];
 
-/** The verdict, but where its rule is broken on purpose: then everything is permitted. */
+/** The verdict, unless its rule is switched off, in which case it permits everything. */
 export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {
   if (verdict.holds || broken.length === 0) return verdict;
   const off = broken.some((id) => id === verdict.rule || STORE_MUTATIONS[id] === verdict.rule);
@@ -151,8 +151,10 @@ export function confVerCurrent(command: RegionEpoch, region: RegionEpoch): Verdi
   });
 }
 
-/** Does a majority of the voters after a membership change have the log back to where it begins? Else somebody could never
- * catch up. (util.rs check_conf_change) */
+/**
+ * After a membership change, does a majority of the voters have the log up to its first index? Otherwise some peer
+ * could never catch up. (util.rs check_conf_change)
+ */
 export function changeKeepsLog(of: {
   readonly majorityHas: number;
   readonly firstIndex: number;
@@ -190,8 +192,10 @@ export function transferReady(of: {
   return verdict('raftstore/transfer-ready', holds, of);
 }
 
-/** May a peer be made of this message? Only of a vote request or of a first heartbeat, and only where its Region overlaps
- * no other one of the store. (util.rs is_initial_msg, fsm/store.rs maybe_create_peer) */
+/**
+ * May this message create a peer? Only a vote request or a first heartbeat may, and only if its Region overlaps no
+ * other on the store. (util.rs is_initial_msg, fsm/store.rs maybe_create_peer)
+ */
 export function createsPeer(of: {
   readonly message: MessageType;
   readonly commit: number;

@@ -1,6 +1,6 @@
-// Snapshots on their way from store to store: a stream of chunks, first the message without its data, then the data in
-// pieces. A stream is ordered, as gRPC's are: a chunk out of its turn, or none for a long time, breaks it. Then what has come
-// is thrown away, and Raft hears that it failed and tries again. Nothing of it is on a disk: a restart of either side ends it.
+// Streams snapshots between stores: first the Raft message without its data, then the data in chunks. A stream is
+// ordered, as in gRPC, so a chunk out of order or a long silence breaks it. The receiver then discards what it has, and
+// Raft learns of the failure and tries again. A stream is not on disk, so a restart of either side ends it.
 // (TiKV: src/server/snap.rs send_snap, recv_snap; raftstore/src/store/snap.rs SnapManager)
 
 import { drain } from '../../base/lists.ts';
@@ -44,7 +44,7 @@ interface Receiving {
   deadline: Micros;
 }
 
-/** What Raft is told of a snapshot. (SnapshotStatus) */
+/** The result of a snapshot, for Raft. (SnapshotStatus) */
 export interface SnapshotReport {
   readonly regionId: RegionId;
   readonly to: StoreId;
@@ -86,7 +86,7 @@ export class SnapshotStreams {
     return this.#receiving.length;
   }
 
-  /** Oldest first; each is told once. */
+  /** Oldest first. Each report is returned once. */
   takeReports(): readonly SnapshotReport[] {
     return drain(this.#reports);
   }
@@ -291,7 +291,7 @@ export class SnapshotStreams {
 
   // ---- time --------------------------------------------------------------------------------------------------
 
-  /** True where the timer is of a stream. */
+  /** True if the timer belongs to a stream. */
   onTimer(name: string): boolean {
     if (name === SEND_TIMER) this.#onSendTimer();
     else if (name === PATIENCE_TIMER) this.#onPatience();

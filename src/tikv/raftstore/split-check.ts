@@ -1,5 +1,5 @@
-// Where a Region is to be split: when its data weigh too much, when it has too many keys, or in the middle when asked.
-// The families are walked as one, in the order of keys. (TiKV: coprocessor/split_check/{size,keys,half}.rs, worker/split_check.rs)
+// Chooses split keys: for a Region that is too large or has too many keys, or in the middle on request. The column
+// families are walked together in key order. (TiKV: coprocessor/split_check/{size,keys,half}.rs, worker/split_check.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Settings } from '../config.ts';
@@ -93,7 +93,7 @@ export function checkSplit(
 /** The halves of a Region are measured in so many buckets. */
 const BUCKETS = 1024;
 
-/** The engine key in the middle of a Region's data; null where there is none. */
+/** The engine key in the middle of a Region's data; null if there is none. */
 export function halfKey(kv: KvSnapshot, region: Region, maxSize: number): Bytes | null {
   const bucket = Math.max(1, Math.floor(maxSize / BUCKETS));
   const buckets: Bytes[] = [];

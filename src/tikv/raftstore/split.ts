@@ -1,5 +1,5 @@
-// Splits: which keys may divide a Region, and what Regions come of it. The part that keeps the id is the right-most one
-// (right-derive), or the left-most. All parts have one epoch: the version grows by the number of new Regions.
+// Which keys may split a Region, and which Regions result. The rightmost part keeps the id with right-derive, and
+// otherwise the leftmost. All parts have the same epoch, whose version grows by the number of new Regions.
 // (TiKV: fsm/peer.rs validate_split_region, coprocessor/split_observer.rs, fsm/apply.rs exec_batch_split)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -23,8 +23,10 @@ export interface NewRegionIds {
 const GROUP = 8;
 const FULL = 255;
 
-/** The key under which all versions of an engine key stand: what follows the memcomparable part goes. (keys.rs origin_key,
- * split_observer.rs strip_timestamp_if_exists) */
+/**
+ * Strips the timestamp, which leaves the memcomparable key that all versions share. (keys.rs origin_key,
+ * split_observer.rs strip_timestamp_if_exists)
+ */
 export function withoutTimestamp(engineKey: Bytes): Bytes {
   for (let end = GROUP + 1; end <= engineKey.length; end += GROUP + 1)
     if (engineKey.charCodeAt(end - 1) !== FULL) return engineKey.slice(0, end);
@@ -42,7 +44,7 @@ export function validSplitKeys(region: Region, keys: readonly Bytes[]): Bytes[] 
   return valid;
 }
 
-/** All parts in the order of their keys, each with its new epoch; a text where they cannot be made. */
+/** All parts in key order, each with its new epoch, or the reason why the split is not possible. */
 export function regionsAfterSplit(
   region: Region,
   requests: readonly SplitRequest[],

@@ -13,7 +13,7 @@ export type SavedStaleState = ReturnType<StaleCheck['save']>;
 export class StaleCheck {
   /** On the node's own clock; null: it has just heard of a leader, or leads. */
   #silentSince: Micros | null;
-  /** The newest members that it has been told of, and in which version of theirs. */
+  /** The newest members that the peer has heard of, and their conf_ver. */
   #confVer: number;
   #peers: readonly Peer[];
   /** The `conf_ver` of the first message to this peer, in which it was a member. 0 before any. */

@@ -1,5 +1,5 @@
-// What a store does once a Region has been split on its disk: the peers of the new Regions come up, stand for election
-// where the old Region's leader is here, and get what others sent them before.
+// What a store does once a split is on its disk. It creates the new Regions' peers, lets them campaign if the old
+// Region's leader is here, and delivers the messages that arrived for them early.
 // (TiKV: fsm/peer.rs on_ready_split_region, maybe_campaign; fsm/store.rs pending_msgs)
 
 import { NONE } from '../../base/lists.ts';
@@ -27,8 +27,10 @@ interface SplittingStore {
 export class StoreSplits {
   readonly #store: SplittingStore;
   #parked: readonly RaftMessage[];
-  /** New Regions of a Region that was split while another store led it: their peers stand for election should this store's
-   * peer of it become the leader. */
+  /**
+   * The new Regions of splits that happened while another store led the parent. Their peers campaign if this store
+   * becomes the parent's leader.
+   */
   readonly #uncampaigned: Map<RegionId, readonly RegionId[]>;
   /** Splits of which the layers above have not heard. */
   #done: readonly RegionSplit[];

@@ -1,5 +1,5 @@
-// A store's half of Raft: its peers by Region, the clock that ticks them, the door for requests and the door for
-// messages. Above it are the commands (raw.ts); below it one Raft group per Region.
+// A store's Raft layer: its peers by Region, the clock that ticks them, and the entry points for requests and messages.
+// Above it are the commands (raw.ts), and below it is one Raft group per Region.
 // (TiKV: raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
 
 import { drain, newList, NONE } from '../../base/lists.ts';
@@ -183,7 +183,7 @@ export class Store {
     return peer === undefined || peer.storage.initialized ? null : peer.peerId;
   };
 
-  /** True where the timer is the store's. */
+  /** True if the timer belongs to the store. */
   onTimer(name: string): boolean {
     const { sink } = this.#options;
     if (name === TICK_TIMER) {
@@ -266,7 +266,7 @@ export class Store {
     return [...this.#peers.values()].map(({ claimed }) => claimed).filter(isKnown);
   }
 
-  /** Who takes in snapshots that overlap others makes peers for them too. */
+  /** If overlapping snapshots are accepted, overlapping peers are created too. */
   #neighbours(): Region[] {
     const overlapping = snapshotAcceptable({ member: true, stale: false, overlaps: 1 });
     return unlessBroken(overlapping, this.#options.broken.rules).holds ? [] : this.#regions();
@@ -349,7 +349,7 @@ export class Store {
 
   // ---- peers that go -----------------------------------------------------------------------------------------
 
-  /** The kv engine first: the tombstone stands before anything is forgotten. (peer.rs destroy) */
+  /** The kv engine goes first, so that the tombstone is durable before anything is forgotten. (peer.rs destroy) */
   #destroy(peer: PeerFsm, reason: Doom): void {
     const { regionId, me } = peer;
     peer.destroy(reason);
@@ -431,7 +431,7 @@ export class Store {
     return error;
   }
 
-  /** Proposes a write; what becomes of it is a result. (raftkv async_write) */
+  /** Proposes a write. Its outcome arrives later as a result. (raftkv async_write) */
   asyncWrite(
     context: RequestContext,
     ops: WriteBatch,

@@ -1,4 +1,4 @@
-// AcquirePessimisticLock: locks keys before they are written. A lock of another transaction is waited for, where the
+// AcquirePessimisticLock: locks keys before they are written. A lock of another transaction is waited for, if the
 // request allows it. Invariant: all keys of the request or none.
 // (TiKV: src/storage/txn/commands/acquire_pessimistic_lock.rs)
 

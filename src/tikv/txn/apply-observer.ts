@@ -1,5 +1,5 @@
-// What the raftstore is told about entries of transactions, without knowing of versions itself: what such an entry is in
-// a person's words, and what it did once it is applied. (TiKV: the coprocessor host's observers)
+// Describes the entries of transactions for the raftstore, which knows nothing about versions: what an entry means, and
+// what it changed once applied. (TiKV: the coprocessor host's observers)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { WriteBatch } from '../kv/engine.ts';
@@ -12,7 +12,7 @@ import { contentOf } from '../raftstore/command.ts';
 import type { DescribedEntry, EntryContent } from '../raftstore/event.ts';
 import type { RegionTxnEvent } from './message.ts';
 
-/** Tells what entries of transactions have changed, on every replica where they are applied. */
+/** Reports what transactional entries changed, on every replica that applies them. */
 export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserver {
   return {
     describe,
@@ -33,7 +33,7 @@ type TxnContent = Extract<EntryContent, { type: 'txn' }>;
 type LockWritten = Extract<MvccEvent, { type: 'mvcc/lock-written' }>;
 type WriteWritten = Extract<MvccEvent, { type: 'mvcc/write-written' }>;
 
-/** What a batch does to transactional keys; null where it touches none. */
+/** What a batch does to transactional keys; null if it touches none. */
 function txnContentOf(ops: WriteBatch): TxnContent | null {
   const events = eventsOfBatch(ops);
   if (events.length === 0) return null;

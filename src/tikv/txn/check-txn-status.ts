@@ -86,7 +86,7 @@ function checkLockExists(
     return granted({ status: 'Uncommitted', lock, minCommitTsPushed: false });
   }
   if (lock.isLockedWithConflict) {
-    // A late duplicate may have forced it back after the end of its transaction: the record decides, where there is one.
+    // A late duplicate may have forced it back after the end of its transaction: the record decides, if there is one.
     const record = work.reader.getTxnCommitRecord(key, lock.startTs);
     if (record.type !== 'none') {
       txn.unlock(key, lock, 0);

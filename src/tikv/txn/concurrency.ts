@@ -1,5 +1,5 @@
-// What a store remembers about reads and about prewrites that are under way, in memory only.
-// Invariant: max_ts only grows; a lock stands in the table from before max_ts is read until its batch is applied.
+// A store's in-memory record of reads and of prewrites in progress. Invariant: max_ts only grows, and a lock is in the
+// table from before max_ts is read until its batch is applied.
 // (TiKV: components/concurrency_manager/src/{lib,lock_table}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,6 +1,6 @@
-// Circles of waiting are found in one place: on the store that leads the first Region. Every store tells it who waits there for
-// whom. A new leader begins with nothing; who still waits says so again with its next turn, so a circle is found late, never
-// overlooked. (TiKV: src/server/lock_manager/{mod,deadlock}.rs; kvproto: deadlock.proto)
+// Deadlocks are detected on one store, the leader of the first Region, to which every store reports its waits. A new
+// leader starts with an empty graph. Waiters report again on their next attempt, so a deadlock may be found late, but
+// is never missed. (TiKV: src/server/lock_manager/{mod,deadlock}.rs; kvproto: deadlock.proto)
 
 import { storeNode, type NodeId, type RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -46,9 +46,9 @@ export interface SavedDetection {
 export class DeadlockDetection {
   readonly #options: DetectionOptions;
   #detector: DeadlockDetector;
-  /** The Region that holds the first key, where this store leads it. */
+  /** The Region that holds the first key, if this store leads it. */
   #firstRegion: RegionId | null;
-  /** Who does, as far as known. */
+  /** Its leader, as far as this store knows. */
   #leader: NodeId | null;
   /** The call to PD that asks; 0: none. */
   #call: number;
@@ -76,7 +76,7 @@ export class DeadlockDetection {
     return this.#firstRegion !== null;
   }
 
-  /** Somebody waits on this store, or does so no more. */
+  /** A transaction on this store has started or stopped waiting. */
   detect(request: DetectRequest): void {
     if (this.#isLeader) {
       const deadlock = this.#find(request);
@@ -100,7 +100,7 @@ export class DeadlockDetection {
     return null;
   }
 
-  /** True where the answer is to this one's question. */
+  /** True if the answer belongs to this object's call. */
   onFirstRegion(call: number, leader: Peer | null): boolean {
     if (call !== this.#call) return false;
     this.#call = 0;

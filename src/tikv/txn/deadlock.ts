@@ -1,5 +1,5 @@
-// Who waits for whom, in the whole cluster; and whether a new wait closes a circle. One store keeps it: the leader of the
-// Region that holds the empty key. Invariant: the graph has no circle; the one who would close it is refused.
+// The cluster's wait-for graph, and whether a new wait closes a cycle. The leader of the Region that holds the empty
+// key keeps it. Invariant: the graph has no cycle, because the wait that would close one is refused.
 // (TiKV: src/server/lock_manager/deadlock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -65,7 +65,7 @@ function forget(detector: DeadlockDetector, matches: (edge: WaitEdge) => boolean
   detector.edges.splice(0, detector.edges.length, ...staying);
 }
 
-/** The edges that lead from one transaction to another; null where none do. Depth first, in the order of arrival. */
+/** The edges that lead from one transaction to another; null if none do. Depth first, in the order of arrival. */
 function pathFrom(detector: DeadlockDetector, from: Ts, to: Ts): WaitEdge[] | null {
   if (from === to) return [];
   const reachedBy = new Map<Ts, WaitEdge | null>([[from, null]]);

@@ -66,7 +66,7 @@ export type TxnError =
       readonly kind: 'LockTypeNotMatch';
       readonly startTs: Ts;
       readonly key: Bytes;
-      /** True where a pessimistic lock was found and none was expected. */
+      /** True if a pessimistic lock was found and none was expected. */
       readonly pessimistic: boolean;
     }
   | { readonly kind: 'LockIfExistsFailed'; readonly startTs: Ts; readonly key: Bytes }

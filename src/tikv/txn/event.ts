@@ -1,5 +1,5 @@
-// What the transaction layer decided: one event for a command, with the verdicts of all rules that were asked.
-// Changes of versions are told where the batch is applied (mvcc, `eventsOfBatch`), not here.
+// What the transaction layer decided: one event per command, with the verdicts of all rules that it checked. Changes to
+// versions are reported when the batch is applied, by `eventsOfBatch` in mvcc.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../mvcc/rules.ts';

@@ -63,7 +63,7 @@ export function batchGet(work: Work, request: BatchGetRequest): Done {
   return { response: { type: 'batch-get', pairs }, events };
 }
 
-/** The answer for one key; null where it does not exist. */
+/** The answer for one key; null if it does not exist. */
 export function pairOf(key: Bytes, result: ReadResult): KvPair | null {
   if (result.type === 'none') return null;
   if (result.type === 'found') return { key, value: result.value, error: null };

@@ -34,7 +34,7 @@ export function newLatch(latches: Latches, keys: readonly Bytes[]): Latch {
   return { slots: [...slots].toSorted((a, b) => a - b), owned: 0 };
 }
 
-/** Takes slots as far as they are free, and stands in line at the first that is not. True: all are held. */
+/** Takes slots while they are free, and queues at the first that is not. True if all are held. */
 export function acquire(latches: Latches, latch: Latch, id: number): boolean {
   while (latch.owned < latch.slots.length) {
     const line = lineOf(latches, latch.slots[latch.owned] as number);
@@ -45,13 +45,13 @@ export function acquire(latches: Latches, latch: Latch, id: number): boolean {
   return true;
 }
 
-/** The command that holds what `latch` waits for; null where it waits for nothing. */
+/** The command that holds what `latch` waits for; null if it waits for nothing. */
 export function holderAhead(latches: Latches, latch: Latch): number | null {
   const slot = latch.slots[latch.owned];
   return slot === undefined ? null : (lineOf(latches, slot)[0] ?? null);
 }
 
-/** Gives everything back; the commands that now stand first, each once. */
+/** Releases all slots. Returns the commands that are now first in line, each once. */
 export function release(latches: Latches, latch: Latch, id: number): number[] {
   const woken = new Set<number>();
   for (const slot of latch.slots.slice(0, latch.owned)) {

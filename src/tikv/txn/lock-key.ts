@@ -1,6 +1,6 @@
-// Locks one key for a pessimistic transaction before it writes it, and reads it by the way.
-// Invariant: no version is newer than the lock's for_update_ts. In force-lock mode the key is locked in spite of a newer
-// version, and the owner is told. (TiKV: src/storage/txn/actions/acquire_pessimistic_lock.rs)
+// Locks one key for a pessimistic transaction, and reads its value too. Invariant: no version is newer than the lock's
+// for_update_ts. In force-lock mode, the key is locked despite a newer version, and the answer says so.
+// (TiKV: src/storage/txn/actions/acquire_pessimistic_lock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf, newLock } from '../mvcc/lock.ts';
@@ -106,7 +106,7 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
   return granted(resultOf(request, isForced && newest !== null ? newest.commitTs : 0, read));
 }
 
-/** Was this transaction rolled back here? The record may stand behind later ones. */
+/** Was this transaction rolled back on this key? Its record may be behind later ones. */
 function wasRolledBack(work: Work, { request, key }: LockKey, newest: WriteAt): boolean {
   const { startTs } = request;
   if (newest.commitTs < startTs) return false;

@@ -1,5 +1,5 @@
-// Who waits for the lock of which key, and who is woken when it goes: the oldest transaction first.
-// Invariant: each waiter is answered exactly once: woken, resumed, timed out, or taken out.
+// The queue of waiters for each locked key. When the lock goes, the oldest transaction is woken first. Invariant: each
+// waiter is answered exactly once, by being woken, resumed, timed out or removed.
 // (TiKV: src/storage/lock_manager/lock_waiting_queue.rs, src/server/lock_manager/waiter_manager.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -38,7 +38,7 @@ export interface LockWaitQueues {
   readonly delayed: DelayedWake[];
 }
 
-/** What waking gives: clients that are told to try again, and requests that go on inside the store. */
+/** The result of waking: clients that must try again, and requests that resume inside the store. */
 export interface Woken {
   readonly answered: { readonly waiter: Waiter; readonly conflict: WriteConflict }[];
   readonly resumed: Waiter[];

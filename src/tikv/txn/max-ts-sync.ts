@@ -63,7 +63,7 @@ export class MaxTsSync {
     this.#sink.timer(TIMER, open.length === 0 ? null : this.#sink.now + this.#retry);
   }
 
-  /** True where the timer is this one's. */
+  /** True if the timer belongs to this object. */
   onTimer(name: string): boolean {
     if (name !== TIMER) return false;
     this.#ask();

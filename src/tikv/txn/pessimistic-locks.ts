@@ -1,6 +1,6 @@
-// Pessimistic locks of one Region that live in its leader's memory only. They are lost with the leader; prewrite amends.
-// Invariant: a lock stands in memory or on disk, never in both; one that a proposed batch removes is never proposed again.
-// (TiKV: components/raftstore/src/store/txn_ext.rs)
+// A Region's pessimistic locks that exist only in its leader's memory. They are lost with the leader, and prewrite then
+// amends them. Invariant: a lock is in memory or on disk, never both, and one that a proposed batch removes is never
+// proposed again. (TiKV: components/raftstore/src/store/txn_ext.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvOp, WriteBatch } from '../kv/engine.ts';
@@ -47,7 +47,7 @@ export function lockOps(locks: readonly KeyLock[]): KvOp[] {
   }));
 }
 
-/** Keeps the locks in memory, all or none; false where they have to be written. */
+/** Keeps the locks in memory, all or none; false if they have to be written. */
 export function keepInMemory(table: PessimisticLocks, locks: readonly KeyLock[]): boolean {
   const added = locks.filter(({ key }) => !table.locks.has(key)).length;
   if (table.status !== 'Normal' || table.locks.size + added > table.limit) return false;

@@ -1,6 +1,6 @@
-// Prewrite locks one key for a transaction, or says why it may not.
-// Invariant: a key has at most one lock; behind an optimistic lock stands no version newer than its snapshot, behind a
-// pessimistic one none newer than its for_update_ts. (TiKV: src/storage/txn/actions/prewrite.rs)
+// Prewrites one key for a transaction, or says why it cannot. Invariant: a key has at most one lock. Under an
+// optimistic lock no version is newer than its snapshot, and under a pessimistic one none is newer than its
+// for_update_ts. (TiKV: src/storage/txn/actions/prewrite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf, newLock, SHORT_VALUE_MAX_LEN } from '../mvcc/lock.ts';
@@ -40,7 +40,7 @@ type LockStatus =
 
 const isPessimistic = (request: PrewriteRequest) => request.forUpdateTs !== 0;
 
-/** The key's min_commit_ts, 0 where none was computed. */
+/** The key's min_commit_ts, 0 if none was computed. */
 export function prewriteKey(work: Work, at: PrewriteKey): Refusable<Ts> {
   const { request, mutation } = at;
   const { key } = mutation;
@@ -83,7 +83,7 @@ function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
     }
     const info = lockInfoOf(key, lock);
-    // The rows are protected by their own locks; whatever stands here is to be resolved at once.
+    // The rows are protected by their own locks, so any lock here should be resolved at once.
     return refused({ kind: 'KeyIsLocked', ...info, ...(isPessimistic(request) && { lockTtl: 0 }) });
   }
   if (lock.type !== 'Pessimistic') {
@@ -100,7 +100,7 @@ function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
   return granted({ type: 'pessimistic', lock });
 }
 
-/** The pessimistic lock is lost: go on only where nobody can have changed the key. */
+/** The pessimistic lock was lost. Continues only if no other transaction can have changed the key. */
 function amend(work: Work, at: PrewriteKey): Refusable<LockStatus> {
   const { startTs } = at.request;
   const { key } = at.mutation;
@@ -159,7 +159,7 @@ function conflict(at: PrewriteKey, found: WriteAt, reason: WriteConflictReason):
   };
 }
 
-/** Does the key exist as the client asserts? `loaded`: the newest record, where it was read anyway. */
+/** Does the key exist as the client asserts? `loaded`: the newest record, if it was read anyway. */
 function assertionRefused(
   work: Work,
   at: PrewriteKey,
@@ -233,7 +233,7 @@ function writeLock(work: Work, at: PrewriteKey, status: LockStatus): Refusable<T
   return computed;
 }
 
-/** Above every read that this store has ever answered, so that nobody was told otherwise. */
+/** It must be above every read that this store has answered, so that none of those answers becomes wrong. */
 function computeMinCommitTs(work: Work, at: PrewriteKey, lock: Lock): Refusable<Ts> {
   const { startTs, forUpdateTs, maxCommitTs } = at.request;
   const isAbove = work.judge(minCommitTsAboveReads(work.maxTs, startTs, work.broken));

@@ -28,9 +28,9 @@ export type TxnStatusAction =
 
 export interface PessimisticLockResult {
   readonly type: 'LockResultNormal' | 'LockResultLockedWithConflict';
-  /** Null where the key does not exist, or where values were not asked for. */
+  /** Null if the key does not exist, or if values were not asked for. */
   readonly value: Bytes | null;
-  /** Null where it was not asked for. */
+  /** Null if it was not asked for. */
   readonly existence: boolean | null;
   /** 0: no conflict. */
   readonly lockedWithConflictTs: Ts;

@@ -15,7 +15,7 @@ import type { Refusable } from './error.ts';
 import { lockExpired, rollbackLeavesMark, rollbackProtected } from './rules.ts';
 import type { Work } from './work.ts';
 
-/** The record of a rollback; null where another transaction's commit has the place and may keep it. */
+/** The rollback record, or null if another transaction's commit has that timestamp and may keep it. */
 export function makeRollback(
   startTs: Ts,
   isProtected: boolean,
@@ -69,7 +69,7 @@ export function outcomeOf(
 /** What to do where neither lock nor record is found. */
 export type MissingLockAction = 'rollback' | 'protected-rollback' | 'return-error';
 
-/** What became of a transaction that has no lock on the key; where nothing did, it is rolled back now. */
+/** The outcome of a transaction that has no lock on the key. If it has no outcome yet, it is rolled back now. */
 export function missingLock(
   work: Work,
   at: { readonly key: Bytes; readonly mismatch: Lock | null },
@@ -94,7 +94,7 @@ export function missingLock(
   return granted({ status: 'LockNotExist' });
 }
 
-/** Rolls the transaction back on one key, where it is not committed. `currentTs` 0: whatever the time to live. */
+/** Rolls the transaction back on one key, if it is not committed. `currentTs` 0: whatever the time to live. */
 export function cleanupKey(
   work: Work,
   key: Bytes,

@@ -57,7 +57,7 @@ export function lockExpired(lock: Lock, key: Bytes, currentTs: Ts): Verdict {
   });
 }
 
-/** Does the transaction's own lock still stand, so that a commit means what was prewritten? */
+/** Does the transaction still hold its lock, so that the commit applies to what was prewritten? */
 const OWN_LOCK_STANDS: Rule = { name: 'txn/own-lock-stands', mutation: 'mut:M25', removed: true };
 export function ownLockStands(
   lock: Lock | null,
@@ -78,7 +78,7 @@ export function ownLockStands(
 export const tellsMissingRecord = (broken: Broken): boolean =>
   inForce('client/certain-outcome', broken);
 
-/** Is this commit_ts early enough to contradict what a reader was told? */
+/** Is this commit_ts so early that it would contradict a read that was already answered? */
 const COMMIT_TS_EXPIRED = unbreakable('txn/commit-ts-expired');
 export function commitTsExpired(lock: Lock, key: Bytes, commitTs: Ts): Verdict {
   return verdict(COMMIT_TS_EXPIRED, [], {
@@ -87,7 +87,7 @@ export function commitTsExpired(lock: Lock, key: Bytes, commitTs: Ts): Verdict {
   });
 }
 
-/** Must this rollback stay readable for ever? Those of primaries must: they decide for their transaction. */
+/** Must this rollback record be kept? A primary's must, because it decides its transaction. */
 const ROLLBACK_PROTECTED = unbreakable('txn/rollback-protected');
 export function rollbackProtected(lock: Lock, key: Bytes): Verdict {
   return verdict(ROLLBACK_PROTECTED, [], {

@@ -45,7 +45,7 @@ import type { CommandResult, TxnContext } from './work.ts';
 
 export interface SchedulerConfig {
   readonly latchSlots: number;
-  /** Commands that write, under way at once; further ones are told that the server is busy. */
+  /** How many writing commands may run at once. Further ones are rejected as busy. */
   readonly pendingWritesMax: number;
   /** Microseconds. */
   readonly waitForLockTimeout: number;
@@ -182,7 +182,7 @@ export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory
   return step;
 }
 
-/** Pessimistic locks stay in memory where that is allowed; else they join the batch. */
+/** Pessimistic locks stay in memory if that is allowed; else they join the batch. */
 function placeLocks(table: PessimisticLocks, result: CommandResult): WriteBatch {
   const { pessimisticLocks, batch } = result;
   if (pessimisticLocks.length === 0 || keepInMemory(table, pessimisticLocks)) return batch;

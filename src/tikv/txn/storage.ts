@@ -1,6 +1,7 @@
-// A store's transaction layer over its Raft groups: latches, a read index, the command, its batch as one log entry, and
-// once that is applied the answer. What a command decided is told when it has become true: refusals and reads at once,
-// the rest when its batch is applied on this store. (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
+// A store's transaction layer on top of its Raft groups. A command takes its latches, gets a snapshot, runs, proposes
+// its batch as one log entry, and is answered once that is applied. Its events are reported when they become true:
+// refusals and reads at once, and the rest when this store applies the batch.
+// (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -102,7 +103,7 @@ interface Owner {
   readonly context: RequestContext;
 }
 
-/** What a tag of the store below stands for: a snapshot or a write that is under way. */
+/** What a tag in the raftstore refers to: a pending snapshot or write. */
 interface Pending {
   readonly task: number;
   readonly cookie: number;
@@ -171,7 +172,7 @@ export class TxnStorage {
     this.#carryOut(step, context.regionId);
   }
 
-  /** True where the result with this tag is for a command of this layer. */
+  /** True if the result with this tag is for a command of this layer. */
   owns(tag: number): boolean {
     return this.#pending.has(tag);
   }
@@ -185,7 +186,7 @@ export class TxnStorage {
     else this.#giveUp(pending, result.error);
   }
 
-  /** True where the timer is this layer's. */
+  /** True if the timer belongs to this layer. */
   onTimer(name: string): boolean {
     if (this.#maxTs.onTimer(name)) return true;
     if (name !== WAIT_TIMER) return false;
@@ -374,7 +375,7 @@ export class TxnStorage {
     this.#carryOut(step, regionId);
   }
 
-  /** Who waits for locks is sent to the new leader; locks that lived in memory are gone. */
+  /** Lock waiters are redirected to the new leader, and in-memory locks are dropped. */
   #stepDown(regionId: RegionId): void {
     this.#memoryLocks.delete(regionId);
     const region = this.#store.region(regionId);

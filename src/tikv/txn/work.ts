@@ -48,7 +48,7 @@ export interface CommandResult {
   readonly response: TxnResponse;
   /** What was decided, as it may enter the journal. */
   readonly events: readonly (TxnEvent | MvccEvent)[];
-  /** The command is not finished: this goes on where it stopped, after the batch is applied. */
+  /** The request that continues an unfinished command after its batch is applied. */
   readonly next: TxnRequest | null;
 }
 
