@@ -168,7 +168,7 @@ export function faultOfKind(kind: FaultKind, nemesis: Nemesis, world: World): Co
 /** Nodes that are down come back sooner than others go: a cluster that is always down shows nothing. */
 function power({ rng, profile }: Nemesis, world: World): Command {
   const all = Object.values(world.nodes);
-  // In that profile, a client has to remember which writes were acknowledged.
+  // The splits profile spares clients, because they must remember which writes were acknowledged.
   const nodes = profile === 'splits' ? all.filter(({ kind }) => kind !== 'client') : all;
   if (profile === 'leases') return restartFollower(world);
   const down = nodes.filter((node) => node.status === 'down');

@@ -144,7 +144,7 @@ function moveFor(
 }
 
 /**
- * The replica that is to lead gets that role. Otherwise a voter leads, never a follower.
+ * A target with the role of leader leads. If there is none, a voter does, never a follower.
  * (PD: AddTransferRegionOperator)
  */
 function placeFor(
