@@ -39,7 +39,7 @@ test('numbers as eight bytes keep their order', () => {
   );
 });
 
-test('a stream of chance depends on seed and owner alone', () => {
+test('a random stream depends only on its seed and owner', () => {
   const draw = (seed: number, owner: string) => {
     const rng = newRng(seed, owner);
     return Array.from({ length: 20 }, () => below(rng, 1_000_000));
@@ -49,7 +49,7 @@ test('a stream of chance depends on seed and owner alone', () => {
   expect(draw(7, 's1')).not.toEqual(draw(8, 's1'));
 });
 
-test('chance is even enough, and keeps its bounds', () => {
+test('random numbers are uniform enough, and stay in bounds', () => {
   const rng = newRng(1, 'bounds');
   const counts = Array.from({ length: 10 }, () => 0);
   for (let i = 0; i < 20_000; i++) {

@@ -1,5 +1,5 @@
 // A scene: a short story that a cluster plays, as data. Version loom/1, first part: what is done, what is waited for, what
-// must be true, and one sentence for each step. Chance is steered, not searched: time-outs, latencies and holds are
+// must be true, and one sentence for each step. Randomness is steered, not searched: timeouts, latencies and holds are
 // commands, recorded like any other. There is no code in a scene, so it may come from a stranger.
 //
 //   format: loom/1

@@ -1,5 +1,5 @@
-// What an author wants to know before anybody plays the scene: every step comes about, every question has an answer, each
-// world shows what it promises, the challenge can be solved, and neither a wrong way nor doing nothing solves it.
+// Checks a scene for its author: every step succeeds, every question has an answer, each variant shows what it
+// promises, and the challenge can be solved, but not in a wrong way or by doing nothing.
 
 import { must } from '../base/assert.ts';
 import { plural } from '../projections/state/format.ts';

@@ -1,5 +1,5 @@
-// What a scene must come to: the journal's hash at its end, and the instant of each step. Kept beside the scenes; it changes
-// only on purpose.
+// A scene's golden values: the journal's final hash and the time of each step. They are stored next to the scenes, and
+// change only on purpose.
 
 import type { Played } from './play-scene.ts';
 

@@ -1,4 +1,4 @@
-// What a handout of a lesson needs: its words as they come out, and the cluster at each question.
+// The data for a lesson's handout: its texts with their values filled in, and the cluster at each question.
 
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';

@@ -1,4 +1,4 @@
-// A scene played from its first step to its last over disks in memory, as fast as it goes.
+// Plays a whole scene at full speed, with disks in memory.
 
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';

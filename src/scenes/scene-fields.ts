@@ -1,5 +1,4 @@
-// What each field of a scene is for, in a few words: for the editor and for the guide for authors. The compiler sees to it
-// that no field is missing.
+// A short description of each field of a scene, for the editor and the manual. A missing field is a compile error.
 
 import type {
   AskSource,

@@ -1,4 +1,4 @@
-// Reading a scene from data: as a whole, or refused with the place, what is wrong and what to do.
+// Reads a scene from data. It is accepted whole, or refused with the place, the problem and a remedy.
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';

@@ -1,6 +1,6 @@
-// Plays a scene: its steps in order, and in each do, until, bind, expect, then what is pointed at and said. It knows a lab
-// only by a few calls, so that the command line, the tests and the page play the same scene to the same journal. What does
-// not come about is a value that names the step and says what there was instead.
+// Plays a scene step by step. Each step runs do, until, bind and expect, and then shows its highlights and text. The
+// player needs only a few calls of a lab, so the command line, the tests and the page all get the same journal. A
+// failure is a value that names the step and says what happened instead.
 
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';

@@ -1,4 +1,4 @@
-// A scene as a text file: YAML for people, or JSON, which is YAML too. What is wrong is said with line and column.
+// Reads a scene from YAML, which includes JSON. Errors have a line and a column.
 
 import { isAlias, isNode, LineCounter, parseDocument, stringify, visit, type Document } from 'yaml';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';

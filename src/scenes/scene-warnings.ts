@@ -1,4 +1,4 @@
-// What comes about in a scene, and does not mean what its author thinks.
+// Warnings about steps that succeed, but probably do not mean what their author intended.
 
 import { isRaw } from '../tikv/client/request.ts';
 import { operation } from '../projections/facts/questions.ts';

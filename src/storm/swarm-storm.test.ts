@@ -1,4 +1,4 @@
-// Every seed here is a known one. A change to the engine or to the weather moves the schedules: `npm run storm -- --break corrections`
+// Every seed here is a known one. A change to the engine or to the nemesis moves the schedules: `npm run storm -- --break corrections`
 // then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
 
 import { expect, test } from 'vitest';

@@ -205,7 +205,7 @@ test.each(Array.from({ length: 30 }, (_, i) => i + 1))(
   },
 );
 
-test('after a reload the records start anew from the first, and end with the power cut', async () => {
+test('after a reload the records start again from the first, and end with the power cut', async () => {
   const at = await home();
   const before: JournalRecord[] = [];
   const around = { ...surroundings(before), checkpointEvery: Infinity };

@@ -1,5 +1,5 @@
-// The smallest parts of a recording, checked: numbers, bytes, names of nodes, labels. What is said of a wrong one follows
-// the name of its field: "`store` must be a whole number from 1 to 9999".
+// Schemas for the smallest parts of a recording: numbers, bytes, node names and labels. Each error message is worded to
+// follow the field's name: "`store` must be a whole number from 1 to 9999".
 
 import * as v from 'valibot';
 import { isBytes } from '../../base/bytes.ts';

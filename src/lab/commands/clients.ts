@@ -1,4 +1,4 @@
-// What clients are asked for: reads, writes, transactions, loads.
+// Commands for clients: reads, writes, transactions and workloads.
 
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';

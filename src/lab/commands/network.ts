@@ -1,4 +1,4 @@
-// Links, and messages under way.
+// Commands for links and for messages in flight.
 
 import * as v from 'valibot';
 import type { Command } from '../../sim/command.ts';

@@ -1,4 +1,4 @@
-// Nodes, their disks and their clocks; nodes that join; what only hosts report.
+// Commands for nodes, their disks and their clocks, and the reports that only hosts give.
 
 import * as v from 'valibot';
 import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';

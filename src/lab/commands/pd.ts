@@ -1,4 +1,4 @@
-// What PD is asked, in pd-ctl's spellings.
+// Commands for PD, in pd-ctl's spelling.
 
 import * as v from 'valibot';
 import { wordOf } from '../../projections/words/line-word.ts';

@@ -1,5 +1,5 @@
-// The one printer of commands: the line that a button, a menu, a key and the console all leave behind. What it prints,
-// the console reads back as the same command. What only hosts report is printed as a remark: nobody can type it.
+// Prints a command as a console line, whether it came from a button, a menu, a key or the console. The console reads
+// that line back as the same command. A host's report is printed as a comment, because it cannot be typed.
 
 import type { Command } from '../../sim/command.ts';
 import { COMMANDS } from './all.ts';

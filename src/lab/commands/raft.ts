@@ -1,4 +1,4 @@
-// Elections, timers, and what is asked of a replica itself: leadership, members, the log, a split.
+// Commands for elections, timers and single replicas: leadership, membership, the log and splits.
 
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// What a comparison of the three ways to commit says in words, in the console and on the screen.
+// The text of a comparison of the three commit protocols, for the console and the screen.
 
 import { duration, plural, shown } from '../../projections/state/format.ts';
 import type { CommitPath } from '../../tikv/client/request.ts';

@@ -1,4 +1,4 @@
-// The words of conditions, for completion: what can be asked of the state and of the history, and the events by name.
+// Completions for conditions: functions, their fields, and event names.
 
 import type { World } from '../../projections/state/world.ts';
 import { evaluateText, valueWords } from './evaluation.ts';

@@ -68,7 +68,7 @@ test('however many records there were before, a condition can be asked for the f
   });
 });
 
-test('a condition that would look at everything anew each time ends in its budget', () => {
+test('a condition that would rescan everything each time ends within its budget', () => {
   const ask = asks(tailOf(20_000), "count('disk/durable', e => e.t > now)");
   expect(ask()).toMatchObject({ ok: false });
 });

@@ -1,5 +1,5 @@
-// What conditions can speak about: the state of the cluster, and its history. Names and functions of the expression
-// language for `wait until`, `lab.until`, scenes and goals.
+// The names and functions that conditions can use to ask about a cluster's state and history, in `wait until`,
+// `lab.until`, scenes and goals.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { closestWord } from '../../base/closest-word.ts';

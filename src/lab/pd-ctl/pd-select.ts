@@ -1,5 +1,5 @@
-// Which Regions a line is about, in pd-ctl's words: those with most flow, size or changes, those that lack something, and
-// neighbors. (PD: server/api/region.go; pkg/statistics/region_collection.go)
+// Selects Regions as pd-ctl does: the top ones by flow, size or version, those that lack something, and neighbors.
+// (PD: server/api/region.go; pkg/statistics/region_collection.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';

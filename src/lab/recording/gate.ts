@@ -1,5 +1,5 @@
-// The gate that every command of a person passes before it is taken. What a recording cannot hold is refused here, with
-// what would fit, so that whatever is recorded can be read back, saved, shared and run again.
+// Checks every command before it is recorded. A command that a recording could not hold is refused with a hint, so that
+// everything recorded can be read back, saved, shared and replayed.
 
 import * as v from 'valibot';
 import { commas } from '../../projections/state/format.ts';

@@ -1,5 +1,5 @@
-// Recordings from outside: a file, a link, a paste. Read as a whole or refused as a whole, with the place and the remedy;
-// nothing is half imported. And the one way in which they are written, so that equal recordings are equal texts.
+// Reads and writes recordings. Input from a file, link or paste is accepted whole, or refused with the place and a
+// remedy. Output is canonical, so equal recordings are equal texts.
 
 import * as v from 'valibot';
 import { isPlain, type Plain } from '../../base/plain.ts';

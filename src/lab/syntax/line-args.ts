@@ -1,4 +1,4 @@
-// The arguments of a command, taken one by one. Each way of taking knows what it wants and says what exists.
+// Reads a command's arguments one by one. Each reader knows what it expects, and its errors list the valid choices.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// The words of a console line, with their places. Quotes make one word of several; `#` at the beginning of a word makes
-// the rest a remark; `{ … }` holds an expression.
+// Splits a console line into words with their positions. Quotes join several words, `#` at the start of a word begins a
+// comment, and `{ … }` holds an expression.
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 

@@ -1,4 +1,4 @@
-// Durations and shares as lines have them, exactly.
+// Prints durations and percentages for console lines, without rounding.
 
 import type { Micros } from '../../tikv/ids.ts';
 

@@ -1,4 +1,4 @@
-// How PD's words are answered: by a request to PD, or by what PD knows.
+// The two results of a PD verb: a command for PD, or an answer from what PD knows.
 
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';

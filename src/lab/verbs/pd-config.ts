@@ -1,5 +1,5 @@
-// What PD keeps for the cluster as a whole, in pd-ctl's spellings: location labels, the isolation level, placement rules
-// and the limits of stores.
+// Verbs for PD's cluster-wide configuration, in pd-ctl's spelling: location labels, the isolation level, placement
+// rules and store limits.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../../tikv/ids.ts';

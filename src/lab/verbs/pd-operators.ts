@@ -1,4 +1,4 @@
-// Words for what PD does and who decides it, in pd-ctl's spellings: operators and schedulers.
+// Verbs for PD's operators and schedulers, in pd-ctl's spelling.
 // (PD: tools/pd-ctl/pdctl/command/{operator_command,scheduler_command}.go)
 
 import type { Bytes } from '../../base/bytes.ts';

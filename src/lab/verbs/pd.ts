@@ -1,4 +1,4 @@
-// Words for PD, in pd-ctl's spellings: stores, Regions, operators, schedulers, timestamps; stores that join.
+// Verbs for PD, in pd-ctl's spelling: stores, Regions, operators, schedulers, timestamps and new stores.
 
 import { SETTINGS } from '../../tikv/config.ts';
 import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// Words that look at versions, locks and transactions. Looking is not recorded and changes nothing.
+// Console queries about versions, locks and transactions. Queries are not recorded and change nothing.
 
 import { locksText, mvccText, transactionsText } from '../../projections/words/versions-text.ts';
 import { AMOUNT_MAX } from '../syntax/line-args.ts';

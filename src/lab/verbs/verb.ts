@@ -1,4 +1,4 @@
-// What a console word is: how it is written, what it does, and how its arguments become an action.
+// The type of a console verb: its usage, its description, and how its arguments become an action.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

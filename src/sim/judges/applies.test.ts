@@ -145,7 +145,7 @@ describe('S8 replicas agree', () => {
     expect(judged(replicaAgreement(), journal)?.text).toMatch(/S3.*S1.*7.*1/);
   });
 
-  test('a store that is applied anew after a power loss has to come to the same data', () => {
+  test('a store that applies its log again after a power loss must reach the same data', () => {
     const journal = settled();
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });

@@ -108,7 +108,7 @@ describe('S6 no zombie', () => {
     expect(judged(noZombie(), journal)?.facts).toMatchObject({ node: 's3', peer: 103 });
   });
 
-  test('a removed peer is made anew by a message', () => {
+  test('a removed peer is created again by a message', () => {
     const journal = judgedJournal();
     leave(journal)();
     journal.create('s3', 103);

@@ -15,7 +15,7 @@ function twoLeaders(): HandJournal {
   return journal;
 }
 
-describe('the bench', () => {
+describe('the monitor', () => {
   test('judges have ids, names and sentences of their own', () => {
     const judges = allJudges();
     for (const field of ['id', 'name', 'says'] as const)

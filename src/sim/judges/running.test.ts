@@ -1,4 +1,4 @@
-// Judges over real nodes: sound ones never draw an objection, and each broken rule does. The weather is aimed at
+// Judges over real nodes: sound ones never draw an objection, and each broken rule does. The faults are aimed at
 // elections: sides of the cluster are cut off, somebody on either side stands, clients reach everybody.
 
 import { describe, expect, test } from 'vitest';

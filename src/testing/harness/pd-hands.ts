@@ -1,4 +1,4 @@
-// Hands for tests of PD: a bench whose schedulers rest, Regions cut and led as a test wants them, and what PD has made.
+// Setup for tests of PD: a harness with idle schedulers, Regions split and led as a test wants, and PD's results.
 
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';

@@ -1,4 +1,4 @@
-// Raft peers on a bench: a store and a host each, and a network that drops what a test says. For tests only.
+// A harness for Raft peers: a store and a host each, and a network that drops what a test says. For tests only.
 
 import { bytesOf } from '../../base/bytes.ts';
 import { deepFreeze } from '../../base/plain.ts';

@@ -1,4 +1,4 @@
-// A node for tests of the simulator alone: it chats, sets timers and writes, by its own chance, and remembers all of
+// A node for tests of the simulator alone: it chats, sets timers and writes, at random, and remembers all of
 // it in a digest. Whatever the simulator gets wrong shows in the digest.
 
 import { below, between, newRng, type Rng } from '../../base/rng.ts';

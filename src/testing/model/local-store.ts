@@ -1,5 +1,5 @@
 // One store's transaction layer without Raft: a request is executed, and its batch applied, at once. Pessimistic locks go
-// to disk. For tests, the model check and the bench; what the engine asks of its host stands here in its shortest form.
+// to disk. For tests, the model check and benchmarks; what the engine asks of its host is here in its shortest form.
 
 import { KvEngine } from '../../tikv/kv/engine.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';

@@ -1,5 +1,5 @@
-// Keys of a transaction, cut into requests: by Region, and by size. A request whose Region is no longer one goes to pieces
-// again. (client-go: txnkv/transaction/2pc.go groupMutations, appendBatchMutationsBySize, relocate)
+// Groups a transaction's keys into requests, by Region and by size. A request is regrouped if its Region has split.
+// (client-go: txnkv/transaction/2pc.go groupMutations, appendBatchMutationsBySize, relocate)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../ids.ts';

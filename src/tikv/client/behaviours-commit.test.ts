@@ -103,7 +103,7 @@ describe('two-phase commit', () => {
     ]);
   });
 
-  test('client:P11 a commit timestamp that a reader has overtaken is taken anew', () => {
+  test('client:P11 a commit timestamp that a reader has overtaken is taken again', () => {
     const bench = new ClientHarness();
     bench.do(1, begin(), put('a'));
     bench.meddle = meddling('commit', null, 'hold');

@@ -1,4 +1,4 @@
-// What a client knows beside Regions: what became of transactions whose locks it met, and how far PD lets garbage go.
+// What a client caches besides Regions: the outcomes of transactions whose locks it met, and PD's safe point.
 // (client-go: txnkv/txnlock/lock_resolver.go saveResolved, tikv/kv.go gcStateCache)
 
 import type { Micros } from '../ids.ts';

@@ -1,5 +1,5 @@
-// A client: it runs operations side by side, and does for each what it yields: looks a Region up, calls a store, waits.
-// (client-go: internal/locate, internal/client; rawkv/rawkv.go)
+// A client. It runs operations concurrently, and carries out what each yields: a Region lookup, a call to a store, or a
+// wait. (client-go: internal/locate, internal/client; rawkv/rawkv.go)
 
 import { assertNever } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';

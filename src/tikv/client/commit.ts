@@ -1,6 +1,6 @@
-// The end of a transaction. Every key is locked; then the request with the primary is committed, alone, and with that the
-// transaction is; the other keys follow while nobody waits. An async commit is committed as soon as every key is locked, a
-// one-phase commit by the only prewrite there is. (client-go: txnkv/transaction/{2pc,commit,cleanup}.go)
+// Commits a transaction. First every key is locked. Then the request with the primary is committed alone, which commits
+// the transaction; the other keys follow in the background. An async commit is committed once every key is locked, and
+// a one-phase commit by its only prewrite. (client-go: txnkv/transaction/{2pc,commit,cleanup}.go)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// What keeps a load going: the client's timer, the pace, and how much may be unanswered.
+// Runs a workload: the client's timer, the pace, and the limit on unanswered operations.
 
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';

@@ -1,6 +1,6 @@
-// What a client does about locks of others: it asks the lock's primary, which alone knows what became of the transaction, and
-// then does to the lock what the primary says. A lock is never touched without that. A writer waits until the lock is gone; a
-// reader goes on as soon as it knows enough, and the cleaning up runs beside it. (client-go: txnkv/txnlock/lock_resolver.go)
+// Resolves other transactions' locks. The client always asks the lock's primary first, because only it knows the
+// outcome, and then commits or rolls back the lock to match. A writer waits until the lock is gone. A reader continues
+// as soon as it knows enough, while the cleanup runs in the background. (client-go: txnkv/txnlock/lock_resolver.go)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

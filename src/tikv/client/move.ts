@@ -1,5 +1,5 @@
-// Money moves from one account to another, as an application does it: one transaction that reads both and writes both, and
-// that begins again where another one came first. (TiDB: pkg/kv/txn.go RunInNewTxn)
+// Moves money between two accounts as an application would: one transaction reads and writes both, and starts over
+// after a conflict. (TiDB: pkg/kv/txn.go RunInNewTxn)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// A client's operation, written as the sequence that it is: generators that yield what they wait for and are fed the answer.
-// (client-go: txnkv/transaction/txn.go, tikv/kv.go)
+// A client's operations, written as sequential code: generators that yield what they wait for and are resumed with the
+// answer. (client-go: txnkv/transaction/txn.go, tikv/kv.go)
 
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// The calls of one operation: where each goes, what is done about every error of a Region, and how long the client's
-// patience lasts. Definite refusals are tried again. (client-go: internal/locate/region_request.go, region_cache.go)
+// Sends an operation's requests: it picks the destination, handles each Region error, and limits the total backoff.
+// Definite refusals are retried. (client-go: internal/locate/region_request.go, region_cache.go)
 
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

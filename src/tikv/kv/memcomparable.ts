@@ -1,5 +1,5 @@
-// Byte strings written so that they keep their order and none is the beginning of another: groups of eight bytes, the
-// last one padded with zeros, each followed by 255 less the padding. (TiKV: components/codec/src/byte.rs)
+// An encoding of byte strings that preserves their order, and in which none is a prefix of another: groups of eight
+// bytes, the last one padded with zeros, each followed by 255 minus the padding. (TiKV: components/codec/src/byte.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 

@@ -1,5 +1,5 @@
-// The rules of reading, each with a name: a pure function of the facts at hand, giving a verdict that can be shown.
-// Invariant: a rule decides nothing else than what its sentence asks; breaking one by name is the only way to mutate.
+// The named rules for reads. Each is a pure function from facts to a verdict that can be shown. Invariant: a rule
+// decides only what its sentence asks, and switching one off by name is the only way to mutate reads.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';

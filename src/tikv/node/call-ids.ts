@@ -1,4 +1,5 @@
-// Ids of calls: no answer to an earlier life of a node is ever taken for an answer to this one.
+// Call ids that stay unique across restarts, so that an answer to an earlier incarnation is never mistaken for a new
+// one.
 
 /** Calls in one life of a node. */
 const CALLS_MAX = 100_000_000;

@@ -1,4 +1,4 @@
-// A membership change that waits for PD: new peers need ids that nobody ever had.
+// A membership change that waits for PD to allocate ids for its new peers.
 
 import type { RegionId } from '../ids.ts';
 import type { AdminRequest } from '../raftstore/admin-command.ts';

@@ -1,4 +1,4 @@
-// What PD hears of a Region, and when at once and not with the next heartbeat. (TiKV: fsm/peer.rs heartbeat_pd)
+// A Region's heartbeat to PD, and the changes that make a leader send one immediately. (TiKV: fsm/peer.rs heartbeat_pd)
 
 import type { PeerId } from '../ids.ts';
 import type { RegionHeartbeat } from '../pd/message.ts';

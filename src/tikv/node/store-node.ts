@@ -1,6 +1,7 @@
-// A TiKV server: how it starts, and which part takes which input. A store that has never run writes its identity and
-// the first Region, offers it to PD, registers, and only then lets its peers speak; one that has run registers again.
-// (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster, bootstrap_cluster, put_store, start_store)
+// A TiKV server: its startup, and the routing of its inputs. A new store writes its identity and the first Region,
+// offers the Region to PD, registers, and only then starts its peers. A store that has run before only registers again.
+// (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster, bootstrap_cluster, put_store,
+// start_store)
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';

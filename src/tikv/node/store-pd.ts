@@ -1,5 +1,5 @@
-// What a running store and PD say to each other: heartbeats, ids of new peers and Regions, doubts about membership, and
-// PD's orders. (TiKV: components/raftstore/src/store/worker/pd.rs)
+// The traffic between a running store and PD: heartbeats, ids for new peers and Regions, membership checks, and PD's
+// orders. (TiKV: components/raftstore/src/store/worker/pd.rs)
 
 import { standingOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';

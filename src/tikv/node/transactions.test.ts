@@ -145,7 +145,7 @@ describe('a store', async () => {
     });
   });
 
-  test('that leads anew computes no commit timestamp before PD has given it one', async () => {
+  test('that is newly elected computes no commit timestamp before PD has given it one', async () => {
     const fresh = await TestCluster.start();
     fresh.lose = (_from, _to, message) =>
       message.type === 'pd-response' && message.answer.type === 'tso';

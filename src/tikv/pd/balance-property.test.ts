@@ -1,4 +1,4 @@
-// Properties of PD's scheduling over clusters of chance: Regions of all sizes, stores that join, go and die. In the end PD
+// Properties of PD's scheduling over random clusters: Regions of all sizes, stores that join, go and die. In the end PD
 // rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';

@@ -1,5 +1,6 @@
-// Is a Region as it should be? Looked at one after the other: a joint configuration that nobody leaves, placement rules that
-// begin or end inside it, and its replicas. (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
+// Checks whether a Region needs a repair, in this order: a joint configuration that it is stuck in, placement rules
+// that begin or end inside its range, and its replicas.
+// (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
 import type { StoreId } from '../ids.ts';
 import { isJoint } from './operator.ts';

@@ -1,5 +1,5 @@
-// What drives scheduling: the patrol that looks at Regions one after the other, the schedulers, and the operators under
-// way. It begins once PD has heard of most Regions, for a PD that knows little would do harm.
+// Drives scheduling: the patrol that checks Regions in turn, the schedulers, and the running operators. It starts once
+// most Regions have reported, because decisions based on little knowledge would do harm.
 // (PD: pkg/schedule/{coordinator,prepare_checker}.go)
 
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// How much is written to and read from a Region, reckoned from what its leader counts. A rate is taken over a second at
-// least, so that heartbeats that come at once do not make it jump, and half of the one before stays in it.
+// A Region's read and write rates, computed from its leader's counters. A rate covers at least a second, so that a
+// burst of heartbeats does not make it jump, and is averaged with the previous rate.
 // (PD: pkg/core/region.go, pkg/statistics/hot_peer_cache.go; PD keeps a median of moving averages)
 
 import type { Micros } from '../ids.ts';

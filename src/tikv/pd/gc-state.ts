@@ -1,5 +1,5 @@
-// How far garbage may be collected. First the transaction safe point moves: below it no client reads any more. When no lock from
-// before it is left, the GC safe point follows: below it versions may go. Neither ever moves back. (PD: pkg/gc)
+// PD's two safe points. The transaction safe point moves first, and no client reads below it. Once no older lock is
+// left, the GC safe point follows, and versions below it may be deleted. Neither ever moves back. (PD: pkg/gc)
 
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';

@@ -1,4 +1,4 @@
-// What a person asks of PD, as pd-ctl does: carried out, or refused with the reason and the way out.
+// Carries out pd-ctl's requests, or refuses them with a reason and a remedy.
 // (PD: pkg/schedule/handler/handler.go, server/api/{operator,scheduler,store}.go, pkg/schedule/scatter)
 
 import { textOf } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// Ids that nobody ever had. PD takes them from its disk a thousand at a time, and gives none before the disk has noted
-// that they are taken. (PD: pkg/id/id.go)
+// Allocates unique ids. PD reserves a thousand at a time, and hands out none before the reservation is on disk.
+// (PD: pkg/id/id.go)
 
 /** Ids that PD takes from its disk at a time. */
 const STEP = 1000;

@@ -1,5 +1,5 @@
-// From the replicas that a Region has to those that it should have, as steps that keep it safe at every moment. Several
-// changes at once go through a joint configuration; a single one does not need it.
+// Plans the steps from a Region's current replicas to the wanted ones, keeping it safe at every moment. Several changes
+// at once go through a joint configuration; a single change does not need one.
 // (PD: pkg/schedule/operator/builder.go, create_operator.go)
 
 import type { PeerId, StoreId } from '../ids.ts';

@@ -1,5 +1,5 @@
-// Operators under way, at most one a Region: started, pushed on with every heartbeat and from time to time between them,
-// and ended by success, by a heartbeat that does not fit, by a step that is stuck, by something more urgent, or by the clock.
+// Runs operators, at most one per Region. Each is advanced on every heartbeat and periodically in between. It ends with
+// success, a heartbeat that does not fit, a stuck step, a more urgent operator, or a timeout.
 // (PD: pkg/schedule/operator/operator_controller.go)
 
 import type { Settings } from '../config.ts';

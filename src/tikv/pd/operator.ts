@@ -1,5 +1,5 @@
-// What a step of an operator wants of the Region's leader, what proves it finished, and what speaks against going on.
-// (PD: pkg/schedule/operator/step.go, operator.go)
+// For each step of an operator: the order for the Region's leader, the proof that it is finished, and the reasons why
+// it cannot continue. (PD: pkg/schedule/operator/step.go, operator.go)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { peerOn, regionHolds, type Peer, type Region } from '../raftstore/region.ts';

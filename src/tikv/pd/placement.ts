@@ -1,5 +1,5 @@
-// Which stores may hold a replica, or lead, and which is best: those that serve and have room, far from the other
-// replicas, with little on them. (PD: pkg/schedule/filter/filters.go, checker/replica_strategy.go)
+// Filters and ranks stores for a new replica or leader. The best store is serving, has room, is far from the other
+// replicas, and has little load. (PD: pkg/schedule/filter/filters.go, checker/replica_strategy.go)
 
 import type { StoreId } from '../ids.ts';
 import { distinctScore, sharesPlace } from './location.ts';

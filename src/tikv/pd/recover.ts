@@ -1,5 +1,5 @@
-// A new disk for a PD that has lost its own, from what the stores know. PD must not forget that the cluster exists, nor
-// which ids and timestamps it has given out: it goes on far above those. Stores and Regions report themselves again.
+// Rebuilds a lost PD disk from what the stores know. PD must remember that the cluster exists, and must not reuse ids
+// or timestamps, so it continues far above them. Stores and Regions then report themselves again.
 // (PD: tools/pd-recover)
 
 import type { DiskImage } from '../disk.ts';

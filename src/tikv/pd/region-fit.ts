@@ -1,5 +1,5 @@
-// Which replica of a Region serves which placement rule, so that the rules are met as well as they can be; what is left
-// over no rule wants. (PD: pkg/schedule/placement/fit.go)
+// Matches a Region's replicas to its placement rules, so that the rules are met as well as possible. Any replica that
+// is left over is an orphan. (PD: pkg/schedule/placement/fit.go)
 
 import type { StoreId } from '../ids.ts';
 import type { Peer } from '../raftstore/region.ts';

@@ -1,4 +1,4 @@
-// The average that every heartbeat asks for is kept, not counted anew: it has to stay what counting would give.
+// The average that every heartbeat asks for is cached, and must equal a recount.
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';

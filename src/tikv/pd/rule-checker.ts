@@ -1,5 +1,6 @@
-// Are a Region's replicas as its placement rules want them? First those that no rule wants, then rule by rule: too few, on
-// dead stores, on stores that go, in the wrong role, too near to each other. (PD: pkg/schedule/checker/rule_checker.go)
+// Checks a Region's replicas against its placement rules. Orphans come first. Then, for each rule: too few replicas,
+// replicas on dead stores or on stores that are being removed, wrong roles, and poor isolation.
+// (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
 import { distinctScore } from './location.ts';

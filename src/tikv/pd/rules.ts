@@ -1,4 +1,4 @@
-// The decisions of PD on which its routes and repairs rest, by name.
+// The named decisions that PD's routes and repairs depend on.
 // (PD: pkg/core/region.go PreCheckPutRegion, check; pkg/core/store.go IsDisconnected)
 
 import { inForce } from '../editions.ts';

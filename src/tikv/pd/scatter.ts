@@ -1,5 +1,5 @@
-// Scattering: over many Regions, one after the other, each store gets as many replicas and leaders as any other. PD counts
-// for a while what it has given to whom, whatever else is on the stores. (PD: pkg/schedule/scatter/region_scatterer.go)
+// Scatters Regions so that every store gets the same number of replicas and leaders. For a while, PD counts what it has
+// assigned to each store, regardless of what else is there. (PD: pkg/schedule/scatter/region_scatterer.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 import type { TargetPeer } from './operator-builder.ts';

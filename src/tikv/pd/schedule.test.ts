@@ -183,7 +183,7 @@ describe('balance', () => {
     expect(first.leader.storeId).not.toBe(second.leader.storeId);
   });
 
-  test('a store that shall lead nothing leads nothing, until the scheduler goes', () => {
+  test('an evicted store leads nothing until the scheduler is removed', () => {
     begin(3);
     cut(5);
     pd.pass(15_000);

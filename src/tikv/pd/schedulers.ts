@@ -1,4 +1,4 @@
-// The schedulers that run: each looks for something to do, and after a look in vain the next one comes later.
+// The running schedulers. Each looks for work periodically, and backs off when it finds none.
 // (PD: pkg/schedule/schedulers/scheduler_controller.go)
 
 import type { Micros, StoreId } from '../ids.ts';

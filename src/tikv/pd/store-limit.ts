@@ -1,5 +1,5 @@
-// How many replicas a store may be given, and lose, in a minute: a bucket of tokens for each. A person sets it to spare a
-// store; operators that a person asks for do not count. (PD: pkg/core/storelimit/store_limit.go)
+// Store limits: a token bucket for how many replicas a store may gain, and one for how many it may lose, per minute.
+// Operators that a person requests do not count. (PD: pkg/core/storelimit/store_limit.go)
 
 import type { Micros, StoreId } from '../ids.ts';
 

@@ -1,6 +1,6 @@
-// The timestamp oracle. A timestamp is physical milliseconds · 2^18 + a counter, a plain number. PD saves a bound ahead
-// of the clock, and hands nothing out at or above the bound that is on disk: so a PD that starts again, whatever its
-// clock says, begins above everything that was ever given. (PD: pkg/tso/tso.go)
+// The timestamp oracle. A timestamp is physical milliseconds · 2^18 + a counter. PD saves a bound ahead of its clock,
+// and never hands out a timestamp at or above the bound on disk. After a restart it therefore begins above every
+// earlier timestamp, whatever its clock says. (PD: pkg/tso/tso.go)
 
 import { assert } from '../../base/assert.ts';
 

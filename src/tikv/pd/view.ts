@@ -1,5 +1,5 @@
-// The cluster as checkers and schedulers see it in one look: stores, Regions, what is under way, and the limits. It only
-// looks; what it finds out it remembers for as long as the look lasts. (PD: pkg/schedule/core/cluster_informer.go)
+// A read-only view of the cluster for one round of checkers and schedulers: stores, Regions, running operators and
+// limits. It caches what it computes for that round. (PD: pkg/schedule/core/cluster_informer.go)
 
 import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';

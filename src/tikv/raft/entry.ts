@@ -1,5 +1,4 @@
-// An entry of the log, and what it weighs.                                      (TiKV: eraftpb.proto, raft-rs util.rs)
-// Entries are never changed once made: every array may share them.
+// A log entry and its size. Entries are immutable, so arrays may share them. (TiKV: eraftpb.proto, raft-rs util.rs)
 
 import { NONE } from '../../base/lists.ts';
 import type { Bytes } from '../../base/bytes.ts';

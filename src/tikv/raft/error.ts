@@ -1,4 +1,5 @@
-// What a caller may be refused. A broken invariant is no RaftError: it throws AssertionFailed. (TiKV: raft-rs errors.rs)
+// The errors with which Raft refuses a call. A broken invariant throws AssertionFailed instead.
+// (TiKV: raft-rs errors.rs)
 
 export type RaftErrorKind =
   | 'StepLocalMsg'

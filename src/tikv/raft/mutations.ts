@@ -1,6 +1,6 @@
-// Rules broken on purpose, so that people can see what each is for and judges can show that they notice.
-// A mutation (`mut:M03`) is named as the exercises name it; any rule can also be broken by its own id, and then it
-// permits whatever it is asked. Decoys (`mut:D1`) look dangerous and are safe.
+// Rules that are switched off on purpose, to show what each is for and that the judges notice. A mutation (`mut:M03`)
+// is one specific bug. Any rule can also be switched off by its own id, and then permits everything. Decoys (`mut:D1`)
+// look dangerous but are safe.
 
 import { RaftError } from './error.ts';
 import {

@@ -1,4 +1,4 @@
-// Linearisable reads without a log entry: the leader notes its commit index, proves that it still leads, and answers.
+// Linearizable reads without a log entry: the leader notes its commit index, confirms that it still leads, and answers.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { newMessage, type Message } from './message.ts';

@@ -1,4 +1,4 @@
-// A look at a peer: a copy, and looking changes nothing.                                 (TiKV: raft-rs status.rs)
+// A copy of a peer's state, for inspection. (TiKV: raft-rs status.rs)
 
 import type { ConfState, HardState, SoftState } from './message.ts';
 import type { Progress as PeerProgress, ProgressState } from './progress.ts';

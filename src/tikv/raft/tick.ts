@@ -1,4 +1,4 @@
-// Time, in ticks: elections for those who follow, heartbeats and quorum checks for who leads.
+// Ticks: election timeouts for followers and candidates, and heartbeats and quorum checks for leaders.
 
 import { newMessage } from './message.ts';
 import { abortTransfer, restartElectionTimer, type Raft } from './raft.ts';

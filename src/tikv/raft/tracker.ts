@@ -1,5 +1,5 @@
-// All peers as one sees them: who is a member, how far each has got, who has voted.       (TiKV: raft-rs tracker.rs)
-// Peers are always walked by ascending id.
+// One peer's view of its group: the members, their progress and their votes. Peers are always visited in ascending
+// order of id. (TiKV: raft-rs tracker.rs)
 
 import { assert, must } from '../../base/assert.ts';
 import {

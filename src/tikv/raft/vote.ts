@@ -1,4 +1,4 @@
-// A vote request, from the term gate to the answer, and what its sender's commit index teaches.
+// Handles a vote request, and learns from the commit index that it carries.
 
 import { carryCommit } from './campaign.ts';
 import { maybeCommitAt } from './commit-rule.ts';

@@ -1,5 +1,5 @@
-// May a request be taken in? The checks and their order are TiKV's; what a refusal carries lets a client mend what it
-// believes. (TiKV: fsm/peer.rs pre_propose_raft_command, collect_sibling_region)
+// Decides whether a request is admitted. The checks and their order are TiKV's, and a refusal carries what the client
+// needs to correct its cache. (TiKV: fsm/peer.rs pre_propose_raft_command, collect_sibling_region)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../ids.ts';

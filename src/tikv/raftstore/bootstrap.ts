@@ -1,6 +1,6 @@
-// The first Region of a cluster. In TiKV it has one peer, on the store that offers it, and PD adds the others; here it
-// begins with a peer on every store that the cluster begins with, because membership is a later floor. Every one of
-// these stores writes the same Region. (TiKV: components/raftstore/src/store/bootstrap.rs, peer_storage.rs)
+// The first Region of a cluster. In TiKV it starts with one peer, and PD adds the others. Here it starts with a peer on
+// each initial store, up to `replication.max-replicas`, and each of those stores writes the same Region.
+// (TiKV: components/raftstore/src/store/bootstrap.rs, peer_storage.rs)
 
 import type { RegionId, StoreId } from '../ids.ts';
 import type { RaftApplyState, RaftLocalState } from './engines.ts';

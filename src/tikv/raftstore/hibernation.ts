@@ -1,5 +1,6 @@
-// Idle Regions sleep: the leader asks all its peers, and when each that is not down has agreed nobody ticks any more. Whatever happens to
-// the Region wakes its peers; a follower that hears nothing for two looks wakes by itself, for its leader may be gone.
+// Hibernation of idle Regions. The leader asks its peers, and once all that are not down have agreed, they stop
+// ticking. Any activity in the Region wakes them. A follower that hears nothing for two stale-state checks wakes by
+// itself, because its leader may be gone.
 // (TiKV: hibernate_state.rs; fsm/peer.rs on_raft_base_tick, all_agree_to_hibernate, reset_raft_tick)
 
 import { NONE } from '../../base/lists.ts';

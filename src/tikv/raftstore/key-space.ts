@@ -1,5 +1,5 @@
-// The bounds of Regions are encoded keys of two spaces, raw keys under `r` and transactional ones under `x`; people see
-// and type them without. (TiKV: components/api_version/src/api_v2.rs; client-go: pd_codec.go)
+// Region bounds are encoded keys from two spaces: raw keys under `r`, and transactional keys under `x`. People see and
+// type them without the prefix. (TiKV: components/api_version/src/api_v2.rs; client-go: pd_codec.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';

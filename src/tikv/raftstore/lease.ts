@@ -1,7 +1,6 @@
-// The lease of a leader: until when it may answer reads without asking anybody. It is counted from the moment at which
-// something was *sent* that a majority then confirmed, and is shorter than any election timeout, so it ends before
-// followers elect another leader on their own. A late MsgTimeoutNow does not wait for that; see
-// differences.md#flaws-that-loom-shares-with-tikv.
+// A leader's lease: the time until which it may answer reads alone. It counts from when the leader *sent* something
+// that a majority then confirmed. It is shorter than any election timeout, so it ends before followers elect another
+// leader on their own. A late MsgTimeoutNow does not wait for that (differences.md#flaws-that-loom-shares-with-tikv).
 // (TiKV: raftstore/src/store/util.rs Lease)
 
 import type { Micros } from '../ids.ts';

@@ -1,5 +1,5 @@
-// What is asked of a leader besides reading and writing, with the checks that TiKV makes before it proposes: giving up the
-// beginning of the log, handing over leadership, changing the membership.
+// A leader's admin requests, with the checks that TiKV makes before proposing them: log compaction, leader transfer and
+// membership changes.
 // (TiKV: raftstore/src/store/fsm/peer.rs on_raft_gc_log_tick, peer.rs pre_transfer_leader, check_conf_change)
 
 import { microsOf, type Settings } from '../config.ts';

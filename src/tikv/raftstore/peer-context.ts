@@ -1,4 +1,4 @@
-// What a peer is made with, what it answers, and what waits in it. (TiKV: raftstore/src/store/peer.rs)
+// The types of a peer's options, results and pending work. (TiKV: raftstore/src/store/peer.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RaftEvent } from '../raft/event.ts';

@@ -1,5 +1,5 @@
-// What one replica is and knows, before it does anything: its storage, its Raft, who waits for it, what it says to others
-// and to the journal. The order of its work is peer.ts. (TiKV: raftstore/src/store/peer.rs)
+// A replica's state: its storage, its Raft node, its pending requests, and how it sends messages and events. peer.ts
+// orders its work. (TiKV: raftstore/src/store/peer.rs)
 
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';

@@ -1,6 +1,6 @@
-// One replica of a Region: Raft in it, its log on the disk beside it, the state machine behind it, and the order in
-// which their work is done. A leader's messages leave before its disk has the entries, everybody else's after; what is
-// committed is applied once it is durable here. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
+// One replica of a Region. It drives Raft, the log on disk and the state machine, in the order of
+// architecture.md#ready. A leader sends its messages before its disk has the entries, and other peers send theirs
+// afterward. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE, pushed } from '../../base/lists.ts';
@@ -32,7 +32,7 @@ import { PeerState } from './peer-state.ts';
 
 type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
 
-/** A receiver without room is asked again after so many ticks. (TiKV: 1 to 5, by chance) */
+/** A receiver without room is asked again after this many ticks. (TiKV: 1 to 5, at random) */
 const PRECHECK_TICKS = 3;
 
 export class PeerFsm extends PeerState {

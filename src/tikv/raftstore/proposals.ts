@@ -1,6 +1,6 @@
-// Proposals that wait for their entries, in the order of the log. An entry and a proposal belong together where index
-// *and* term agree; what a newer entry has passed over was overwritten, and is refused. A leader that steps down keeps
-// its proposals: only the log decides. (TiKV: raftstore/src/store/peer.rs ProposalQueue, fsm/apply.rs find_pending)
+// Proposals that wait for their entries, in log order. A proposal matches an entry if both index and term agree. One
+// that a newer entry has passed was overwritten, and is refused. A leader that steps down keeps its proposals, because
+// only the log decides them. (TiKV: raftstore/src/store/peer.rs ProposalQueue, fsm/apply.rs find_pending)
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';

@@ -1,4 +1,4 @@
-// A write on its way into the log of its Region: refused for what can be known at once, else proposed.
+// Proposes a write to its Region's log, unless it can be refused at once.
 // (TiKV: src/server/raftkv async_write; raftstore/src/store/peer.rs propose_normal)
 
 import type { Settings } from '../config.ts';

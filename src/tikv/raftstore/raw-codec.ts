@@ -1,6 +1,6 @@
-// How raw keys and values look in the engine: API V2, every raw key under the prefix `r`, the whole memcomparable; every
-// value followed by a byte of flags. A delete is a tombstone that is put. (TiKV: components/api_version/src/api_v2.rs)
-// Loom leaves out the keyspace id after `r`, the timestamp after the key, and TTL.
+// The encoding of raw keys and values, after API V2. A key is prefixed with `r` and made memcomparable, and a value is
+// followed by a flag byte. A delete writes a tombstone. Loom leaves out the keyspace id, the timestamp and TTL. (TiKV:
+// components/api_version/src/api_v2.rs)
 
 import { remembering } from '../../base/remember.ts';
 import type { Bytes } from '../../base/bytes.ts';

@@ -1,5 +1,5 @@
-// Data that no Region of the store holds any more, or that make room for a snapshot. What another Region of the store
-// holds is never touched. (TiKV: fsm/store.rs clear_stale_data, peer_storage.rs clear_extra_data)
+// Deletes data that no Region of the store holds anymore, or that a snapshot replaces. Another Region's data is never
+// touched. (TiKV: fsm/store.rs clear_stale_data, peer_storage.rs clear_extra_data)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../ids.ts';

@@ -1,5 +1,6 @@
-// Since when a peer has heard of no leader, and whom it asks then whether it is still a member: the peers that it knows,
-// or newer ones that a peer which is gone has named. (TiKV: peer.rs check_stale_state, bcast_check_stale_peer_message)
+// Tracks how long a peer has been without a leader, and which peers it then asks whether it is still a member: those
+// that it knows, or newer ones that a removed peer has named.
+// (TiKV: peer.rs check_stale_state, bcast_check_stale_peer_message)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';

@@ -1,5 +1,5 @@
-// Peers that are gone for good leave a tombstone, first in the kv engine and synced; only then the raft engine forgets
-// them. A power loss between the two is mended at the next start. (TiKV: peer.rs destroy, peer_storage.rs clear_meta)
+// A removed peer leaves a tombstone, which is synced to the kv engine before the raft engine forgets the peer. A power
+// loss between the two is repaired at the next start. (TiKV: peer.rs destroy, peer_storage.rs clear_meta)
 
 import type { RegionId } from '../ids.ts';
 import { unknownRegion } from './bootstrap.ts';

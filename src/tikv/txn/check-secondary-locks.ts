@@ -1,6 +1,6 @@
-// CheckSecondaryLocks: are all keys of an async commit locked? Then it is committed; one missing key, and it never will
-// be, for the key is closed to it. Invariant: after `RolledBack` no prewrite of that transaction succeeds on the key.
-// (TiKV: src/storage/txn/commands/check_secondary_locks.rs)
+// CheckSecondaryLocks: an async commit is committed if all its keys are locked. If one is not, it is rolled back there,
+// so the transaction can never commit. Invariant: after `RolledBack`, no prewrite of that transaction succeeds on the
+// key. (TiKV: src/storage/txn/commands/check_secondary_locks.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf } from '../mvcc/lock.ts';

@@ -1,6 +1,5 @@
-// Commits one key: the lock becomes a record at commit_ts. Doing it twice is doing it once.
-// Invariant: no record of a commit appears without the lock that was prewritten for it.
-// (TiKV: src/storage/txn/actions/commit.rs)
+// Commits one key by turning its lock into a write record at commit_ts. It is idempotent. Invariant: a commit record
+// never appears without the lock that was prewritten for it. (TiKV: src/storage/txn/actions/commit.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Lock, LockType } from '../mvcc/lock.ts';

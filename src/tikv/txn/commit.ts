@@ -1,5 +1,5 @@
-// Commit: the second phase. The primary's commit is the moment of the whole transaction.
-// Invariant: all keys of the request or none. (TiKV: src/storage/txn/commands/commit.rs)
+// Commit, the second phase. Committing the primary commits the whole transaction. Invariant: all keys of the request or
+// none. (TiKV: src/storage/txn/commands/commit.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import { commitKey } from './commit-key.ts';

@@ -1,6 +1,6 @@
-// The one entry: a command as a pure function of a snapshot, a request and what the store remembers.
-// Invariant: nothing is changed and nothing waits; everything that is to be done is in the result, and a damaged record
-// is an error of the command that met it. (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
+// The entry point: runs a command as a pure function of a snapshot, a request and the store's memory. Invariant: it
+// changes nothing and never waits. Everything to be done is in the result, and a damaged record is an error of the
+// command that read it. (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
 
 import type { KvSnapshot } from '../kv/engine.ts';
 import { DamagedRecord } from '../mvcc/codec.ts';

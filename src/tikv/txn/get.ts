@@ -1,6 +1,5 @@
-// Get and BatchGet: what keys are at one timestamp.
-// Invariant: max_ts goes up before anything is looked at, so no commit can be computed below an answer.
-// (TiKV: src/storage/mod.rs get, batch_get)
+// Get and BatchGet read keys at one timestamp. Invariant: max_ts is raised before anything is read, so no commit
+// timestamp can be computed below an answer. (TiKV: src/storage/mod.rs get, batch_get)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { MvccEvent } from '../mvcc/event.ts';

@@ -1,5 +1,5 @@
-// A new leader does not know how far reads on the old one went. Until PD has given it a timestamp, which is above every
-// read so far, it may compute no commit timestamp of its own. (TiKV: raftstore require_updating_max_ts, txn_ext.rs)
+// A new leader does not know which timestamps the old one served reads at. It may not compute a commit timestamp until
+// it has a fresh one from PD, which is above every read so far. (TiKV: raftstore require_updating_max_ts, txn_ext.rs)
 
 import type { Micros, RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';

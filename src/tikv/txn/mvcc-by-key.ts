@@ -1,4 +1,4 @@
-// MvccGetByKey and MvccGetByStartTs: everything that is stored of one key, for people who look.
+// MvccGetByKey and MvccGetByStartTs return everything that is stored for one key, for inspection.
 // (TiKV: src/storage/txn/commands/{mvcc_by_key,mvcc_by_start_ts}.rs, src/storage/mvcc/reader/reader.rs seek_ts)
 
 import type { Bytes } from '../../base/bytes.ts';

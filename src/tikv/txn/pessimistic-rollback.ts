@@ -1,5 +1,5 @@
-// PessimisticRollback: takes pessimistic locks back, without a trace.
-// Invariant: a prewritten lock stays; nothing is an error. (TiKV: src/storage/txn/commands/pessimistic_rollback.rs)
+// PessimisticRollback removes pessimistic locks without leaving a record. Invariant: a prewritten lock stays, and the
+// command never fails. (TiKV: src/storage/txn/commands/pessimistic_rollback.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { plainTs } from '../mvcc/timestamp.ts';

@@ -1,6 +1,6 @@
-// Takes back what a transaction did on one key, or makes sure that it can do nothing there any more.
-// Invariant: afterwards a prewrite or a lock of that transaction on this key is refused, unless the record could be
-// collapsed, which only happens where the primary decides. (TiKV: src/storage/txn/actions/{check_txn_status,cleanup}.rs)
+// Undoes what a transaction did on one key, or prevents it from doing anything there later. Invariant: afterward, that
+// transaction's prewrite or lock on this key is refused, unless the record was collapsed, which happens only if the
+// primary decides. (TiKV: src/storage/txn/actions/{check_txn_status,cleanup}.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

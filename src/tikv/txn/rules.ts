@@ -1,6 +1,6 @@
-// The rules of writing, each with a name: pure functions of the facts at hand, giving verdicts that can be shown.
-// The last group are the protocol's rules, which no single store can see: clients and the collector ask them.
-// Invariant: a mutation breaks exactly one of these, by name. (TiKV: src/storage/txn/actions/*.rs; Percolator, OSDI 2010)
+// The named rules for writes. Each is a pure function from facts to a verdict that can be shown. The last group belongs
+// to the protocol, which no single store can see, so clients and the collector check those. Invariant: a mutation
+// switches off exactly one of them. (TiKV: src/storage/txn/actions/*.rs; Percolator, OSDI 2010)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { inForce } from '../editions.ts';

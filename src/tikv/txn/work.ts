@@ -1,5 +1,5 @@
-// One command at work: what it reads through, what it collects, which rules it asked and what they said.
-// Invariant: the context is never changed; everything that a command does is in its result.
+// The working state of one command: its reader, its changes, and the verdicts of the rules that it checked. Invariant:
+// the context never changes; everything that a command does is in its result.
 // (TiKV: src/storage/txn/commands/mod.rs WriteContext, WriteResult)
 
 import type { Bytes } from '../../base/bytes.ts';
