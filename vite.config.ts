@@ -44,6 +44,7 @@ const PURE_FLOORS =
 const OWN_WORLD = [
   'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}.test.ts',
   'cli/**/*.test.ts',
+  'manual/examples.test.ts',
   'ui/session/*.test.ts',
   'ui/two-tabs.test.ts',
 ];

@@ -27,22 +27,22 @@ const STATES: readonly { readonly name: string; readonly open: (page: Page) => P
     name: 'help',
     open: async (page) => {
       await page.getByRole('button', { name: 'Help' }).click();
-      await page.getByRole('dialog').waitFor();
+      await page.getByRole('article').waitFor();
     },
   },
   {
-    name: 'where Loom is not as TiKV',
+    name: 'a search in the manual',
     open: async (page) => {
       await page.getByRole('button', { name: 'Help' }).click();
-      await page.getByRole('tab', { name: 'Loom and TiKV' }).click();
-      await page.getByRole('table', { name: 'Raft and Regions' }).waitFor();
+      await page.getByRole('combobox', { name: 'Search the manual' }).fill('iframe');
+      await page.getByRole('option', { name: /^In a course page/ }).waitFor();
     },
   },
   {
     name: 'the guide for authors',
     open: async (page) => {
       await page.getByRole('button', { name: 'Help' }).click();
-      await page.getByRole('tab', { name: 'For authors' }).click();
+      await page.getByRole('navigation').getByRole('link', { name: 'Writing lessons' }).click();
       await page.getByText('Can a healthy leader lose its place?').waitFor();
     },
   },
@@ -91,6 +91,8 @@ test('axe: whatever opens', async ({ page }) => {
     await open(page);
     expect.soft(await axeFindings(page), name).toEqual([]);
     await page.keyboard.press('Escape');
+    // The first Esc only ends the search.
+    if (name === 'a search in the manual') await page.keyboard.press('Escape');
   }
 });
 

@@ -87,7 +87,20 @@ test('a run by keyboard alone', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^S1, .*paused/ })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('?');
-  await expect(page.getByRole('dialog')).toBeVisible();
+  const heading = (name: string) => page.getByRole('heading', { name, exact: true });
+  await expect(heading('Keyboard')).toBeFocused();
+  await page.keyboard.press('/');
+  await page.keyboard.insertText('<b>nowhere');
+  await expect(page.getByText('Nothing in the manual matches “<b>nowhere”')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await page.keyboard.insertText('partition');
+  for (const key of ['ArrowDown', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+  await expect(heading('partition')).toBeInViewport();
+  // Back returns to the results, and Esc from there to the page.
+  await page.keyboard.press('Backspace');
+  await expect(page.getByRole('combobox', { name: 'Search the manual' })).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(heading('Keyboard')).toBeInViewport();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
 });

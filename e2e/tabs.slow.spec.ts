@@ -1,6 +1,10 @@
 // Loom in a second tab, in an iframe, without a clipboard, and in an old browser.
 
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { expect, test } from 'playwright/test';
+import { examplesOf } from '../src/testing/manual.ts';
 import { openLoom } from './support/live-page.ts';
 
 test('a second tab reaches the lessons, and its class links warn of localhost', async ({
@@ -62,6 +66,29 @@ test('a sandbox without allow-same-origin gets the right advice from a plain ser
   await page.route('**/framed', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('/framed');
   await expect(page.frameLocator('iframe').getByText('must add allow-same-origin')).toBeVisible();
+});
+
+test('the manual’s iframe plays its lesson from another origin, twice on one page', async ({
+  page,
+  baseURL,
+}) => {
+  const iframe = examplesOf('hosting.md').find(({ language }) => language === 'html')?.code ?? '';
+  const body = iframe.replace('https://example.org/loom', `${baseURL}`).repeat(2);
+  const course = createServer((_, response) =>
+    response.setHeader('content-type', 'text/html').end(body),
+  );
+  await once(course.listen(0, '127.0.0.1'), 'listening');
+  try {
+    await page.goto(`http://127.0.0.1:${(course.address() as AddressInfo).port}/`);
+    for (const i of [0, 1]) {
+      await page.locator('iframe').nth(i).scrollIntoViewIfNeeded();
+      await expect(
+        page.locator('iframe').nth(i).contentFrame().getByText('Step 1 of'),
+      ).toBeVisible();
+    }
+  } finally {
+    course.close();
+  }
 });
 
 test('an old browser is told which versions Loom needs', async ({ page }) => {

@@ -19,7 +19,7 @@ export type Parsed =
   | { readonly ok: true; readonly expression: Expression }
   | { readonly ok: false; readonly problem: ExpressionProblem };
 
-const LONGEST = 4000;
+export const LONGEST = 4000;
 const DEEPEST = 100;
 
 /** Parses `text` over the names of `vocabulary`. */

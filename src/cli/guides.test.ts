@@ -1,40 +1,41 @@
-// The guides for teachers and authors say what is true: their tables are those of the program, and their example works.
+// The manual's reference says what the code does.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { checkScene } from '../scenes/check-scene.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
-import { withTables } from './guides.ts';
+import { freshPages } from './guides.ts';
 
 const src = fileURLToPath(new URL('../', import.meta.url));
-const guide = (name: string) => readFileSync(`${src}lessons/for-${name}.md`, 'utf8');
 
-test.each(['teachers', 'authors'])('the tables for %s are up to date', async (name) => {
-  const text = guide(name);
-  expect(await withTables(text), 'Update them: npm run lab -- guides').toBe(text);
+test('the generated parts of the manual are up to date', async () => {
+  for (const [path, fresh] of await freshPages())
+    expect(readFileSync(path, 'utf8'), `Update ${path}: npm run lab -- guides`).toBe(fresh);
 });
 
-test('the example for authors is short, comes about, and can be solved', async () => {
-  const [, example = ''] = /```yaml\n(format: .*?)```/s.exec(guide('authors')) ?? [];
-  expect(example.trim().split('\n').length).toBeLessThan(40);
-  const read = readSceneText(example);
-  if (!read.ok) throw new Error(read.reason);
-  expect((await checkScene(read.scene)).filter(({ ok }) => !ok)).toEqual([]);
+test('the page of events has every event that the engine and the simulator name', () => {
+  const named = ['tikv', 'sim'].flatMap((floor) =>
+    sourcesOf(floor).flatMap((text) => text.match(/(?<=\btype: ')[a-z]+\/[a-z-]+/g) ?? []),
+  );
+  const listed = readFileSync(`${src}manual/events.md`, 'utf8').match(/(?<=^### ).*/gm);
+  expect(new Set(listed)).toEqual(new Set(named));
 });
+
+function sourcesOf(floor: string): string[] {
+  return readdirSync(`${src}${floor}`, { recursive: true, encoding: 'utf8' })
+    .filter((path) => /\.tsx?$/.test(path) && !/\.test\./.test(path))
+    .map((path) => readFileSync(`${src}${floor}/${path}`, 'utf8'));
+}
 
 /** What the page reads from its address. */
 const READ =
   /(?:query|searchParams|address|search)\)?\.(?:get|has)\('([a-z]+)'\)|(?:whole|number)\('([a-z]+)'/g;
 
-test('the guide for teachers lists what the page’s address can say, and nothing else', () => {
-  const code = ['browser', 'ui'].flatMap((floor) =>
-    readdirSync(`${src}${floor}`, { recursive: true, encoding: 'utf8' })
-      .filter((path) => /\.tsx?$/.test(path) && !/\.test\./.test(path))
-      .map((path) => readFileSync(`${src}${floor}/${path}`, 'utf8')),
-  );
+test('the manual lists the URL parameters that the page reads, and no others', () => {
+  const code = ['browser', 'ui'].flatMap(sourcesOf);
   const read = code.flatMap((text) => [...text.matchAll(READ)].map(([, a, b]) => a ?? b));
-  const [, section = ''] = guide('teachers').split('## The page’s address');
+  const [, section = ''] = readFileSync(`${src}manual/hosting.md`, 'utf8').split(
+    '## URL parameters',
+  );
   const listed = [...(section.split('\n## ')[0]?.matchAll(/^\| `\??([a-z]+)/gm) ?? [])];
   // For the tests of pictures.
   const known = new Set(read.filter((name) => name !== 'still'));

@@ -1,15 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { commas } from '../projections/state/format.ts';
 import { labOf } from '../storm/lab-of.ts';
 import { Gate } from '../lab/recording/gate.ts';
 import { equalRuns, ungraded } from '../scenes/grade.ts';
-import {
-  FILE_BYTES_MAX,
-  KEY_BYTES_MAX,
-  SCENE_BYTES_MAX,
-  SPLIT_REGIONS_MAX,
-} from '../lab/recording/limits.ts';
+import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from '../lab/recording/limits.ts';
 import { readLimited } from './read-file.ts';
 
 test('a key that is too long and a split too many are refused', async () => {
@@ -38,15 +32,4 @@ test('many equal runs name a few others and count the rest', () => {
     run: 'a',
   }));
   expect(equalRuns(grades)[0]?.slice(49)).toEqual(['n50', '2,949 more']);
-});
-
-test('Help states the limits', () => {
-  const help = readFileSync(new URL('../ui/shell/about.md', import.meta.url), 'utf8');
-  const files = [FILE_BYTES_MAX, SCENE_BYTES_MAX].map((bytes) => `${bytes / 2 ** 20} MiB`);
-  for (const limit of [
-    `${commas(KEY_BYTES_MAX)} bytes`,
-    `${commas(SPLIT_REGIONS_MAX)} Regions`,
-    ...files,
-  ])
-    expect(help).toContain(limit);
 });

@@ -48,7 +48,7 @@ export interface Grade {
 }
 
 /** Virtual time that a run may go on after the challenge has begun. */
-const LONGEST = 1_800_000_000;
+export const LONGEST = 1_800_000_000;
 
 interface Replayed extends Fitted {
   readonly attempt: Attempt;

@@ -25,7 +25,7 @@ export interface HandIn {
 }
 
 const FORMAT = 'loom-hand-in/1';
-const NAME_MAX = 60;
+export const NAME_MAX = 60;
 
 /** The query of an address; the link to the run follows it. */
 export const handInQuery = ({

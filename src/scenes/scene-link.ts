@@ -9,7 +9,7 @@ import { problemWords, readScene, writeScene } from './scene-reader.ts';
 
 const MARK = '#s=';
 /** Many programs cut longer links off. */
-const MADE_MAX = 16_000;
+export const MADE_MAX = 16_000;
 
 /** The fragment of an address. */
 export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }> {

@@ -100,7 +100,7 @@ function formatProblem(format: unknown): string {
 export const STEPS_MAX = 60;
 const LINES_MAX = 60;
 const LONGEST_LINE = 4000;
-const LONGEST_SAY = 400;
+export const LONGEST_SAY = 400;
 
 const slug = v.pipe(
   v.string('must be a name'),

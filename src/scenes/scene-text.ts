@@ -6,7 +6,7 @@ import type { Scene, ScenePath } from '../lab/scene-format.ts';
 import { problemWords, readScene } from './scene-reader.ts';
 
 /** Ten times our longest scene. Some texts keep the parser busy for long, and the page waits for it. */
-const LONGEST = 60_000;
+export const LONGEST = 60_000;
 
 type SceneTextRead = Read<{ readonly scene: Scene }> & {
   /** For an error with a position: its line, and the message without the position. */

@@ -157,7 +157,7 @@ export const clients: Table<Command, ClientsCommand['type']> = {
 // ---- console words ------------------------------------------------------------------------------------------
 
 const SCAN_LIMIT = 100;
-const SCAN_LIMIT_MAX = 10_000;
+export const SCAN_LIMIT_MAX = 10_000;
 
 /** What a client is asked for. */
 const asks =

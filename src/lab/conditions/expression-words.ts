@@ -5,8 +5,19 @@ import { evaluateText, valueWords } from './evaluation.ts';
 import { JournalTail } from './journal-tail.ts';
 import { vocabularyOf } from './vocabulary.ts';
 
-/** What each function returns, where its name is not enough. */
+/** What each function returns. */
 const SAYS: Readonly<Record<string, string>> = {
+  region: 'a Region, or null',
+  regions: 'every Region',
+  store: 'a store',
+  stores: 'every store',
+  node: 'a store, a client or PD',
+  peer: 'a store’s replica of a Region, or null',
+  entry: 'an entry of a replica’s log, or null',
+  client: 'a client',
+  ops: 'the operations of one client or of all, the newest last',
+  link: 'one direction of a link',
+  schedulers: 'PD’s schedulers',
   leader: 'the leader’s store, or null',
   leaders: 'every store that thinks it is the leader',
   quiet: 'nothing happens except heartbeats',

@@ -7,7 +7,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 /** The newest records, without a gap. */
 const KEPT = 50_000;
 /** In the lists by type, together. The longest list gives way, so types that come seldom are kept longer than the bulk. */
-const KEPT_BY_TYPE = 150_000;
+export const KEPT_BY_TYPE = 150_000;
 
 /** A record as conditions see it: the event's own fields, and `n`, `t` (ms), `node`. */
 export type EventView = { readonly [field: string]: Value };

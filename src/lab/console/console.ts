@@ -13,7 +13,7 @@ export type LineRead =
   | { readonly ok: true; readonly action: Action; readonly background: boolean }
   | Omit<Extract<RunAnswer, { ok: false }>, 'at'>;
 
-const LONGEST = 100_000;
+export const LONGEST = 100_000;
 
 /** TiKV's tools and their server options, which may precede a line that was pasted from its documentation. */
 const TOOLS =

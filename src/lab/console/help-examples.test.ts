@@ -1,4 +1,4 @@
-// Every example that help shows runs, and an operation that it begins ends well.
+// Every example that `help` and console.md show runs, and an operation that it begins ends well.
 
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../storm/lab-of.ts';

@@ -10,7 +10,7 @@ import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
 import { issueWords } from './recording-format.ts';
 
 /** Characters of all commands, as the recording writes them: about 400,000 small ones. A load is one command. */
-const ROOM = 64 * 1024 * 1024;
+export const ROOM = 64 * 1024 * 1024;
 
 export class Gate {
   /** The number of commands so far. */

@@ -8,6 +8,7 @@ export const KEY_BYTES_MAX = 8192;
 export const SPLIT_REGIONS_MAX = 10_000;
 export const FILE_BYTES_MAX = 256 * MIB;
 export const SCENE_BYTES_MAX = MIB;
+export const OWN_LESSONS_MAX = 60;
 
 /** Why a file of this size is not read; null if it fits. */
 export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null =>

@@ -34,7 +34,7 @@ export type LinkRead = Read<{ readonly moment: Moment }>;
 
 const MARK = '#m=';
 /** Longer ones are not made. */
-const MADE_MAX = 16_000;
+export const MADE_MAX = 16_000;
 
 export function writeLink({ recording, hash, build }: Moment): LinkMade {
   const json = canonicalJson({ build, hash, recording });

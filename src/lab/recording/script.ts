@@ -29,7 +29,7 @@ interface Head {
   settings: Record<string, number | boolean>;
 }
 
-const LINES_MAX = 100_000;
+export const LINES_MAX = 100_000;
 
 /** Reads a script. Its lines are checked only when they run. */
 export function readScript(text: string): Read<{ readonly script: Script }> {

@@ -1,6 +1,7 @@
 // Lessons and challenges that came by link, by file, or from what the visitor did. All tabs of this browser share them.
 
 import { create } from 'zustand';
+import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
@@ -8,8 +9,6 @@ import { NO_ROOM, watchOtherTabs, type Item, type Unreadable } from '../session/
 import { showNote } from '../session/page-notes.ts';
 import { askToPersist } from '../session/persistence.ts';
 import { KIND, readStored, removeItem, storeText } from './stored-scenes.ts';
-
-const STORED_MAX = 60;
 
 interface OwnScenes {
   /** Newest first, with the unstored ones. */
@@ -61,8 +60,8 @@ function store(scene: Scene): string | null {
   const { stored } = readStored();
   const old = stored.find((each) => each.scene.id === scene.id);
   if (old !== undefined && isSame(old.scene, scene)) return null;
-  if (old === undefined && stored.length >= STORED_MAX)
-    return `Loom stores at most ${STORED_MAX} of your own lessons.`;
+  if (old === undefined && stored.length >= OWN_LESSONS_MAX)
+    return `Loom stores at most ${OWN_LESSONS_MAX} of your own lessons.`;
   const key = storeText(JSON.stringify(scene));
   if (key === null) return NO_ROOM;
   storedHere.add(key);

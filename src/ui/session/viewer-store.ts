@@ -119,6 +119,8 @@ export interface ViewerState {
   /** The event log with its columns. */
   readonly logOpen: boolean;
   readonly helpOpen: boolean;
+  /** The place in the manual at which Help opens, such as `views.md#keyboard`. Null: where it was closed. */
+  readonly helpAt: string | null;
   readonly consoleOpen: boolean;
   readonly sheet: Sheet;
   readonly said: SaidLine | null;
@@ -160,6 +162,7 @@ export const useViewer = create<ViewerState>()(() => ({
   legendOpen: null,
   logOpen: false,
   helpOpen: false,
+  helpAt: null,
   consoleOpen: false,
   sheet: 'stage',
   said: null,

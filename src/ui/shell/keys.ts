@@ -1,4 +1,4 @@
-// The keyboard: single keys act where no field has the focus and no dialog is open. What they do in words: keys.md.
+// The keyboard: single keys act where no field has the focus and no dialog is open. The manual lists them in views.md.
 
 import { regionNow } from '../session/use-view.ts';
 import { mapRegions } from '../../projections/facts/region-map.ts';
@@ -69,7 +69,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   },
   '[': (live) => turnRegion(live, -1),
   ']': (live) => turnRegion(live, 1),
-  '?': () => setViewer({ helpOpen: true }),
+  '?': () => setViewer({ helpOpen: true, helpAt: 'views.md#keyboard' }),
   Escape: putDown,
 };
 

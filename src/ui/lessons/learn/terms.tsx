@@ -73,24 +73,6 @@ function Lines({ term }: { term: string }) {
   );
 }
 
-/** All of them, for those who look one up. */
-export const TermList = () => (
-  <dl className="term-list">
-    {Object.entries(TERMS)
-      .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
-      .map(([term, lines]) => (
-        <div key={term}>
-          <dt>{NAMES[term] ?? capital(term)}</dt>
-          <dd>
-            {lines.is} {lines.why}
-          </dd>
-        </div>
-      ))}
-  </dl>
-);
-
-const NAMES: Readonly<Record<string, string>> = { pd: 'PD', mvcc: 'MVCC', gc: 'GC' };
-
 interface Rested {
   readonly term: string;
   readonly x: number;

@@ -3,7 +3,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { readSceneText } from '../../../scenes/scene-text.ts';
-import guide from '../../../lessons/for-authors.md?raw';
+import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
 import { offerFile } from '../../session/say-done.ts';
 import { openSceneText } from '../../player/scene-player.ts';
@@ -16,7 +16,7 @@ import '../../controls/console/console.css';
 import './editor.css';
 
 /** The guide's example is where one begins. */
-const EXAMPLE = /```yaml\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
+const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
 
 /** After the last key, so that nobody is corrected in the middle of a word. */
 const PATIENCE_MS = 500;
@@ -79,7 +79,11 @@ export function LessonEditor() {
         >
           Save
         </Button>
-        <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
+        <Button
+          look="plain"
+          icon="help"
+          onClick={() => setViewer({ helpOpen: true, helpAt: 'writing-lessons.md' })}
+        >
           Guide
         </Button>
         <Button

@@ -1,0 +1,233 @@
+// The functions of conditions, and the fields of the records that they return.
+
+import { expressionWords, fieldWords } from '../../lab/conditions/expression-words.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { SCENES } from '../../lessons/catalogue.ts';
+import type { World } from '../../projections/state/world.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import { readScene } from '../../scenes/scene-reader.ts';
+import { blocks, code, codes, table, type Parts } from './markup.ts';
+
+interface RecordKind {
+  readonly functions: readonly string[];
+  /** An expression that gives such a record in the sample cluster. Its fields must be those listed. */
+  readonly sample: string;
+  /** Meanings by field. Fields that share a meaning are separated by spaces. */
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const NODE = {
+  id: 'its name, such as `s1`',
+  kind: '`store`, `pd` or `client`',
+  status: '`up`, `down`, `paused` or `destroyed`',
+  up: 'whether its status is `up`',
+  incarnation: 'how often it has started',
+  generation: 'how many disks it has had',
+  writes: 'how many synced disk writes are in progress',
+  since: 'when it got its status',
+};
+
+const RECORDS: Readonly<Record<string, RecordKind>> = {
+  Region: {
+    functions: ['region', 'regions'],
+    sample: 'region(1)',
+    fields: {
+      id: 'its number',
+      leader: 'the leader’s store, or null',
+      'term commit applied lastIndex': 'the highest of each among its replicas',
+      candidates: 'the stores that are campaigning',
+      stores: 'the stores that have a replica',
+      keys: 'how many raw keys it holds',
+      'version confVer': 'its epoch. Splits raise the first, membership changes the second',
+    },
+  },
+  Node: { functions: ['node'], sample: "node('pd1')", fields: NODE },
+  Store: {
+    functions: ['store', 'stores'],
+    sample: "store('s1')",
+    fields: {
+      ...NODE,
+      leads: 'the numbers of the Regions that it thinks it leads',
+      regions: 'the numbers of the Regions that it has a replica of',
+      pd: 'its state at PD: `Up`, `Disconnected`, `Down`, `Offline` or `Tombstone`',
+    },
+  },
+  Peer: {
+    functions: ['peer'],
+    sample: "peer('s1')",
+    fields: {
+      'store peer': 'its store, and its peer id',
+      role: '`follower`, `pre-candidate`, `candidate` or `leader`',
+      term: 'its term',
+      'vote leader': 'the store that it voted for, and the leader that it knows, or null',
+      'commit applied persisted':
+        'the index up to which its log is committed, applied, and on disk',
+      'firstIndex lastIndex': 'the ends of its log',
+      votes: 'the stores that voted for it',
+      progress:
+        'a leader’s view of each other peer: `peer`, `store`, `matched`, `next`, `state`, `inflight`, `paused`, `pendingSnapshot`, `recentActive`',
+    },
+  },
+  Entry: {
+    functions: ['entry'],
+    sample: "entry('s1', 1, region(1).commit)",
+    fields: {
+      'index term': 'its place in the log',
+      type: '`empty`, `put`, `delete`, `cas`, `txn` or `admin`. A raw write also has `key` and, unless it deletes, `value`',
+      'persisted committed applied': 'whether it is on disk, committed, and applied on this store',
+    },
+  },
+  Client: {
+    functions: ['client'],
+    sample: "client('c1')",
+    fields: {
+      ...NODE,
+      trap: 'the step of its next commit at which it will be killed, or null',
+      open: 'its operations in progress',
+      last: 'its newest operation, or null',
+      cached: 'its Region cache, as a list of `region` and `leader`',
+    },
+  },
+  Operation: {
+    functions: ['op', 'ops'],
+    sample: "client('c1').last",
+    fields: {
+      'op client': 'its number, and its client',
+      'type key': 'what it does, such as `put`, and its key or null',
+      'started at': 'when it started, and when it ended or null',
+      ended: 'whether it has ended',
+      'attempts to': 'how often it was sent, and where to last',
+      waiting: 'whether it is waiting to retry',
+      ok: 'whether it succeeded. Null until it ends',
+      status: '`ok`, `failed`, `undetermined`, `abandoned`, or null',
+      value: 'what a read returned, as text',
+      pairs: 'what a scan returned, as a list of `[key, value]`',
+      succeeded: 'whether a `cas` swapped',
+      reason: 'why it did not succeed',
+    },
+  },
+  Key: {
+    functions: ['key'],
+    sample: "key('ann')",
+    fields: {
+      'key exists': 'the key, and whether it has a value',
+      value: 'its value as text, or null',
+      region: 'the number of its Region, or null without a value',
+    },
+  },
+  Transaction: {
+    functions: ['txn', 'txns'],
+    sample: 'txns().at(0)',
+    fields: {
+      'name client': 'its name, such as `A`, and its client',
+      phase: 'one of the phases listed for `txn`',
+      'committed ended': 'whether it is committed, and whether it has ended',
+      primary: 'its primary key, or null',
+      'keys locked': 'the keys that it writes, and those that it has locked',
+      'waits conflict':
+        'the name of the transaction that it waits for, or conflicted with, or null',
+      path: 'its commit protocol: `2pc`, `async` or `1pc`',
+      'startTs commitTs': 'its timestamps, as PD issued them',
+    },
+  },
+  Lock: {
+    functions: ['lock', 'locks'],
+    sample: 'locks().at(0)',
+    fields: {
+      'key region': 'the locked key, and its Region',
+      'txn client': 'the name of its transaction, and that transaction’s client',
+      primary: 'the transaction’s primary key',
+      expired: 'whether its time to live is over',
+      waiting: 'the names of the transactions that wait for it',
+    },
+  },
+  Version: {
+    functions: ['versions'],
+    sample: "versions('ann').at(0)",
+    fields: {
+      value: 'the value as text, or null for a delete',
+      'startTs commitTs': 'the timestamps of the transaction that wrote it',
+    },
+  },
+  Link: {
+    functions: ['link'],
+    sample: "link('s1', 's2')",
+    fields: {
+      'from to': 'its ends. Each direction is a link of its own',
+      cut: 'whether it is cut',
+      'sent delivered lost': 'counts of messages',
+      lossPerMillion: 'its loss rate',
+      'latency jitter': 'in milliseconds',
+    },
+  },
+  Message: {
+    functions: ['messages'],
+    sample: 'messages().at(0)',
+    fields: {
+      id: 'its id, such as `s1#42`',
+      'from to': 'its sender and receiver',
+      kind: 'such as `append`, `heartbeat`, `vote`, `vote-answer`, `snapshot`, `client` or `pd`',
+      label: 'a few words about it',
+      'region term': 'its Region and term, or null',
+      entries: 'how many log entries it carries',
+    },
+  },
+  Operator: {
+    functions: ['operators'],
+    sample: 'operators().at(0)',
+    fields: {
+      'id region': 'its number, and its Region',
+      'desc reason': 'PD’s name for it, and the kind of reason that PD had',
+      'step steps': 'the index of the current step, and the types of all steps',
+      since: 'when PD created it',
+    },
+  },
+  Scheduler: {
+    functions: ['schedulers'],
+    sample: 'schedulers().at(0)',
+    fields: {
+      name: 'PD’s name for it',
+      paused: 'whether it is paused',
+      stores: 'the stores that it is configured for',
+    },
+  },
+};
+
+export async function conditionParts(): Promise<Parts> {
+  const lab = await sampleLab();
+  const rows = expressionWords(lab.world).map(({ text, means }) => {
+    const name = text.replace(/\(.*/, '');
+    const [usage = '', meaning = ''] = name === 'now' ? [name, means] : means.split(/: (.*)/s);
+    const [title] = Object.entries(RECORDS).find(([, kind]) => kind.functions.includes(name)) ?? [];
+    return [code(usage), meaning, title ? `[${title}](#${title.toLowerCase()})` : ''];
+  });
+  const sections: string[] = [];
+  for (const [title, kind] of Object.entries(RECORDS)) {
+    await lab.until(`${kind.sample} != null`);
+    sections.push(section(title, kind, lab.world));
+  }
+  return {
+    functions: table(['Function', 'What it gives', 'Fields'], rows),
+    records: blocks(...sections),
+  };
+}
+
+function section(title: string, { functions, sample, fields }: RecordKind, world: World): string {
+  const real = fieldWords(sample, world).map(({ text }) => text);
+  const listed = Object.keys(fields).flatMap((names) => names.split(' '));
+  if (real.toSorted().join() !== listed.toSorted().join())
+    throw new Error(
+      `${sample} has the fields [${real.join(', ')}]. List them in src/cli/reference/conditions.ts.`,
+    );
+  const rows = Object.entries(fields).map(([names, meaning]) => [codes(names.split(' ')), meaning]);
+  return blocks(`### ${title}`, `From ${codes(functions)}.`, table(['Field', 'Meaning'], rows));
+}
+
+/** A cluster in the middle of a commit, with locks, which will soon have an operator too. */
+async function sampleLab(): Promise<Lab> {
+  const read = readScene(SCENES.find(({ id }) => id === 'txn-two-keys'));
+  if (!read.ok) throw new Error(read.problem.message);
+  const { lab } = await playScene(read.scene, { steps: 3 });
+  await lab.run('operator add remove-peer r1 s2');
+  return lab;
+}

@@ -1,0 +1,20 @@
+// The console's commands, as `help` knows them.
+
+import { KINDS } from '../../lab/commands/network.ts';
+import { GROUPS, type NamedVerb } from '../../lab/console/all.ts';
+import { blocks, codes, fenced, type Parts } from './markup.ts';
+
+export const consoleParts = (): Parts => ({
+  commands: blocks(...GROUPS.flatMap(({ title, verbs }) => [`## ${title}`, ...verbs.map(section)])),
+  'message kinds': `${codes(KINDS)}.`,
+});
+
+function section({ word, usage, what, aliases, before = [], example }: NamedVerb): string {
+  return blocks(
+    `### ${word}`,
+    aliases.length === 0 ? what : `${what} Also: ${codes(aliases)}.`,
+    fenced('text', usage.split(new RegExp(` \\| (?=${word} )`))),
+    // These need a cluster in the right state and the id of a real message, which that test provides.
+    fenced('loom run-by=src/lab/console/help-examples.test.ts', [...before, example]),
+  );
+}

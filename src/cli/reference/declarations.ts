@@ -1,0 +1,114 @@
+// Reads type declarations and their comments from the sources, following imports.
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { posix, resolve } from 'node:path';
+import type { ESTree, parseSync } from 'vite';
+
+interface Source {
+  readonly path: string;
+  readonly text: string;
+  readonly parsed: ReturnType<typeof parseSync>;
+}
+
+/** A type, and the file in which its names are looked up. */
+export interface Type {
+  readonly node: ESTree.TSType | ESTree.TSInterfaceDeclaration;
+  readonly source: Source;
+}
+
+export interface Field {
+  readonly name: string;
+  readonly optional: boolean;
+  readonly type: Type;
+  readonly comment: string;
+}
+
+/** One member of a union of objects. */
+export interface Variant {
+  readonly fields: readonly Field[];
+  readonly comment: string;
+}
+
+const sources = new Map<string, Source>();
+
+function sourceOf(path: string): Source {
+  const known = sources.get(path);
+  if (known !== undefined) return known;
+  // Vite comes from the checkout at run time, so that it is not bundled into the command line.
+  const vite = createRequire(resolve('package.json'))('vite') as { parseSync: typeof parseSync };
+  const text = readFileSync(path, 'utf8');
+  const source = { path, text, parsed: vite.parseSync(path, text) };
+  sources.set(path, source);
+  return source;
+}
+
+/** The type that a file declares, imports or re-exports under this name. Null for built-in types and parameters. */
+export function declared(path: string, name: string): Type | null {
+  const source = sourceOf(path);
+  for (const statement of source.parsed.program.body) {
+    const node = statement.type === 'ExportNamedDeclaration' ? statement.declaration : statement;
+    if (node?.type === 'TSTypeAliasDeclaration' && node.id.name === name)
+      return { node: node.typeAnnotation, source };
+    if (node?.type === 'TSInterfaceDeclaration' && node.id.name === name) return { node, source };
+    if (!('specifiers' in statement) || statement.source === null) continue;
+    if (statement.specifiers.some(({ local }) => 'name' in local && local.name === name))
+      return declared(posix.join(posix.dirname(path), statement.source.value), name);
+  }
+  return null;
+}
+
+export const textOf = (node: ESTree.Span, { text }: Source): string =>
+  text.slice(node.start, node.end);
+
+/** The doc comment that ends right before the node, on one line. */
+function commentOf(node: ESTree.Span, { text, parsed }: Source): string {
+  const comment = parsed.comments.findLast(({ end }) => end <= node.start);
+  if (comment?.type !== 'Block' || !/^[\s|(]*$/.test(text.slice(comment.end, node.start)))
+    return '';
+  return comment.value
+    .replace(/^\s*\*/gm, '')
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
+/** Multiplies unions and intersections out. A type that is not made of objects has no variants. */
+export function variantsOf(type: Type | null): Variant[] {
+  if (type === null) return [];
+  const { node, source } = type;
+  const inner = (each: Type['node']) => variantsOf({ node: each, source });
+  const named = (name: ESTree.Span) => variantsOf(declared(source.path, textOf(name, source)));
+  if (node.type === 'TSUnionType') return node.types.flatMap(inner);
+  if (node.type === 'TSParenthesizedType') return inner(node.typeAnnotation);
+  if (node.type === 'TSIntersectionType') return node.types.map(inner).reduce(combine);
+  if (node.type === 'TSTypeReference') {
+    const [of, keys] = node.typeArguments?.params ?? [];
+    const utility = textOf(node.typeName, source);
+    if (!of || !keys || !['Omit', 'Pick'].includes(utility)) return named(node.typeName);
+    const stays = ({ name }: Field) =>
+      textOf(keys, source).includes(`'${name}'`) === (utility === 'Pick');
+    return inner(of).map((each) => ({ ...each, fields: each.fields.filter(stays) }));
+  }
+  if (node.type === 'TSTypeLiteral')
+    return [{ fields: fieldsOf(node.members, source), comment: commentOf(node, source) }];
+  if (node.type !== 'TSInterfaceDeclaration') return [];
+  const own = [{ fields: fieldsOf(node.body.body, source), comment: '' }];
+  return node.extends.map(({ expression }) => named(expression)).reduce(combine, own);
+}
+
+const combine = (left: Variant[], right: Variant[]): Variant[] =>
+  left.flatMap((a) =>
+    right.map((b) => ({ fields: [...a.fields, ...b.fields], comment: a.comment || b.comment })),
+  );
+
+const fieldsOf = (members: readonly ESTree.TSSignature[], source: Source): Field[] =>
+  members.flatMap((member) =>
+    member.type === 'TSPropertySignature' && member.typeAnnotation
+      ? {
+          name: textOf(member.key, source),
+          optional: member.optional,
+          type: { node: member.typeAnnotation.typeAnnotation, source },
+          comment: commentOf(member, source),
+        }
+      : [],
+  );

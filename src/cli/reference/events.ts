@@ -1,0 +1,102 @@
+// Every event of the journal, from its type declaration and the comment above it.
+
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import {
+  declared,
+  textOf,
+  variantsOf,
+  type Field,
+  type Type,
+  type Variant,
+} from './declarations.ts';
+import { blocks, code, codes, type Parts } from './markup.ts';
+
+/** Aliases whose meaning says more than the number or string behind them. */
+const ALIASES: Readonly<Record<string, string>> = {
+  Micros: 'microseconds',
+  Bytes: 'bytes',
+  NodeId: 'node name',
+  StoreId: 'store number',
+  RegionId: 'Region number',
+  PeerId: 'peer id',
+  PlainTs: 'timestamp',
+  CommitStep: COMMIT_STEPS.map(code).join(' or '),
+  C: 'a command, as in a recording',
+};
+
+/** An object with more alternatives than this is described by its first few. */
+const TYPES_SHOWN = 8;
+
+export function eventParts(): Parts {
+  const chapters = new Map<string, string[]>();
+  for (const event of variantsOf(declared('src/sim/event.ts', 'EventOf'))) {
+    const chapter = tagOf(event).replace(/\/.*/, '');
+    chapters.set(chapter, [...(chapters.get(chapter) ?? []), section(event)]);
+  }
+  const all = [...chapters].flatMap(([chapter, sections]) => [`## ${chapter}`, ...sections]);
+  return { events: blocks(...all) };
+}
+
+/** The value of a variant's tag field, if that is one literal. */
+function tagOf({ fields }: Variant, tag = 'type'): string {
+  const type = fields.find(({ name }) => name === tag)?.type;
+  return type?.node.type === 'TSLiteralType' ? textOf(type.node, type.source).slice(1, -1) : '';
+}
+
+function section(event: Variant): string {
+  if (event.comment === '')
+    throw new Error(`Write a /** comment */ above the declaration of ${tagOf(event)}.`);
+  const fields = event.fields.filter(({ name }) => name !== 'type');
+  return blocks(`### ${tagOf(event)}`, linked(event.comment), fields.map(fieldLine).join('\n'));
+}
+
+const fieldLine = ({ name, optional, type, comment }: Field): string =>
+  `- ${code(name)}: ${describe(type)}${optional ? ', optional' : ''}${comment && `. ${linked(comment)}`}`;
+
+/** Comments cite sections of the manual in parentheses. */
+const linked = (comment: string): string => comment.replace(/\([\w-]+\.md#[\w-]+\)/g, '[More]$&');
+
+function describe(type: Type): string {
+  const { node, source } = type;
+  const inner = (each: Type['node']) => describe({ node: each, source });
+  if (node.type === 'TSTypeOperator' || node.type === 'TSParenthesizedType')
+    return inner(node.typeAnnotation);
+  if (node.type === 'TSArrayType') return `list of ${inner(node.elementType)}`;
+  if (node.type === 'TSLiteralType') return code(textOf(node, source).replaceAll("'", ''));
+  if (node.type === 'TSTypeReference') {
+    const name = textOf(node.typeName, source);
+    const [all, excluded] = node.typeArguments?.params ?? [];
+    if (name === 'Exclude' && all && excluded) {
+      const left = inner(excluded).split(' or ');
+      return inner(all)
+        .split(' or ')
+        .filter((each) => !left.includes(each))
+        .join(' or ');
+    }
+    // The other generic types, such as `Readonly`, keep the fields of their argument.
+    if (all) return inner(all);
+    const target = declared(source.path, name);
+    return ALIASES[name] ?? (target === null ? code(textOf(node, source)) : describe(target));
+  }
+  if (
+    node.type === 'TSUnionType' &&
+    node.types.some((each) => variantsOf({ node: each, source }).length === 0)
+  )
+    return node.types.map(inner).join(' or ');
+  const variants = variantsOf(type);
+  return variants.length === 0 ? textOf(node, source) : describeObject(variants);
+}
+
+function describeObject(variants: readonly Variant[]): string {
+  for (const tag of ['type', 'kind', 'status']) {
+    const tags = [...new Set(variants.map((each) => tagOf(each, tag)))].filter(
+      (each) => each !== '',
+    );
+    if (tags.length < 2) continue;
+    const complete = variants.every((each) => tagOf(each, tag) !== '');
+    const more = tags.length > TYPES_SHOWN || !complete ? ', …' : '';
+    return `object by ${code(tag)} (${codes(tags.slice(0, TYPES_SHOWN))}${more})`;
+  }
+  const names = new Set(variants.flatMap(({ fields }) => fields.map(({ name }) => name)));
+  return code(`{ ${[...names].join(', ')} }`);
+}

@@ -1,0 +1,90 @@
+// The limits, from the constants that enforce them.
+
+import { BUDGET } from '../../base/expression-interpreter.ts';
+import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
+import { RECORDS_KEPT } from '../../browser/page/page-journal.ts';
+import { SCAN_LIMIT_MAX } from '../../lab/commands/clients.ts';
+import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
+import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
+import { ROOM } from '../../lab/recording/gate.ts';
+import * as input from '../../lab/recording/limits.ts';
+import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
+import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
+import { SEED_MAX } from '../../lab/recording/recording-format.ts';
+import { LINES_MAX } from '../../lab/recording/script.ts';
+import { LONGEST_WAIT } from '../../lab/scene-format.ts';
+import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/line-args.ts';
+import { ENDED_KEPT } from '../../projections/state/clients.ts';
+import { KEYS_KEPT, TRANSACTIONS_KEPT, VERSIONS_KEPT } from '../../projections/state/mvcc.ts';
+import { LONGEST as GRADED_MAX } from '../../scenes/grade.ts';
+import { NAME_MAX } from '../../scenes/hand-in.ts';
+import { MADE_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
+import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';
+import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
+import * as cluster from '../../sim/cluster-config.ts';
+import { TIME_MAX } from '../../sim/recording.ts';
+import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
+
+const characters = (count: number): string => `${countText(count)} characters`;
+const time = (micros: number): string => durationText(micros / 1000);
+
+const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  Clusters: {
+    'Stores at the start': countText(cluster.STORES_AT_START),
+    'Stores at a time, with those that joined': countText(cluster.STORES_AT_ONCE),
+    'Highest store number': countText(cluster.STORE_NUMBER_MAX),
+    Clients: countText(cluster.CLIENTS_MAX),
+    'Regions that you can split by hand. Splits by size go on': countText(input.SPLIT_REGIONS_MAX),
+    'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
+    Seed: countText(SEED_MAX),
+    'All recorded commands of a cluster, as JSON': characters(ROOM),
+  },
+  'Commands and conditions': {
+    'A key, as in TiKV': `${countText(input.KEY_BYTES_MAX)} bytes`,
+    'Keys in one request': countText(KEYS_MAX),
+    'Pairs in one scan': countText(SCAN_LIMIT_MAX),
+    'A console line': characters(LINE_MAX),
+    'One wait': time(WITHIN_MAX),
+    'A condition': characters(CONDITION_MAX),
+    'Steps to evaluate a condition once': countText(BUDGET),
+  },
+  'Files and links': {
+    'A file': bytesText(input.FILE_BYTES_MAX),
+    'Lines in a script': countText(LINES_MAX),
+    'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
+    'A link with a lesson that Loom makes': characters(SCENE_LINK_MAX),
+    'A link that Loom opens': characters(LINK_LENGTH_MAX),
+  },
+  Lessons: {
+    'A scene file': bytesText(input.SCENE_BYTES_MAX),
+    'The YAML text of a scene': characters(SCENE_TEXT_MAX),
+    'Steps in a scene': countText(STEPS_MAX),
+    'The text of a step': characters(LONGEST_SAY),
+    'One wait in a scene': time(LONGEST_WAIT),
+    'Virtual time of a graded attempt': time(GRADED_MAX),
+    'A name in a hand-in. Longer ones are cut': characters(NAME_MAX),
+    'Your own lessons in one browser': countText(input.OWN_LESSONS_MAX),
+  },
+};
+
+const KEPT: Readonly<Record<string, number>> = {
+  'Events that the page can go back through': RECORDS_KEPT,
+  'Events that conditions can search': KEPT_BY_TYPE,
+  'Finished operations of each client': ENDED_KEPT,
+  Transactions: TRANSACTIONS_KEPT,
+  'Keys whose versions are shown': KEYS_KEPT,
+  'Versions of each key': VERSIONS_KEPT,
+};
+
+export const limitParts = (): Parts => ({
+  limits: blocks(
+    ...Object.entries(LIMITS).flatMap(([title, limits]) => [
+      `## ${title}`,
+      table(['What', 'At most'], Object.entries(limits)),
+    ]),
+  ),
+  kept: table(
+    ['What', 'Kept'],
+    Object.entries(KEPT).map(([what, count]) => [what, countText(count)]),
+  ),
+});

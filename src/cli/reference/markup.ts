@@ -1,0 +1,43 @@
+// The Markdown that the generated parts of the manual are made of.
+
+/** Markdown by the name in its marker, `<!-- generated: NAME -->`. */
+export type Parts = Readonly<Record<string, string>>;
+
+export type Row = readonly string[];
+
+export const code = (text: string): string => `\`${text}\``;
+
+export const codes = (texts: readonly string[]): string => texts.map(code).join(', ');
+
+export const blocks = (...texts: readonly string[]): string =>
+  texts.filter((text) => text !== '').join('\n\n');
+
+export const fenced = (language: string, lines: readonly string[]): string =>
+  [`\`\`\`${language}`, ...lines, '```'].join('\n');
+
+export const table = (head: Row, rows: readonly Row[]): string =>
+  [head, head.map(() => '---'), ...rows]
+    .map((cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`)
+    .join('\n');
+
+/** The largest unit that divides the value, from `[size, name]` pairs in descending order. */
+function inUnits(value: number, units: readonly (readonly [number, string])[]): string {
+  const [size, name] = units.find(([size]) => value >= size && value % size === 0) ?? [1, ''];
+  return `${(value / size).toLocaleString('en-US')} ${name}`.trim();
+}
+
+export const countText = (count: number): string => inUnits(count, []);
+
+export const bytesText = (bytes: number): string =>
+  inUnits(
+    bytes,
+    ['TiB', 'GiB', 'MiB', 'KiB', 'B'].map((name, i) => [1024 ** (4 - i), name]),
+  );
+
+export const durationText = (ms: number): string =>
+  inUnits(ms, [
+    [3_600_000, 'h'],
+    [60_000, 'min'],
+    [1000, 's'],
+    [1, 'ms'],
+  ]);

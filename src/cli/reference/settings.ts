@@ -1,0 +1,40 @@
+// The settings, grouped by the part of their name before the dot.
+
+import { changeableSettings } from '../../tikv/changeable-settings.ts';
+import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
+import {
+  blocks,
+  bytesText,
+  code,
+  countText,
+  durationText,
+  table,
+  type Parts,
+  type Row,
+} from './markup.ts';
+
+const HEAD = ['Setting and meaning', 'Loom', 'TiKV', 'Range', 'Online'];
+const UNITS = { ms: durationText, bytes: bytesText, count: countText };
+
+export function settingParts(): Parts {
+  const names = Object.keys(SETTINGS) as SettingName[];
+  const groups = new Set(names.map((name) => name.replace(/\..*/, '')));
+  const sections = [...groups].flatMap((group) => [
+    `## ${group}`,
+    table(HEAD, names.filter((name) => name.startsWith(`${group}.`)).map(row)),
+  ]);
+  return { settings: blocks(...sections) };
+}
+
+const row = (name: SettingName): Row => [
+  `${code(name)}: ${SETTINGS[name].what}`,
+  ...values(SETTINGS[name]),
+  changeableSettings.includes(name) ? 'yes' : 'no',
+];
+
+function values(setting: Setting): Row {
+  if (setting.unit === 'switch') return [`${setting.teach}`, `${setting.tikv}`, 'true or false'];
+  // A number stays on one line with its unit.
+  const text = (value: number) => UNITS[setting.unit](value).replace(' ', '\u00a0');
+  return [text(setting.teach), text(setting.tikv), `${text(setting.min)} to ${text(setting.max)}`];
+}

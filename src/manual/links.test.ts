@@ -1,0 +1,52 @@
+// Every relative link and anchor in the repository's Markdown leads somewhere.
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readPage } from '../ui/shell/help/markdown.ts';
+
+const root = join(import.meta.dirname, '../..');
+const read = (path: string) => readFileSync(join(root, path), 'utf8');
+
+const documents = ['src', 'e2e', '.ci', 'public']
+  .flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
+      join(folder, path),
+    ),
+  )
+  .filter((path) => path.endsWith('.md'));
+const pages = new Map(
+  ['README.md', ...documents].map((path) => [path, readPage(path, read(path))]),
+);
+
+function leadsSomewhere(from: string, href: string): boolean {
+  const [file = '', anchor] = decodeURI(href).split('#');
+  const target = file === '' ? from : join(dirname(from), file);
+  if (anchor === undefined) return existsSync(join(root, target));
+  return pages.get(target)?.sections.some((section) => section.anchor === anchor) ?? false;
+}
+
+test('relative links lead to files and headings that exist', () => {
+  const broken = [...pages].flatMap(([path, { links }]) =>
+    links
+      .filter((href) => !/^[a-z]+:/.test(href) && !leadsSomewhere(path, href))
+      .map((href) => `${path}: ${href}`),
+  );
+  expect(broken).toEqual([]);
+  const hrefs = ['#limits', 'src/manual/views.md#keyboard', '#nowhere', 'nowhere.md'];
+  expect(hrefs.map((href) => leadsSomewhere('README.md', href))).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+});
+
+test('both tables of pages list every page of the manual', () => {
+  const names = readdirSync(import.meta.dirname).filter((name) => /(?<!README)\.md$/.test(name));
+  const linksOf = (path: string) => pages.get(join(path))?.links;
+  expect(linksOf('src/manual/README.md')).toEqual(expect.arrayContaining(names));
+  expect(linksOf('README.md')).toEqual(
+    expect.arrayContaining(names.map((name) => `src/manual/${name}`)),
+  );
+});

@@ -1,0 +1,150 @@
+// The manual inside Help: the contents, one page, and the search.
+
+import { useLayoutEffect, useMemo, useRef, type KeyboardEvent, type MouseEvent } from 'react';
+import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
+import { Button } from '../../kit/button.tsx';
+import { useOffline } from '../../session/offline.ts';
+import { useViewer } from '../../session/viewer-store.ts';
+import { idOf, type Page } from './markdown.ts';
+import { allPages, groups, INDEX } from './pages.ts';
+import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';
+import { Search } from './search-field.tsx';
+import './help.css';
+import './markdown.css';
+
+/** Links in pages, the contents and the results all say where they lead in `data-place`. */
+function follow(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('[data-place]') : null;
+  if (link === null) return;
+  event.preventDefault();
+  goTo(link.getAttribute('data-place') ?? INDEX);
+}
+
+function onKeyDown(event: KeyboardEvent): void {
+  if (event.target instanceof HTMLInputElement || !['/', 'Backspace'].includes(event.key)) return;
+  event.preventDefault();
+  if (event.key === '/') document.getElementById('manual-search')?.focus();
+  else goBack();
+}
+
+export function Manual() {
+  const { visit, earlier, query, contentsOpen } = useReader();
+  useLayoutEffect(() => {
+    const { helpAt } = useViewer.getState();
+    if (helpAt === null) resume();
+    else goTo(helpAt);
+  }, []);
+  const [name] = visit.place.split('#');
+  const page = allPages().find((each) => each.name === name) ?? allPages()[0];
+  const searching = query.trim() !== '';
+  return (
+    <div
+      className="help-manual"
+      data-contents={contentsOpen}
+      onClick={follow}
+      onKeyDown={onKeyDown}
+    >
+      <div className="help-buttons">
+        <Button look="plain" icon="left" disabled={earlier.length === 0} onClick={goBack}>
+          Back
+        </Button>
+        <Button
+          look="plain"
+          icon="list"
+          className="help-contents-button"
+          aria-expanded={contentsOpen}
+          onClick={() => useReader.setState({ contentsOpen: !contentsOpen })}
+        >
+          Contents
+        </Button>
+      </div>
+      <Search />
+      <Contents shown={page} />
+      {page && <Article page={page} visit={visit} hidden={searching} />}
+    </div>
+  );
+}
+
+function Contents({ shown }: { shown: Page | undefined }) {
+  const link = (place: string, text: string, current = false) => (
+    <a href={`#/${place}`} data-place={place} aria-current={current ? 'page' : undefined}>
+      {text}
+    </a>
+  );
+  const sectionsOf = ({ name, sections }: Page) =>
+    sections
+      .filter(({ level }) => level === 2)
+      .map(({ anchor, heading }) => <li key={anchor}>{link(`${name}#${anchor}`, heading)}</li>);
+  return (
+    <nav className="help-contents" aria-label="Contents">
+      {groups().map(({ title, pages }) => (
+        <div key={title}>
+          {title !== '' && <p>{title}</p>}
+          <ul aria-label={title || undefined}>
+            {pages.map((page) => (
+              <li key={page.name}>
+                {link(page.name, page.title, page === shown)}
+                {page === shown && page.name !== INDEX && <ul>{sectionsOf(page)}</ul>}
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </nav>
+  );
+}
+
+function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: boolean }) {
+  const article = useRef<HTMLElement>(null);
+  const html = useMemo(() => ({ __html: page.html() }), [page]);
+  useLayoutEffect(() => {
+    const element = article.current;
+    if (element === null) return;
+    const [, anchor] = visit.place.split('#');
+    const heading = anchor === undefined ? null : document.getElementById(idOf(anchor));
+    element.scrollTop = visit.scrollTop ?? heading?.offsetTop ?? 0;
+    noteScroll(element.scrollTop);
+    // The keyboard and a screen reader go on from the heading. After Back to a search, they go on in its field.
+    heading?.setAttribute('tabindex', '-1');
+    const searching = useReader.getState().query !== '';
+    const target = searching ? document.getElementById('manual-search') : (heading ?? element);
+    target?.focus({ preventScroll: true });
+  }, [visit]);
+  return (
+    <article
+      className="help-page markdown"
+      aria-label={page.title}
+      data-hidden={hidden}
+      tabIndex={0}
+      ref={article}
+      onScroll={(event) => noteScroll(event.currentTarget.scrollTop)}
+    >
+      {/* The pages are Loom's own, and markdown-it escapes all of their text. */}
+      <div dangerouslySetInnerHTML={html} />
+      <Colophon />
+    </article>
+  );
+}
+
+const OFFLINE = {
+  'not-yet': 'Loom is still loading what it needs to work without a network.',
+  'until-reload':
+    'Every lesson works without a network until you load the page again. Over https or on localhost it would also work after that.',
+  always: 'Every lesson works without a network, also when you load the page again.',
+} as const;
+
+/** What works without a network, and which Loom this is. */
+function Colophon() {
+  const works = useOffline((offline) => offline.works);
+  return (
+    <div className="help-colophon">
+      <p>{OFFLINE[works]}</p>
+      <p>
+        Loom {LOOM_VERSION}, revision {__BUILD_ID__}. Apache License 2.0.{' '}
+        <a href="./licenses.txt" target="_blank">
+          Licenses of the packages in it
+        </a>
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,101 @@
+// A page of the manual, parsed by markdown-it. Raw HTML is off, so everything in a page is escaped, and links that would run
+// code are left as text.
+
+import Slugger from 'github-slugger';
+import MarkdownIt, { type Token } from 'markdown-it';
+
+export interface Section {
+  /** As GitHub makes it, so that a link works there and in Help. */
+  readonly anchor: string;
+  readonly heading: string;
+  readonly level: number;
+  /** Its words without markup, up to the next heading. */
+  text: string;
+}
+
+export interface Page {
+  /** The file: `views.md`. */
+  readonly name: string;
+  readonly title: string;
+  readonly sections: readonly Section[];
+  /** The targets of its links, as written. */
+  readonly links: readonly string[];
+  readonly html: () => string;
+}
+
+/** Keeps the ids of headings apart from those of the page behind the dialog. */
+export const idOf = (anchor: string): string => `help-${anchor}`;
+
+/** The place that a link on the page `from` leads to, or null if that is outside the manual. */
+export function placeOf(href: string, from: string): string | null {
+  if (href.startsWith('#')) return `${from}${href}`;
+  return /^(?:\.\/|\.\.\/manual\/)?([\w-]+\.md(?:#.*)?)$/.exec(href)?.[1] ?? null;
+}
+
+const markdown = new MarkdownIt({ html: false }).disable('image');
+const MARKERS = /^<!--.*-->$/gm;
+
+const plain = (token: Token | undefined): string =>
+  (token?.children ?? [])
+    .map(({ type, content }) => (type.endsWith('break') ? ' ' : content))
+    .join('');
+
+export function readPage(name: string, source: string): Page {
+  const tokens = markdown.parse(source.replace(MARKERS, ''), {});
+  const slugger = new Slugger();
+  const sections: Section[] = [];
+  const links: string[] = [];
+  let columns: string[] = [];
+  let column = 0;
+  for (const [i, token] of tokens.entries()) {
+    const section = sections.at(-1);
+    if (token.type === 'heading_open') {
+      const heading = plain(tokens[i + 1]);
+      const anchor = slugger.slug(heading);
+      sections.push({ anchor, heading, level: Number(token.tag[1]), text: '' });
+      token.attrSet('id', idOf(anchor));
+    } else if (section && token.content !== '' && tokens[i - 1]?.type !== 'heading_open') {
+      section.text += `${token.type === 'inline' ? plain(token) : token.content} `;
+    }
+    // The dialog's title is an h2.
+    if (token.type.startsWith('heading_')) token.tag = `h${Math.min(6, Number(token.tag[1]) + 2)}`;
+    // On a phone a row becomes a list, and each cell is labeled with its column.
+    if (token.type === 'table_open') columns = [];
+    if (token.type === 'tr_open') column = 0;
+    if (token.type === 'th_open') columns.push(plain(tokens[i + 1]));
+    if (token.type === 'td_open') token.attrSet('data-column', columns[column++] ?? '');
+    links.push(...routeLinks(token.children ?? [], name));
+  }
+  const html = () => markdown.renderer.render(tokens, markdown.options, {});
+  return { name, title: sections[0]?.heading ?? name, sections, links, html };
+}
+
+/** Keeps links to pages inside Help, opens the web in a new tab, and shows a link to a source file as its path. */
+function routeLinks(inline: readonly Token[], page: string): string[] {
+  return inline.flatMap((token, i) => {
+    if (token.type !== 'link_open') return [];
+    const href = String(token.attrGet('href'));
+    const place = placeOf(href, page);
+    if (place !== null) {
+      token.attrs = [
+        ['href', `#/${place}`],
+        ['data-place', decodeURI(place)],
+      ];
+    } else if (/^[a-z]+:/.test(href)) {
+      token.attrs = [
+        ['href', href],
+        ['target', '_blank'],
+        ['rel', 'noreferrer'],
+      ];
+    } else {
+      const path = new URL(href, 'file:///src/manual/').pathname.slice(1);
+      token.attrs = [
+        ['class', 'markdown-source'],
+        ['title', `In Loom’s source: ${path}`],
+      ];
+      const close = inline.slice(i).find(({ type }) => type === 'link_close');
+      for (const each of [token, close]) if (each) each.tag = 'span';
+    }
+    return [href];
+  });
+}
