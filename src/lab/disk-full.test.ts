@@ -1,5 +1,6 @@
-// A full disk: its store takes no writes and gives its office away, entries for it wait, reads go on; with a majority
-// full nothing is written; room again, and everybody catches up. The same recording gives the same journal.
+// A store with a full disk takes no writes and transfers its leadership, entries for it wait, and reads continue. With
+// a majority full, nothing is written. Once there is room, every store catches up. The same recording gives the same
+// journal.
 
 import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/facts/questions.ts';

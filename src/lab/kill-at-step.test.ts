@@ -30,7 +30,7 @@ async function bankOf(records: JournalRecord[] = []): Promise<Lab> {
   return lab;
 }
 
-/** `locked`, or the newest value, on whoever leads. */
+/** `locked`, or the newest value, on the leader. */
 function account(lab: Lab, key: string): string | undefined {
   const { transactions } = lab.world;
   const rows = ['s1', 's2', 's3'].map((store) => versionsOn(transactions, store, key));

@@ -52,7 +52,7 @@ test.each([
         expect(met).toEqual([]);
         return;
       }
-      // Whatever else the same input led to stands beside it.
+      // The other records of the same input are included too.
       expect(met.length).toBeGreaterThan(0);
       const input = records.at(-1)?.at;
       expect(met.every(({ at }) => at === input)).toBe(true);

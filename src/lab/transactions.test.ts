@@ -1,5 +1,5 @@
-// Transactions through the lab, on real nodes in memory: what is committed is seen at once and everywhere, what is not is
-// never seen, and whoever dies in the middle leaves nothing that a reader cannot settle.
+// Transactions through the lab, on real nodes in memory. A commit is visible at once and everywhere, uncommitted writes
+// never are, and a client that dies midway leaves nothing that a reader cannot resolve.
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, type Rng } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';

@@ -21,7 +21,7 @@ function options(seed: number, handling: Handling = 'plain'): ConductorOptions {
   return { seed, cluster, hosts: memoryHosts({ create: createToyNode, handling }) };
 }
 
-/** A random command; many are refused where they stand, which is a case of its own. */
+/** A random command. Many are refused, which is worth testing too. */
 function randomCommand(rng: Rng, sent: readonly RecordId[]): Command {
   const node = pick(rng, NODES);
   const b = pick(rng, NODES);
@@ -313,7 +313,7 @@ describe.each(['start', 'boot'] as const)('a host that dies at its %s', (at) => 
       ...story.command,
       missed: story.missed,
     });
-    // What stands in the database is what stands in the recording.
+    // The database holds the same commands as the recording.
     const index = story.before.length;
     expect(told.filter(([, n]) => n === index)).toHaveLength(1 + story.missed.length);
     await live.advance(2_000_000);

@@ -1,4 +1,5 @@
-// The law over the real nodes: one recording, one journal, however time is cut, whatever is cloned, frozen or saved.
+// Determinism with real nodes: one recording gives one journal, however time is cut, and whatever is cloned, frozen or
+// saved.
 
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';

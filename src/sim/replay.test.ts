@@ -1,4 +1,4 @@
-// A recording is run again up to a past moment: what stands there is the recording up to it, and nothing of what followed.
+// Replaying to a past moment gives the recording up to that moment, and nothing that followed.
 
 import { describe, expect, test } from 'vitest';
 import { Conductor } from './conductor.ts';

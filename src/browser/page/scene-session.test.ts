@@ -54,7 +54,7 @@ async function pageWith(framesLate: number) {
   return { scene: newSceneSession(session, caller, close), session, caller };
 }
 
-/** Of its steps one holds as soon as its command is given, one in a moment, and one only later. */
+/** One of its steps holds as soon as its command is given, one in a moment, and one only later. */
 const SCENE = {
   format: 'loom/1',
   id: 'three-waits',

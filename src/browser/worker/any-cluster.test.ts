@@ -30,9 +30,8 @@ import { readLine } from '../../lab/console/console.ts';
 import type { Names } from '../../lab/syntax/line-args.ts';
 import type { Want } from '../../lab/syntax/line-wants.ts';
 
-// Console lines of every kind, word by word from what completion says may come next: so a new word, option or setting is in
-// them as soon as it is in the console. In the places of names and numbers stand those that there are, bounds, and what
-// lies just past a bound.
+// Generates console lines of every kind, word by word from the completions, so a new word, option or setting is covered
+// as soon as the console has it. Names and numbers are drawn from existing ones, bounds, and values just past a bound.
 
 const KEYS = [
   ...['a', 'm', 'ann', 'key0500', "''", "' '", 'ü', '😀', "'\\x00'", "'\\xff\\xff'", 'r1', '7'],
@@ -49,7 +48,7 @@ const NUMBERS = [
 ];
 const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10', 's99', 's100'];
 
-/** Words that move time or look at the page: whoever asks for lines moves time. */
+/** Words that move time or look at the page. The caller moves time itself. */
 const LEFT_OUT = ['wait', 'sleep', 'run', 'play', 'stop', 'speed'];
 /** The most words that a list gets: more than any list may have. */
 const LONG_LIST = 70;

@@ -11,7 +11,7 @@ import { Judging } from './judging.ts';
 import { pumpMax, pumpStretch, type Pumped } from './advance-frame.ts';
 import { Activity } from './activity.ts';
 
-// Whoever is told to stand is heard.
+// A store that is told to campaign is not ignored.
 const settings = { 'raftstore.prevote': false, 'raftstore.check-quorum': false };
 const cluster = { stores: 3, clients: 1, settings };
 const put: Command = {
@@ -43,7 +43,7 @@ async function frames(pumped: Pumped, most: number): Promise<void> {
     await pumpStretch(pumped, { by: 4000, idleBy: 4000 });
 }
 
-/** Whoever does not lead stands for election. */
+/** The store that is not the leader campaigns. */
 const campaigns: Command[] = ['s1', 's2'].map((node) => ({ type: 'campaign', node, region: 1 }));
 
 describe('a rule that is broken on purpose', () => {

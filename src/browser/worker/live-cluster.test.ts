@@ -57,7 +57,7 @@ function surroundings(records: JournalRecord[] = []): Surroundings {
   };
 }
 
-/** Of a dead tab: nothing is written, and nothing answers any more. */
+/** A transaction in a dead tab, which writes nothing and never answers. */
 function deadTransaction(stores: string | Iterable<string>): IDBTransaction {
   const silent = (prototype: object, more: Record<string, unknown> = {}): object => {
     const made = Object.create(prototype) as object;

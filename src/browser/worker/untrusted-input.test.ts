@@ -1,5 +1,6 @@
-// What strangers send, changed by hand: recordings with and without disks, links, scenes. Through the door that the page uses
-// each one runs or is refused with a sentence, and what was open is there afterwards. `LOOM_STRANGERS=1500` for many.
+// Damaged input from strangers: recordings with and without disks, links and scenes. Opened as the page opens them,
+// each must run or be refused with an explanation, and the previous cluster must survive. `LOOM_STRANGERS=1500` tries
+// many.
 
 import 'fake-indexeddb/auto';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -72,13 +73,13 @@ async function expectHome(about: string): Promise<void> {
 /** A sentence, or one that ends in a place or in something to type. */
 const SENTENCE = /^[A-Za-z`].{8,400}[.\w)}]$/s;
 
-/** Of computing: other programs may be busy, too. */
+/** Processor time, because other programs may be busy too. */
 function millis(since: NodeJS.CpuUsage): number {
   const { user, system } = process.cpuUsage(since);
   return Math.round((user + system) / 1000);
 }
 
-/** Opens many; where one runs, it is used a little, left and opened again. */
+/** Opens many; if one runs, it is used a little, left and opened again. */
 async function openAll(open: (rng: ReturnType<typeof newRng>) => Promise<Done>) {
   const seen = { refused: 0, ran: 0, slowest: 0, slowestSeed: 0 };
   for (let seed = FROM; seed < FROM + COUNT; seed++) {

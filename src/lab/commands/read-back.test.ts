@@ -1,5 +1,5 @@
-// Whatever a cluster was asked, and whoever asked it: its recording can be read back, and it runs again to the same
-// journal. A command that a recording cannot hold is refused before it is taken.
+// Whatever commands a cluster got, its recording can be read back and replays to the same journal. A command that a
+// recording cannot hold is refused before it is recorded.
 
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';

@@ -27,7 +27,7 @@ beforeAll(async () => {
   ({ world } = lab);
 });
 
-/** What is offered where `|` stands. */
+/** The completions at the position of `|`. */
 function offered(line: string): string[] {
   const cursor = line.indexOf('|') < 0 ? line.length : line.lastIndexOf('|');
   const text = line.slice(0, cursor) + line.slice(cursor + 1);

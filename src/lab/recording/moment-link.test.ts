@@ -55,7 +55,7 @@ describe('a link to a moment', () => {
     // Nothing was done to what is now.
     expect([lab.hash(), lab.conductor.recording().commands.length]).toEqual([now, 4]);
 
-    // By a record in the midst of what one input told: to the end of that input.
+    // A record in the middle of one input's records leads to the end of that input.
     const vote = records.find(({ event }) => event.type === 'raft/became-leader')?.n ?? 0;
     const made = await lab.linkTo({ at: records[vote]?.at ?? 0, records: vote + 1 });
     if (!made.ok) throw new Error(made.reason);

@@ -1,4 +1,4 @@
-// The promise that everything rests on: what a client was told is saved is never lost. It takes a broken rule to lose it.
+// The database's central promise: an acknowledged write is never lost. Only a broken rule can lose one.
 
 import { defineScene } from '../../lab/scene-format.ts';
 

@@ -1,4 +1,4 @@
-// A client dies halfway, before and after the commit point: whoever reads next undoes the transfer, or finishes it.
+// A client dies halfway, before and after the commit point. The next reader undoes the transfer, or finishes it.
 
 import { defineScene } from '../../lab/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';

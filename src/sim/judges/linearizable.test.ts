@@ -312,7 +312,7 @@ function someOrder(rest: readonly HistoryEntry[], value: string | null): boolean
   });
 }
 
-/** The value after it; undefined where its answer does not fit. */
+/** The value after it; undefined if its answer does not fit. */
 function done(entry: HistoryEntry, value: string | null): string | null | undefined {
   const known = entry.status === 'ok';
   switch (entry.operation) {

@@ -1,5 +1,5 @@
-// Judges over real nodes: sound ones never draw an objection, and each broken rule does. The faults are aimed at
-// elections: sides of the cluster are cut off, somebody on either side stands, clients reach everybody.
+// Judges over real nodes: correct nodes never cause a violation, and each broken rule does. The faults aim at
+// elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
 
 import { describe, expect, test } from 'vitest';
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
@@ -19,11 +19,11 @@ interface Storm {
   readonly stores?: number;
   readonly rounds?: number;
   readonly settings?: SettingChanges;
-  /** Raft messages are doubled and overtake each other. */
+  /** Raft messages are duplicated and reordered. */
   readonly doubled?: boolean;
   /** Members come and go, leadership is handed over, logs are cut short. */
   readonly members?: boolean;
-  /** Nobody is told to stand for election. */
+  /** No election is forced. */
   readonly unforced?: boolean;
   /** The rule that is broken, on every node. */
   readonly broken?: string;

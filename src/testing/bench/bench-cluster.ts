@@ -147,8 +147,8 @@ async function idleRegions(regions: number, sleeps: boolean): Promise<Conductor>
 const SEEKS = 200;
 
 /**
- * Ten virtual minutes of three stores under puts and kills, folded as the page folds them; then somebody drags over the
- * whole timeline, to and fro, and jumps about. Only the world of the past is made here, no picture is drawn.
+ * Runs three stores for ten virtual minutes with puts and kills, and folds the records as the page does. Then it drags
+ * back and forth over the whole timeline and jumps around. It measures only building the past world, not drawing it.
  */
 export async function measurePast(): Promise<Figure[]> {
   const records: JournalRecord[] = [];
@@ -183,7 +183,7 @@ export async function measurePast(): Promise<Figure[]> {
   ];
 }
 
-/** Back over all of it, forth again, and here and there. */
+/** Backward over the whole timeline, forward again, and then jumps. */
 function places(end: Micros): Micros[] {
   const back = Array.from({ length: SEEKS }, (_, i) => Math.floor((end * (SEEKS - i)) / SEEKS));
   const rng = newRng(5, 'seeks');

@@ -203,7 +203,7 @@ interface TraceEvent {
   readonly ph: string;
   readonly ts: number;
   readonly dur?: number;
-  /** Of the thread. */
+  /** The duration in thread time. */
   readonly tdur?: number;
 }
 

@@ -19,7 +19,7 @@ const PEERS = [1, 2, 3];
 /** Both logs are cut back after this many entries, and keep this many. */
 const COMPACT_EVERY = 2000;
 const KEEP = 500;
-/** Of each round, so that both take about as long. */
+/** Proposals per round, chosen so that both libraries take about as long. */
 const OUR_PROPOSALS = 100_000;
 const THEIR_PROPOSALS = 15_000;
 

@@ -37,7 +37,7 @@ const SETTINGS = {
   ...{ 'network.jitter': 0, 'disk.fsync-jitter': 0 },
 } as const;
 const PATIENCE: Micros = 60_000_000;
-/** Of each way, in one round. */
+/** Transfers per protocol in one round. */
 const TRANSFERS = 100;
 
 export const measureTxn = (rounds: number): Promise<Figure[]> =>

@@ -152,7 +152,7 @@ export class ClientHarness {
     return must(this.clients[client], `client ${client}`);
   }
 
-  /** False where nothing happens any more until then. */
+  /** False if nothing happens any more until then. */
   #step(until: Micros): boolean {
     const next = this.#queue[0];
     const due = schedulerDue(this.store.scheduler);
@@ -192,7 +192,7 @@ export class ClientHarness {
 
   outcome = (op: number): ClientOutcome | null => this.#outcomes.get(op) ?? null;
 
-  /** The end of an operation; throws where it does not come within an hour. */
+  /** The end of an operation; throws if it does not come within an hour. */
   end(op: number): ClientOutcome {
     const until = this.now + 3_600_000_000;
     while (!this.#outcomes.has(op) && this.#step(until));

@@ -136,7 +136,7 @@ export class PdHarness {
     this.#take();
   }
 
-  /** Stores are up, and one Region stands on the first of them. */
+  /** Starts the stores, with one Region on the first of them. */
   begin(stores: number, replicas = Math.min(3, stores)): void {
     const region = firstRegion(replicas);
     this.call({ type: 'bootstrap', store: 1, region });
@@ -157,7 +157,7 @@ export class PdHarness {
     store.diedAt = this.now;
   }
 
-  /** Cuts a Region in two at an encoded key; the right part keeps the id. Both parts are told to PD. */
+  /** Splits a Region at an encoded key; the right part keeps the id. Both parts report to PD. */
   split(regionId: RegionId, key: string): void {
     const parent = must(this.regions.get(regionId), `Region ${regionId}`);
     const answer = this.call({ type: 'ask-batch-split', region: parent.region, count: 1 });
@@ -272,7 +272,7 @@ export class PdHarness {
     if (this.obeys) for (const order of orders) this.#obey(order);
   }
 
-  /** The leader does what it is told, as TiKV does: only in the epoch that is meant, and only what is sound. */
+  /** As in TiKV, the leader obeys an order only if its epoch matches and it is valid. */
   #obey({ regionId, regionEpoch, targetPeer, order }: PdOrder): void {
     const hand = this.regions.get(regionId);
     if (hand === undefined || hand.leader.id !== targetPeer.id) return;

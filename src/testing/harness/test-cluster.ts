@@ -36,7 +36,7 @@ export class TestCluster {
   readonly told: { readonly node: NodeId; readonly event: TikvEvent }[] = [];
   /** Messages for which this holds are lost. */
   lose: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
-  /** Messages for which this holds stand still until they are released. */
+  /** Messages that match are held until they are released. */
   holdBack: (from: NodeId, to: NodeId, message: Message) => boolean = () => false;
   /** Hears of every event of a node. */
   listen: (node: NodeId, event: TikvEvent) => void = () => undefined;
@@ -130,7 +130,7 @@ export class TestCluster {
     return new Map(this.#hosts.images()).get(id) ?? {};
   }
 
-  /** Begins an operation; its outcome is told later. */
+  /** Starts an operation. Its outcome arrives later. */
   async request(request: ClientRequest, client: NodeId = 'c1'): Promise<number> {
     return (await this.#give({ type: 'request', client, request })) ?? 0;
   }

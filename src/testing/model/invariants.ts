@@ -216,7 +216,7 @@ function breachOfReads(state: State, invariant: 'M9' | 'M10'): Breach | null {
   return null;
 }
 
-/** M13, M14 and the promise: if everybody died now, whoever comes next could settle it all. */
+/** M13, M14 and recoverability: if every client died now, the next one could resolve everything. */
 function breachOfEnd(state: State, profile: Profile): Breach | null {
   let settled = state;
   for (let rounds = 0; ; rounds++) {

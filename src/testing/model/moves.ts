@@ -1,5 +1,5 @@
-// The moves of the world: which steps could be next. A client follows its plan; whoever meets a lock settles it as the
-// protocol's rules allow; messages of one client arrive in any order.
+// The steps that could come next. A client follows its plan, a client that meets a lock resolves it as the protocol
+// allows, and one client's messages arrive in any order.
 
 import {
   commitTsAfterPrewrite,

@@ -45,7 +45,7 @@ const history = (
   more: Partial<Profile> = {},
 ): Profile => ({ name, plans, ...more });
 
-/** The model of the Percolator paper has to answer alike, also where prewrites come too late. */
+/** The model of the Percolator paper has to answer alike, also if prewrites come too late. */
 const PAPER = { naive: true, late: true } as const;
 const COLLECTED = { gc: true, deaths: true } as const;
 

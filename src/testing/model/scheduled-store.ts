@@ -44,7 +44,7 @@ export class ScheduledStore {
     this.detector = newDeadlockDetector(800_000);
   }
 
-  /** The name under which the answer will stand in `answers`; null: too busy. */
+  /** The key that the answer will have in `answers`, or null if the store is too busy. */
   submit(request: TxnRequest): number | null {
     const cookie = ++this.#cookie;
     const step = submit(this.scheduler, request, cookie);

@@ -16,7 +16,7 @@ export interface Found {
   readonly ends: number;
   /** Steps of the longest history that was looked at. */
   readonly depth: number;
-  /** True where nothing was left out. */
+  /** True if nothing was left out. */
   readonly complete: boolean;
   /** Ends that are write skews: allowed, and counted. */
   readonly skews: number;

@@ -267,7 +267,7 @@ class ClientStep {
       // A rollback that nobody had to keep may be collapsed; then nothing is known of the transaction any more.
       return paper === 'rolled back' && said === 'not found' ? said : paper;
     });
-    // Nothing is known of it yet: whoever met the lock comes back.
+    // Its outcome is not known yet, so the client that met the lock tries again.
     if (response.type !== 'check-txn-status') return this.#set({ met: null });
     if (response.status === 'Uncommitted') {
       const lock = response.lock;

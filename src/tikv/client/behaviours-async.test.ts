@@ -87,7 +87,7 @@ describe('an async commit', () => {
     bench.do(1, ASYNC, put('a'), put('x'));
     const op = bench.begin(1, commit);
     bench.run(1900);
-    // Somebody reads later than the bound.
+    // Another client reads later than the bound.
     bench.run(90);
     bench.do(2, begin(), get('x'));
     bench.run(1000);

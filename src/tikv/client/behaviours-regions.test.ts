@@ -1,4 +1,4 @@
-// What a client does when Regions are not where it thinks. The ids are those of the list that was read from client-go.
+// What a client does when Regions are not where it expects them. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import {
   begin,

@@ -41,7 +41,7 @@ class History {
     const value = `${startTs}${isLong ? LONG : ''}`;
     if (op === 'overlap') {
       const last = this.commits.findLast((commit) => commit.key === key);
-      // A protected rollback exactly where a commit of this key stands.
+      // A protected rollback at exactly the timestamp of a commit of this key.
       if (last !== undefined) store.mustCleanup(key, last.commitTs);
       return;
     }

@@ -200,7 +200,7 @@ test('nobody hears of the Region that a snapshot brings before the disk has it',
   w.watch = (from, _to, message) => {
     if (from === away && message.type === 'raft') told.add(message.regionEpoch.confVer);
   };
-  // Somebody who is no member speaks from an older epoch: whoever knows a newer one says so.
+  // A removed peer sends from an older epoch, and a peer that knows a newer one tells it.
   const [region] = w.eventsOf(away, 'raftstore/peer-started').map((event) => event.region);
   const toPeer = region?.peers.find(({ storeId }) => `s${storeId}` === away) as Peer;
   const fromPeer: Peer = { id: 99, storeId: 5, role: 'Voter' };
@@ -257,7 +257,7 @@ test('a snapshot is not asked for while the leader may need the log', async () =
 });
 
 test('a membership change that a slow disk finishes late is not applied over a newer snapshot', async () => {
-  // Whoever is silent counts as there, and gets a snapshot.
+  // A silent peer still counts as present, and gets a snapshot.
   const settings = { ...QUIET_PD, 'replication.max-replicas': 5, 'raftstore.check-quorum': false };
   const w = await TestCluster.start({ stores: 5, settings });
   const leader = await w.untilLeader();

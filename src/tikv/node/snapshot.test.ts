@@ -26,7 +26,7 @@ async function behind(options: { settings?: SettingChanges } = {}) {
   return { world, leader, away };
 }
 
-/** The newest state that each store has told, by index. */
+/** The newest state that each store has reported, by index. */
 function states(world: TestCluster): Map<number, Set<number>> {
   const found = new Map<number, Set<number>>();
   for (const { index, state } of world.eventsOf(null, 'raftstore/applied'))

@@ -41,7 +41,7 @@ test.each([1, 2, 3])('saved and loaded at any moment, storm %i is the same', asy
   expect(await plain.isSameWhenSaved()).toBe(true);
   const ended = plain.eventsOf(null, 'client/txn-ended').map(({ status }) => status);
   expect(ended).toContain('committed');
-  // Whatever store applies an entry, it tells the same of it.
+  // Every store that applies an entry reports the same events for it.
   const states = new Map<string, number>();
   for (const { region, index, state } of plain.eventsOf(null, 'raftstore/applied')) {
     const place = `r${region} ${index}`;
@@ -66,7 +66,7 @@ test('client:X11 a circle of waiting is found though Regions split and their lea
   await cluster.moveLeader('');
   await cluster.split('c');
   const closing = await cluster.start(2, keys('a'));
-  // Whoever speaks first after the move, exactly one of them is told.
+  // Whichever asks first after the move, exactly one of them gets the error.
   const isTold = () => [waiting, closing].map((op) => cluster.outcome(op)?.error);
   for (let n = 0; n < 40 && isTold().every((error) => error === undefined); n++)
     await cluster.pass('moment');

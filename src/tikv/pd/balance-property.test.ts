@@ -20,7 +20,7 @@ function grown(seed: number): { pd: PdHarness; stores: number } {
   pd.begin(3);
   for (let i = between(rng, 3, 24); i > 0; i--)
     pd.split(1, encodeRawKey(`k${String(30 - i).padStart(3, '0')}`));
-  // One of four: all alike, so that a store which is counted wrong by one replica stands out.
+  // In one seed of four, all Regions are alike, so that miscounting a store by one replica is noticed.
   const alike = seed % 4 === 3;
   for (const hand of pd.regions.values()) hand.size = alike ? 100 : between(rng, 0, 600);
   const stores = between(rng, 4, 7);

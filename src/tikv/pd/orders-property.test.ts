@@ -1,4 +1,5 @@
-// Whatever people ask of PD, also what contradicts itself, PD comes to rest: nothing goes back and forth for ever.
+// PD settles whatever people ask of it, even if their requests contradict each other. Nothing moves back and forth
+// forever.
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import { PdHarness } from '../../testing/harness/pd-harness.ts';
@@ -6,7 +7,7 @@ import { cut, rule } from '../../testing/harness/pd-hands.ts';
 import type { PdCommand } from './command.ts';
 import type { PlacementRule } from './placement-rules.ts';
 
-/** The first ones went on for ever once. `LOOM_SEEDS=400` tries many. */
+/** The first seeds once made PD loop forever. `LOOM_SEEDS=400` tries many. */
 const SEEDS =
   process.env['LOOM_SEEDS'] === undefined
     ? [14, 21, 62, 68, 133, 285]

@@ -103,7 +103,7 @@ describe('where replicas stand', () => {
       [3, 'b'],
     ] as const)
       pd.ask({ type: 'label-store', store: id, labels: zone(name) });
-    // A store without labels may stand anywhere: no place is better for being unknown.
+    // A store without labels may be anywhere, so an unknown location is not preferred.
     pd.addStore(4);
     pd.pass(4000);
     expect(pd.storesOf(1)).toEqual([1, 2, 3]);

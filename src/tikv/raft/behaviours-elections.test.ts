@@ -1,4 +1,4 @@
-// Elections: setup, then what must come of it. Rows E1 to E35 of what etcd's and TiKV's Raft are known to do.
+// Elections, as the tests of etcd and raft-rs expect them. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';

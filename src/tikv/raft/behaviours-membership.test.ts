@@ -253,7 +253,7 @@ describe('joint configurations', () => {
     const joint = change('Implicit', learn(2));
     raw.proposeConfChange('', joint);
     store2();
-    // Its office is lost before the change is applied.
+    // It loses its leadership before the change is applied.
     raw.step(message('MsgAppend', { from: 2, term: raw.raft.term + 1 }));
     raw.applyConfChange(joint);
     raw.advanceApply();

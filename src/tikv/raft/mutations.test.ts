@@ -16,7 +16,7 @@ import { encodeConfChange } from './conf-change.ts';
 import { MUTATIONS, rulesWith } from './mutations.ts';
 import { RULE_IDS, RULES, type RuleId } from './rules.ts';
 
-/** True where harm is done while the rules of `broken` are broken. A node that panics has been harmed. */
+/** True if harm is done while the rules in `broken` are off. A panic counts as harm. */
 type Scenario = (options: BenchOptions) => boolean;
 
 const granted = (node: BenchNode, fields: object): boolean =>
@@ -203,7 +203,7 @@ const BY_RULE: Record<RuleId, Scenario> = {
   },
 };
 
-/** Where a mutation does something else than permit all that its rule is asked. */
+/** Scenarios for mutations that do something other than make their rule permit everything. */
 const BY_MUTATION: Record<string, Scenario> = {
   'mut:M02': (o) => {
     const newer = { log: [1, 3], term: 3, commit: 2 };
