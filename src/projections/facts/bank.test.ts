@@ -1,7 +1,6 @@
 // Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import {
@@ -19,6 +18,8 @@ import { foldRecord } from '../fold/fold.ts';
 import { newWorld } from '../state/world.ts';
 import { bankOf } from './bank.ts';
 import { transferSteps } from './transfer.ts';
+
+type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const KEYS = ['ann', 'bob'];
 const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;

@@ -2,10 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
-import type { Lab } from '../../lab/lab.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { bankOf } from './bank.ts';
+
+type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const KEYS = ['ann', 'bob'];
 const RULES = [null, 'M19', 'M20', 'M21', 'M22', 'M23', 'M24', 'M25', 'M26', 'M27', 'M28'];
