@@ -2,7 +2,8 @@
 // how long it still takes. Behind a commit the thread is committed already.
 
 import { flightById } from '../../../projections/state/flights.ts';
-import { useMemo, useRef } from 'react';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { stopwatch } from '../../kit/words.ts';
@@ -10,7 +11,8 @@ import { chooseMessage, touch } from '../../controls/faults/touch.ts';
 import { pathOf } from '../ring/lanes-view.tsx';
 import type { Lane } from '../../kit/lane-route.ts';
 import { laneLength, progressOf, remainsOf, spotOn } from '../../kit/message-path.ts';
-import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import { useMessageAnimator, type MessageParts } from '../../session/animation.ts';
+import { useLive } from '../../session/live.ts';
 import type { ActionTone } from '../../../projections/words/txn-request-words.ts';
 import type { BankMessage } from './bank-flights.ts';
 import type { BankLayout } from './bank-layout.ts';
@@ -22,18 +24,51 @@ export function BankMessages({
   width,
   height,
 }: Omit<ThreadsProps, 'model'> & { readonly messages: readonly BankMessage[] }) {
+  const { source } = useLive();
+  const routes = messages.map((message) => routeOf(message, layout));
+  const parts = useMessageAnimator(
+    (now) => new Map(routes.flatMap((route) => locate(source.world, route, now))),
+    (spots, { marks, trails }) => {
+      for (const [id, { part, shift, fate }] of spots) {
+        trails.get(id)?.setAttribute('stroke-dasharray', `${part} 1`);
+        const words = marks.get(id)?.querySelector('.bank-message-words');
+        if (layout.look !== 'phone') words?.setAttribute('transform', `translate(${shift} 0)`);
+        const line = words?.querySelector('.bank-message-fate');
+        if (line) line.textContent = fate;
+      }
+    },
+  );
   return (
     <svg className="bank-messages" viewBox={`0 0 ${width} ${height}`}>
-      {messages.map((message) => (
+      {routes.map((route) => (
         <Message
-          key={message.id}
-          message={message}
+          key={route.id}
+          route={route}
           layout={layout}
-          alone={messages.every((each) => each === message || each.account !== message.account)}
+          alone={routes.every((each) => each === route || each.account !== route.account)}
+          parts={parts}
         />
       ))}
     </svg>
   );
+}
+
+type Route = ReturnType<typeof routeOf>;
+
+function routeOf(message: BankMessage, layout: BankLayout) {
+  const way = layout.threads[message.teller]?.[message.account] ?? [];
+  const widest = message.word.length > 11 ? message.word : '100 ms to go';
+  const halfWidth = textWidth(widest, 12, true) / 2 + 3;
+  return { ...message, way, lane: inner(way, message.isAnswer), halfWidth };
+}
+
+function locate(world: World, { id, way, lane, halfWidth }: Route, now: Micros) {
+  const flight = flightById(world, id);
+  const part = flight === undefined ? null : progressOf(flight, now);
+  if (flight === undefined || part === null) return [];
+  const { x, y } = spotOn(lane, part);
+  const fate = flight.heldAt === null ? `${stopwatch(remainsOf(flight, now))} to go` : 'held';
+  return [[id, { x, y, part, fate, shift: keptIn(way, x, halfWidth) }] as const];
 }
 
 const INKS: Readonly<Record<ActionTone, string>> = {
@@ -47,53 +82,29 @@ const INKS: Readonly<Record<ActionTone, string>> = {
 const LEAVES: readonly ActionTone[] = ['co', 'fa'];
 
 interface MessageProps {
-  readonly message: BankMessage;
+  readonly route: Route;
+  readonly parts: MessageParts;
   readonly layout: BankLayout;
   /** No other one travels to or from this account. */
   readonly alone: boolean;
 }
 
-function Message({ message, layout, alone }: MessageProps) {
-  const { id, isAnswer, tone, letter, word, doomed } = message;
+function Message({ route, layout, alone, parts }: MessageProps) {
+  const { id, isAnswer, tone, letter, word, doomed, way, lane } = route;
   const live = useLive();
-  const { source } = live;
-  const mark = useRef<SVGGElement>(null);
-  const fate = useRef<SVGTSpanElement>(null);
-  const trail = useRef<SVGPathElement>(null);
-  const words = useRef<SVGGElement>(null);
-  const way = layout.threads[message.teller]?.[message.account];
-  const lane = useMemo((): Lane => inner(way ?? [], isAnswer), [way, isAnswer]);
   const beside = layout.look === 'phone';
   // Between two cards of a phone there is one line.
-  const isLow = layout.low || (beside && Math.abs((way?.at(-1)?.y ?? 0) - (way?.[0]?.y ?? 0)) < 48);
+  const isLow = layout.low || (beside && Math.abs((way.at(-1)?.y ?? 0) - (way[0]?.y ?? 0)) < 48);
   // A thread that runs across would strike its words out.
   const drop = layout.low ? -12 : isLow ? 4 : -2;
-  const isRight = (way?.[0]?.x ?? 0) > layout.under.x + layout.under.width / 2;
-  // Words stay between the cards.
-  const least = textWidth(word.length > 11 ? word : '100 ms to go', 12, true) / 2 + 3;
-  useFrameAndLayout((now) => {
-    const flight = flightById(source.world, id);
-    const part = flight === undefined ? null : progressOf(flight, now);
-    if (mark.current === null) return;
-    mark.current.style.display = part === null ? 'none' : '';
-    if (trail.current !== null) trail.current.style.display = part === null ? 'none' : '';
-    if (part === null || flight === undefined) return;
-    const { x, y } = spotOn(lane, part);
-    mark.current.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
-    trail.current?.setAttribute('stroke-dasharray', `${part} 1`);
-    if (!beside) words.current?.setAttribute('transform', `translate(${keptIn(way, x, least)} 0)`);
-    if (fate.current !== null)
-      fate.current.textContent =
-        flight.heldAt === null ? `${stopwatch(remainsOf(flight, now))} to go` : 'held';
-  });
-  if (lane.length < 2) return null;
+  const isRight = (way[0]?.x ?? 0) > layout.under.x + layout.under.width / 2;
   const heading = spotOn(lane, 0.99).heading;
   const hollow = isAnswer || doomed;
   return (
     <>
       {!isAnswer && LEAVES.includes(tone) && (
         <path
-          ref={trail}
+          ref={parts.trails.ref(id)}
           className="thread-trail"
           d={pathOf(lane)}
           pathLength="1"
@@ -101,10 +112,9 @@ function Message({ message, layout, alone }: MessageProps) {
         />
       )}
       <g
-        ref={mark}
+        ref={parts.marks.ref(id)}
         className="bank-message"
         data-message={id}
-        style={{ display: 'none' }}
         aria-label={`${word}, on its way`}
         {...button(({ shiftKey }) => {
           if (!touch(live, { type: 'message', id }, shiftKey)) chooseMessage(live, id);
@@ -129,7 +139,7 @@ function Message({ message, layout, alone }: MessageProps) {
           {letter}
         </text>
         <g
-          ref={words}
+          className="bank-message-words"
           textAnchor={beside ? (isRight ? 'end' : 'start') : 'middle'}
           transform={beside ? `translate(${isRight ? -24 : 24} ${drop})` : undefined}
         >
@@ -139,7 +149,6 @@ function Message({ message, layout, alone }: MessageProps) {
             </tspan>
             {!layout.low && (alone || !isLow) && (
               <tspan
-                ref={fate}
                 className="bank-message-fate"
                 {...(isLow ? { dx: 6 } : { x: 0, y: beside ? 16 : 31 })}
               />
@@ -164,8 +173,8 @@ function inner(way: Lane, isAnswer: boolean): Lane {
 }
 
 /** How far words of this half width have to move so that they do not run under a card. */
-function keptIn(way: Lane | undefined, x: number, half: number): number {
-  const ends = [way?.[0]?.x ?? x, way?.at(-1)?.x ?? x];
+function keptIn(way: Lane, x: number, half: number): number {
+  const ends = [way[0]?.x ?? x, way.at(-1)?.x ?? x];
   const [left, right] = [Math.min(...ends) + half, Math.max(...ends) - half];
   // A lane that runs up has no width to keep to.
   if (right - left < -half) return 0;

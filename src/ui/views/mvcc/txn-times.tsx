@@ -1,13 +1,13 @@
 // Transactions by time: a row for each, a bar for each of its phases, an arrow from who waits to who holds the lock. Below,
 // who waits for whom, and the locks. Which bars there are is React's; where they are, is set once an animation frame.
 
-import { memo, useLayoutEffect, useRef } from 'react';
+import { memo, useRef } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useReducedMotion } from '../../kit/use-size.ts';
 import { placeOf } from '../../kit/place.ts';
 import { touch } from '../../controls/faults/touch.ts';
-import { useFrame, useFrameAndLayout, useLive, useModel } from '../../session/live.ts';
+import { useMotion, useParts } from '../../session/animation.ts';
+import { useFrameAndLayout, useLive, useModel } from '../../session/live.ts';
 import { select, useViewer } from '../../session/viewer-store.ts';
 import { LockedKeys } from './txn-list.tsx';
 import { txnTimes, waitChains, type TxnRow } from './txn-times-model.ts';
@@ -200,22 +200,14 @@ interface RowProps {
   readonly pitch: number;
 }
 
-/** Without motion, bars are moved this seldom. */
-const CALM_MS = 250;
-
 function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
-  const { source } = useLive();
   const { left, head } = axisOf(width);
-  const parts = useRef(new Map<string, SVGGElement>());
-  const calm = useReducedMotion();
-  const moved = useRef(0);
+  const parts = useParts<SVGGElement>();
   const scale = (head - left) / stretch;
-  const keep = (key: string) => (part: SVGGElement | null) =>
-    void (part === null ? parts.current.delete(key) : parts.current.set(key, part));
-  const draw = (now: Micros) => {
+  useMotion((now) => {
     const xOf = (at: Micros) => head + (Math.min(at, now + stretch) - now) * scale;
     row.spans.forEach(({ does, from, to, words, again }, i) => {
-      const part = parts.current.get(`span ${i}`);
+      const part = parts.get(`span ${i}`);
       if (part === undefined) return;
       const start = Math.max(left, xOf(from));
       const end = Math.min(head, to === null ? head : xOf(to));
@@ -229,7 +221,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
       if (text !== null && text.textContent !== fits) text.textContent = fits ?? '';
     });
     const point = (key: string, at: Micros) => {
-      const part = parts.current.get(key);
+      const part = parts.get(key);
       const x = xOf(at);
       if (part === undefined) return;
       part.style.display = x < left || at > now ? 'none' : '';
@@ -238,16 +230,10 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
     row.stamps.forEach(({ at }, i) => point(`stamp ${i}`, at));
     if (row.committedAt !== null) point('commit', row.committedAt);
     if (row.waits !== null) point('wait', Math.max(row.waits.since, now - stretch * 0.96));
-    const rest = parts.current.get('expiry')?.querySelector('rect');
+    const rest = parts.get('expiry')?.querySelector('rect');
     const remains = row.expiresAt === null ? 0 : Math.max(0, xOf(row.expiresAt) - head);
     rest?.setAttribute('width', Math.min(remains, width - MARGIN - head).toFixed(1));
-  };
-  useFrame((now, wallMs) => {
-    if (calm && wallMs - moved.current < CALM_MS) return;
-    moved.current = wallMs;
-    draw(now);
   });
-  useLayoutEffect(() => draw(source.shownAt()));
   const tall = pitch >= 56;
   const words = fitted(row.says, width - MARGIN - head - 14);
   return (
@@ -264,7 +250,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
         </text>
       )}
       {row.spans.map(({ does }, i) => (
-        <g key={i} ref={keep(`span ${i}`)} className={`times-span times-${does}`}>
+        <g key={i} ref={parts.ref(`span ${i}`)} className={`times-span times-${does}`}>
           <rect
             y={does === 'holds' ? y - 2 : y - BAR / 2}
             height={does === 'holds' ? 4 : BAR}
@@ -274,7 +260,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
         </g>
       ))}
       {row.stamps.map(({ at, word }, i) => (
-        <g key={`${at} ${i}`} ref={keep(`stamp ${i}`)} className="times-stamp">
+        <g key={`${at} ${i}`} ref={parts.ref(`stamp ${i}`)} className="times-stamp">
           <rect x="-4" y={y - BAR / 2 - 4} width="8" height="8" />
           <text y={y - BAR / 2 - 8} textAnchor="middle" visibility={tall ? 'visible' : 'hidden'}>
             {word}
@@ -282,17 +268,20 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
         </g>
       ))}
       {row.committedAt !== null && (
-        <g ref={keep('commit')}>
+        <g ref={parts.ref('commit')}>
           <path className="times-commit" d={`M0 ${y - BAR / 2 - 6}v${BAR + 12}`} />
         </g>
       )}
       {holderY !== null && (
-        <g ref={keep('wait')} className={row.refused ? 'times-wait times-refused' : 'times-wait'}>
+        <g
+          ref={parts.ref('wait')}
+          className={row.refused ? 'times-wait times-refused' : 'times-wait'}
+        >
           <WaitArrow from={y} to={holderY} />
         </g>
       )}
       {row.expiresAt !== null && (
-        <g ref={keep('expiry')} className="times-expiry">
+        <g ref={parts.ref('expiry')} className="times-expiry">
           <rect x={head} y={y - BAR / 2} height={BAR} rx="3" />
         </g>
       )}

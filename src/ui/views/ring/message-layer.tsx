@@ -1,8 +1,7 @@
-// Everything under way, and what was lost a moment ago. Which messages there are is React's; where each one is, is set
-// once an animation frame, a pure function of the instant shown. Without motion a message is an arrow along its lane,
-// with a stroke across it that tells how far it is.
+// The messages in flight, and those lost a moment ago. With reduced motion a message is an arrow along its lane, with a
+// stroke across it that shows how far it has come.
 
-import { memo, useCallback, useLayoutEffect, useRef, useState } from 'react';
+import { memo, useCallback, useState } from 'react';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -11,7 +10,8 @@ import type { Box, Point } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
-import { useFrame, useLive } from '../../session/live.ts';
+import { useMessageAnimator, useParts, useVisible, type Parts } from '../../session/animation.ts';
+import { useLive } from '../../session/live.ts';
 import { chooseMessage, touch } from '../../controls/faults/touch.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { placeLabels, type LabelWish } from './label-layout.ts';
@@ -19,9 +19,9 @@ import { Cross, pathOf } from './lanes-view.tsx';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import { lookOf } from '../../kit/message-look.ts';
 import { MessageMark } from './message-mark.tsx';
-import { ChosenWay, drawTwins, keepIn, TwinLine } from './moved-messages.tsx';
+import { ChosenWay, drawTwins, TwinLine } from './moved-messages.tsx';
 import { aside, parkedParts } from './parked.ts';
-import { endOf, lostPart, progressOf, spotOn } from '../../kit/message-path.ts';
+import { endOf, lostPart, progressOf, spotOn, type Spot } from '../../kit/message-path.ts';
 import { fateLine, fullLabel, plainLabel, shortLabel } from '../../kit/message-words.ts';
 import './messages.css';
 
@@ -46,8 +46,6 @@ export interface MessageLayerProps {
 
 /** More are counted, not drawn. */
 const MOST = 120;
-/** Without motion, arrows are moved this seldom. */
-const CALM_MS = 250;
 
 interface Drawn {
   readonly flights: readonly Flight[];
@@ -71,47 +69,18 @@ export const MessageLayer = memo(function MessageLayer(props: MessageLayerProps)
   const chosen = useViewer((viewer) =>
     viewer.selection?.type === 'message' ? viewer.selection.id : null,
   );
-  const [drawn, setDrawn] = useState(NOTHING);
-  const [marks] = useState(() => new Map<string, SVGGElement>());
-  const [labels] = useState(() => new Map<string, SVGGElement>());
-  const [twins] = useState(() => new Map<string, SVGLineElement>());
+  const drawn = useVisible(NOTHING, (now) => visibleNow(source.world, now, props));
+  const labels = useParts<SVGGElement>();
+  const twins = useParts<SVGLineElement>();
   const [sides] = useState(() => new Map<string, 1 | -1>());
-  const lastCalm = useRef(0);
-
-  const draw = (now: Micros) => {
-    const spots = new Map<string, WordSpot>();
-    const parked = parkedParts(drawn.flights, lanes);
-    for (const flight of drawn.flights) {
-      const stands = parked.get(flight.id);
-      const part = flight.heldAt === null ? progressOf(flight, now) : (stands?.part ?? null);
-      const lane = lanes.get(`${flight.from}>${flight.to}`);
-      const mark = marks.get(flight.id);
-      if (lane === undefined || mark === undefined) continue;
-      mark.style.display = part === null ? 'none' : '';
-      if (part === null) continue;
-      const on = spotOn(lane, part);
-      const turn = (on.heading * Math.PI) / 180;
-      const right = { x: -Math.sin(turn), y: Math.cos(turn) };
-      const spot = flight.heldAt === null ? on : aside(on, right);
-      mark.setAttribute('transform', `translate(${spot.x.toFixed(1)} ${spot.y.toFixed(1)})`);
-      if (lane.length > 2)
-        for (const part of mark.getElementsByClassName('turns'))
-          part.setAttribute('transform', `rotate(${spot.heading.toFixed(1)})`);
-      spots.set(flight.id, { ...spot, right, behind: stands?.behind });
-    }
-    drawTwins(drawn.flights, spots, twins);
-    drawWords(props, drawn.flights, spots, { now, labels, sides });
-  };
-
-  useFrame((now, wallMs) => {
-    const next = visibleNow(source.world, now, props);
-    if (next.key !== drawn.key) setDrawn(next);
-    if (calm && wallMs - lastCalm.current < CALM_MS) return;
-    lastCalm.current = wallMs;
-    draw(now);
-  });
-  // What has just appeared stands at its place before it is seen.
-  useLayoutEffect(() => draw(source.shownAt()));
+  const { marks } = useMessageAnimator(
+    (now) => spotsOf(drawn.flights, lanes, now),
+    (spots, parts, now) => {
+      for (const [id, { bends, heading }] of spots) if (bends) turn(parts.marks.get(id), heading);
+      drawTwins(drawn.flights, spots, twins);
+      drawWords(props, drawn.flights, spots, { now, labels, sides });
+    },
+  );
 
   return (
     <g>
@@ -192,10 +161,34 @@ function visibleNow(world: World, now: Micros, props: MessageLayerProps): Drawn 
   return { flights, losses, key };
 }
 
-interface WordSpot extends Point {
+interface WordSpot extends Spot {
+  /** Its lane has corners, so its heading changes on the way. */
+  readonly bends: boolean;
   readonly right: Point;
   /** Of a held message; null: its words stand beside another one. */
   readonly behind: number | null | undefined;
+}
+
+function spotsOf(flights: readonly Flight[], lanes: Lanes, now: Micros): Map<string, WordSpot> {
+  const spots = new Map<string, WordSpot>();
+  const parked = parkedParts(flights, lanes);
+  for (const flight of flights) {
+    const held = parked.get(flight.id);
+    const part = flight.heldAt === null ? progressOf(flight, now) : (held?.part ?? null);
+    const lane = lanes.get(`${flight.from}>${flight.to}`);
+    if (lane === undefined || part === null) continue;
+    const on = spotOn(lane, part);
+    const angle = (on.heading * Math.PI) / 180;
+    const right = { x: -Math.sin(angle), y: Math.cos(angle) };
+    const spot = flight.heldAt === null ? on : aside(on, right);
+    spots.set(flight.id, { ...spot, right, bends: lane.length > 2, behind: held?.behind });
+  }
+  return spots;
+}
+
+function turn(mark: SVGGElement | undefined, heading: number): void {
+  for (const part of mark?.getElementsByClassName('turns') ?? [])
+    part.setAttribute('transform', `rotate(${heading.toFixed(1)})`);
 }
 
 interface WordsAt {
@@ -267,14 +260,14 @@ function wordsFor(
 
 interface WordsProps extends Pick<MessageLayerProps, 'words' | 'still'> {
   readonly flight: Flight;
-  readonly keep: Map<string, SVGGElement>;
+  readonly keep: Parts<SVGGElement>;
 }
 
 function Words({ flight, words, still, keep }: WordsProps) {
   const [head, fate] = wordsFor(flight, { words, still }, flight.sentAt);
   if (head === null) return null;
   return (
-    <g ref={keepIn(keep, flight.id)} style={{ display: 'none' }}>
+    <g ref={keep.ref(flight.id)} style={{ display: 'none' }}>
       <text className={`message-label tone-${lookOf(flight).tone}`}>{head}</text>
       {fate !== null && (
         <text
@@ -294,7 +287,7 @@ interface FlyingMarkProps {
   readonly still: boolean;
   readonly calm: boolean;
   readonly onChoose: (id: string, keep: boolean) => void;
-  readonly keep: Map<string, SVGGElement>;
+  readonly keep: Parts<SVGGElement>;
 }
 
 function FlyingMark(props: FlyingMarkProps) {
@@ -304,12 +297,11 @@ function FlyingMark(props: FlyingMarkProps) {
   const held = flight.heldAt === null ? '' : ', held';
   return (
     <g
-      ref={keepIn(keep, flight.id)}
+      ref={keep.ref(flight.id)}
       className="message"
       data-message={flight.id}
       data-kind={flight.kind}
       data-mark={markOf(flight)}
-      style={{ display: 'none' }}
       {...button(({ shiftKey }) => onChoose(flight.id, shiftKey))}
       {...(still
         ? { 'aria-label': `${flight.label}, ${flight.from} to ${flight.to}${held}` }

@@ -4,28 +4,21 @@
 import { flightById } from '../../../projections/state/flights.ts';
 import { useState } from 'react';
 import type { Flight } from '../../../projections/state/messages.ts';
+import type { Parts } from '../../session/animation.ts';
 import { useLive } from '../../session/live.ts';
 import type { Point } from '../../kit/geometry.ts';
 import type { Lanes } from '../../kit/lane-route.ts';
 import { pathOf } from './lanes-view.tsx';
 
-/** Keeps an element in the map for as long as it is drawn. */
-export const keepIn =
-  <Part extends Element>(map: Map<string, Part>, id: string) =>
-  (element: Part) => {
-    map.set(id, element);
-    return () => void map.delete(id);
-  };
-
 /** The hairline between a duplicate and its original. */
-export function TwinLine({ flight, keep }: { flight: Flight; keep: Map<string, SVGLineElement> }) {
+export function TwinLine({ flight, keep }: { flight: Flight; keep: Parts<SVGLineElement> }) {
   if (flight.twinOf === null) return null;
   return (
     <line
       className="message-twin"
       data-dup-of={flight.twinOf}
       style={{ display: 'none' }}
-      ref={keepIn(keep, flight.id)}
+      ref={keep.ref(flight.id)}
     />
   );
 }

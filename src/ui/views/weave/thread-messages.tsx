@@ -1,14 +1,13 @@
-// The messages of clients on the threads of their transactions. Which there are is React's; where each one is, is set once
-// an animation frame. Behind a commit the thread takes the color of what is committed.
+// Clients' messages on the threads of their transactions. Behind a commit, the thread takes the committed color.
 
-import { useLayoutEffect, useRef, useState } from 'react';
+import type { Flight } from '../../../projections/state/messages.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useReducedMotion } from '../../kit/use-size.ts';
 import { chooseMessage } from '../../controls/faults/touch.ts';
 import { progressOf } from '../../kit/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { useFrame, useLive } from '../../session/live.ts';
+import { useMessageAnimator, useVisible } from '../../session/animation.ts';
+import { useLive } from '../../session/live.ts';
 import { threadFlights, type ThreadFlight } from './thread-flights.ts';
 import type { ThreadPlace } from './thread-layout.ts';
 import { diamond, letterOf } from './knot.ts';
@@ -23,69 +22,43 @@ interface FlightsProps {
   readonly height: number;
 }
 
-/** Without motion, messages are moved this seldom. */
-const CALM_MS = 250;
+const NOTHING = { key: '', flights: [] as readonly ThreadFlight[] };
 
 export function ThreadFlights({ threads, pointed, left, width, height }: FlightsProps) {
   const live = useLive();
   const { source } = live;
   const { messages } = useTempo();
-  const calm = useReducedMotion();
-  const [drawn, setDrawn] = useState<readonly ThreadFlight[]>([]);
-  const [marks] = useState(() => new Map<string, SVGGElement>());
-  const [trails] = useState(() => new Map<string, SVGPathElement>());
-  const lastCalm = useRef(0);
   const starts = messages ? threads.map(({ thread }) => thread.startTs) : [];
-
-  const draw = (now: Micros) => {
-    for (const each of drawn) {
-      const mark = marks.get(each.flight.id);
-      const way = wayOf(threads, each, left);
-      const part = progressOf(each.flight, now);
-      const trail = trails.get(each.flight.id);
-      if (mark === undefined || trail === undefined) continue;
-      mark.style.display = trail.style.display = part === null || way === null ? 'none' : '';
-      if (part === null || way === null) continue;
-      const x = way.from + (way.to - way.from) * part;
-      mark.setAttribute('transform', `translate(${x.toFixed(1)} ${way.y})`);
-      trail.setAttribute('d', trailOf(way, x));
-    }
-  };
-  useFrame((now, wallMs) => {
-    const next = threadFlights(source.world, now, starts);
-    if (next.map(idOf).join() !== drawn.map(idOf).join()) setDrawn(next);
-    if (calm && wallMs - lastCalm.current < CALM_MS) return;
-    lastCalm.current = wallMs;
-    draw(now);
+  const { flights } = useVisible(NOTHING, (now) => {
+    const visible = threadFlights(source.world, now, starts);
+    return { key: visible.map(idOf).join(), flights: visible };
   });
-  useLayoutEffect(() => draw(source.shownAt()));
+  const routes = flights.map((each) => ({ ...each, way: wayOf(threads, each, left) }));
+  const { marks, trails } = useMessageAnimator(
+    (now) => new Map(routes.flatMap(({ flight, way }) => locate(flight, way, now))),
+    (spots, parts) => {
+      for (const [id, { way, x }] of spots)
+        parts.trails.get(id)?.setAttribute('d', trailOf(way, x));
+    },
+  );
 
   return (
     <svg className="weave-marks weft-flights" viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
-      {drawn.map((each) => {
-        const { flight, tone, does } = each;
-        const way = wayOf(threads, each, left);
+      {routes.map(({ flight, startTs, tone, does, way }) => {
         const turn = way !== null && way.to < way.from ? -1 : 1;
-        const name = threads.find(({ thread }) => thread.startTs === each.startTs)?.thread.name;
+        const name = threads.find(({ thread }) => thread.startTs === startTs)?.thread.name;
         const doomed = flight.doomed !== null;
         return (
           <g
             key={flight.id}
             className="weft"
-            data-on={pointed === null || pointed === each.startTs}
+            data-on={pointed === null || pointed === startTs}
             data-tone={doomed ? 'fa' : tone}
             data-doomed={doomed}
           >
-            <path
-              ref={(path) =>
-                void (path === null ? trails.delete(flight.id) : trails.set(flight.id, path))
-              }
-              className="weft-trail"
-            />
+            <path ref={trails.ref(flight.id)} className="weft-trail" />
             <g
-              ref={(mark) =>
-                void (mark === null ? marks.delete(flight.id) : marks.set(flight.id, mark))
-              }
+              ref={marks.ref(flight.id)}
               className="weft-flight"
               data-message={flight.id}
               onClick={() => chooseMessage(live, flight.id)}
@@ -110,6 +83,12 @@ export function ThreadFlights({ threads, pointed, left, width, height }: Flights
       })}
     </svg>
   );
+}
+
+function locate(flight: Flight, way: Way | null, now: Micros) {
+  const part = progressOf(flight, now);
+  if (part === null || way === null) return [];
+  return [[flight.id, { x: way.from + (way.to - way.from) * part, y: way.y, way }] as const];
 }
 
 const idOf = ({ flight }: ThreadFlight): string => `${flight.id} ${flight.doomed !== null}`;

@@ -2,9 +2,10 @@
 // moves are canvases; heads, flags and links stand over them; a grid over the cells serves keyboard and screen reader.
 
 import { memo, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { useFrame, useLive, useModel } from '../../session/live.ts';
+import { useMotion } from '../../session/animation.ts';
+import { useLive, useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
-import { typeScale, useReducedMotion } from '../../kit/use-size.ts';
+import { typeScale } from '../../kit/use-size.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { TxnTimes } from '../mvcc/txn-times.tsx';
 import { useTempo } from '../ring/tempo.ts';
@@ -124,23 +125,18 @@ interface Painted {
   readonly version: number;
   readonly layout: WeaveLayout<RegionId> | null;
   readonly ink: Ink | null;
-  wall: number;
 }
-
-/** How calm a picture without motion is. */
-const CALM_MS = 250;
 
 /** Each rendering paints every cell again, so it must not follow the headline and the flags. */
 const Canvases = memo(function Canvases({ layout, focus, width, height }: CanvasProps) {
   const { source } = useLive();
   const { heartbeats, messages } = useTempo();
   const ink = useInk();
-  const calm = useReducedMotion();
   const clothCanvas = useRef<HTMLCanvasElement>(null);
   const movesCanvas = useRef<HTMLCanvasElement>(null);
   const [cloth] = useState(() => new Cloth());
   const [heat] = useState(() => new Heat());
-  const painted = useRef<Painted>({ version: -1, layout: null, ink: null, wall: 0 });
+  const painted = useRef<Painted>({ version: -1, layout: null, ink: null });
   const size = { width, height, scale: typeScale() };
 
   const draw = (now: number) => {
@@ -150,24 +146,19 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
     if (last.version !== source.version || last.layout !== layout || last.ink !== ink) {
       const pen = penFor(below, size, ink);
       if (pen !== null) cloth.paint(pen, source.world, layout);
-      painted.current = { ...last, version: source.version, layout, ink };
+      painted.current = { version: source.version, layout, ink };
     }
     const pen = penFor(above, size, ink);
     if (pen === null) return;
     heat.paint(pen, source.world, layout);
     paintMoves(pen, { world: source.world, now, layout, focus, heartbeats, hidden: !messages });
   };
-  useFrame((now, wallMs) => {
-    if (calm && wallMs - painted.current.wall < CALM_MS) return;
-    painted.current.wall = wallMs;
-    draw(now);
-  });
   useLayoutEffect(() => {
     // A canvas of another size is empty.
     cloth.clear();
     heat.clear();
-    draw(source.shownAt());
   });
+  useMotion(draw);
   return (
     <>
       <canvas ref={clothCanvas} className="weave-canvas" aria-hidden="true" />
