@@ -13,15 +13,9 @@ import { useAllLines, useLive, useLiveModel, useLooking } from '../session/live.
 import { setViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { LogFilters } from './log-filters.tsx';
-import {
-  columnsOf,
-  EVERYTHING,
-  filtered,
-  marksOf,
-  rowsInView,
-  type LogFilter,
-} from '../kit/log-rows.ts';
-import { goTo, LINK_WORDS, linkOf, useLinks, useRowWindow, type Link } from './log-window.ts';
+import { columnsOf, EVERYTHING, filtered, marksOf, type LogFilter } from '../kit/log-rows.ts';
+import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
+import { useRowWindow } from '../kit/row-window.ts';
 import './event-log.css';
 
 const ROW = 26;
@@ -98,9 +92,9 @@ function useRows(lines: readonly Line[], row: number) {
   const { source } = useLive();
   const looking = useLooking();
   const [active, setActive] = useState<string | null>(null);
-  const view = useRowWindow(lines.length, row);
+  const view = useRowWindow<HTMLDivElement>(lines.length, { row, anchor: 'newest' });
   const { lit, light } = useLinks(source);
-  const { from, to } = rowsInView(view.scroll, view.rowHeight, lines.length);
+  const { from, to } = view;
   const rows = lines.slice(from, to).map((line, i) => {
     const key = lineKey(line);
     return {
@@ -117,7 +111,7 @@ const None = ({ lines }: { lines: readonly Line[] }) =>
   lines.length === 0 && <p className="panel-empty log-none">No such event yet.</p>;
 
 function List({ lines }: { lines: readonly Line[] }) {
-  const { box, measure, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
+  const { box, onScroll, rowHeight, light, setActive, rows } = useRows(lines, PHONE_ROW);
   const choose = useCallback(
     (line: Line) => {
       setActive(lineKey(line));
@@ -126,7 +120,7 @@ function List({ lines }: { lines: readonly Line[] }) {
     [light, setActive],
   );
   return (
-    <div ref={box} className="log-rows" onScroll={measure}>
+    <div ref={box} className="log-rows" onScroll={onScroll}>
       <ol
         aria-label="Events, oldest first"
         style={{ height: lines.length * rowHeight, position: 'relative' }}
@@ -142,7 +136,7 @@ function List({ lines }: { lines: readonly Line[] }) {
 
 function Rows({ lines, columns }: RowsProps) {
   const window = useRows(lines, ROW);
-  const { source, box, scroll, rowHeight, measure, reveal, rows } = window;
+  const { source, box, height, rowHeight, onScroll, reveal, rows } = window;
   const { lit, light, active, setActive } = window;
   const placeOf = (key: string | null | undefined) =>
     key === null || key === undefined ? -1 : lines.findLastIndex((line) => lineKey(line) === key);
@@ -164,7 +158,7 @@ function Rows({ lines, columns }: RowsProps) {
   );
   const keyed = (event: KeyboardEvent) => {
     if (event.ctrlKey || event.altKey || event.metaKey) return;
-    const page = Math.max(1, Math.floor(scroll.height / rowHeight) - 1);
+    const page = Math.max(1, Math.floor(height / rowHeight) - 1);
     const line = lines[place];
     const to = moved(event.key, place < 0 ? lines.length : place, page, lines.length);
     if (to !== null) show(to);
@@ -185,7 +179,7 @@ function Rows({ lines, columns }: RowsProps) {
       aria-label="Events, oldest first. Left arrow: the cause. Right arrow: what it caused. Enter: go there."
       aria-rowcount={lines.length}
       aria-activedescendant={rows.some((row) => row.active) ? rowId(active) : undefined}
-      onScroll={measure}
+      onScroll={onScroll}
       onKeyDown={keyed}
       onMouseLeave={() => light(null)}
     >

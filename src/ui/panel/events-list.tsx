@@ -5,12 +5,13 @@ import { clock } from '../../projections/state/format.ts';
 import { lineKey, type Family, type Line } from '../../projections/words/line.ts';
 import { Kinds } from './log-filters.tsx';
 import { Button } from '../kit/button.tsx';
-import { typeScale, useScreenKind, useSize } from '../kit/use-size.ts';
+import { useRowWindow } from '../kit/row-window.ts';
+import { useScreenKind } from '../kit/use-size.ts';
 import { useManyRegions } from '../session/use-view.ts';
 import { useLines, useSessionState } from '../session/live.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
-import { regionBefore, rowsInView } from '../kit/log-rows.ts';
+import { regionBefore } from '../kit/log-rows.ts';
 import { Slots } from './row-recycling.ts';
 import './panel.css';
 
@@ -18,10 +19,8 @@ import './panel.css';
 const MOST = 150;
 /** Rendered before you scroll. The list changes twelve times a second, so it has to be short. */
 const AT_FIRST = 30;
-/** The least height of `.event-button`. */
-const ROW_HEIGHT = 26;
-/** One row below the edge is always there, so that Tab reaches it and scrolls. */
-const BELOW = 1;
+/** `row` is the least height of `.event-button`. One row below the edge is rendered, so that Tab reaches it and scrolls. */
+const WINDOW = { row: 26, anchor: 'top', around: 1 } as const;
 
 interface EventsListProps {
   readonly title: string;
@@ -59,14 +58,10 @@ function Rows({ lines }: { readonly lines: readonly Line[] }) {
     [violations],
   );
   const [room, setRoom] = useState(AT_FIRST);
-  const [scrolled, setScrolled] = useState(false);
-  const [ref, size] = useSize<HTMLOListElement>();
   const listed = Math.min(room, lines.length);
+  const { box, onScroll, top, to } = useRowWindow<HTMLOListElement>(listed, WINDOW);
   // While time runs, rows below the edge would change twelve times a second, unseen. An empty space keeps their height.
-  const drawn =
-    playing && !scrolled && size !== null
-      ? rowsInView({ top: 0, height: size.height }, ROW_HEIGHT * typeScale(), listed, BELOW).to
-      : listed;
+  const drawn = playing && top === 0 ? to : listed;
   const shown = lines.slice(-drawn).toReversed();
   const [slots] = useState(() => new Slots());
   const keys = shown.map(lineKey);
@@ -76,14 +71,14 @@ function Rows({ lines }: { readonly lines: readonly Line[] }) {
   return (
     // The list scrolls: it takes the focus so that keys can scroll it.
     <ol
-      ref={ref}
+      ref={box}
       className="event-rows"
-      style={{ '--left-out': (listed - drawn) * ROW_HEIGHT } as CSSProperties}
+      style={{ '--left-out': (listed - drawn) * WINDOW.row } as CSSProperties}
       tabIndex={0}
       aria-label="Newest first"
       onScroll={({ currentTarget: list }) => {
         const below = list.scrollHeight - list.scrollTop - list.clientHeight;
-        setScrolled(list.scrollTop > 0);
+        onScroll();
         if (list.scrollTop === 0) setRoom(AT_FIRST);
         else if (below < list.clientHeight) setRoom(Math.min(MOST, room + AT_FIRST));
       }}

@@ -1,13 +1,13 @@
 // The whole log as a table: an index a row, a store a column. It scrolls; only the rows in sight are in the document, and
 // each says its place in the whole.
 
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import type { EntryState } from '../../../projections/facts/entry.ts';
 import { STATE_WORDS } from '../../../projections/words/entry-words.ts';
 import { commas } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
-import { rowsInView } from '../../kit/log-rows.ts';
+import { useRowWindow } from '../../kit/row-window.ts';
 import { useModel } from '../../session/live.ts';
 import { Hint } from '../../kit/hint.tsx';
 import { select } from '../../session/viewer-store.ts';
@@ -48,24 +48,20 @@ export function LogTableButton() {
 
 function LogTable({ onChoose }: { onChoose: () => void }) {
   const bounds = useModel(logBounds);
-  // The one before the log stands for all that is compacted.
-  const first = bounds.first - 1;
-  const count = bounds.rows === 0 ? 0 : bounds.last - first + 1;
-  const box = useRef<HTMLDivElement>(null);
-  const [view, setView] = useState({ top: Number.MAX_SAFE_INTEGER, height: 400 });
-  // The newest entries first in sight.
-  useLayoutEffect(() => {
-    if (box.current !== null) box.current.scrollTop = box.current.scrollHeight;
-  }, []);
-  const look = () => {
-    const element = box.current;
-    if (element !== null) setView({ top: element.scrollTop, height: element.clientHeight });
-  };
-  const range = rowsInView(view, ROW, count);
+  if (bounds.rows === 0) return <p className="panel-empty">No log has an entry yet.</p>;
+  // The entry before the log's first one represents everything that is compacted.
+  return <Entries first={bounds.first - 1} last={bounds.last} onChoose={onChoose} />;
+}
+
+function Entries({ first, last, onChoose }: { first: number; last: number; onChoose: () => void }) {
+  const count = last - first + 1;
+  const { box, onScroll, ...range } = useRowWindow<HTMLDivElement>(count, {
+    row: ROW,
+    anchor: 'end',
+  });
   const from = first + range.from;
   const to = first + range.to - 1;
   const model = useModel((world, _now, region) => logModel(world, region, from, to), [from, to]);
-  if (count === 0) return <p className="panel-empty">No log has an entry yet.</p>;
   return (
     <>
       <TableLegend />
@@ -75,7 +71,7 @@ function LogTable({ onChoose }: { onChoose: () => void }) {
         tabIndex={0}
         role="group"
         aria-label="Entries, oldest first"
-        onScroll={look}
+        onScroll={onScroll}
       >
         <table className="log-table" aria-rowcount={count + 1}>
           <thead>

@@ -1,0 +1,50 @@
+// A long list of which only the rows in view are rendered.
+
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { rowsInView } from './log-rows.ts';
+import { typeScale } from './use-size.ts';
+
+interface Options {
+  /** A row's height before the type is enlarged. */
+  readonly row: number;
+  /** Where the list opens. With `newest` it also follows new rows, for as long as you stay at the end. */
+  readonly anchor: 'top' | 'end' | 'newest';
+  /** How many rows to render beyond each edge. */
+  readonly around?: number;
+}
+
+/** Give `box` and `onScroll` to the scrolling element, and render the rows from `from` up to `to`. */
+export function useRowWindow<Box extends HTMLElement>(count: number, options: Options) {
+  const { anchor, around } = options;
+  const rowHeight = options.row * typeScale();
+  const box = useRef<Box>(null);
+  const sticks = useRef(anchor !== 'top');
+  const [scroll, setScroll] = useState({ top: 0, height: 400 });
+  const onScroll = useCallback(() => {
+    if (box.current === null) return;
+    const { scrollTop: top, clientHeight: height, scrollHeight } = box.current;
+    sticks.current = anchor === 'newest' && top + height >= scrollHeight - rowHeight;
+    setScroll((old) => (old.top === top && old.height === height ? old : { top, height }));
+  }, [anchor, rowHeight]);
+  const settle = useCallback(() => {
+    if (box.current !== null && sticks.current) box.current.scrollTop = box.current.scrollHeight;
+    onScroll();
+  }, [onScroll]);
+  useLayoutEffect(() => {
+    // Measuring forces a layout, so a list that is not following its end skips it.
+    if (count > 0 && sticks.current) settle();
+  }, [count, settle]);
+  useEffect(() => {
+    const observer = new ResizeObserver(settle);
+    if (box.current !== null) observer.observe(box.current);
+    return () => observer.disconnect();
+  }, [settle]);
+  const reveal = (at: number) => {
+    if (box.current === null) return;
+    const start = at * rowHeight;
+    const least = start + rowHeight - box.current.clientHeight;
+    box.current.scrollTop = Math.max(least, Math.min(box.current.scrollTop, start));
+  };
+  const rows = rowsInView(scroll, rowHeight, count, around);
+  return { ...rows, ...scroll, box, onScroll, reveal, rowHeight };
+}
