@@ -8,7 +8,7 @@ import { canDecide, isAlive, termSpans } from './questions.ts';
 import type { Replica } from '../state/raft.ts';
 import { mapRegions, reachesMajority, type MappedRegion } from './region-map.ts';
 import { untilChange } from '../state/until-change.ts';
-import type { World } from '../state/world.ts';
+import type { StableWorld, World } from '../state/world.ts';
 
 /** In the order of urgency. `unavailable`: too few of its voters run to elect anybody. */
 export const ALARM_KINDS = [
@@ -70,7 +70,7 @@ const checkRegions = untilChange((world) => {
 });
 
 /** All its stores run, one leads, none campaigns or lags. True of nearly every Region, so this check builds no lists. */
-function isHealthy(world: World, { id, stores }: MappedRegion): boolean {
+function isHealthy(world: StableWorld, { id, stores }: MappedRegion): boolean {
   let leaders = 0;
   let shortest = Infinity;
   let longest = 0;

@@ -3,14 +3,14 @@
 import { entryAt } from '../state/log-window.ts';
 import { isAlive, replicasOf } from './questions.ts';
 import type { LogEntry, Replica } from '../state/raft.ts';
-import type { World } from '../state/world.ts';
+import type { StableWorld, World } from '../state/world.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 
 /** `missing`: it never had the entry, or lost it. `compacted`: it needs the entry no more. */
 export type EntryState = 'missing' | 'memory' | 'disk' | 'committed' | 'applied' | 'compacted';
 
 /** The last entry of a replica. A store that is down has what its disk holds. */
-export const lastIndexOf = (world: World, { store, log, disk }: Replica): number =>
+export const lastIndexOf = (world: StableWorld, { store, log, disk }: Replica): number =>
   isAlive(world, store) ? log.lastIndex : Math.min(log.lastIndex, disk.lastIndex);
 
 export function entryState(world: World, replica: Replica, index: number): EntryState {

@@ -7,7 +7,7 @@ import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { versionsOn, type KeyVersions } from '../state/mvcc.ts';
 import { leaderOf } from './questions.ts';
 import { mapRegions, regionAt } from './region-map.ts';
-import type { World } from '../state/world.ts';
+import type { StableWorld, World } from '../state/world.ts';
 
 /** The Region that holds a transactional key. */
 export const regionOfKey = (world: World, key: Bytes): RegionId | null =>
@@ -72,7 +72,7 @@ function findVersions(world: World, only: RegionId | null): KeyVersions[] {
 
 /** Every key that holds something on some store, by its encoded form. */
 export function heldKeys(
-  world: World,
+  world: StableWorld,
 ): Map<Bytes, { readonly space: KeySpace; readonly key: Bytes }> {
   const found = new Map<Bytes, { space: KeySpace; key: Bytes }>();
   for (const { data } of Object.values(world.regions))

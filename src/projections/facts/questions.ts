@@ -7,10 +7,10 @@ import type { Operation } from '../state/clients.ts';
 import { decides, membersOf, noMembers, votersIn, type Membership } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
 import type { TermSpan } from '../state/timeline.ts';
-import { linkKey, type World } from '../state/world.ts';
+import { linkKey, type StableWorld, type World } from '../state/world.ts';
 
 /** The replicas of a Region, in the order of stores. */
-export function replicasOf(world: World, region: RegionId): Replica[] {
+export function replicasOf(world: StableWorld, region: RegionId): Replica[] {
   const found: Replica[] = [];
   for (const node in world.nodes) {
     const replica = world.replicas[node]?.[region];
@@ -19,7 +19,7 @@ export function replicasOf(world: World, region: RegionId): Replica[] {
   return found;
 }
 
-export const storesOf = (world: World): NodeId[] =>
+export const storesOf = (world: StableWorld): NodeId[] =>
   Object.values(world.nodes)
     .filter((node) => node.kind === 'store')
     .map((node) => node.id);
@@ -28,23 +28,23 @@ export const storesOf = (world: World): NodeId[] =>
 export const hasManyRegions = ({ regions }: World): boolean => Object.keys(regions).length > 1;
 
 /** It runs; a paused node counts as running. */
-export function isAlive(world: World, node: NodeId): boolean {
+export function isAlive(world: StableWorld, node: NodeId): boolean {
   const status = world.nodes[node]?.status;
   return status === 'up' || status === 'paused';
 }
 
-export const isPaused = (world: World, node: NodeId): boolean =>
+export const isPaused = (world: StableWorld, node: NodeId): boolean =>
   world.nodes[node]?.status === 'paused';
 
 /** Every replica that believes it leads, the newest term first. A leader that is cut off may not know better. */
-export function leadersOf(world: World, region: RegionId): Replica[] {
+export function leadersOf(world: StableWorld, region: RegionId): Replica[] {
   return replicasOf(world, region)
     .filter((replica) => replica.role === 'leader' && isAlive(world, replica.store))
     .toSorted((a, b) => b.term - a.term);
 }
 
 /** The leader of the newest term that has one; null where nobody leads. */
-export const leaderOf = (world: World, region: RegionId): Replica | null =>
+export const leaderOf = (world: StableWorld, region: RegionId): Replica | null =>
   leadersOf(world, region)[0] ?? null;
 
 /** The newest term that anybody is in. */
@@ -59,7 +59,7 @@ export function candidatesOf(world: World, region: RegionId): Replica[] {
 }
 
 /** Who votes in a Region: as its leader has applied it, else as its newest description says. */
-export function membersIn(world: World, region: RegionId): Membership {
+export function membersIn(world: StableWorld, region: RegionId): Membership {
   const leader = leaderOf(world, region);
   if (leader !== null && votersIn(leader.members).length > 0) return leader.members;
   const known = world.regions[region]?.region;
@@ -68,7 +68,7 @@ export function membersIn(world: World, region: RegionId): Membership {
 
 /** Whether the voters of a Region on the stores that `has` accepts are a majority, of both sets while it is joint. */
 export function canDecide(
-  world: World,
+  world: StableWorld,
   region: RegionId,
   has: (store: NodeId) => boolean,
 ): boolean {

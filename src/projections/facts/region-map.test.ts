@@ -191,3 +191,10 @@ test('in a joint configuration the Weave asks both sets of voters, as the ring d
   expect(alarms.map(({ kind }) => kind)).toEqual(['unavailable']);
   expect(weaveSentence(lab.world, alarms)).toContain('3 of 5 old and 2 of 3 new');
 });
+
+test('two worlds keep their own maps', () => {
+  const [one, other] = [folded(weave), folded(split)];
+  const map = mapRegions(one);
+  expect(mapRegions(other)).not.toEqual(map);
+  expect(mapRegions(one)).toBe(map);
+});

@@ -8,7 +8,7 @@ import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
 import type { Replica } from '../state/raft.ts';
-import { linkKey, type World } from '../state/world.ts';
+import { linkKey, type StableWorld, type World } from '../state/world.ts';
 
 export interface MappedRegion {
   readonly id: RegionId;
@@ -48,19 +48,21 @@ export function keyText(bound: Bytes): string {
   return textOf(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
 }
 
-/** The newest answer and its input. A description is replaced, never mutated, so equal references mean the same map. */
-let newest: { described: readonly Region[]; map: readonly MappedRegion[] } = {
-  described: [],
-  map: [],
-};
+/** Each world's newest map and its input. A description is replaced, never mutated, so equal references mean the same map. */
+const maps = new WeakMap<
+  StableWorld,
+  { described: readonly Region[]; map: readonly MappedRegion[] }
+>();
 
 /** In the order of their first keys. */
-export function mapRegions(world: World): readonly MappedRegion[] {
+export function mapRegions(world: StableWorld): readonly MappedRegion[] {
   const described = Object.values(world.regions).map(({ region }) => region);
-  const before = newest.described;
-  if (described.length !== before.length || described.some((region, i) => region !== before[i]))
-    newest = { described, map: described.toSorted(byStartKey).map(mapped) };
-  return newest.map;
+  const kept = maps.get(world);
+  const sameLength = kept?.described.length === described.length;
+  if (sameLength && described.every((region, i) => region === kept.described[i])) return kept.map;
+  const map = described.toSorted(byStartKey).map(mapped);
+  maps.set(world, { described, map });
+  return map;
 }
 
 const byStartKey = (a: Region, b: Region): number =>
@@ -73,13 +75,13 @@ export function regionAt(regions: readonly MappedRegion[], key: Bytes): RegionId
 }
 
 /** How many replicas a store has, and how many of them lead. */
-export function countsOf(world: World, store: NodeId) {
+export function countsOf(world: StableWorld, store: NodeId) {
   const replicas = Object.values(world.replicas[store] ?? {});
   const leads = replicas.filter((replica) => replica.role === 'leader').length;
   return { leads: isAlive(world, store) ? leads : 0, replicas: replicas.length };
 }
 
-const passes = (world: World, from: NodeId, to: NodeId): boolean =>
+const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
 /** True where both can talk both ways, and `b` takes in what it hears: a paused store does not. */
@@ -91,7 +93,7 @@ export const reaches = (world: World, a: NodeId, b: NodeId): boolean =>
  * The stores in groups that hear each other, each group and the stores in it by number: more than one where the network
  * is torn. A link that is cut one way only tears nothing, and a store that is down stays where it is.
  */
-export function groupsOf(world: World): NodeId[][] {
+export function groupsOf(world: StableWorld): NodeId[][] {
   const groups: NodeId[][] = [];
   const left = new Set(storesOf(world));
   for (const first of left) {
@@ -114,7 +116,7 @@ export const reachesMajority = (world: World, region: RegionId, store: NodeId): 
 
 /** Which of the groups can still write to a Region; null where none can. */
 export function writingGroup(
-  world: World,
+  world: StableWorld,
   region: RegionId,
   groups: readonly (readonly NodeId[])[],
 ): number | null {
@@ -146,7 +148,10 @@ export interface SplitUnderWay {
   readonly before: number;
 }
 
-export function splitsUnderWay(world: World, regions: readonly MappedRegion[]): SplitUnderWay[] {
+export function splitsUnderWay(
+  world: StableWorld,
+  regions: readonly MappedRegion[],
+): SplitUnderWay[] {
   const found: SplitUnderWay[] = [];
   for (const [i, right] of regions.entries()) {
     const left = regions[i - 1];

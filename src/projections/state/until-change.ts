@@ -1,14 +1,14 @@
 // Most records only send or deliver a message, and most frames bring no other kind. What is derived from hundreds of Regions
 // is kept until a record changes more than that (`World.changes`).
 
-import type { World } from './world.ts';
+import type { StableWorld } from './world.ts';
 
 /**
- * `work` must not read what a message changes: the time, flights, the counts of links and heartbeats, a client's calls, what
- * waits at a paused node, a replica's `heardAt` and leader. Not for use inside a fold. Callers share an answer and never change it.
+ * The type hides the top-level fields that a message changes. `work` must not read the nested ones either: a link's counts, a
+ * client's calls, what waits at a paused node, a replica's `heardAt` and leader. Do not use this inside a fold, and do not mutate the answer.
  */
-export function untilChange<T>(work: (world: World) => T): (world: World) => T {
-  const kept = new WeakMap<World, { readonly changes: number; readonly answer: T }>();
+export function untilChange<T>(work: (world: StableWorld) => T): (world: StableWorld) => T {
+  const kept = new WeakMap<StableWorld, { readonly changes: number; readonly answer: T }>();
   return (world) => {
     const known = kept.get(world);
     if (known?.changes === world.changes) return known.answer;

@@ -48,6 +48,9 @@ export interface World {
   readonly undo: readonly UndoStep[];
 }
 
+/** A world without the fields that every message changes. What is derived from it can be cached (until-change.ts). */
+export type StableWorld = Omit<World, 'at' | 'records' | 'flights' | 'heartbeats'>;
+
 /** The key of one direction of a link in `World.links`. */
 export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
 

@@ -10,7 +10,7 @@ import { majoritiesOf } from '../state/membership.ts';
 import { withoutRoom } from '../state/pd.ts';
 import { membersIn, storesOf } from '../facts/questions.ts';
 import { groupsOf, mapRegions, splitsUnderWay, type MappedRegion } from '../facts/region-map.ts';
-import { linkKey, type World } from '../state/world.ts';
+import { linkKey, type StableWorld, type World } from '../state/world.ts';
 import {
   capital,
   clock,
@@ -208,7 +208,7 @@ function downStores(world: World): string | null {
 }
 
 /** Of a store that is down or paused: `down`, `since 11.9`. */
-export function outWords(world: World, store: string): readonly [string, string] | null {
+export function outWords(world: StableWorld, store: string): readonly [string, string] | null {
   const node = world.nodes[store];
   if (node === undefined || node.status === 'up') return null;
   return [node.status, `since ${clock(node.since).slice(0, -2)}`];

@@ -3,7 +3,7 @@
 
 import { isAlive } from '../../../projections/facts/questions.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
-import type { World } from '../../../projections/state/world.ts';
+import type { StableWorld } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { cellSays, sightOf } from './cell-model.ts';
 
@@ -29,7 +29,7 @@ export interface TwinModel {
 const WINDOW = 64;
 
 export function twinModel(
-  world: World,
+  world: StableWorld,
   stores: readonly NodeId[],
   regions: readonly RegionId[],
   middle: number,

@@ -1,7 +1,7 @@
 // What one cell of the Weave shows: a replica of a Region on a store, as plain data. Pure.
 
 import { entryState, lastIndexOf, type EntryState } from '../../../projections/facts/entry.ts';
-import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
+import { votersFor, votesOf } from '../../../projections/facts/vote.ts';
 import { entryAt } from '../../../projections/state/log-window.ts';
 import {
   lagOf,
@@ -16,7 +16,7 @@ import {
   type MappedRegion,
 } from '../../../projections/facts/region-map.ts';
 import { commas, nodeName } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
+import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Level } from './detail-levels.ts';
 
@@ -34,7 +34,7 @@ export interface RegionSight {
   readonly last: number;
 }
 
-export function sightOf(world: World, mapped: MappedRegion): RegionSight {
+export function sightOf(world: StableWorld, mapped: MappedRegion): RegionSight {
   const replicas = new Map<NodeId, Replica>();
   let leader: Replica | null = null;
   let last = 0;
@@ -103,22 +103,24 @@ function noteOf(world: World, replica: Replica): string {
 }
 
 /** The cell in words; null where the store has nothing of the Region. */
-export function cellSays(world: World, sight: RegionSight, store: NodeId): string | null {
+export function cellSays(world: StableWorld, sight: RegionSight, store: NodeId): string | null {
   const replica = sight.replicas.get(store);
-  // A narrow cell has no strip and no note. They cost the most, and the words need neither.
-  const cell = cellModel(world, sight, store, 2);
-  if (replica === undefined || cell === null) return null;
-  const role = cell.look === 'empty' ? 'empty replica' : cell.look;
-  let ariaLabel = `Store ${store.slice(1)}, ${role} of Region ${sight.mapped.id}`;
-  if (cell.paused) ariaLabel += ', paused';
-  ariaLabel += `, term ${commas(cell.term)}, log to ${commas(cell.log)}`;
-  if (cell.look === 'down') return ariaLabel;
-  ariaLabel += `, commit ${commas(replica.commit)}`;
-  if (cell.lag > 0) ariaLabel += `, ${commas(cell.lag)} behind`;
-  const votes = votesOf(world, replica);
-  return votes === null
-    ? ariaLabel
-    : `${ariaLabel}, ${votersWho(votes, 'has').length} of ${votes.length} votes`;
+  if (replica === undefined) return null;
+  const alive = isAlive(world, store);
+  const status = replicaStatus(replica, alive);
+  const role = status === 'empty' ? 'empty replica' : status;
+  const parts = [`Store ${store.slice(1)}`, `${role} of Region ${sight.mapped.id}`];
+  if (isPaused(world, store)) parts.push('paused');
+  parts.push(`term ${commas(alive ? replica.term : replica.disk.term)}`);
+  parts.push(`log to ${commas(lastIndexOf(world, replica))}`);
+  if (!alive) return parts.join(', ');
+  parts.push(`commit ${commas(replica.commit)}`);
+  const lag = lagOf(replica, sight.leader);
+  if (lag > 0) parts.push(`${commas(lag)} behind`);
+  const { campaign } = replica;
+  if (campaign !== null)
+    parts.push(`${votersFor(campaign).length} of ${campaign.votes.length} votes`);
+  return parts.join(', ');
 }
 
 /** The word in the first line of a cell. */

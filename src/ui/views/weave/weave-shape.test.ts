@@ -8,7 +8,7 @@ import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { untilChange } from '../../../projections/state/until-change.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
+import { newWorld, type StableWorld, type World } from '../../../projections/state/world.ts';
 import { bigStory, weaveStory } from '../../../testing/fixtures/weave-stories.ts';
 import { twinModel } from './accessible-grid-model.ts';
 import { Cloth } from './cell-canvas.ts';
@@ -17,7 +17,7 @@ import type { Pen } from './pen.ts';
 import { layoutWeave } from './weave-layout.ts';
 import { weaveShape } from './weave-shape.ts';
 
-const idsOf = (world: World) => mapRegions(world).map(({ id }) => id);
+const idsOf = (world: StableWorld) => mapRegions(world).map(({ id }) => id);
 const twinOf = untilChange((world) => twinModel(world, storesOf(world), idsOf(world), 0));
 const modelsOf = (world: World) => [weaveShape(world, world.at), twinOf(world)];
 

@@ -18,7 +18,7 @@ import {
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { outWords, weaveSentence, wordedAlarm } from '../../../projections/words/alarm-words.ts';
 import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
+import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { StoreState } from '../../../tikv/pd/message.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
@@ -149,7 +149,7 @@ function locksOf(world: World): LockedKey[] {
   }));
 }
 
-function tornOf(world: World, groups: readonly (readonly NodeId[])[]) {
+function tornOf(world: StableWorld, groups: readonly (readonly NodeId[])[]) {
   if (groups.length < 2) return null;
   const group = (node: NodeId) => groups.findIndex((each) => each.includes(node));
   const cut = Object.values(world.links).filter(
@@ -166,7 +166,7 @@ function tornOf(world: World, groups: readonly (readonly NodeId[])[]) {
 /** Of more keys than this none is marked. */
 const KEYS = 600;
 
-function keysOf(world: World, regions: readonly MappedRegion[]): LockMark[] {
+function keysOf(world: StableWorld, regions: readonly MappedRegion[]): LockMark[] {
   const held = heldKeys(world);
   if (held.size > KEYS) return [];
   return [...held].flatMap(([encoded, { space, key }]): LockMark[] => {
@@ -186,7 +186,7 @@ const plainHeads = new WeakMap<readonly MappedRegion[], readonly RegionHead[]>()
 
 /** Without a partition or a split, the heads follow from the map alone. The same list needs no comparing. */
 function headsOf(
-  world: World,
+  world: StableWorld,
   regions: readonly MappedRegion[],
   input: HeadInput,
 ): readonly RegionHead[] {
@@ -197,7 +197,7 @@ function headsOf(
   return heads;
 }
 
-function headOf(world: World, region: MappedRegion, input: HeadInput): RegionHead {
+function headOf(world: StableWorld, region: MappedRegion, input: HeadInput): RegionHead {
   const { id, from, to } = region;
   const { version } = region.region.epoch;
   const right = input.splits.find((split) => split.right.id === id);
@@ -219,7 +219,7 @@ function headOf(world: World, region: MappedRegion, input: HeadInput): RegionHea
 }
 
 function writerWord(
-  world: World,
+  world: StableWorld,
   mapped: MappedRegion,
   groups: readonly (readonly NodeId[])[],
 ): string | null {
@@ -230,7 +230,7 @@ function writerWord(
   return group === 0 ? 'above' : 'below';
 }
 
-function storeHead(world: World, node: NodeId): StoreHead {
+function storeHead(world: StableWorld, node: NodeId): StoreHead {
   const { leads, replicas } = countsOf(world, node);
   const store = world.pd.stores[Number(node.slice(1))];
   const labels = store?.labels ?? [];
