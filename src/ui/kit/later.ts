@@ -1,17 +1,17 @@
 // Parts of the page that the first picture does not need. They are fetched when they are shown, or else as soon as the page
 // has nothing better to do, so that a click later finds them there.
 
-import { lazy, type ComponentType, type LazyExoticComponent } from 'react';
+import { lazy, type ComponentType } from 'react';
 
 const loads: (() => Promise<unknown>)[] = [];
 
-/** A component of a module. Whoever shows it has a `Suspense` around it. */
-export function later<Module, Props>(
+/** The component that a module exports as `name`. Render it inside a `Suspense`. */
+export function later<Name extends string, Module extends Record<Name, unknown>>(
   load: () => Promise<Module>,
-  pick: (module: Module) => ComponentType<Props>,
-): LazyExoticComponent<ComponentType<Props>> {
+  name: Name,
+): Module[Name] {
   loads.push(load);
-  return lazy(async () => ({ default: pick(await load()) }));
+  return lazy(async () => ({ default: (await load())[name] as ComponentType })) as Module[Name];
 }
 
 export async function fetchTheRest(): Promise<void> {

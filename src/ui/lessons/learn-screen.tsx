@@ -23,54 +23,18 @@ import { useAttempt } from '../player/referee-store.ts';
 import './learn/learn.css';
 import './learn/learn-phone.css';
 
-const BrokenChip = later(
-  () => import('./learn/challenge-tools.tsx'),
-  (m) => m.BrokenChip,
-);
-const ChallengeColumn = later(
-  () => import('./learn/challenge-column.tsx'),
-  (m) => m.ChallengeColumn,
-);
-const ChallengeTools = later(
-  () => import('./learn/challenge-tools.tsx'),
-  (m) => m.ChallengeTools,
-);
-const ChosenThing = later(
-  () => import('./learn/chosen-thing.tsx'),
-  (m) => m.ChosenThing,
-);
-const HandInColumn = later(
-  () => import('./teach/hand-in-column.tsx'),
-  (m) => m.HandInColumn,
-);
-const LessonBar = later(
-  () => import('./learn/lesson-bar.tsx'),
-  (m) => m.LessonBar,
-);
-const LessonColumn = later(
-  () => import('./learn/lesson-column.tsx'),
-  (m) => m.LessonColumn,
-);
-const PastBanner = later(
-  () => import('../views/timeline/past-banner.tsx'),
-  (m) => m.PastBanner,
-);
-const RefereeChip = later(
-  () => import('./learn/challenge-tools.tsx'),
-  (m) => m.RefereeChip,
-);
-const Stage = later(
-  () => import('../stage/stage.tsx'),
-  (m) => m.Stage,
-);
-const StoryList = later(
-  () => import('../stage/story-list.tsx'),
-  (m) => m.StoryList,
-);
-const TimelineDeck = later(
-  () => import('../views/timeline/timeline-deck.tsx'),
-  (m) => m.TimelineDeck,
-);
+const BrokenChip = later(() => import('./learn/challenge-tools.tsx'), 'BrokenChip');
+const ChallengeColumn = later(() => import('./learn/challenge-column.tsx'), 'ChallengeColumn');
+const ChallengeTools = later(() => import('./learn/challenge-tools.tsx'), 'ChallengeTools');
+const ChosenThing = later(() => import('./learn/chosen-thing.tsx'), 'ChosenThing');
+const HandInColumn = later(() => import('./teach/hand-in-column.tsx'), 'HandInColumn');
+const LessonBar = later(() => import('./learn/lesson-bar.tsx'), 'LessonBar');
+const LessonColumn = later(() => import('./learn/lesson-column.tsx'), 'LessonColumn');
+const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'PastBanner');
+const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
+const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
+const StoryList = later(() => import('../stage/story-list.tsx'), 'StoryList');
+const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
 
 /** Nobody leads the visitor's cluster, and somebody will. */
 const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>

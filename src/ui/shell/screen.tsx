@@ -19,45 +19,18 @@ import { Spoken } from './spoken.tsx';
 import './controls.css';
 import './shell.css';
 
-const Course = later(
-  () => import('../lessons/course.tsx'),
-  (m) => m.Course,
-);
-const FullScreen = later(
-  () => import('./full-screen.tsx'),
-  (m) => m.FullScreen,
-);
-const ClassLinks = later(
-  () => import('../lessons/teach/class-links.tsx'),
-  (m) => m.ClassLinks,
-);
+const Course = later(() => import('../lessons/course.tsx'), 'Course');
+const FullScreen = later(() => import('./full-screen.tsx'), 'FullScreen');
+const ClassLinks = later(() => import('../lessons/teach/class-links.tsx'), 'ClassLinks');
 const LessonEditor = lazy(async () => ({
   default: (await import('../lessons/teach/lesson-editor.tsx')).LessonEditor,
 }));
-const Handouts = later(
-  () => import('../lessons/teach/handouts.tsx'),
-  (m) => m.Handouts,
-);
-const HandIns = later(
-  () => import('../lessons/teach/hand-ins.tsx'),
-  (m) => m.HandIns,
-);
-const HelpDialog = later(
-  () => import('./help-dialog.tsx'),
-  (m) => m.HelpDialog,
-);
-const Present = later(
-  () => import('../lessons/present/present.tsx'),
-  (m) => m.Present,
-);
-const TargetMenu = later(
-  () => import('../controls/faults/target-menu.tsx'),
-  (m) => m.TargetMenu,
-);
-const LinkEditor = later(
-  () => import('../controls/faults/link-editor.tsx'),
-  (m) => m.LinkEditor,
-);
+const Handouts = later(() => import('../lessons/teach/handouts.tsx'), 'Handouts');
+const HandIns = later(() => import('../lessons/teach/hand-ins.tsx'), 'HandIns');
+const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
+const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
+const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
+const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
 
 export function Screen() {
   const live = useLive();

@@ -6,12 +6,12 @@ import { ClusterMenu } from './clusters/cluster-menu.tsx';
 import { RulesChip } from '../controls/raft/rules-chip.tsx';
 import { useInScene } from '../session/scene-store.ts';
 import { useManyRegions, useView } from '../session/use-view.ts';
-import { setTheme, setViewer, useViewer } from '../session/viewer-store.ts';
+import { setViewer } from '../session/viewer-store.ts';
 import { Hint } from '../kit/hint.tsx';
 import { ShareButton } from '../controls/share.tsx';
+import { ThemeButton } from '../controls/theme-button.tsx';
 
 export function TopBar({ phone }: { phone: boolean }) {
-  const theme = useViewer((viewer) => viewer.theme);
   const scene = useInScene();
   return (
     <header className="top-bar">
@@ -33,14 +33,7 @@ export function TopBar({ phone }: { phone: boolean }) {
       <div className="top-right">
         <RulesChip short={phone} />
         {!phone && <ShareButton />}
-        <Button
-          look="bare"
-          icon={theme === 'dark' ? 'sun' : 'moon'}
-          hint={theme === 'dark' ? 'Light' : 'Dark'}
-          shortcut="Shift D"
-          aria-label={theme === 'dark' ? 'Light theme' : 'Dark theme'}
-          onClick={() => setTheme(theme === 'dark' ? 'light' : 'dark')}
-        />
+        <ThemeButton />
         <Button
           look={phone ? 'bare' : 'plain'}
           icon="help"

@@ -7,7 +7,8 @@ import { useScreenKind } from '../../kit/use-size.ts';
 import { beginTalk } from '../../player/talk.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { ShareButton } from '../../controls/share.tsx';
-import { setTheme, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { ThemeButton } from '../../controls/theme-button.tsx';
 
 interface Props {
   readonly back?: string;
@@ -20,7 +21,6 @@ interface Props {
 }
 
 export function LearnBar({ back, onBack, group, title, share = false, children }: Props) {
-  const theme = useViewer((viewer) => viewer.theme);
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
   return (
@@ -52,14 +52,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
           </Button>
         )}
         {share && <ShareButton />}
-        <Button
-          look="bare"
-          icon={theme === 'dark' ? 'sun' : 'moon'}
-          hint={theme === 'dark' ? 'Light' : 'Dark'}
-          shortcut="Shift D"
-          aria-label={theme === 'dark' ? 'Light theme' : 'Dark theme'}
-          onClick={() => setTheme(theme === 'dark' ? 'light' : 'dark')}
-        />
+        <ThemeButton />
         <Button look="plain" icon="help" onClick={() => setViewer({ helpOpen: true })}>
           Help
         </Button>
@@ -67,3 +60,10 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
     </header>
   );
 }
+
+const backToCourse = () => setViewer({ teaching: null, courseOpen: true });
+
+/** The bar of a page for teachers. */
+export const TeachBar = ({ title }: { readonly title: string }) => (
+  <LearnBar back="Lessons" onBack={backToCourse} title={title} />
+);

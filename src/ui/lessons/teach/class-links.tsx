@@ -3,7 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
-import { LearnBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/learn-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
 import { saveScene } from '../../player/scene-file.ts';
 import { openScene } from '../../player/scene-player.ts';
@@ -11,7 +11,6 @@ import { sceneAddress } from '../../player/scene-address.ts';
 import { SAY_MAX, type Place } from '../../player/scene-places.ts';
 import { copy } from '../../session/copy.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { useHandouts } from './use-handouts.ts';
 import './teach.css';
@@ -34,11 +33,7 @@ export function ClassLinks() {
   };
   return (
     <div className="teach-page">
-      <LearnBar
-        back="Lessons"
-        onBack={() => setViewer({ teaching: null, courseOpen: true })}
-        title="Class links"
-      />
+      <TeachBar title="Class links" />
       <main className="teach class-links">
         <h1>Open a lesson at any question.</h1>
         <p>

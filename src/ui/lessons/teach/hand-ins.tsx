@@ -13,11 +13,10 @@ import { sizeProblem } from '../../../lab/recording/limits.ts';
 import { listed, plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { offerFile } from '../../session/say-done.ts';
-import { LearnBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/learn-bar.tsx';
 import { knownChallenges } from '../../player/known-scenes.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { openHandIn } from '../../player/scene-player.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import { addHandIns, clearHandIns, useHandIns, type HandedIn } from '../../player/hand-in-store.ts';
 import './teach.css';
 
@@ -26,11 +25,7 @@ export function HandIns() {
   const graded = runs.filter(({ grade }) => grade !== null);
   return (
     <div className="teach-page">
-      <LearnBar
-        back="Lessons"
-        onBack={() => setViewer({ teaching: null, courseOpen: true })}
-        title="Hand-ins"
-      />
+      <TeachBar title="Hand-ins" />
       <main className="teach">
         <h1>Check the whole class at once.</h1>
         <p>

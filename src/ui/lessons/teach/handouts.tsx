@@ -5,14 +5,13 @@ import { useMemo, useState } from 'react';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
-import { LearnBar } from '../learn/learn-bar.tsx';
+import { TeachBar } from '../learn/learn-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { printPage } from '../../session/embedding.ts';
 import { addressOf } from '../../session/page-link.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
-import { setViewer } from '../../session/viewer-store.ts';
 import { HandoutPicture } from './handout-picture.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
 import './teach.css';
@@ -43,11 +42,7 @@ export function Handouts() {
   const ready = scenes.every(({ id }) => made[id] !== undefined);
   return (
     <div className="teach-page handouts">
-      <LearnBar
-        back="Lessons"
-        onBack={() => setViewer({ teaching: null, courseOpen: true })}
-        title="Handouts"
-      />
+      <TeachBar title="Handouts" />
       <main className="teach">
         <div className="teach-line handout-choice">
           <label>

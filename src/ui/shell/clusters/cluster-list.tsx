@@ -10,6 +10,7 @@ import { offerUndo } from '../../controls/undo-toast.tsx';
 import { KeptHistories } from './kept-histories.tsx';
 import { say } from '../../session/say-done.ts';
 import { bytesWords } from './size-words.ts';
+import { RowActions } from './row-actions.tsx';
 import './clusters.css';
 
 /** Nobody answers: there is nothing to offer. */
@@ -118,10 +119,9 @@ interface RowProps {
 
 function Row({ row, onChanged, onOpened }: RowProps) {
   const session = useSession();
-  const [asking, setAsking] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const remove = () =>
-    void session.clusters.remove(row.id).then((done) => {
+    session.clusters.remove(row.id).then((done) => {
       say(`delete ${row.name}`, done, deletedWords(row, session.state().cluster?.name));
       if (done.ok)
         offerUndo({
@@ -129,7 +129,6 @@ function Row({ row, onChanged, onOpened }: RowProps) {
           undo: () => bringBack(session, row.name),
         });
       else setProblem(done.reason);
-      setAsking(false);
       onChanged();
     });
   const open = () =>
@@ -149,29 +148,16 @@ function Row({ row, onChanged, onOpened }: RowProps) {
         </span>
         {problem !== null && <span className="dialog-problem">{problem}</span>}
       </div>
-      {asking ? (
-        <>
-          <Button look="small" onClick={() => setAsking(false)}>
-            Cancel
-          </Button>
-          <Button look="small danger" onClick={remove}>
-            Delete
-          </Button>
-        </>
-      ) : (
-        <>
-          <Button look="small" disabled={row.open !== 'no'} onClick={open}>
-            {row.open === 'here' ? 'Open here' : 'Open'}
-          </Button>
-          <Button
-            look="small"
-            icon="trash"
-            aria-label={`Delete ${row.name}`}
-            disabled={row.open === 'elsewhere'}
-            onClick={() => setAsking(true)}
-          />
-        </>
-      )}
+      <RowActions
+        ariaLabel={`Delete ${row.name}`}
+        confirm="Delete"
+        disabled={row.open === 'elsewhere'}
+        onDelete={remove}
+      >
+        <Button look="small" disabled={row.open !== 'no'} onClick={open}>
+          {row.open === 'here' ? 'Open here' : 'Open'}
+        </Button>
+      </RowActions>
     </div>
   );
 }

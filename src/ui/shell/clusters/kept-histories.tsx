@@ -1,11 +1,11 @@
 // The histories that a cluster no longer runs, under its row in the list: to replay, to save and to delete.
 
-import { useState } from 'react';
 import type { ClusterRow, KeptHistory } from '../../../browser/protocol/session-types.ts';
 import { clock, plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useSession } from '../../session/live.ts';
 import { saveHistory, say } from '../../session/say-done.ts';
+import { RowActions } from './row-actions.tsx';
 
 interface Props {
   readonly row: ClusterRow;
@@ -43,7 +43,6 @@ function factsOf(history: KeptHistory): string {
 
 function HistoryRow({ row, history, onChanged, onOpened }: Props & { history: KeptHistory }) {
   const session = useSession();
-  const [asking, setAsking] = useState(false);
   const name = NAMES[history.kind].toLowerCase();
   const replay = async () => {
     const read = await session.clusters.history(row.id, history.key);
@@ -52,40 +51,23 @@ function HistoryRow({ row, history, onChanged, onOpened }: Props & { history: Ke
     const done = read.ok ? await session.importRecording(read.text) : read;
     say(`replay the ${name} of ${row.name}`, done, 'It runs in its own cluster.');
   };
-  const remove = () => void session.clusters.removeHistory(row.id, history.key).then(onChanged);
+  const remove = () => session.clusters.removeHistory(row.id, history.key).then(onChanged);
   return (
     <li className="kept-history">
       <div className="cluster-about">
         {NAMES[history.kind]}
         <span className="cluster-facts">{factsOf(history)}</span>
       </div>
-      {asking ? (
-        <>
-          <Button look="small" onClick={() => setAsking(false)}>
-            Cancel
+      <RowActions ariaLabel={`Delete this ${name}`} confirm="Delete for good" onDelete={remove}>
+        {history.kind !== 'unreadable' && (
+          <Button look="small" onClick={() => void replay()}>
+            Replay
           </Button>
-          <Button look="small danger" onClick={remove}>
-            Delete for good
-          </Button>
-        </>
-      ) : (
-        <>
-          {history.kind !== 'unreadable' && (
-            <Button look="small" onClick={() => void replay()}>
-              Replay
-            </Button>
-          )}
-          <Button look="small" onClick={() => void saveHistory(session, row.id, history.key)}>
-            Save
-          </Button>
-          <Button
-            look="small"
-            icon="trash"
-            aria-label={`Delete this ${name}`}
-            onClick={() => setAsking(true)}
-          />
-        </>
-      )}
+        )}
+        <Button look="small" onClick={() => void saveHistory(session, row.id, history.key)}>
+          Save
+        </Button>
+      </RowActions>
     </li>
   );
 }

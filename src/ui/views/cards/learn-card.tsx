@@ -1,12 +1,12 @@
 // A large card: name, role, and up to three writes with an empty box for each one that the store lacks.
 
-import { memo, useRef } from 'react';
+import { memo } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { textWidth } from '../../kit/text-width.ts';
-import { useFrame } from '../../session/live.ts';
 import type { LearnCard, WriteBox } from './card-model.ts';
+import { useCountdown } from '../ring/dial.tsx';
 
 /** How the card stands to the question: its answer, right, or to be clicked. */
 export type CardPart = 'option' | 'chosen' | 'right' | null;
@@ -194,16 +194,7 @@ interface AsksProps {
 
 /** `asks in 0.20 s` where there is room, and a ring that empties. */
 function Asks({ from, to, x, words: hasWords, narrow }: AsksProps) {
-  const arc = useRef<SVGCircleElement>(null);
-  const words = useRef<SVGTextElement>(null);
-  useFrame((now) => {
-    const left = Math.max(0, to - now);
-    const part = to > from ? Math.min(1, left / (to - from)) : 0;
-    arc.current?.setAttribute('stroke-dasharray', `${part.toFixed(4)} 1`);
-    const said = `asks in ${(left / 1_000_000).toFixed(2)}\u00a0s`;
-    if (words.current !== null && words.current.textContent !== said)
-      words.current.textContent = said;
-  });
+  const { arc, text } = useCountdown(from, to, 'asks in ');
   const [at, line, cx] = narrow ? [x + 26, 54, x + 10] : [x - 34, 35, x - 13];
   const cy = line - 5;
   const r = narrow ? 8 : 11;
@@ -211,7 +202,7 @@ function Asks({ from, to, x, words: hasWords, narrow }: AsksProps) {
     <g aria-hidden="true" data-mark="timer">
       {hasWords && (
         <text
-          ref={words}
+          ref={text}
           className="learn-asks"
           x={at}
           y={line}

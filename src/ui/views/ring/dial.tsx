@@ -18,23 +18,28 @@ export interface DialProps {
 
 const SOON: Micros = 300_000;
 
-export function Dial({ from, to, x, y, radius, numberX, colour, hollow = false }: DialProps) {
+/** Empties the circle `arc`, whose `pathLength` is 1, and writes the time that is left into `text`. */
+export function useCountdown(from: Micros, to: Micros, prefix = '') {
   const arc = useRef<SVGCircleElement>(null);
-  const number = useRef<SVGTextElement>(null);
+  const text = useRef<SVGTextElement>(null);
   useFrame((now) => {
     const left = Math.max(0, to - now);
     const part = to > from ? Math.min(1, left / (to - from)) : 0;
     arc.current?.setAttribute('stroke-dasharray', `${part.toFixed(4)} 1`);
-    const text = number.current;
-    if (text === null) return;
-    const words = `${(left / 1_000_000).toFixed(2)}\u00a0s`;
-    if (text.textContent !== words) text.textContent = words;
-    text.style.fontWeight = left < SOON ? '600' : '400';
+    if (text.current === null) return;
+    const words = `${prefix}${(left / 1_000_000).toFixed(2)}\u00a0s`;
+    if (text.current.textContent !== words) text.current.textContent = words;
+    text.current.toggleAttribute('data-soon', left < SOON);
   });
+  return { arc, text };
+}
+
+export function Dial({ from, to, x, y, radius, numberX, colour, hollow = false }: DialProps) {
+  const { arc, text } = useCountdown(from, to);
   return (
     <g aria-hidden="true" data-mark="timer">
       {numberX !== null && (
-        <text ref={number} className="card-small" x={numberX} y={y + 4} textAnchor="end" />
+        <text ref={text} className="card-small" x={numberX} y={y + 4} textAnchor="end" />
       )}
       <circle cx={x} cy={y} r={radius} className="dial-track" />
       <circle
@@ -53,13 +58,8 @@ export function Dial({ from, to, x, y, radius, numberX, colour, hollow = false }
   );
 }
 
-export interface LeaseDialProps {
+export interface LeaseDialProps extends Pick<DialProps, 'from' | 'to' | 'x' | 'y' | 'radius'> {
   readonly state: 'valid' | 'suspect' | 'none';
-  readonly from: Micros;
-  readonly to: Micros;
-  readonly x: number;
-  readonly y: number;
-  readonly radius: number;
   /** Where the words end; null: the ring alone. */
   readonly words: { readonly x: number; readonly y: number } | null;
 }
@@ -106,17 +106,7 @@ export function LeaseDial({ state, from, to, x, y, radius, words: at }: LeaseDia
 }
 
 /** A disk with a write under way: a cylinder that fills. */
-export function WritingMark({
-  from,
-  to,
-  x,
-  y,
-}: {
-  from: Micros;
-  to: Micros;
-  x: number;
-  y: number;
-}) {
+export function WritingMark({ from, to, x, y }: Pick<DialProps, 'from' | 'to' | 'x' | 'y'>) {
   const level = useRef<SVGRectElement>(null);
   useFrame((now) => {
     const part = to > from ? Math.min(1, Math.max(0, (now - from) / (to - from))) : 1;

@@ -1,24 +1,21 @@
 // Clients and the placement driver: small cards in the corners of the ring.
 
-import { memo } from 'react';
+import { memo, type PropsWithChildren } from 'react';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import { clipped } from '../../kit/words.ts';
 import { textWidth } from '../../kit/text-width.ts';
 import type { ClientCardModel, PdCardModel } from './ring-model.ts';
 
-interface SideProps {
+interface SideProps<Card> {
+  readonly card: Card;
   readonly box: Box;
   readonly selected: boolean;
   readonly onChoose: (node: string) => void;
 }
 
-export const ClientCard = memo(function ClientCard({
-  card,
-  box,
-  selected,
-  onChoose,
-}: SideProps & { readonly card: ClientCardModel }) {
+export const ClientCard = memo(function ClientCard(props: SideProps<ClientCardModel>) {
+  const { card, box } = props;
   const tall = box.height >= 56;
   const lines = [
     {
@@ -28,13 +25,7 @@ export const ClientCard = memo(function ClientCard({
     { text: card.answer ?? '', className: `card-small answer-${card.tone}` },
   ];
   return (
-    <SideFrame
-      box={box}
-      selected={selected}
-      node={card.node}
-      ariaLabel={card.ariaLabel}
-      onChoose={onChoose}
-    >
+    <SideFrame {...props}>
       <path className="side-mark" d="M13 10l6 6-6 6-6-6z" />
       <text className="side-name" x="26" y="21">
         {card.node}
@@ -53,20 +44,10 @@ export const ClientCard = memo(function ClientCard({
   );
 });
 
-export const PdCard = memo(function PdCard({
-  card,
-  box,
-  selected,
-  onChoose,
-}: SideProps & { readonly card: PdCardModel }) {
+export const PdCard = memo(function PdCard(props: SideProps<PdCardModel>) {
+  const { card, box } = props;
   return (
-    <SideFrame
-      box={box}
-      selected={selected}
-      node={card.node}
-      ariaLabel={card.ariaLabel}
-      onChoose={onChoose}
-    >
+    <SideFrame {...props}>
       <rect className="side-mark" x="9" y="9" width="11" height="11" rx="1.5" />
       <text className="side-name" x="26" y="20">
         PD
@@ -91,23 +72,17 @@ function fitted(text: string, room: number, code = false): string {
 /** All letters of code are as wide. */
 const CODE_WIDTH = 7.25;
 
-function SideFrame({
-  box,
-  selected,
-  node,
-  ariaLabel,
-  onChoose,
-  children,
-}: SideProps & { node: string; ariaLabel: string; children: React.ReactNode }) {
+function SideFrame(props: PropsWithChildren<SideProps<ClientCardModel | PdCardModel>>) {
+  const { card, box, selected, onChoose, children } = props;
   const ring = { x: -5, y: -5, width: box.width + 10, height: box.height + 10, rx: 9 };
   return (
     <g
       className="side-card"
       transform={`translate(${box.x} ${box.y})`}
-      aria-label={ariaLabel}
+      aria-label={card.ariaLabel}
       aria-pressed={selected}
-      data-node={node}
-      {...button(() => onChoose(node))}
+      data-node={card.node}
+      {...button(() => onChoose(card.node))}
     >
       <rect className="card-focus" {...ring} />
       {selected && <rect className="card-selected" {...ring} />}
