@@ -30,7 +30,7 @@ export function Choice<T extends string>({
         </Select.Icon>
       </Select.Trigger>
       <Select.Portal>
-        <Select.Content className="menu" position="popper" sideOffset={4}>
+        <Select.Content className="menu floating" position="popper" sideOffset={4}>
           <Select.Viewport>
             {options.map(([each, words, means]) => (
               <Select.Item key={each} value={each} className="menu-item">

@@ -16,7 +16,7 @@ export const Menu = ({ opener, root, ...content }: MenuProps) => (
     <DropdownMenu.Trigger asChild>{opener}</DropdownMenu.Trigger>
     <DropdownMenu.Portal>
       <DropdownMenu.Content
-        className="menu"
+        className="menu floating"
         align="start"
         sideOffset={6}
         collisionPadding={8}
@@ -57,7 +57,7 @@ export const SubMenu = ({ icon, word, children }: SubMenuProps) => (
       </span>
     </DropdownMenu.SubTrigger>
     <DropdownMenu.Portal>
-      <DropdownMenu.SubContent className="menu" collisionPadding={8} aria-label={word}>
+      <DropdownMenu.SubContent className="menu floating" collisionPadding={8} aria-label={word}>
         {children}
       </DropdownMenu.SubContent>
     </DropdownMenu.Portal>

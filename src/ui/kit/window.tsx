@@ -25,7 +25,7 @@ export function Window(props: WindowProps) {
       <Dialog.Portal>
         <Dialog.Overlay className="veil" />
         <Dialog.Content
-          className={`dialog ${className}`}
+          className={`dialog floating ${className}`}
           {...(about === undefined && { 'aria-describedby': undefined })}
           {...rest}
         >

@@ -61,7 +61,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
         <div className="log-columns" style={{ gridTemplateColumns: templateOf(columns) }}>
           <span>time</span>
           <span className="log-names">{names}</span>
-          <span className="log-words">what happens</span>
+          <span className="log-words ellipsis">what happens</span>
         </div>
       )}
       {phone ? <List lines={shown} /> : <Rows lines={shown} columns={columns} />}
@@ -76,7 +76,7 @@ function Happened({ lines }: { lines: readonly Line[] }) {
     (line) => line.glyph !== 'heartbeats' && (looking === null || line.n < looking.records),
   );
   return (
-    <p className="log-happened">
+    <p className="log-happened ellipsis">
       {last === undefined ? 'Nothing has happened yet.' : `${clock(last.at)} s: ${lineText(last)}.`}
     </p>
   );
@@ -269,7 +269,7 @@ const Row = memo(function Row(props: GridRowProps) {
           <GlyphMark glyph={line.glyph} />
         </span>
       </span>
-      <span role="gridcell" className="log-words" title={words}>
+      <span role="gridcell" className="log-words ellipsis" title={words}>
         {line.parts.map((part, i) => (
           <span key={i} className={`part-${part.tone}`}>
             {part.text}

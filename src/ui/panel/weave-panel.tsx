@@ -111,7 +111,7 @@ function SplitPart({ focus }: { focus: RegionId | null }) {
           ))}
         </tbody>
       </table>
-      <h3 className="weave-part-head">On each store</h3>
+      <h3 className="panel-heading">On each store</h3>
       <Facts rows={card.stores} />
       <p>
         <strong>Nothing is copied.</strong> The split is one log entry. Each store splits its own
@@ -175,7 +175,7 @@ function PdPart() {
     <section className="weave-part" aria-label="Placement driver">
       <h2 className="panel-heading">Placement driver</h2>
       <Table table={stores} />
-      <h3 className="weave-part-head">Operators</h3>
+      <h3 className="panel-heading">Operators</h3>
       {pd.operators.length === 0 ? (
         <p className="panel-empty">PD has nothing to move.</p>
       ) : (
@@ -201,7 +201,7 @@ function PdPart() {
       {pd.moreOperators > 0 && <p className="panel-empty">and {pd.moreOperators} more</p>}
       {pd.schedulers.length > 0 && (
         <>
-          <h3 className="weave-part-head">Schedulers</h3>
+          <h3 className="panel-heading">Schedulers</h3>
           <ul className="weave-schedulers">
             {pd.schedulers.map((name) => (
               <li key={name}>{name}</li>

@@ -124,7 +124,7 @@ function Arranged({ width, height, headline, phone }: ArrangedProps) {
 function Headline() {
   const { what, then } = useModel(makeNarration);
   return (
-    <p className="stage-headline">
+    <p className="stage-headline ellipsis">
       <strong>{what}</strong> {then}
     </p>
   );

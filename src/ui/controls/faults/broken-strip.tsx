@@ -39,7 +39,7 @@ function Things({ things, lines }: ReturnType<typeof makeStrip>) {
   const live = useLive();
   if (things.length === 0)
     return (
-      <p className="broken-none">
+      <p className="broken-none ellipsis">
         <Icon name="check" size={14} />
         Nothing is broken. Every node is running, and every link works normally.
       </p>
@@ -135,7 +135,7 @@ function InHand({ tool }: { tool: Tool }) {
       : 'or press its number';
   return (
     <>
-      <p className="broken-hand">
+      <p className="broken-hand ellipsis">
         <Icon name={icon} size={14} />
         <strong>{word}:</strong> click a {on.join(' or a ')}, {keys}.
       </p>

@@ -37,7 +37,7 @@ function OpenEditor({ opened, target }: { opened: Opened; target: LinkTarget }) 
       </Popover.Anchor>
       <Popover.Portal>
         <Popover.Content
-          className="link-editor"
+          className="link-editor floating"
           aria-label={title}
           sideOffset={8}
           collisionPadding={8}

@@ -19,7 +19,11 @@ export function MessageActions({ id }: { id: string }) {
   if (menu === null) return null;
   const [verbs = [], kinds = []] = menu.groups;
   return (
-    <div className="message-actions" role="group" aria-label="Actions for this message">
+    <div
+      className="message-actions inspector-actions"
+      role="group"
+      aria-label="Actions for this message"
+    >
       {verbs.map((entry) =>
         entry.icon === 'clock' ? (
           <Delay key="delay" id={id} />

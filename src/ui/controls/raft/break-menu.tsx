@@ -21,7 +21,7 @@ export function BreakMenu() {
     </Button>
   );
   return (
-    <Menu opener={opener} className="menu break-menu" align="end">
+    <Menu opener={opener} className="menu floating break-menu" align="end">
       {mutations().map(([rule, words]) => (
         <DropdownMenu.CheckboxItem
           key={rule}

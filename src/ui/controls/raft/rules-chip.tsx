@@ -33,7 +33,7 @@ export function RulesChip({ short }: { short: boolean }) {
       </Popover.Trigger>
       <Popover.Portal>
         <Popover.Content
-          className="rules-list"
+          className="rules-list floating"
           align="end"
           sideOffset={6}
           collisionPadding={8}

@@ -135,7 +135,12 @@ function Message({ route, layout, alone, parts }: MessageProps) {
           stroke={hollow ? INKS[tone] : 'none'}
           strokeDasharray={doomed ? '3 2.6' : undefined}
         />
-        <text className="bank-message-letter" y="4.5" fill={hollow ? INKS[tone] : 'var(--paper)'}>
+        <text
+          className="bank-message-letter"
+          textAnchor="middle"
+          y="4.5"
+          fill={hollow ? INKS[tone] : 'var(--paper)'}
+        >
           {letter}
         </text>
         <g
@@ -149,7 +154,7 @@ function Message({ route, layout, alone, parts }: MessageProps) {
             </tspan>
             {!layout.low && (alone || !isLow) && (
               <tspan
-                className="bank-message-fate"
+                className="bank-message-fate chart-note"
                 {...(isLow ? { dx: 6 } : { x: 0, y: beside ? 16 : 31 })}
               />
             )}

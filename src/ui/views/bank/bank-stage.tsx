@@ -63,7 +63,7 @@ export const BankStage = memo(function BankStage({ width, height, phone, keys }:
     >
       {!phone && !scene && (
         <header className="bank-head">
-          <p className="bank-headline">{model.headline}</p>
+          <p className="bank-headline ellipsis">{model.headline}</p>
           <AccountsMenu />
         </header>
       )}

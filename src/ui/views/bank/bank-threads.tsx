@@ -141,7 +141,7 @@ function Knot({ thread, lane }: Omit<ThreadProps, 'beside'>) {
           <>
             <circle className="knot-halo" r="12.5" />
             <circle className="knot-ring" r="10" />
-            <path className="knot-cross" d="M-3.6 -3.6L3.6 3.6M3.6 -3.6L-3.6 3.6" />
+            <path className="cross" d="M-3.6 -3.6L3.6 3.6M3.6 -3.6L-3.6 3.6" />
           </>
         )}
         {(look === 'locked' || look === 'loose') && (

@@ -25,7 +25,7 @@ export function KeyMenu({ name, read }: { name: Bytes; read: number }) {
       opener={
         <button
           type="button"
-          className="chronicle-key-name"
+          className="chronicle-key-name ellipsis"
           title={textOf(name)}
           aria-label={`${shown(name)}: ${says}`}
           onContextMenu={(event) => {

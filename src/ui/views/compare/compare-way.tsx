@@ -39,7 +39,7 @@ export function WayLanes({ way, scale, width }: WayProps) {
       {lanes.map((lane) => (
         <Stretches key={lane.name} lane={lane} x={x} right={right} />
       ))}
-      <path className="compare-point" d={`M${commit} ${pd - 14}V${height - 4}`} />
+      <path className="commit-line" d={`M${commit} ${pd - 14}V${height - 4}`} />
       {boxes.map((box) => (
         <g key={box.n} className="compare-trip" data-other={pointed !== null && pointed !== box.n}>
           {box.arrows.map((arrow, i) => (
@@ -177,5 +177,5 @@ const Tick = ({ x, y, r }: { x: number; y: number; r: number }) => (
 );
 
 const Knot = ({ x, y }: { x: number; y: number }) => (
-  <path className="compare-knot" d={`M${x - 7} ${y}l7 -7l7 7l-7 7Z`} />
+  <path className="knot-lock" d={`M${x - 7} ${y}l7 -7l7 7l-7 7Z`} />
 );

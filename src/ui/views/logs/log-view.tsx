@@ -99,7 +99,7 @@ function Heads({ layout, model, hot }: { layout: LogLayout; model: LogModel; hot
               width={layout.pitch}
               height={layout.rowTops[0] === undefined ? 20 : layout.rowTops[0] - layout.headY + 14}
             />
-            <text className="log-index" x={x} y={layout.headY}>
+            <text className="log-index chart-note" x={x} y={layout.headY}>
               {shortIndex(column.index, layout.mode)}
             </text>
             {layout.commandY !== null && there && (

@@ -80,7 +80,7 @@ export const TxnTimes = memo(function TxnTimes({ width, height }: TimesProps) {
           </g>
         ))}
         <path className="times-now" d={`M${head} ${TOP - 8}V${bottom}`} />
-        <path className="times-now-cap" d={`M${head - 6} ${TOP - 18}h12v7l-6 6l-6 -6z`} />
+        <path className="playhead-cap" d={`M${head - 6} ${TOP - 18}h12v7l-6 6l-6 -6z`} />
       </svg>
       <Hits rows={rows} yOf={yOf} width={width} pitch={pitch} />
       <div
@@ -269,7 +269,7 @@ function Row({ row, y, holderY, stretch, width, pitch }: RowProps) {
       ))}
       {row.committedAt !== null && (
         <g ref={parts.ref('commit')}>
-          <path className="times-commit" d={`M0 ${y - BAR / 2 - 6}v${BAR + 12}`} />
+          <path className="commit-line" d={`M0 ${y - BAR / 2 - 6}v${BAR + 12}`} />
         </g>
       )}
       {holderY !== null && (

@@ -271,7 +271,7 @@ function Words({ flight, words, still, keep }: WordsProps) {
       <text className={`message-label tone-${lookOf(flight).tone}`}>{head}</text>
       {fate !== null && (
         <text
-          className={`message-fate ${flight.doomed === null ? '' : 'message-fate-doomed'}`}
+          className={`message-fate chart-note ${flight.doomed === null ? '' : 'message-fate-doomed'}`}
           y="16"
         />
       )}

@@ -312,7 +312,7 @@ function RingCaption({ y }: { y: number }) {
   const lost = beats.lost === 0 ? 'none lost' : `${beats.lost} lost`;
   const hidden = `Heartbeats are hidden at this speed: ${beats.sent} sent, ${lost}.`;
   return (
-    <text className="ring-caption" x="24" y={y}>
+    <text className="chart-note" x="24" y={y}>
       {messages ? hidden : NO_MESSAGES}
     </text>
   );

@@ -47,11 +47,7 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
         <Band key={band.key} band={band} layout={layout} y={yOf(band.row)} height={tall} />
       ))}
       {timeline.commits.map(({ key, at }) => (
-        <path
-          key={key}
-          className="pinned-commit"
-          d={`M${layout.x(at)} ${top - 3}V${top + height}`}
-        />
+        <path key={key} className="commit-line" d={`M${layout.x(at)} ${top - 3}V${top + height}`} />
       ))}
     </g>
   );

@@ -27,7 +27,7 @@ export function RunOnControls({ short }: { short: boolean }) {
   if (running !== null)
     return (
       <div className="run-on" role="status">
-        <span className="run-on-words">running to {running}</span>
+        <span className="run-on-words ellipsis">running to {running}</span>
         <Button look="small" onClick={() => live.session.cancel()}>
           Stop
         </Button>
@@ -123,7 +123,7 @@ function Until() {
       <Popover.Portal>
         <Popover.Content className="popover" align="start" side="top" sideOffset={8}>
           <form className="until-form" onSubmit={run}>
-            <label className="popover-label" htmlFor={`${about}-field`}>
+            <label className="panel-heading" htmlFor={`${about}-field`}>
               Run until this is true
             </label>
             <div className="until-line">

@@ -101,7 +101,7 @@ export function Splits({ model, layout, rows }: PartProps) {
 
 export const Cross = ({ x, y, arm }: { x: number; y: number; arm: number }) => (
   <path
-    className="fault-cross"
+    className="cross"
     d={`M${x - arm} ${y - arm}L${x + arm} ${y + arm}M${x - arm} ${y + arm}L${x + arm} ${y - arm}`}
   />
 );

@@ -90,7 +90,7 @@ function RegionHeads({ shape, layout, focus, y }: MarksProps & { y: number }) {
             <text className="weave-region" x={column.x + 2} y={y}>
               R{head.id}
               {epochFits && (
-                <tspan className="weave-epoch">{`  ${epochWords(head, column.width)}`}</tspan>
+                <tspan className="weave-epoch chart-note">{`  ${epochWords(head, column.width)}`}</tspan>
               )}
             </text>
             {layout.writersY !== null && head.writer !== null && (
