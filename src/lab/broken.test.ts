@@ -3,22 +3,13 @@
 import { expect, test } from 'vitest';
 import { printCommand } from './commands/print-command.ts';
 import type { Command } from '../sim/command.ts';
-import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { Conductor } from '../sim/conductor.ts';
 import { brokenThings, mendAll } from '../projections/facts/broken.ts';
-import { foldRecord } from '../projections/fold/fold.ts';
-import { newWorld, type World } from '../projections/state/world.ts';
+import type { World } from '../projections/state/world.ts';
+import { liveWorld } from '../testing/fixtures/world-of.ts';
 
 async function cluster(): Promise<{ world: World; conductor: Conductor }> {
-  const world = newWorld();
-  const conductor = await Conductor.start({
-    seed: 7,
-    cluster: { stores: 3, clients: 1, settings: {} },
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      for (const record of records) foldRecord(world, record);
-    },
-  });
+  const { world, conductor } = await liveWorld(7);
   await conductor.advance(2_000_000);
   return { world, conductor };
 }

@@ -1,24 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
-import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
 import { readRecording } from './recording/recording-format.ts';
+import { startInMemory } from './in-memory.ts';
 
-async function labOf(seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: 'test' });
-  lab.attach(
-    await Conductor.start({
-      seed,
-      cluster: { stores: 3, clients: 1, settings: {}, ...cluster },
-      hosts: memoryHosts(),
-      onRecords: (records) => lab.take(records),
-    }),
-  );
-  return lab;
-}
+const labOf = (seed = 7, cluster: Partial<ClusterConfig> = {}): Promise<Lab> =>
+  startInMemory({ seed, cluster });
 
 /** Runs lines that must be taken. */
 async function runAll(lab: Lab, lines: readonly string[]): Promise<void> {

@@ -5,24 +5,13 @@ import {
   INTERESTS,
   type Interest,
 } from '../projections/facts/interest.ts';
-import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
+import { startInMemory } from './in-memory.ts';
 
 async function labOf(): Promise<{ lab: Lab; records: JournalRecord[] }> {
-  const lab = new Lab({ loom: 'test', build: 'test' });
   const records: JournalRecord[] = [];
-  const conductor = await Conductor.start({
-    seed: 7,
-    cluster: { stores: 3, clients: 1, settings: {} },
-    hosts: memoryHosts(),
-    onRecords: (batch) => {
-      records.push(...batch);
-      lab.take(batch);
-    },
-  });
-  lab.attach(conductor);
+  const lab = await startInMemory({ seed: 7, onRecords: (batch) => records.push(...batch) });
   return { lab, records };
 }
 

@@ -2,23 +2,15 @@
 // never are, and a client that dies midway leaves nothing that a reader cannot resolve.
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, type Rng } from '../base/rng.ts';
-import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
 import type { ClientOutcome } from '../tikv/client/request.ts';
 import { operation } from '../projections/facts/questions.ts';
-import { Lab } from './lab.ts';
+import type { Lab } from './lab.ts';
+import { startInMemory } from './in-memory.ts';
 
 async function labOf(seed = 7): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: 'test' });
-  lab.attach(
-    await Conductor.start({
-      seed,
-      cluster: { stores: 3, clients: 3, settings: {} },
-      hosts: memoryHosts(),
-      onRecords: (records) => lab.take(records),
-    }),
-  );
+  const lab = await startInMemory({ seed, cluster: { clients: 3 } });
   await lab.until("leader('r1')");
   return lab;
 }

@@ -1,25 +1,18 @@
 // What was done in a cluster becomes a lesson with the same history.
 
 import { expect, test } from 'vitest';
-import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import { Lab } from '../lab/lab.ts';
+import type { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { sceneFromRun } from './scene-from-run.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
 import { readSceneText, writeSceneText } from './scene-text.ts';
+import { startInMemory } from '../lab/in-memory.ts';
 
 const NAMED = { id: 'mine', title: 'What I did' };
 
 async function labAfter(lines: readonly string[]): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: '' });
-  const cluster = { stores: 3, clients: 2, settings: { 'network.latency': 20 } };
-  lab.attach(
-    await Conductor.start({
-      ...{ seed: 5, cluster, hosts: memoryHosts() },
-      onRecords: (records) => lab.take(records),
-    }),
-  );
+  const cluster = { clients: 2, settings: { 'network.latency': 20 } };
+  const lab = await startInMemory({ seed: 5, cluster });
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
   return lab;
 }

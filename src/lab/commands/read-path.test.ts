@@ -1,18 +1,12 @@
 // The way of each read: chosen in its line, taken by the store, and known of the operation afterwards.
 
 import { expect, test } from 'vitest';
-import { Conductor } from '../../sim/conductor.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
-import { Lab } from '../lab.ts';
+import type { Lab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
+import { startInMemory } from '../in-memory.ts';
 
 async function newLab(): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: 'test' });
-  const conductor = await Conductor.start({
-    ...{ seed: 1, cluster: { stores: 3, clients: 1, settings: {} }, hosts: memoryHosts() },
-    onRecords: (batch) => lab.take(batch),
-  });
-  lab.attach(conductor);
+  const lab = await startInMemory();
   await lab.run("until leader('r1')");
   await lab.run('wait 2s');
   return lab;

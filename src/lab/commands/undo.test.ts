@@ -1,20 +1,13 @@
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
-import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
-import { Lab } from '../lab.ts';
+import type { Lab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
+import { startInMemory } from '../in-memory.ts';
 
 async function newLab(): Promise<Lab> {
-  const lab = new Lab({ loom: 'test', build: 'test' });
-  const conductor = await Conductor.start({
-    seed: 7,
-    cluster: { stores: 3, clients: 1, settings: {} },
-    hosts: memoryHosts(),
-    onRecords: (batch) => lab.take(batch),
-  });
-  lab.attach(conductor);
+  const lab = await startInMemory({ seed: 7 });
   await lab.run('wait 3s');
   return lab;
 }

@@ -9,7 +9,6 @@ import type { LoomEvent } from '../../sim/record.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import { alarmsOf } from './alarms.ts';
-import { foldRecord } from '../fold/fold.ts';
 import {
   countsOf,
   groupsOf,
@@ -22,18 +21,12 @@ import { alarmWords, weaveSentence } from '../words/alarm-words.ts';
 import { isJoint } from '../state/membership.ts';
 import { membersIn } from './questions.ts';
 import { own, ownEntry } from '../state/copy-on-write.ts';
-import { newWorld, type World } from '../state/world.ts';
-
-function folded(story: HandJournal): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
 const [weave, torn, split] = [await weaveStory(), await partitionStory(), await splitStory()];
 
 const alarmsIn = (story: HandJournal) => {
-  const world = folded(story);
+  const world = worldOf(story);
   return alarmsOf(world, story.at).map((alarm) => {
     const { title, line } = alarmWords(world, alarm);
     expect(title).toContain(`R${alarm.region}`);
@@ -46,7 +39,7 @@ const numbersIn = (words: string) =>
   [...words.matchAll(/\bS\d+|(?<![\w/])\d+(?:\.\d+)?/g)].map(([found]) => found).join(' ');
 
 describe('the map of Regions', () => {
-  const world = folded(weave);
+  const world = worldOf(weave);
 
   test('follows their keys, with bounds as people write them', () => {
     expect(mapRegions(world).map(({ id, from, to }) => [id, from, to])).toEqual([
@@ -75,7 +68,7 @@ describe('the map of Regions', () => {
 });
 
 describe('a torn network', () => {
-  const world = folded(torn);
+  const world = worldOf(torn);
 
   test('has its sides, and each Region one that can write', () => {
     const groups = groupsOf(world);
@@ -117,7 +110,7 @@ describe('a torn network', () => {
 });
 
 test('a store that has not applied a split still holds both parts', () => {
-  const world = folded(split);
+  const world = worldOf(split);
   const [left, right] = mapRegions(world);
   if (left === undefined || right === undefined) throw new Error('no split');
   expect([left.id, right.id]).toEqual([1013, 1001]);
@@ -126,7 +119,7 @@ test('a store that has not applied a split still holds both parts', () => {
 });
 
 test('a split under way is said, and which stores have still to apply it', () => {
-  const world = folded(split);
+  const world = worldOf(split);
   expect(weaveSentence(world, alarmsOf(world, split.at))).toMatch(
     /Regions 1013 and 1001 .* b\. S1 and S2 have .*, S3 has not/,
   );
@@ -141,7 +134,7 @@ test('nothing is called quiet while a client works, PD moves something or a Regi
   }).go(2);
   const says = (...events: LoomEvent[]) => {
     for (const event of events) story.tell(event.type.startsWith('pd') ? 'pd1' : 'c1', event);
-    const world = folded(story);
+    const world = worldOf(story);
     return weaveSentence(world, alarmsOf(world, story.at));
   };
   expect(says()).toMatch(/quiet/);
@@ -170,7 +163,7 @@ test('of 300 Regions three ask for attention, the most urgent first', () => {
 });
 
 test('too few stores for a majority is said first', () => {
-  const world = folded(weave);
+  const world = worldOf(weave);
   for (const store of ['s1', 's3']) {
     const node = ownEntry(world, own(world, world, 'nodes'), store);
     if (node !== undefined) node.status = 'down';
@@ -193,7 +186,7 @@ test('in a joint configuration the Weave asks both sets of voters, as the ring d
 });
 
 test('two worlds keep their own maps', () => {
-  const [one, other] = [folded(weave), folded(split)];
+  const [one, other] = [worldOf(weave), worldOf(split)];
   const map = mapRegions(one);
   expect(mapRegions(other)).not.toEqual(map);
   expect(mapRegions(one)).toBe(map);

@@ -9,16 +9,12 @@ import { foldRecord } from './fold.ts';
 import type { Replica } from '../state/raft.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
-
-function foldAll(story: HandJournal, world: World = newWorld()): World {
-  for (const record of story.records.slice(world.records)) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
 const replica = (world: World, store: string): Replica => must(world.replicas[store]?.[1], store);
 
 describe('the picture "ring"', () => {
-  const world = foldAll(ringStory());
+  const world = worldOf(ringStory());
 
   test('the dead leader: what its disk holds, and what it last knew', () => {
     expect(world.nodes['s1']).toMatchObject({ status: 'down', since: 12_528_578, writes: [] });
@@ -109,7 +105,7 @@ describe('the picture "ring"', () => {
     const story = ringStory();
     story.go(13.7).boot('s1', 2);
     story.start('s1', { term: 6, vote: 101, lastIndex: 11 });
-    const after = foldAll(story);
+    const after = worldOf(story);
     expect(after.flights.every((flight) => flight.doomed === null)).toBe(true);
     expect(replica(after, 's1')).toMatchObject({
       role: 'follower',
@@ -124,7 +120,7 @@ describe('the picture "ring"', () => {
 test('a leader that was killed does not lead when it starts, even before it has read its disk', () => {
   const story = ringStory();
   story.go(13.7).boot('s1', 2);
-  const world = foldAll(story);
+  const world = worldOf(story);
   expect(world.nodes['s1']?.status).toBe('up');
   expect(replica(world, 's1')).toMatchObject({ role: 'follower', leader: null, progress: [] });
 });
@@ -145,7 +141,7 @@ describe('folding', () => {
   test('a record is never changed', () => {
     const story = ringStory();
     const before = JSON.stringify(story.records);
-    foldAll(story);
+    worldOf(story);
     expect(JSON.stringify(story.records)).toBe(before);
   });
 
@@ -163,11 +159,11 @@ describe('messages', () => {
     story.go(1).raft('s1', { type: 'raft/became-follower', term: 6, leader: 0 });
     story.tell('world', { type: 'node/paused', node: 's1' });
     story.deliver(story.send('s2', 's1', { term: 6 }), 's1');
-    const world = foldAll(story);
+    const world = worldOf(story);
     expect(world.nodes['s1']?.waiting).toHaveLength(1);
     expect(replica(world, 's1').heardAt).toBeNull();
     story.go(2).tell('world', { type: 'node/resumed', node: 's1' });
-    foldAll(story, world);
+    worldOf(story, world);
     expect(world.nodes['s1']?.waiting).toEqual([]);
     expect(replica(world, 's1')).toMatchObject({ heardAt: 2_000_000, leader: 's2' });
   });
@@ -176,12 +172,12 @@ describe('messages', () => {
     const story = new HandJournal();
     story.go(1).tell('world', { type: 'network/cut', from: 's1', to: 's2' });
     const sent = story.send('s1', 's2', { msgType: 'MsgRequestVote', term: 6 }, null);
-    expect(flightById(foldAll(story), `s1#${sent.n}`)?.doomed).toEqual({
+    expect(flightById(worldOf(story), `s1#${sent.n}`)?.doomed).toEqual({
       reason: 'cut',
       since: 1_000_000,
     });
     story.go(1.015).tell('world', { type: 'network/lost', sent, to: 's2', reason: 'cut' }, sent);
-    const world = foldAll(story);
+    const world = worldOf(story);
     expect(world.flights).toEqual([]);
     expect(world.losses).toMatchObject([
       { at: 1_015_000, reason: 'cut', flight: { label: 'vote request, term 6' } },
@@ -211,10 +207,10 @@ describe('disks', () => {
       ops: 2,
       durableAt: 1_020_000,
     });
-    const world = foldAll(story);
+    const world = worldOf(story);
     expect(world.nodes['s1']?.writes).toMatchObject([{ write: 2, durableAt: 1_020_000 }]);
     story.go(1.015).tell('world', { type: 'node/killed', node: 's1', why: 'command' });
-    foldAll(story, world);
+    worldOf(story, world);
     expect(replica(world, 's1').disk).toEqual({ term: 5, vote: 0, lastIndex: 6, lastTerm: 5 });
     expect(world.nodes['s1']?.writes).toEqual([]);
   });
@@ -226,7 +222,7 @@ describe('logs', () => {
     story.go(1).append('s1', [6, 6, 'x=1'], [7, 6, 'x=2'], [8, 6, 'x=3']);
     story.go(2).raft('s1', { type: 'raft/truncated', from: 7 });
     story.append('s1', [7, 7, 'no-op']);
-    const { log } = replica(foldAll(story), 's1');
+    const { log } = replica(worldOf(story), 's1');
     expect(log.entries.map(({ index, term }) => [index, term])).toEqual([
       [6, 6],
       [7, 7],
@@ -239,7 +235,7 @@ describe('logs', () => {
     const story = new HandJournal();
     story.go(1);
     for (let index = 6; index < 2006; index++) story.append('s1', [index, 5, `k=${index}`]);
-    const { log } = replica(foldAll(story), 's1');
+    const { log } = replica(worldOf(story), 's1');
     expect(log).toMatchObject({ firstIndex: 6, lastIndex: 2005, firstKept: 1494 });
     expect(log.entries).toHaveLength(512);
     expect(log.entries[0]?.content).toEqual({ type: 'put', key: 'k', value: '1494' });
@@ -249,7 +245,7 @@ describe('logs', () => {
 test('a client that loses its power abandons its operations', () => {
   const story = ringStory();
   story.go(14).tell('world', { type: 'node/killed', node: 'c1', why: 'command' });
-  const world = foldAll(story);
+  const world = worldOf(story);
   expect(world.clients['c1']?.open).toEqual([]);
   expect(world.clients['c1']?.ended.at(-1)).toMatchObject({
     op: 6,
@@ -264,11 +260,11 @@ test('a replica that no disk knew is gone after a power loss', () => {
   const verdict = { rule: 'raftstore/creates-peer', holds: true, facts: {} } as const;
   story.tell('s4', { type: 'raftstore/peer-destroyed', region: 1, peer: 104, reason: 'removed' });
   story.tell('s4', { type: 'raftstore/peer-created', region: 1, peer: 1001, verdict });
-  expect(replica(foldAll(story), 's4')).toMatchObject({ peer: 1001, initialized: false });
+  expect(replica(worldOf(story), 's4')).toMatchObject({ peer: 1001, initialized: false });
   const started = { type: 'raftstore/store-started', firstTickIn: 1 } as const;
   story.tell('s4', { ...started, store: 4, regions: [] });
   story.tell('s3', { ...started, store: 3, regions: [1] });
-  const world = foldAll(story);
+  const world = worldOf(story);
   expect(world.replicas['s4']).toEqual({});
   expect(replica(world, 's3').peer).toBe(103);
 });

@@ -1,19 +1,10 @@
 import { expect, test } from 'vitest';
-import { Conductor } from '../../sim/conductor.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { foldRecord } from './fold.ts';
 import { leaderOf, leaseOf } from '../facts/questions.ts';
-import { newWorld } from '../state/world.ts';
+import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 async function led() {
-  const world = newWorld();
-  const conductor = await Conductor.start({
-    ...{ seed: 1, hosts: memoryHosts(), cluster: { stores: 3, clients: 1, settings: {} } },
-    onRecords: (records) => {
-      for (const record of records) foldRecord(world, record);
-    },
-  });
+  const { world, conductor } = await liveWorld(1);
   await conductor.advance(10_000_000, () => (leaderOf(world, 1)?.lease ?? null) !== null);
   await conductor.advance(conductor.now + 3_000_000);
   return { world, conductor };

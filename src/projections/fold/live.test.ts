@@ -11,6 +11,7 @@ import { heartbeatDue, leaderOf } from '../facts/questions.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import { lineText } from '../words/line.ts';
 import { newWorld, type World } from '../state/world.ts';
+import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 const STORES = ['s1', 's2', 's3', 's4', 's5'];
 
@@ -19,19 +20,8 @@ async function watch(
   seed: number,
   look: (world: World, record: JournalRecord) => void,
 ): Promise<World> {
-  const world = newWorld();
   const chance = newRng(seed, 'live');
-  const conductor = await Conductor.start({
-    seed,
-    cluster: { stores: 5, clients: 1, settings: {} },
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      for (const record of records) {
-        look(world, record);
-        foldRecord(world, record);
-      }
-    },
-  });
+  const { world, conductor } = await liveWorld(seed, { stores: 5 }, look);
   await conductor.advance(3_000_000);
   for (let i = 0; i < 150; i++) {
     const node = pick(chance, STORES);

@@ -4,8 +4,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { regionOf, HandJournal, type RegionSpec } from '../../testing/fixtures/hand-journal.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { foldRecord } from './fold.ts';
-import { newWorld } from '../state/world.ts';
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
 const STORES = [1, 2, 3, 4];
 const SPEC: RegionSpec = {
@@ -50,8 +49,7 @@ function install(node: NodeId, to: Region): void {
 
 /** What a store has: the Region of each key, and its newest value. */
 function rowsOn(store: NodeId): [string, number, string | null | undefined][] {
-  const world = newWorld();
-  for (const record of journal.records) foldRecord(world, record);
+  const world = worldOf(journal);
   const rows = world.transactions.versions[store] ?? [];
   return rows.map(({ key, region, writes }) => [key, region, writes[0]?.shortValue]);
 }

@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { Conductor } from '../../sim/conductor.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
-import { foldRecord } from '../fold/fold.ts';
 import { decides, majoritiesOf, membersOf } from './membership.ts';
 import { leaderOf } from '../facts/questions.ts';
-import { newWorld } from './world.ts';
+import { liveWorld } from '../../testing/fixtures/world-of.ts';
 
 const region = (
   roles: Record<number, 'Voter' | 'Learner' | 'IncomingVoter' | 'DemotingVoter'>,
@@ -45,13 +42,9 @@ describe('who decides', () => {
 });
 
 test('an election in a joint configuration asks both sets', async () => {
-  const world = newWorld();
-  const conductor = await Conductor.start({
-    ...{ seed: 3, hosts: memoryHosts() },
-    cluster: { stores: 5, clients: 1, settings: { 'replication.max-replicas': 3 } },
-    onRecords: (records) => {
-      for (const record of records) foldRecord(world, record);
-    },
+  const { world, conductor } = await liveWorld(3, {
+    stores: 5,
+    settings: { 'replication.max-replicas': 3 },
   });
   const until = (holds: () => boolean) => conductor.advance(conductor.now + 60_000_000, holds);
   const leader = () => leaderOf(world, 1);

@@ -1,26 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import {
   judged,
+  NOOP,
+  PUT,
+  settled,
   objections,
   judgedJournal,
-  type HandJournal,
-  type Row,
 } from '../../testing/fixtures/hand-journal.ts';
 import { appliedBound, replicaAgreement, stateMachineSafety } from './applies.ts';
 
-const NOOP: Row = [6, 6, ''];
-const PUT: Row = [7, 6, 'a=1'];
-
-function settled(): HandJournal {
-  const journal = judgedJournal();
-  journal.elect('s1', 6, ['s2', 's3']);
-  journal.settle(['s1', 's2', 's3'], NOOP, PUT);
-  return journal;
-}
-
 describe('R5 state machine safety', () => {
   test('an entry is applied again after a power loss', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });
     journal.apply('s2', NOOP);
@@ -29,7 +20,7 @@ describe('R5 state machine safety', () => {
   });
 
   test('another entry, of another term', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     const id = journal.apply('s3', [7, 7, 'a=1']);
     const found = judged(stateMachineSafety(), journal);
     expect(found?.text).toMatch(/S3.*7.*7.*S1.*6/);
@@ -38,7 +29,7 @@ describe('R5 state machine safety', () => {
   });
 
   test('another entry of the same term, by the same store', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.kill('s1');
     journal.start('s1', { term: 6, vote: 101, commit: 7, applied: 6, log: [NOOP, PUT] });
     journal.apply('s1', [7, 6, 'a=2']);
@@ -131,7 +122,7 @@ describe('R10 applied bound', () => {
 
 describe('S8 replicas agree', () => {
   test('replicas that have applied differently far hold different data', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.store('s1', [8, 6, 'b=1']);
     journal.store('s2', [8, 6, 'b=1']);
     journal.commit('s1', 8, 6, 'quorum');
@@ -140,13 +131,13 @@ describe('S8 replicas agree', () => {
   });
 
   test('the same entry, other data', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.apply('s3', PUT, 99);
     expect(judged(replicaAgreement(), journal)?.text).toMatch(/S3.*S1.*7.*1/);
   });
 
   test('a store that applies its log again after a power loss must reach the same data', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 101, commit: 7, applied: 5, log: [NOOP, PUT] });
     journal.apply('s2', NOOP, 0);
@@ -154,7 +145,7 @@ describe('S8 replicas agree', () => {
   });
 
   test('a snapshot brings the data of its last entry', () => {
-    const journal = settled();
+    const journal = settled([NOOP, PUT]);
     journal.restore('s3', 7, 6);
     journal.install('s3', PUT);
     expect(judged(replicaAgreement(), journal)).toBeNull();

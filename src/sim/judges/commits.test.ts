@@ -1,21 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  judged,
-  objections,
-  judgedJournal,
-  type HandJournal,
-  type Row,
-} from '../../testing/fixtures/hand-journal.ts';
+import { judged, led, NOOP, PUT, objections } from '../../testing/fixtures/hand-journal.ts';
 import { commitStable, currentTermCommit, quorumDurability } from './commits.ts';
-
-const NOOP: Row = [6, 6, ''];
-const PUT: Row = [7, 6, 'a=1'];
-
-function led(stores = 3): HandJournal {
-  const journal = judgedJournal(stores);
-  journal.elect('s1', 6, journal.stores.slice(1));
-  return journal;
-}
 
 describe('R6 what is committed stays', () => {
   test('knowing less after a restart is a new run', () => {

@@ -1,27 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import {
   judged,
+  NOOP,
+  settled,
   objections,
   judgedJournal,
   type HandJournal,
-  type Row,
 } from '../../testing/fixtures/hand-journal.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import { WORLD } from '../record-id.ts';
 import { leaseExclusivity } from './leases.ts';
 
-const NOOP: Row = [6, 6, ''];
 const SECOND = 1_000_000;
 
 const USED = { 'client.lease-reads': true };
 
 /** S1 leads term 6 and has applied its first entry. */
-function led(settings: SettingChanges = USED): HandJournal {
-  const journal = judgedJournal(3, settings);
-  journal.elect('s1', 6, ['s2', 's3']);
-  journal.settle(['s1', 's2', 's3'], NOOP);
-  return journal;
-}
+const led = (settings: SettingChanges = USED): HandJournal => settled([NOOP], settings);
 
 const lease = (journal: HandJournal, node: string, until: number | null, state = 'valid') =>
   journal.tell(node, {

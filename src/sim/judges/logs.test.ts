@@ -1,20 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import {
-  judged,
-  objections,
-  judgedJournal,
-  type HandJournal,
-  type Row,
-} from '../../testing/fixtures/hand-journal.ts';
+import { judged, led, NOOP, objections } from '../../testing/fixtures/hand-journal.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
-
-const NOOP: Row = [6, 6, ''];
-
-function led(): HandJournal {
-  const journal = judgedJournal();
-  journal.elect('s1', 6, ['s2', 's3']);
-  return journal;
-}
 
 describe('R2 leader append-only', () => {
   test('a leader appends; a follower truncates entries that were never committed', () => {

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import {
   judged,
+  NOOP,
+  settled,
   objections,
-  judgedJournal,
   type HandJournal,
   type Row,
 } from '../../testing/fixtures/hand-journal.ts';
@@ -11,15 +12,7 @@ import type { PeerRole, Region } from '../../tikv/raftstore/region.ts';
 import { WORLD } from '../record.ts';
 import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
 
-const NOOP: Row = [6, 6, ''];
 const CHANGE: Row = [7, 6, '!'];
-
-function settled(): HandJournal {
-  const journal = judgedJournal();
-  journal.elect('s1', 6, ['s2', 's3']);
-  journal.settle(['s1', 's2', 's3'], NOOP);
-  return journal;
-}
 
 const change = (journal: HandJournal, node: string, conf: Partial<ConfState>) =>
   journal.tell(node, {

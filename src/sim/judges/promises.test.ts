@@ -1,22 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import {
   judged,
+  led,
+  NOOP,
+  PUT,
   objections,
   judgedJournal,
-  type HandJournal,
-  type Row,
 } from '../../testing/fixtures/hand-journal.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import { durableAck, persistBeforeReply } from './promises.ts';
-
-const NOOP: Row = [6, 6, ''];
-const PUT: Row = [7, 6, 'a=1'];
-
-function led(stores = 3): HandJournal {
-  const journal = judgedJournal(stores);
-  journal.elect('s1', 6, journal.stores.slice(1));
-  return journal;
-}
 
 describe('R11 persist before reply', () => {
   test('votes and acknowledgements leave after the disk has them', () => {

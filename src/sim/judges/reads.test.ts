@@ -1,22 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import {
   judged,
+  PUT,
+  settled,
   objections,
-  judgedJournal,
   type HandJournal,
-  type Row,
 } from '../../testing/fixtures/hand-journal.ts';
 import { readIndex } from './reads.ts';
-
-const NOOP: Row = [6, 6, ''];
-const PUT: Row = [7, 6, 'a=1'];
-
-function settled(): HandJournal {
-  const journal = judgedJournal();
-  journal.elect('s1', 6, ['s2', 's3']);
-  journal.settle(['s1', 's2', 's3'], NOOP);
-  return journal;
-}
 
 const ask = (journal: HandJournal, node: string, index: number, ctx = 'r1') =>
   journal.tell(node, {

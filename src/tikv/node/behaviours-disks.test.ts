@@ -1,22 +1,9 @@
 // Slow, stuck and full disks. The ids are those of the list that was read from TiKV's tests.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
-import type { ClientRequest } from '../client/request.ts';
+import type { TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { boundOf } from '../raftstore/key-space.ts';
-
-const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
-
-/** S1 leads, and PD moves nothing. */
-async function led({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
-  const world = await TestCluster.start({
-    ...options,
-    settings: { ...QUIET_PD, ...NO_SPLITS, ...settings },
-  });
-  await world.lead('s1');
-  return world;
-}
+import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
 
 const splitAt = (key: string) =>
   ({ type: 'split', policy: 'usekey', keys: [boundOf('raw', key)] }) as const;
@@ -29,7 +16,7 @@ const refusals = (w: TestCluster, store: NodeId) =>
 
 describe('the disk of the leader', () => {
   test('store:R3 hangs, and the others have the entry: it is applied and answered', async () => {
-    const world = await led();
+    const world = await ledCluster();
     await world.do(put('a', '1'));
     await world.run(500);
     await world.hold('s1');
@@ -38,7 +25,7 @@ describe('the disk of the leader', () => {
   });
 
   test('store:R3 loses its power when it has applied more than its log has', async () => {
-    const world = await led();
+    const world = await ledCluster();
     await world.fault('s1', { type: 'slow', by: 3_000_000 });
     for (const value of ['1', '2', '3'])
       expect(await world.do(put('a', value))).toMatchObject({ status: 'ok' });
@@ -58,7 +45,7 @@ describe('the disk of the leader', () => {
   });
 
   test('store:P10 is slow, and writes a split: the leader goes on leading, and committing', async () => {
-    const world = await led();
+    const world = await ledCluster();
     for (const key of ['a', 'z']) await world.do(put(key));
     const elected = () =>
       world.eventsOf(null, 'raft/became-leader').filter(({ region }) => region === 1).length;
@@ -74,7 +61,7 @@ describe('the disk of the leader', () => {
 
 describe('disks without room', () => {
   test('store:R5 a full leader takes no writes and hands over, and its members may change', async () => {
-    const w = await led({ stores: 4, settings: { 'replication.max-replicas': 3 } });
+    const w = await ledCluster({ stores: 4, settings: { 'replication.max-replicas': 3 } });
     await w.do(put('a'));
     await w.fault('s1', FULL);
     await w.admin('s1', splitAt('m'));
@@ -99,7 +86,7 @@ describe('disks without room', () => {
   });
 
   test('store:R5 an almost full leader is divided, and takes what ends a transaction', async () => {
-    const w = await led();
+    const w = await ledCluster();
     await w.do({ type: 'begin', name: 'T' });
     await w.do({ type: 'txn-put', key: 't', value: '1' });
     await w.fault('s1', ALMOST_FULL);
@@ -113,7 +100,7 @@ describe('disks without room', () => {
   });
 
   test('store:R6 a follower without room takes no leadership and no entries, but votes', async () => {
-    const w = await led();
+    const w = await ledCluster();
     for (const fault of [ALMOST_FULL, FULL]) {
       await w.fault('s2', fault);
       await w.run(300);
@@ -140,7 +127,7 @@ describe('disks without room', () => {
   });
 
   test('store:R7 with two full followers a leader refuses writes, and still changes its members', async () => {
-    const w = await led({ stores: 4, settings: { 'replication.max-replicas': 3 } });
+    const w = await ledCluster({ stores: 4, settings: { 'replication.max-replicas': 3 } });
     for (const store of ['s2', 's3']) await w.fault(store, FULL);
     await w.run(500);
     const op = await w.request(put('a'));

@@ -1,24 +1,14 @@
 // Members that come and go. The ids are those of the list that was read from TiKV's tests.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
-import type { ClientRequest } from '../client/request.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage, type Message, type MessageType } from '../raft/message.ts';
 import type { WantedChange } from '../raftstore/admin-command.ts';
-
-const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
+import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
 
 /** S1 leads a Region on S1 to S3, and PD moves nothing. */
-async function led({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
-  const world = await TestCluster.start({
-    stores: 4,
-    ...options,
-    settings: { ...QUIET_PD, ...NO_SPLITS, 'replication.max-replicas': 3, ...settings },
-  });
-  await world.lead('s1');
-  return world;
-}
+const led = ({ settings, ...options }: ClusterOptions = {}) =>
+  ledCluster({ stores: 4, ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
 /** Why it was refused; null: it was done. */
 async function change(w: TestCluster, ...changes: WantedChange[]): Promise<string | null> {

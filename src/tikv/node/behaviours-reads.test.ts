@@ -1,14 +1,13 @@
 // Leases, read indexes, and reads at replicas. The ids are those of the list that was read from TiKV's tests.
 import { expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { ClientRequest, ReadPath } from '../client/request.ts';
 import type { NodeId } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Message } from './message.ts';
+import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
 
-const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
 const get = (read?: ReadPath): ClientRequest => ({
   type: 'get',
   key: 'a',
@@ -20,16 +19,7 @@ const is = (message: Message, msgType: MessageType): boolean =>
   message.type === 'raft' && message.message.msgType === msgType;
 
 /** S1 leads, a = a, and PD moves nothing. */
-async function led({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
-  const world = await TestCluster.start({
-    clients: 2,
-    ...options,
-    settings: { ...QUIET_PD, ...NO_SPLITS, ...settings },
-  });
-  await world.lead('s1');
-  await world.do(put('a'));
-  return world;
-}
+const led = (options?: ClusterOptions) => ledCluster({ clients: 2, ...options }, ['a']);
 
 const refusals = (w: TestCluster, store: NodeId) =>
   w.eventsOf(store, 'raftstore/request-refused').map(({ error }) => error.type);

@@ -1,26 +1,17 @@
 // Snapshots, and logs that are given up. The ids are those of the list that was read from TiKV's tests.
 import { expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
-import type { ClientRequest } from '../client/request.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { newMessage } from '../raft/message.ts';
 import type { WantedChange } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
 import type { Peer } from '../raftstore/region.ts';
 import type { Message } from './message.ts';
-
-const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
+import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
 
 /** S1 leads, and PD moves nothing. */
-async function led({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
-  const world = await TestCluster.start({
-    ...options,
-    settings: { ...QUIET_PD, ...NO_SPLITS, 'replication.max-replicas': 3, ...settings },
-  });
-  await world.lead('s1');
-  return world;
-}
+const led = ({ settings, ...options }: ClusterOptions = {}) =>
+  ledCluster({ ...options, settings: { 'replication.max-replicas': 3, ...settings } });
 
 async function change(w: TestCluster, wanted: WantedChange, region = 1): Promise<void> {
   await w.admin('s1', { type: 'change-peer', changes: [wanted] }, region);

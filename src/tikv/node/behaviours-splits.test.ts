@@ -1,13 +1,11 @@
 // Regions that are split. The ids are those of the list that was read from TiKV's tests.
 import { describe, expect, test } from 'vitest';
-import { NO_SPLITS, QUIET_PD } from '../../storm/quiet-pd.ts';
-import { TestCluster, type ClusterOptions } from '../../testing/harness/test-cluster.ts';
-import type { ClientRequest } from '../client/request.ts';
+import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import type { WantedSplit } from '../raftstore/admin-command.ts';
 import { boundOf } from '../raftstore/key-space.ts';
+import { ledCluster, put } from '../../testing/harness/led-cluster.ts';
 
-const put = (key: string, value = key): ClientRequest => ({ type: 'put', key, value });
 const at = (...keys: string[]): { type: 'split' } & WantedSplit => ({
   type: 'split',
   policy: 'usekey',
@@ -15,15 +13,7 @@ const at = (...keys: string[]): { type: 'split' } & WantedSplit => ({
 });
 
 /** S1 leads, the Region holds a few keys, and PD moves nothing. */
-async function led({ settings = {}, ...options }: ClusterOptions = {}): Promise<TestCluster> {
-  const world = await TestCluster.start({
-    ...options,
-    settings: { ...QUIET_PD, ...NO_SPLITS, ...settings },
-  });
-  await world.lead('s1');
-  for (const key of ['a', 'k', 'z']) await world.do(put(key));
-  return world;
-}
+const led = (options?: ClusterOptions) => ledCluster(options, ['a', 'k', 'z']);
 
 test('store:S12 followers of an idle group hear at once that a split is committed', async () => {
   for (const phase of [0, 50, 100, 150]) {

@@ -6,9 +6,9 @@ import { newWorld } from '../../projections/state/world.ts';
 import { ringStory } from '../../testing/fixtures/ring-story.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { inspect } from './inspect.ts';
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const world = newWorld();
-for (const record of ringStory().records) foldRecord(world, record);
+const world = worldOf(ringStory());
 const now = 13_705_000;
 const values = (found: ReturnType<typeof inspect>) =>
   Object.fromEntries(found?.fields.map((field) => [field.name, field.value]) ?? []);

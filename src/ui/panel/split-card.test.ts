@@ -6,10 +6,10 @@ import { newWorld, type World } from '../../projections/state/world.ts';
 import { splitStory } from '../../testing/fixtures/weave-stories.ts';
 import { splitCard } from './split-card.ts';
 import { weaveShape } from '../views/weave/weave-shape.ts';
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
 const story = await splitStory();
-const world = newWorld();
-for (const record of story.records) foldRecord(world, record);
+const world = worldOf(story);
 const card = (of: World, region: number | null = null) => splitCard(of, story.at, region);
 
 test('the Region before, its two parts, and how far each store is', () => {

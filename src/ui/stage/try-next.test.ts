@@ -1,16 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import { HandJournal } from '../../testing/fixtures/hand-journal.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import { ringStory } from '../../testing/fixtures/ring-story.ts';
 import { tryNext } from './try-next.ts';
-
-function worldOf(story: HandJournal): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../testing/fixtures/world-of.ts';
 
 const words = (world: World) => tryNext(world, 1).map((suggestion) => suggestion.words);
 

@@ -1,15 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../../projections/fold/fold.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
-import type { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
 import { logModel } from './log-model.ts';
-
-function worldOf(story: HandJournal): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the logs of the first picture', () => {
   const model = logModel(worldOf(ringStory()), 1, 5, 14);

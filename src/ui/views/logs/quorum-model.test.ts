@@ -1,15 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../../projections/fold/fold.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
 import { quorumModel } from './quorum-model.ts';
-
-function worldOf(story: HandJournal): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the commit rule', () => {
   test('nobody leads: nobody counts', () => {

@@ -1,17 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { must } from '../../../base/assert.ts';
 import { equalPlain } from '../../../base/plain.ts';
 import { mvccStory, nth, putOf } from '../../../testing/fixtures/mvcc-story.ts';
 import { mvccModel, txnKeys, type MvccModel } from './mvcc-model.ts';
-
-function worldOf(story = mvccStory()): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const at = (world: World, n: number | null, key = 'ann'): MvccModel =>
   mvccModel(world, { key, store: null, n });
@@ -22,7 +17,7 @@ const sentence = ({ read }: MvccModel) =>
     : `${read.before}${read.value === null ? '' : ` ${read.value}.`}${read.after}`;
 
 describe('the key of the picture', () => {
-  const world = worldOf();
+  const world = worldOf(mvccStory());
 
   test('its rows, newest on top', () => {
     const { rows, under, more } = at(world, 410);

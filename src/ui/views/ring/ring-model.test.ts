@@ -1,15 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../../projections/fold/fold.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
 import { ringModel, type StoreCardModel } from './ring-model.ts';
-
-function worldOf(story: HandJournal): World {
-  const world = newWorld();
-  for (const record of story.records) foldRecord(world, record);
-  return world;
-}
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const card = (world: World, node: string): StoreCardModel => {
   const found = ringModel(world, 1).stores.find((each) => each.node === node);

@@ -1,14 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { foldRecord } from '../../../projections/fold/fold.ts';
-import { newWorld } from '../../../projections/state/world.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
 import { splitStory } from '../../../testing/fixtures/weave-stories.ts';
 import { markAt, timelineModel } from './timeline-model.ts';
 import { commandMark } from '../../../projections/commands/all.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 describe('the timeline of the first picture', () => {
-  const world = newWorld();
-  for (const record of ringStory().records) foldRecord(world, record);
+  const world = worldOf(ringStory());
   const model = timelineModel(world, 1, { from: 0, to: 16_000_000 });
 
   test('nobody, then S1, then nobody', () => {
@@ -58,8 +56,7 @@ describe('the timeline of the first picture', () => {
 const { records } = await splitStory();
 
 describe('the timeline of many Regions', () => {
-  const world = newWorld();
-  for (const record of records) foldRecord(world, record);
+  const world = worldOf({ records });
   const window = { from: 0, to: 16_000_000 };
 
   test('of all: elections by bucket, and no terms', () => {

@@ -10,6 +10,7 @@ import type { RegionId } from '../../../tikv/ids.ts';
 import { cellModel, sightOf } from './cell-model.ts';
 import { signColumn, storeSight } from './cell-sign.ts';
 import { LAG_THAT_EMPTIES } from './detail-levels.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 /** What a cell without words is painted from. */
 function looks(world: World, id: RegionId): string[] {
@@ -62,8 +63,7 @@ describe.each([
 });
 
 test('neighbours that share a stripe have another number when a leader or a replica is lost', async () => {
-  const world = newWorld();
-  for (const record of (await weaveStory()).records) foldRecord(world, record);
+  const world = worldOf(await weaveStory());
   const before = signs(world, [1005, 1009]);
   const replica = ownReplica(world, 's2', 1005);
   if (replica === undefined) throw new Error('s2 holds Region 1005');

@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest';
-import { foldRecord } from '../../../projections/fold/fold.ts';
-import { newWorld } from '../../../projections/state/world.ts';
 import { weaveStory } from '../../../testing/fixtures/weave-stories.ts';
 import { cutAt, dragWords, wishOfDrag } from './drag-to-pd.ts';
 import { layoutWeave } from './weave-layout.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
-const world = newWorld();
-for (const record of (await weaveStory()).records) foldRecord(world, record);
+const world = worldOf(await weaveStory());
 const wish = (store: string, region: number, to: string) =>
   wishOfDrag(world, { store, region }, to);
 

@@ -3,23 +3,15 @@
 
 import { expect, test } from 'vitest';
 import { txnSpans } from '../../../projections/facts/txn-spans.ts';
-import { foldRecord } from '../../../projections/fold/fold.ts';
 import { txnSpanWords } from '../../../projections/words/txn-span-words.ts';
-import { newWorld, type World } from '../../../projections/state/world.ts';
-import type { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
+import type { World } from '../../../projections/state/world.ts';
 import { deadlockStory, txnStory } from '../../../testing/fixtures/weave-stories.ts';
 import { txnTimes, waitChains } from '../mvcc/txn-times-model.ts';
 import { threadFlights } from './thread-flights.ts';
 import { placeThreads } from './thread-layout.ts';
 import { rowsOf, threadSays } from './thread-model.ts';
 import { lockShape, weaveShape } from './weave-shape.ts';
-
-async function worldOf(story: Promise<HandJournal>): Promise<{ world: World; at: number }> {
-  const { records, at } = await story;
-  const world = newWorld();
-  for (const record of records) foldRecord(world, record);
-  return { world, at };
-}
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const PLACES: Readonly<Record<string, number>> = {
   ...{ ann: 100, dan: 300, joe: 400, max: 500, pam: 600, tom: 700 },
@@ -31,7 +23,8 @@ const placed = (world: World, at: number) => {
 };
 
 test('three transactions: what ties their keys, who waits for whom, and the message that commits', async () => {
-  const { world, at } = await worldOf(txnStory());
+  const { records, at } = await txnStory();
+  const world = worldOf({ records });
   const shape = weaveShape(world, at);
   expect(shape.sentence).toBe('A is committed. C waits for B, which is about to commit.');
   const threads = placed(world, at);
@@ -66,7 +59,8 @@ test('three transactions: what ties their keys, who waits for whom, and the mess
 });
 
 test('a deadlock: both waits are shown, and who closed the circle has to give way', async () => {
-  const { world, at } = await worldOf(deadlockStory());
+  const { records, at } = await deadlockStory();
+  const world = worldOf({ records });
   expect(weaveShape(world, at).sentence).toBe(
     'A and B wait for each other. B closed the circle, so B has to give way.',
   );
