@@ -6,10 +6,7 @@ import { Window } from '../kit/window.tsx';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { useReader } from './help/reader-store.ts';
 
-const Manual = later(
-  () => import('./help/manual.tsx'),
-  (m) => m.Manual,
-);
+const Manual = later(() => import('./help/manual.tsx'), 'Manual');
 
 function close(): void {
   useReader.setState({ query: '', contentsOpen: false });
