@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
-import { openLoom, openStopped, reload } from './support/live-page.ts';
+import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 
@@ -183,27 +183,31 @@ test('on a phone it stands in the sheet of the client', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('why is asked of the chosen thing, by key and by button', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
-  await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await page.evaluate(() => window.lab.stop());
-  const leader = await page.evaluate(
-    async () =>
-      Object.values((await window.lab.state()).replicas).find((of) => of[1]?.role === 'leader')?.[1]
-        ?.store,
-  );
-  await page.keyboard.press(`${leader}`.slice(1));
+test('why is asked of the selected thing by key, by button and in the console, and leads to each moment', async ({
+  page,
+}) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  for (const line of ['wait 3s', 'kill s3', 'wait 40ms', 'set-timer s1 1s s2 2s', 'wait 3s'])
+    await run(page, line);
+  const inspector = page.getByRole('region', { name: 'Inspector' });
+  const chain = inspector.getByRole('list', { name: 'Reasons' });
+  await page.keyboard.press('1');
   await page.keyboard.press('y');
-  await expect(answers(page)).toContainText(/S\d .* leader of term \d+ since .* needed 2 of 3/);
-  await expect(answers(page)).toContainText(/record s\d#\d+/);
-  await page.keyboard.press('Escape');
-  await page
-    .getByRole('region', { name: 'Inspector' })
-    .getByRole('button', { name: 'Why?' })
-    .click();
-  await expect(answers(page).locator('.console-entry')).toHaveCount(2);
-  await shoot(page, 'console-why');
+  await expect(inspector).toContainText(/S1 .* leader of term \d+ since .* needed 2 of 3/);
+  await expect(chain).toContainText('You set the election timers');
+  await shoot(page, 'why');
   expect(await axeFindings(page)).toEqual([]);
+
+  await chain.getByRole('button', { name: /The last heartbeat/ }).click();
+  await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+  await expect(chain).toContainText('You killed S3.');
+  await inspector.getByRole('button', { name: 'Why?' }).click();
+  await expect(inspector).toContainText('S1 is a follower of S3');
+  await page.getByRole('button', { name: 'Back to now' }).click();
+
+  await openConsole(page);
+  await enter(page, 'why r1');
+  await expect(answers(page).getByRole('button', { name: /You killed S3/ })).toBeVisible();
 });
 
 test('time is moved from the console', async ({ page }) => {

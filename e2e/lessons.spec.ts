@@ -36,7 +36,9 @@ test('a first visit: kill the leader, nothing is lost, and all tools are one cli
   await page.getByRole('button', { name: 'Back to now' }).click();
   await page.getByRole('button', { name: /^S\d, leader/ }).click();
   await page.getByRole('button', { name: 'Why is it leader?' }).click();
-  await expect(page.getByRole('list', { name: 'Reasons' })).toContainText('it got 2 votes');
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText(
+    /it got 2 votes.*You killed/,
+  );
   expect(await axeFindings(page)).toEqual([]);
   await page.getByRole('button', { name: 'Close', exact: true }).click();
 

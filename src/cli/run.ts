@@ -178,6 +178,11 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
       );
     }
     if (telling === null || answer.kind === 'nothing') continue;
+    if (answer.kind === 'text' && answer.look?.type === 'why') {
+      say(`${clock(at).padStart(9)}  ${text.trim()}`);
+      say(answer.text.replace(/^/gm, ' '.repeat(11)));
+      continue;
+    }
     const shown =
       answer.kind === 'text' ? answer.text : answer.kind === 'command' ? answer.line : text.trim();
     say(

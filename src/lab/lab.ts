@@ -24,6 +24,7 @@ import { newestUndo } from '../projections/fold/undo.ts';
 import { clock } from '../projections/state/format.ts';
 import { worldOnDisks } from '../projections/fold/world-on-disks.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
+import { why, whyText } from '../projections/why/why.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
@@ -205,6 +206,10 @@ export class Lab {
       case 'look': {
         const text = action.tell({ world: this.world, records: this.journal });
         return { ok: true, kind: 'text', text, ...(action.look && { look: action.look }), at };
+      }
+      case 'why': {
+        const answer = why({ world: this.world, records: this.journal }, action.subject);
+        return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
       }
       case 'compare':
         return this.#compare(action.transfer);

@@ -6,6 +6,7 @@ import './base.css';
 import './shell/clusters/clusters.css';
 import './controls/console/client.css';
 import './controls/console/console.css';
+import './controls/console/why.css';
 import './controls/raft/raft.css';
 import './controls/faults/faults.css';
 import './lessons/teach/teach.css';

@@ -2,6 +2,7 @@
 
 import { isTrue } from '../../base/expression-interpreter.ts';
 import type { Predicate, Value } from '../../base/expression.ts';
+import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
 /** The newest records, without a gap. */
@@ -96,6 +97,16 @@ export class JournalTail {
   /** The kept records of a type, oldest first. */
   ofType(type: string): readonly JournalRecord[] {
     return this.#byType.get(type)?.kept ?? [];
+  }
+
+  numbered(n: number): JournalRecord | null {
+    const recent = this.#newest[n - this.first];
+    if (recent !== undefined) return recent;
+    for (const { kept } of this.#byType.values()) {
+      const found = kept[countWhile(kept, (record) => record.n < n)];
+      if (found?.n === n) return found;
+    }
+    return null;
   }
 
   /** The events of a type that match. Without a predicate, this covers all that ever happened. */

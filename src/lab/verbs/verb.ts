@@ -3,7 +3,8 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Asked } from '../../projections/words/why-reason.ts';
+import type { Asked } from '../../projections/why/reason.ts';
+import type { WhyAnswer, WhySubject } from '../../projections/why/why.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -15,6 +16,7 @@ export type Look =
   /** All keys at one timestamp. */
   | { readonly type: 'snapshot'; readonly timestamp: number }
   | { readonly type: 'comparison'; readonly comparison: Comparison }
+  | { readonly type: 'why'; readonly answer: WhyAnswer }
   /** Null: all words. */
   | { readonly type: 'help'; readonly word: string | null };
 
@@ -42,6 +44,7 @@ export type Action =
   | { readonly type: 'help'; readonly word: string | null }
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
+  | { readonly type: 'why'; readonly subject: WhySubject }
   /** The transfer runs in separate clusters and does not affect this one. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
   /** For the page, which runs time itself. */

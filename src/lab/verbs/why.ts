@@ -1,20 +1,20 @@
-// `why`: the rule that blocks or decided something, and the event behind it.
+// `why`: reads what the question is about.
 
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { why, whyText, type WhySubject } from '../../projections/words/why.ts';
-import { looks, type Verb } from './verb.ts';
+import type { WhySubject } from '../../projections/why/why.ts';
+import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;
 
 export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
-      'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | CLIENT | op N | read N | key KEY | txn NAME',
-    what: 'Explains why something is the way it is: the rule, its numbers, and the event that decided it.',
+      'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
+    what: 'Explains why something is the way it is: the rule that decided it, and the chain of reasons back to an action or to chance.',
     example: 'why s1 r1',
-    read: (args) => looks((_, subject, asked) => whyText(why(asked, subject)), subjectOf(args)),
+    read: (args) => ({ type: 'why', subject: subjectOf(args) }),
   },
 ];
 
@@ -35,6 +35,18 @@ function subjectOf(args: Args): WhySubject {
   if (args.has('pd')) return { type: 'route', region: regionOr1(args) };
   if (args.has('txn')) return { type: 'transaction', name: args.transaction() };
   if (args.has('key')) return { type: 'key', key: args.key().bytes };
+  // Without anything after them, these three words are keys.
+  if (args.has('link'))
+    return args.done
+      ? { type: 'key', key: 'link' }
+      : { type: 'link', from: anyNode(args), to: anyNode(args) };
+  if (args.has('message'))
+    return args.done ? { type: 'key', key: 'message' } : { type: 'message', sent: args.message() };
+  if (args.has('event'))
+    return args.done
+      ? { type: 'key', key: 'event' }
+      : { type: 'event', n: args.count('an event number', MOST, 0) };
+  if (/^r\d+$/.test(args.peek() ?? '')) return { type: 'region', region: args.region() };
   if (args.isWord('leader'))
     return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
   const token = args.take('a subject', { type: 'subject' });

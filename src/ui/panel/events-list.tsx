@@ -2,7 +2,7 @@
 
 import { memo, useMemo, useState, type CSSProperties } from 'react';
 import { clock } from '../../projections/state/format.ts';
-import { lineKey, type Family, type Line } from '../../projections/words/line.ts';
+import { lineKey, lineText, type Family, type Line } from '../../projections/words/line.ts';
 import { Kinds } from './log-filters.tsx';
 import { Button } from '../kit/button.tsx';
 import { useRowWindow } from '../kit/row-window.ts';
@@ -159,8 +159,9 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen }: EventRo
 /** To the entry that it is about, else to the node. */
 function chooseLine(line: Line): void {
   const [node] = line.nodes;
-  if (line.index !== null) return select({ type: 'entry', index: line.index });
+  const via = { n: line.n, text: lineText(line) };
+  if (line.index !== null) return select({ type: 'entry', index: line.index, via });
   if (line.op !== null) return select({ type: 'operation', op: line.op });
-  if (node !== undefined) return select({ type: 'node', node });
-  return setViewer({ selection: { type: 'event', key: lineKey(line) } });
+  if (node !== undefined) return select({ type: 'node', node, via });
+  return setViewer({ selection: { type: 'event', key: lineKey(line), via } });
 }

@@ -7,7 +7,7 @@ import { usePinned } from '../session/pins.ts';
 import { DyingPanel, TransferPanel } from '../views/bank/transfer-panel.tsx';
 import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
-import { WhyButton } from '../controls/console/ask-why.tsx';
+import { WhySection } from '../controls/console/ask-why.tsx';
 import { CompareButton } from '../views/compare/compare-button.tsx';
 import { EntryButton } from '../controls/faults/entry-button.tsx';
 import { menuOf } from '../controls/faults/menu-model.ts';
@@ -47,8 +47,18 @@ export function Inspector({ selection }: { selection: Selection }) {
   const bank = usePinned().length > 0;
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (selection.type === 'transaction' && bank)
-    return <TransferPanel startTs={selection.startTs} />;
-  if (selection.type === 'key') return <MvccInspector key={selection.key} name={selection.key} />;
+    return (
+      <>
+        <TransferPanel startTs={selection.startTs} />
+        <WhySection selection={selection} />
+      </>
+    );
+  if (selection.type === 'key')
+    return (
+      <MvccInspector key={selection.key} name={selection.key}>
+        <WhySection selection={selection} />
+      </MvccInspector>
+    );
   return <ThingInspector selection={selection} />;
 }
 
@@ -66,9 +76,9 @@ function ThingInspector({ selection }: { selection: Selection }) {
       </header>
       <p className="inspector-under">{inspected.under}</p>
       {inspected.node !== null && <Actions node={inspected.node} />}
+      <WhySection selection={selection} />
       {inspected.fields.length > 0 && <Fields fields={inspected.fields} />}
       {inspected.ways.length > 0 && <Ways ways={inspected.ways} />}
-      <WhyButton selection={selection} />
       {selection.type === 'message' && <MessageActions key={selection.id} id={selection.id} />}
       {inspected.tables.map((table) => (
         <Table key={table.title} table={table} />

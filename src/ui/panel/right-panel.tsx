@@ -10,6 +10,7 @@ import { Icon } from '../kit/icon.tsx';
 import { useScreenKind } from '../kit/use-size.ts';
 import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
 import { ComparePanel } from '../views/compare/compare-panel.tsx';
+import { WhySection } from '../controls/console/ask-why.tsx';
 import { LinkSquares } from '../controls/faults/link-squares.tsx';
 import { toolKind } from '../controls/faults/tool-work.ts';
 import { MessageList } from '../controls/faults/message-list.tsx';
@@ -63,6 +64,7 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
           {!messages && !weave && !bank && (!lowPanel || linking) && <LinkSquares />}
         </>
       )}
+      {selection?.type === 'event' && <WhySection selection={selection} />}
       {!apart && <EventsList key={`${bank}`} title="Events" first={bank ? OF_THE_BANK : null} />}
       {/* Versions need the room. */}
       {!apart && selection?.type !== 'key' && (

@@ -5,7 +5,12 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { readText, recall, remember } from './memory.ts';
 
-export type Selection =
+/** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
+export type Selection = Selectable & {
+  readonly via?: { readonly n: number; readonly text: string };
+};
+
+type Selectable =
   | { readonly type: 'node'; readonly node: NodeId }
   | { readonly type: 'message'; readonly id: string }
   | { readonly type: 'entry'; readonly index: number }

@@ -3,7 +3,6 @@
 import { regionNow } from '../session/use-view.ts';
 import { mapRegions } from '../../projections/facts/region-map.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { askWhy } from '../controls/console/ask-why.tsx';
 import { openConsole } from '../controls/console/console-log.ts';
 import { FAULT_KEYS, putDown } from '../controls/faults/fault-keys.ts';
 import { pointAtNumber } from '../controls/faults/touch.ts';
@@ -56,7 +55,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   m: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveMoney(live)),
   M: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveTogether(live)),
   c: ({ session }) => void share(session),
-  y: askWhy,
+  y: (live) => void import('../controls/console/ask-why.tsx').then(({ askWhy }) => askWhy(live)),
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,
   '\\': () => setViewer({ railOpen: !railIsOpen() }),

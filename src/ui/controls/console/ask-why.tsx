@@ -1,62 +1,95 @@
-// Why? asked of a chosen thing: the console's line, its answer in the console's log.
+// "Why?" about the selected thing, at the moment on screen. The answer stays while its steps lead to other moments.
 
-import { Button } from '../../kit/button.tsx';
-import { regionNow } from '../../session/use-view.ts';
-import { wordOf } from '../../../projections/words/line-word.ts';
-import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { create } from 'zustand';
+import type { World } from '../../../projections/state/world.ts';
+import { recordsOf } from '../../../projections/why/search.ts';
+import { why, type WhyAnswer, type WhySubject } from '../../../projections/why/why.ts';
+import { txnName } from '../../../projections/words/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
 import { useLive, type Live } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { regionNow } from '../../session/use-view.ts';
 import { setViewer, showStatus, useViewer, type Selection } from '../../session/viewer-store.ts';
-import { closeEntry, openEntry } from './console-log.ts';
+import { WhyAnswerView } from './why-answer.tsx';
 
-/** Runs a line and keeps what came of it in the console's log. */
-export async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
-  const entry = openEntry(line.trim(), source.history);
-  const { said, answer } = await runLine(session, line);
-  closeEntry(entry, answer, said.answer);
-  return answer;
-}
+const useAsked = create<{ about: Selection | null; answer: WhyAnswer | null }>(() => ({
+  about: null,
+  answer: null,
+}));
 
-/** The line that asks why; null where nothing is known of such a thing. */
-export function whyLine(selection: Selection, region: RegionId): string | null {
+function subjectOf(selection: Selection, world: World, region: RegionId): WhySubject {
+  if (selection.via !== undefined) return { type: 'event', n: selection.via.n };
   switch (selection.type) {
     case 'node':
-      if (selection.node.startsWith('c')) return `why ${selection.node}`;
-      if (selection.node.startsWith('pd')) return `why pd r${region}`;
-      return selection.node.startsWith('s') ? `why ${selection.node} r${region}` : null;
+      if (selection.node.startsWith('c')) return { type: 'client', client: selection.node };
+      return selection.node.startsWith('pd')
+        ? { type: 'route', region }
+        : { type: 'store', store: selection.node, region };
+    case 'dying':
+      return { type: 'client', client: selection.client };
     case 'entry':
-      return `why entry ${selection.index} r${region}`;
-    case 'key':
-      return `why key ${wordOf(selection.key)}`;
+      return { ...selection, region };
+    case 'transaction':
+      return { type: 'transaction', name: txnName(world, selection.startTs) };
+    case 'message': {
+      // The id of a duplicate ends in `/2`.
+      const [node = '', n] = selection.id.split(/[#/]/);
+      return { type: 'message', sent: { node, n: Number(n) } };
+    }
+    case 'event':
+      return { type: 'event', n: Number.parseInt(selection.key) };
     default:
-      return null;
+      return selection;
   }
 }
 
-/** Asks of the chosen thing, and shows the answer. */
-export function askWhy(live: Live): void {
-  const { selection } = useViewer.getState();
-  const line = selection === null ? null : whyLine(selection, regionNow(live));
-  if (line === null)
-    return showStatus('why', 'Choose a store, an entry, a client or a key first.', true);
-  setViewer({ consoleOpen: true, sheet: 'client' });
-  void runLogged(live, line);
+function answerFor(live: Live, selection: Selection): WhyAnswer {
+  const { world } = live.source;
+  const kept = live.session.kept();
+  // An event in the list may lie after the moment on screen.
+  const isEvent = selection.via !== undefined;
+  const records = recordsOf(isEvent ? kept : kept.slice(0, world.records - (kept[0]?.n ?? 0)));
+  const asked = { world: isEvent ? live.source.live : world, records };
+  const answer = why(asked, subjectOf(selection, world, regionNow(live)));
+  if (selection.type !== 'region') return answer;
+  const route = why(asked, { type: 'route', region: selection.region });
+  const more = route.chain.filter((step) => !answer.chain.some(({ n }) => n === step.n));
+  return { reasons: [...answer.reasons, ...route.reasons], chain: [...answer.chain, ...more] };
 }
 
-/** For the inspector; nothing where there is nothing to ask. */
-export function WhyButton({ selection }: { selection: Selection }) {
+/** Asks about the selected thing, and shows the answer with it. */
+export function askWhy(live: Live): void {
+  const { selection } = useViewer.getState();
+  if (selection === null)
+    return showStatus('why', 'Select something first: a store, a message, an event, a key.', true);
+  useAsked.setState({ about: selection, answer: answerFor(live, selection) });
+  setViewer({ panelOpen: true });
+}
+
+/** The button, and the answer once it has been asked. Asking again answers for the moment that is on screen then. */
+export function WhySection({
+  selection,
+  label = 'Why?',
+}: {
+  selection: Selection;
+  label?: string;
+}) {
   const live = useLive();
-  if (whyLine(selection, 1) === null) return null;
+  const answer = useAsked((asked) => (asked.about === selection ? asked.answer : null));
   return (
-    <Button
-      look="small"
-      className="why-button"
-      hint="The rule behind this, and the event that decided it"
-      shortcut="Y"
-      onClick={() => askWhy(live)}
-    >
-      Why?
-    </Button>
+    <section className="why-section" aria-label="Why">
+      <Button
+        look="small"
+        hint="The reasons behind this, back to an action or to chance"
+        shortcut="Y"
+        onClick={() => askWhy(live)}
+      >
+        {label}
+      </Button>
+      {selection.via !== undefined && (
+        <p className="why why-question">About “{selection.via.text}”</p>
+      )}
+      <div role="status">{answer !== null && <WhyAnswerView answer={answer} />}</div>
+    </section>
   );
 }

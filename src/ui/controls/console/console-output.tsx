@@ -14,6 +14,7 @@ import { addressOf } from '../../session/page-link.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
 import { copyMoment } from '../share.tsx';
 import { clearLog, keepWith, openConsole, type LogEntry } from './console-log.ts';
+import { WhyAnswerView } from './why-answer.tsx';
 import { outcomeOf } from './operation-words.ts';
 
 type Fill = (line: string) => void;
@@ -95,6 +96,8 @@ function Answer({ answer, entry, onFill }: AnswerProps) {
     const verb = verbOf(word.toLowerCase());
     if (verb !== null) return <HelpVerb verb={verb} onFill={onFill} />;
   }
+  if (answer.kind === 'text' && answer.look?.type === 'why')
+    return <WhyAnswerView answer={answer.look.answer} />;
   // The stage shows it, and has to be seen.
   if (answer.kind === 'text' && answer.look !== undefined && answer.look.type !== 'versions')
     return <p className="console-words">{words}</p>;

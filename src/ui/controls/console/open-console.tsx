@@ -3,15 +3,24 @@
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useSessionState, type Live } from '../../session/live.ts';
+import { runLine } from '../../session/tools.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import type { EditorWishes } from './console-editor.ts';
-import { runLogged } from './ask-why.tsx';
 import { addLine, linesOf } from './console-history.ts';
-import { showLog, useLog } from './console-log.ts';
+import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
 import { ConsoleOutput } from './console-output.tsx';
+
+/** Runs a line and keeps what came of it in the console's log. */
+async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
+  const entry = openEntry(line.trim(), source.history);
+  const { said, answer } = await runLine(session, line);
+  closeEntry(entry, answer, said.answer);
+  return answer;
+}
 
 const close = () => setViewer({ consoleOpen: false });
 

@@ -2,7 +2,7 @@
 // and a slider that reads the key at any timestamp and says why it finds what it finds.
 
 import { Slider } from '../../kit/slider.tsx';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { Button } from '../../kit/button.tsx';
 import type { Bytes } from '../../../base/bytes.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
@@ -15,7 +15,7 @@ import { arrowOf, boxOf, heightOf, labelled, placeOn, WIDTH, type Column } from 
 import { mvccModel, type BoxModel, type MvccModel, type RowModel } from './mvcc-model.ts';
 import './mvcc.css';
 
-export function MvccInspector({ name }: { name: Bytes }) {
+export function MvccInspector({ name, children }: { name: Bytes; children: ReactNode }) {
   const [store, setStore] = useState<NodeId | null>(null);
   const [n, setN] = useState<number | null>(null);
   const model = useModel((world) => mvccModel(world, { key: name, store, n }), [name, store, n]);
@@ -31,6 +31,7 @@ export function MvccInspector({ name }: { name: Bytes }) {
       <Stores model={model} choose={setStore} />
       {model.rows.length > 0 && <Versions model={model} />}
       {model.read !== null && <ReadAt model={model} choose={setN} />}
+      {children}
     </section>
   );
 }

@@ -9,10 +9,10 @@ import { isAlive, leaderOf, membersIn, replicasOf } from '../facts/questions.ts'
 import { majoritiesOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey } from '../state/world.ts';
-import { COMMIT_STEP_WORDS } from './commit-step-words.ts';
+import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { clock, duration, nodeName, nodeNames, plural } from '../state/format.ts';
-import { neededWords } from './quorum-words.ts';
-import { decisive, newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
+import { neededWords } from '../words/quorum-words.ts';
+import { decisive, newest, plainly, reason, type Asked, type Reason } from './reason.ts';
 
 export function whyStore(
   asked: Asked,

@@ -6,15 +6,15 @@ import type { Operation } from '../state/clients.ts';
 import { versionsOn, type TxnPhase } from '../state/mvcc.ts';
 import { leaderOf, operation } from '../facts/questions.ts';
 import { linkKey, type World } from '../state/world.ts';
-import { requestWords } from './request-words.ts';
-import { callErrorWords, endedWords } from './outcome-words.ts';
-import { keysWord, tsWord } from './txn-words.ts';
+import { requestWords } from '../words/request-words.ts';
+import { callErrorWords, endedWords } from '../words/outcome-words.ts';
+import { keysWord, tsWord } from '../words/txn-words.ts';
 import { storeOfKey } from '../facts/key-home.ts';
-import { lifeLeft, noVersionsWords } from './versions-text.ts';
+import { lifeLeft, noVersionsWords } from '../words/versions-text.ts';
 import { clock, duration, nodeName, shown } from '../state/format.ts';
-import type { AnyVerdict } from './rule-words.ts';
-import { decisive, newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
-import { notUp, whyEntry } from './why-raft.ts';
+import type { AnyVerdict } from '../words/rule-words.ts';
+import { decisive, newest, plainly, reason, type Asked, type Reason } from './reason.ts';
+import { notUp, whyEntry } from './raft-answers.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Reason[] {
   const client = asked.world.clients[id];
@@ -94,10 +94,11 @@ function obstacle({ world }: Asked, client: NodeId, to: NodeId): string {
   return 'which has not answered yet';
 }
 
-/** The newest refusal of a store. */
-function refusal(asked: Asked, { client, region }: Operation): Reason[] {
+/** The newest rejection of one of its calls. */
+function refusal(asked: Asked, { client, region, calls, endedAt }: Operation): Reason[] {
   const [refused] = newest(asked, 'raftstore/request-refused').filter(
-    ({ event }) => event.client === client,
+    ({ at, event }) =>
+      event.client === client && calls.includes(event.request) && at < (endedAt ?? Infinity),
   );
   if (refused === undefined) return [];
   const { error } = refused.event;
@@ -116,7 +117,12 @@ function whyEnded(asked: Asked, found: Operation): Reason[] {
   const tries = attempts > 1 ? ` (${attempts} attempts)` : '';
   const sentence = `Operation ${op}: ${endedWords(nodeName(client), { ...found, outcome })}${tries}`;
   const first = ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended);
-  return [first, ...behind(asked, found)];
+  const took = (found.endedAt ?? found.startedAt) - found.startedAt;
+  return [
+    first,
+    ...behind(asked, found),
+    ...(took === 0 ? [] : [plainly(`The operation took ${duration(took)}.`)]),
+  ];
 }
 
 /** What a store did for it: how it answered a read, which entry a write became. */
@@ -127,7 +133,9 @@ function behind(asked: Asked, found: Operation): Reason[] {
   const read = newest(asked, 'raftstore/read-served').find(isOurs);
   if (read !== undefined) return readReasons(asked, read);
   const proposed = newest(asked, 'raftstore/proposed').find(isOurs);
-  if (proposed !== undefined) return whyEntry(asked, proposed.event);
+  // Unless it succeeded, its index may hold another leader's entry by now.
+  if (proposed !== undefined && found.outcome?.status === 'ok')
+    return whyEntry(asked, proposed.event);
   return found.outcome?.status === 'ok' ? [] : refusal(asked, found);
 }
 

@@ -4,11 +4,13 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { RecordId } from '../../sim/record-id.ts';
 import type { World } from '../state/world.ts';
-import { verdictWords, type AnyVerdict } from './rule-words.ts';
+import { verdictWords, type AnyVerdict } from '../words/rule-words.ts';
 
 /** The records that are kept, by type, oldest first. */
 export interface Records {
   ofType(type: string): readonly JournalRecord[];
+  /** The record at this place in the journal; null if it is not kept. */
+  numbered(n: number): JournalRecord | null;
 }
 
 export interface Reason {

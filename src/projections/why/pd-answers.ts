@@ -3,8 +3,8 @@
 
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { clock, nodeName } from '../state/format.ts';
-import { planWords, rejectionWords } from './operator-words.ts';
-import { newest, plainly, reason, type Asked, type Reason } from './why-reason.ts';
+import { planWords, rejectionWords } from '../words/operator-words.ts';
+import { newest, plainly, reason, type Asked, type Reason } from './reason.ts';
 
 export function whyRoute(asked: Asked, region: RegionId): Reason[] {
   return [

@@ -1,0 +1,260 @@
+// Why any record of the journal came about, by the kind of thing that it belongs to.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { storeOfPeer } from '../facts/region.ts';
+import { rpcName } from '../facts/rpc-name.ts';
+import { nodeName } from '../state/format.ts';
+import { fact, type Cause } from './cause.ts';
+import {
+  campaign,
+  election,
+  lastCampaign,
+  lastElection,
+  leadership,
+  stepDown,
+  whyTransfer,
+} from './elections.ts';
+import { commitOf, sourceOf, type Entry } from './entries.ts';
+import { regionAt, type Member } from './majority.ts';
+import {
+  commandBehind,
+  commandCause,
+  diskTroubles,
+  linkTroubles,
+  outages,
+  silence,
+  SLOW_DISK,
+  whyStopped,
+} from './obstacles.ts';
+import { operation, refusal } from './operations.ts';
+import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { operator, unheardByPd, whyOrdered, whySplit } from './scheduling.ts';
+import { last, withId } from './search.ts';
+import { whyLocked } from './transactions.ts';
+
+/** Why an entry is in the log, and how it was committed or why it is not. */
+export const entry = (asked: Asked, which: Entry, at: Micros): Cause[] => [
+  ...commitOf(asked, which, at),
+  ...origin(asked, which, at),
+];
+
+const origin = (asked: Asked, which: Entry, at: Micros): Cause[] =>
+  sourceOf(asked, which, at, (proposed) =>
+    requestOfCall(asked, proposed.event.client, proposed.event.request, proposed),
+  );
+
+/** TypeScript narrows an event by its type, but not the record around it. */
+const as = <T extends JournalRecord['event']['type']>(
+  record: JournalRecord,
+  _event: { type: T },
+): RecordOf<T> => record as RecordOf<T>;
+
+export function event(asked: Asked, record: JournalRecord): Cause[] {
+  const { event: what, at, id } = record;
+  switch (what.type) {
+    case 'command/given':
+      return commandCause(as(record, what));
+    case 'node/killed':
+      return whyStopped(asked, record, what.node);
+    case 'network/sent':
+      return message(asked, as(record, what));
+    case 'network/delivered':
+    case 'network/lost':
+    case 'network/held':
+      return fate(asked, as(record, what));
+    case 'raft/became-leader':
+      return [election(asked, as(record, what))];
+    case 'raft/became-candidate':
+    case 'raft/became-pre-candidate':
+      return [campaign(asked, as(record, what))];
+    case 'raft/became-follower':
+      return [stepDown(asked, as(record, what))];
+    case 'raft/transfer-started':
+      return whyTransfer(asked, as(record, what));
+    case 'raft/appended':
+      return origin(asked, { region: what.region, index: what.from }, at);
+    case 'raftstore/proposed':
+    case 'raftstore/admin-proposed':
+      return origin(asked, what, at);
+    case 'raft/committed':
+    case 'raftstore/applied':
+      return entry(asked, { region: what.region, index: what.index }, at);
+    case 'raft/truncated':
+    case 'raft/append-rejected':
+      return [
+        ...leadership(asked, what.region, at),
+        ...whyBehind(asked, { store: id.node, region: what.region }, at),
+      ];
+    case 'raft/snapshot-sent':
+    case 'raftstore/snapshot-generating':
+    case 'raftstore/snapshot-generated':
+    case 'raftstore/snapshot-sending': {
+      const store = storeOfPeer(
+        regionAt(asked, { store: id.node, region: what.region }, at),
+        what.to,
+      );
+      return store === null ? [] : whyBehind(asked, { store, region: what.region }, at);
+    }
+    case 'raft/snapshot-restored':
+    case 'raftstore/snapshot-receiving':
+    case 'raftstore/snapshot-installed':
+      return whyBehind(asked, { store: id.node, region: what.region }, at);
+    case 'raftstore/request-refused':
+      return [refusal(asked, [as(record, what)])];
+    case 'raftstore/region-split':
+      return whySplit(asked, as(record, what));
+    case 'raftstore/region-changed':
+    case 'raftstore/peer-created':
+    case 'raftstore/peer-destroyed':
+    case 'raftstore/order-received':
+      return whyOrdered(asked, what.region, record);
+    case 'pd/operator-created':
+      return [operator(asked, as(record, what))];
+    case 'pd/operator-started':
+    case 'pd/operator-step-finished':
+    case 'pd/operator-ended':
+      return whyOrdered(asked, what.regionId, record);
+    case 'pd/region-learned':
+      return leadership(asked, what.region.id, at);
+    case 'pd/store-changed':
+      if (what.store.state === 'Disconnected' || what.store.state === 'Down')
+        return unheardByPd(asked, what.store.id, record);
+      return triggered(asked, record);
+    case 'client/op-started':
+      return requestOf(asked, what.op);
+    default:
+      if ('op' in what) return operation(asked, what.op);
+      if ('startTs' in what && what.startTs !== null)
+        return whyLocked(asked, what.startTs, { from: at, to: at });
+      return triggered(asked, record);
+  }
+}
+
+/** For the rest, the trigger is the reason: a command, or a message that has just arrived. */
+function triggered(asked: Asked, record: JournalRecord): Cause[] {
+  const sent = withId(asked, 'network/sent', record, record.cause);
+  if (sent === null)
+    return commandBehind(asked, record).filter((cause) => cause.record.at === record.at);
+  const arrival = last(
+    asked,
+    'network/delivered',
+    record,
+    (each) => each.event.sent.n === sent.id.n && each.event.sent.node === sent.id.node,
+  );
+  // A timer inherits the cause of the step that set it, which says nothing about why it fires.
+  return arrival?.at === record.at ? [sending(asked, sent)] : [];
+}
+
+function sending(asked: Asked, sent: RecordOf<'network/sent'>): Cause {
+  const { from, to, message: content } = sent.event;
+  return fact(sent, `${nodeName(from)} sent ${rpcName(content)} to ${nodeName(to)}`, () =>
+    message(asked, sent),
+  );
+}
+
+/** Why a message was sent. */
+export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
+  const { from, to, message: content } = sent.event;
+  if (content.type === 'pd-order') return whyOrdered(asked, content.regionId, sent);
+  if (content.type === 'snapshot-chunk')
+    return whyBehind(asked, { store: to, region: content.regionId }, sent.at);
+  if (content.type !== 'raft') {
+    const op = operationOfMessage(asked, sent);
+    if (op !== null) return from.startsWith('c') ? requestOf(asked, op) : operation(asked, op);
+    return from.startsWith('s') && content.type === 'pd-request'
+      ? [
+          fact(
+            sent,
+            `${nodeName(from)} reports to PD on a timer, so that PD knows where each Region is and which stores are alive`,
+          ),
+        ]
+      : triggered(asked, sent);
+  }
+  const { regionId: region, message: raft } = content;
+  const [first] = raft.entries;
+  if (raft.msgType === 'MsgAppend' && first !== undefined)
+    return origin(asked, { region, index: first.index }, sent.at);
+  if (raft.msgType === 'MsgAppend') return commitOf(asked, { region, index: raft.commit }, sent.at);
+  if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
+    return lastCampaign(asked, { store: from, region }, sent);
+  if (raft.msgType !== 'MsgHeartbeat') return answer(asked, sent);
+  const sentence = `${nodeName(from)} sends heartbeats as the leader, so that the others do not start an election`;
+  const won = lastElection(asked, region, sent);
+  return [fact(sent, sentence, () => (won?.id.node === from ? [election(asked, won)] : []))];
+}
+
+/** An answer leaves when the request arrives, or when the write that the request caused is on disk. */
+function answer(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
+  const { from, to, message: content } = sent.event;
+  const wanted = rpcName(content).replace(/Response$/, '');
+  const request = last(
+    asked,
+    'network/sent',
+    sent,
+    ({ event: { message: other, ...way } }) =>
+      way.from === to &&
+      way.to === from &&
+      (way.arrivesAt ?? Infinity) <= sent.at &&
+      rpcName(other) === wanted &&
+      other.type === 'raft' &&
+      content.type === 'raft' &&
+      other.regionId === content.regionId,
+  );
+  return request === null ? triggered(asked, sent) : [sending(asked, request)];
+}
+
+function fate(
+  asked: Asked,
+  record: RecordOf<'network/delivered' | 'network/lost' | 'network/held'>,
+): Cause[] {
+  const sent = withId(asked, 'network/sent', record, record.event.sent);
+  if (sent === null) return [];
+  const { event: what } = record;
+  if (what.type === 'network/delivered') return [sending(asked, sent)];
+  const instant = { from: record.at, to: record.at };
+  if (
+    what.type === 'network/lost' &&
+    ['receiver-down', 'receiver-full', 'power-cut'].includes(what.reason)
+  )
+    return outages(asked, what.to, instant);
+  return linkTroubles(asked, sent.event, {
+    from: what.type === 'network/lost' && what.reason === 'cut' ? sent.at : record.at,
+    to: record.at,
+  });
+}
+
+/** Why a replica lacked entries: it is new, or it missed them. */
+function whyBehind(asked: Asked, member: Member, at: Micros): Cause[] {
+  const { store, region } = member;
+  const had = last(
+    asked,
+    'raft/appended',
+    at - 1,
+    ({ id, event: what }) => id.node === store && what.region === region,
+  );
+  const added = last(
+    asked,
+    'raftstore/region-changed',
+    at,
+    ({ event: what }) =>
+      what.region === region && what.to.peers.some(({ storeId }) => storeNode(storeId) === store),
+  );
+  const leader = lastElection(asked, region, at)?.id.node;
+  const span = { from: had?.at ?? 0, to: at };
+  const missed =
+    leader === undefined || leader === store
+      ? []
+      : [...silence(asked, leader, store, span), ...diskTroubles(asked, store, span, SLOW_DISK)];
+  if (had === null && added !== null)
+    return [
+      fact(added, `${nodeName(store)} had just been given a replica, which starts empty`, () =>
+        whyOrdered(asked, region, added),
+      ),
+    ];
+  const [first] = missed;
+  return first === undefined
+    ? []
+    : [fact(first.record, `${nodeName(store)} had fallen behind`, () => missed)];
+}

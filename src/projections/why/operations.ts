@@ -1,0 +1,236 @@
+// Why an operation took as long as it did, failed, or is still waiting: each store that it tried, and each transaction in its way.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import type { CallError } from '../../tikv/client/failure.ts';
+import { PD_NODE, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { counted, nodeName } from '../state/format.ts';
+import { callErrorWords } from '../words/outcome-words.ts';
+import { fact, type Cause } from './cause.ts';
+import { isOf, lastElection, leaderLost, vacancy, whyTransfer } from './elections.ts';
+import { commitOf } from './entries.ts';
+import { noMajority, regionAt } from './majority.ts';
+import { diskTroubles, FULL_DISK, linkTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { whyOrdered, whySplit } from './scheduling.ts';
+import { during, last, type Span } from './search.ts';
+import { operationOfCall, requestOf, startOf } from './requests.ts';
+import { locksMet, whyFailed } from './transactions.ts';
+
+type Routed = RecordOf<'client/routed'>;
+type BackedOff = RecordOf<'client/backed-off'>;
+
+export function operation(asked: Asked, op: number): Cause[] {
+  const started = startOf(asked, op);
+  if (started === null) return [];
+  const client = started.id.node;
+  const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
+  const ended = last(asked, 'client/op-ended', asked.world.at, isOurs);
+  const span = { from: started.at, to: ended?.at ?? asked.world.at };
+  const routes = during(asked, 'client/routed', span, isOurs);
+  const waits = during(asked, 'client/backed-off', span, isOurs);
+  const found = [
+    ...outages(asked, client, span),
+    ...waitsForPd(asked, client, span, waits),
+    ...visitsOf(routes, span).flatMap((visit) => whyVisit(asked, visit, waits)),
+    ...locksMet(asked, op, span),
+    ...(ended === null ? [] : [...whyFailed(asked, ended), ...whyNoTransaction(asked, ended)]),
+  ];
+  return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, op)];
+}
+
+function waitsForPd(
+  asked: Asked,
+  client: NodeId,
+  span: Span,
+  waits: readonly BackedOff[],
+): Cause[] {
+  const [call] = during(
+    asked,
+    'network/sent',
+    span,
+    ({ event }) => event.from === client && event.to === PD_NODE,
+  );
+  const failed = waits.find(({ event }) => event.kind === 'pdRPC');
+  const first = call ?? failed;
+  if (first === undefined) return [];
+  const since = { from: first.at, to: span.to };
+  const causes = [
+    ...silence(asked, client, PD_NODE, since),
+    ...(failed === undefined ? [] : diskTroubles(asked, PD_NODE, since, SLOW_DISK)),
+  ];
+  return causes.length === 0
+    ? []
+    : [fact(first, `${nodeName(client)} had to wait for PD`, () => causes)];
+}
+
+/** All calls of an operation to one store for one Region. */
+interface Visit {
+  readonly first: Routed;
+  /** From each call until the client turned to another store for this Region. */
+  readonly spans: Span[];
+}
+
+function visitsOf(routes: readonly Routed[], whole: Span): Visit[] {
+  const visits = new Map<string, Visit>();
+  for (const [i, routed] of routes.entries()) {
+    const { regionId, to } = routed.event;
+    const next = routes.slice(i + 1).find(({ event }) => event.regionId === regionId);
+    const visit = visits.get(`${regionId} ${to}`) ?? { first: routed, spans: [] };
+    visits.set(`${regionId} ${to}`, visit);
+    visit.spans.push({ from: routed.at, to: next?.at ?? whole.to });
+  }
+  return [...visits.values()];
+}
+
+function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedOff[]): Cause[] {
+  const client = first.id.node;
+  const member = { store: first.event.to, region: first.event.regionId };
+  const [me, store] = [nodeName(client), nodeName(member.store)];
+  const span = { from: first.at, to: spans.at(-1)?.to ?? first.at };
+  const unanswered = waits.filter(
+    ({ event: { error } }) => 'node' in error && error.node === member.store,
+  );
+  const refusals = during(asked, 'raftstore/request-refused', span, isOf(member)).filter(
+    ({ at, event }) =>
+      event.client === client && spans.some(({ from, to }) => from <= at && at < to),
+  );
+  const proposed = during(asked, 'raftstore/proposed', span, isOf(member)).filter(
+    (record) =>
+      record.event.client === client &&
+      operationOfCall(asked, client, record.event.request, record) === first.event.op,
+  );
+  const commits = proposed.flatMap(({ event }) => commitOf(asked, event, span.to));
+  const obstacles = silence(asked, client, member.store, span);
+  // A read has no entry, but without a lease it also needs a majority.
+  const served = during(
+    asked,
+    'raft/read-index-requested',
+    span,
+    ({ event }) => event.region === member.region,
+  );
+  const won = lastElection(asked, member.region, span.from);
+  const stalled = [
+    ...(proposed.length === 0 &&
+    (served.length > 0 || unanswered.length > 0) &&
+    obstacles.length === 0
+      ? [...noMajority(asked, member, span), ...(won === null ? [] : leaderLost(asked, won, span))]
+      : []),
+    ...(refusals.length === 0 ? diskTroubles(asked, member.store, span, SLOW_DISK) : []),
+  ];
+  const causes = [...obstacles, ...stalled];
+  const [failure] = unanswered;
+  const head =
+    failure === undefined
+      ? causes.length > 0 && fact(first, `${me} had to wait for ${store}`, () => causes)
+      : fact(
+          failure,
+          `${me} tried ${store} ${times(unanswered.length)}, but ${failureWords(failure.event.error)}`,
+          () => causes,
+        );
+  const kinds = new Set(refusals.map(({ event }) => event.error.type));
+  return [
+    ...(head === false ? [] : [head]),
+    ...[...kinds].map((type) =>
+      refusal(
+        asked,
+        refusals.filter(({ event }) => event.error.type === type),
+      ),
+    ),
+    ...commits,
+  ];
+}
+
+const times = (count: number): string =>
+  count === 1 ? 'once' : count === 2 ? 'twice' : `${counted(count)} times`;
+
+const failureWords = (error: CallError): string =>
+  error.type === 'unreachable' ? 'could not reach it' : 'got no answer in time';
+
+/** Rejections of one kind by one store. */
+export function refusal(
+  asked: Asked,
+  refusals: readonly RecordOf<'raftstore/request-refused'>[],
+): Cause {
+  const [first, final] = [refusals[0]!, refusals.at(-1)!];
+  const { error, region } = first.event;
+  const store = first.id.node;
+  const words =
+    error.type === 'NotLeader'
+      ? 'it was not the leader'
+      : callErrorWords({ type: 'refused', error: error.type });
+  const often = refusals.length === 1 ? '' : ` ${times(refusals.length)}`;
+  return fact(first, `${nodeName(store)} rejected the request${often}: ${words}`, () => {
+    const instant = { from: final.at, to: final.at };
+    switch (error.type) {
+      case 'DiskFull':
+        return error.storeIds.flatMap((id) =>
+          diskTroubles(asked, storeNode(id), instant, FULL_DISK),
+        );
+      case 'EpochNotMatch':
+      case 'KeyNotInRegion':
+      case 'RegionNotFound':
+      case 'MismatchPeerId':
+        return whyChanged(asked, region, first);
+      case 'RaftEntryTooLarge':
+      case 'StoreNotMatch':
+        return [];
+      default:
+        return [first, final].flatMap(({ at }) => whyNotLeader(asked, { store, region }, at));
+    }
+  });
+}
+
+function whyNotLeader(
+  asked: Asked,
+  member: { store: NodeId; region: RegionId },
+  at: Micros,
+): Cause[] {
+  const leader = lastElection(asked, member.region, at)?.id.node;
+  const transfer = last(asked, 'raft/transfer-started', at, isOf(member));
+  const isTransferring =
+    transfer !== null && transfer.n > (lastElection(asked, member.region, at)?.n ?? -1);
+  const known =
+    regionAt(asked, member, at) !== undefined && leader !== undefined && leader !== member.store;
+  return [
+    ...(isTransferring ? whyTransfer(asked, transfer) : vacancy(asked, member.region, at)),
+    // A store that is cut off from the leader cannot say who leads.
+    ...(known ? linkTroubles(asked, { from: leader, to: member.store }, { from: at, to: at }) : []),
+  ];
+}
+
+function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
+  const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === region;
+  const split = last(asked, 'raftstore/region-split', before, isOurs);
+  const changed = last(asked, 'raftstore/region-changed', before, isOurs);
+  if (split !== null && split.n > (changed?.n ?? -1))
+    return [fact(split, `Region ${region} had split`, () => whySplit(asked, split))];
+  return changed === null
+    ? []
+    : [
+        fact(changed, `The replicas of Region ${region} had changed`, () =>
+          whyOrdered(asked, region, changed),
+        ),
+      ];
+}
+
+/** A statement found no open transaction, because an earlier operation of its client failed or the client lost its memory. */
+function whyNoTransaction(asked: Asked, ended: RecordOf<'client/op-ended'>): Cause[] {
+  const client = ended.id.node;
+  const lacked = ({ event: { outcome } }: RecordOf<'client/op-ended'>): boolean =>
+    outcome.status === 'failed' && outcome.why.type === 'no-transaction';
+  if (!lacked(ended)) return [];
+  const failed = last(
+    asked,
+    'client/op-ended',
+    ended,
+    (each) => each.id.node === client && !lacked(each),
+  );
+  const restarted = outages(asked, client, { from: failed?.at ?? 0, to: ended.at });
+  if (failed === null || failed.event.outcome.status === 'ok' || restarted.length > 0)
+    return restarted;
+  return [
+    fact(failed, `Operation ${failed.event.op} had failed before it`, () =>
+      operation(asked, failed.event.op),
+    ),
+  ];
+}

@@ -1,0 +1,187 @@
+// Why PD does not move a Region: the first thing in its way, by what PD itself believes.
+
+import { microsOf } from '../../tikv/config.ts';
+import { PD_NODE, storeNode, type RegionId } from '../../tikv/ids.ts';
+import { LEADER_TOLERANCE } from '../../tikv/pd/balance.ts';
+import { leaderOf } from '../facts/questions.ts';
+import { duration, nodeName, nodeNames, plural } from '../state/format.ts';
+import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
+import { planWords, progressWords, rejectionWords } from '../words/operator-words.ts';
+import type { Cause } from './cause.ts';
+import { leadership } from './elections.ts';
+import { commandCause, outages, silence } from './obstacles.ts';
+import type { Asked } from './reason.ts';
+import { operator as operatorCause, unheardByPd } from './scheduling.ts';
+import { last, lastCommand } from './search.ts';
+
+export interface Inaction {
+  readonly sentence: string;
+  readonly causes: readonly Cause[];
+}
+
+export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
+  const { world } = asked;
+  const now = { from: world.at, to: world.at };
+  if (world.nodes[PD_NODE]?.status !== 'up')
+    return {
+      sentence: 'PD moves nothing, because it is not running.',
+      causes: outages(asked, PD_NODE, now),
+    };
+  if (world.pd.regions[region] === undefined) return null;
+  if (leaderOf(world, region) === null)
+    return {
+      sentence: `PD cannot move Region ${region}, because only a leader takes PD’s orders, and the Region has none.`,
+      causes: leadership(asked, region, world.at),
+    };
+  return moving(asked, region) ?? repairing(asked, region) ?? balancing(asked, region);
+}
+
+function moving(asked: Asked, region: RegionId): Inaction | null {
+  const { world } = asked;
+  const operator = operatorOn(world.pd, region);
+  const leader = leaderOf(world, region)?.store;
+  if (operator === null || leader === undefined) return null;
+  const { plan, step, stepsAt, createdAt } = operator;
+  const created = last(
+    asked,
+    'pd/operator-created',
+    world.at,
+    ({ event }) => event.operator.id === plan.id,
+  );
+  const next = plan.steps[step];
+  const others = [
+    PD_NODE,
+    ...(next !== undefined && 'toStore' in next ? [storeNode(next.toStore)] : []),
+  ];
+  const span = { from: stepsAt.at(-1) ?? createdAt, to: world.at };
+  const rejected = rejectionWords(operator);
+  return {
+    sentence: `PD is working on its plan to ${planWords(region, plan.steps)}. It is at step ${progressWords(operator)}.${rejected === null ? '' : ` ${rejected}.`}`,
+    causes: [
+      ...(created === null ? [] : [operatorCause(asked, created)]),
+      ...others.flatMap((other) => silence(asked, leader, other, span)),
+    ],
+  };
+}
+
+/** A replica is on a store that is silent or being emptied. */
+function repairing(asked: Asked, region: RegionId): Inaction | null {
+  const { pd, settings, at } = asked.world;
+  const holders = pd.regions[region]?.region.peers.map(({ storeId }) => storeId) ?? [];
+  const ailing = holders
+    .flatMap((id) => pd.stores[id] ?? [])
+    .find(({ id, state }) => state !== 'Up' || unheardByPd(asked, id, { at }).length > 0);
+  if (ailing === undefined) return null;
+  const name = nodeName(ailing.node);
+  const causes =
+    ailing.state === 'Offline'
+      ? commandCause(
+          lastCommand(
+            asked,
+            at,
+            (command) =>
+              command.type === 'pd' &&
+              command.request.type === 'delete-store' &&
+              command.request.store === ailing.id,
+          ),
+        )
+      : unheardByPd(asked, ailing.id, { at });
+  if (ailing.state === 'Up' || ailing.state === 'Disconnected') {
+    const wait = duration(microsOf(settings['pd.max-store-down-time']));
+    return {
+      sentence: `PD leaves the replica on ${name} alone until ${name} has been silent for ${wait}, because most stores come back and copying a Region is expensive.`,
+      causes,
+    };
+  }
+  if (!Object.values(pd.stores).some(({ id, state }) => state === 'Up' && !holders.includes(id)))
+    return {
+      sentence: `PD cannot move the replica off ${name}, because every other running store already has one. Add a store.`,
+      causes,
+    };
+  const setting = (
+    [
+      ailing.state === 'Offline'
+        ? 'schedule.enable-replace-offline-replica'
+        : 'schedule.enable-remove-down-replica',
+      'schedule.replica-schedule-limit',
+    ] as const
+  ).find((each) => !settings[each]);
+  if (setting !== undefined)
+    return {
+      sentence: `PD does not move the replica off ${name}, because ${setting} is ${settings[setting]}.`,
+      causes: [...changed(asked, setting), ...causes],
+    };
+  return {
+    sentence: `PD has not started to move the replica off ${name}. It needs a free slot under its limits, and a store that the placement rules allow.`,
+    causes,
+  };
+}
+
+const changed = (asked: Asked, name: string): Cause[] =>
+  commandCause(
+    lastCommand(
+      asked,
+      asked.world.at,
+      (command) => command.type === 'config-set' && command.name === name,
+    ),
+  );
+
+function balancing(asked: Asked, region: RegionId): Inaction {
+  const { pd, settings, at } = asked.world;
+  const known = pd.regions[region]!;
+  const askedOfPd = (type: RegExp, name = ''): Cause[] =>
+    commandCause(
+      lastCommand(
+        asked,
+        at,
+        (command) =>
+          command.type === 'pd' &&
+          type.test(command.request.type) &&
+          (!('name' in command.request) || name.startsWith(command.request.name)),
+      ),
+    );
+  const { startKey, endKey } = known.region;
+  if (
+    pd.pinned.some(
+      (range) =>
+        (range.endKey === '' || startKey < range.endKey) &&
+        (endKey === '' || range.startKey < endKey),
+    )
+  )
+    return {
+      sentence: `PD only repairs Region ${region}, because its keys are pinned.`,
+      causes: askedOfPd(/^pin-regions/),
+    };
+  const causes: Cause[] = [];
+  const blocked = (kind: 'leader' | 'region'): string | null => {
+    const [name, limit] = [`balance-${kind}-scheduler`, `schedule.${kind}-schedule-limit`] as const;
+    const scheduler = pd.schedulers.find((each) => each.name === name);
+    if (scheduler === undefined || isPaused(scheduler, at)) {
+      causes.push(...askedOfPd(/^(remove|pause)-scheduler/, name));
+      return `${name} is ${scheduler === undefined ? 'removed' : 'paused'}`;
+    }
+    if (settings[limit] !== 0) return null;
+    causes.push(...changed(asked, limit));
+    return `${limit} is 0`;
+  };
+  const holders = known.region.peers.map(({ storeId }) => storeId);
+  const spare = Object.values(pd.stores).filter(
+    ({ id, state }) => state === 'Up' && !holders.includes(id),
+  );
+  const replicas =
+    spare.length === 0
+      ? 'every running store already has one'
+      : (blocked('region') ??
+        `it moves one only to a store that holds less by more than a Region’s size (${nodeNames(spare.map(({ node }) => node))} could take one)`);
+  const led = holders.map((id) => storeCounts(pd, id).leaders);
+  const gap = storeCounts(pd, known.leader.storeId).leaders - Math.min(...led);
+  const leader =
+    blocked('leader') ??
+    (gap <= LEADER_TOLERANCE
+      ? `${nodeName(storeNode(known.leader.storeId))} leads at most ${plural(LEADER_TOLERANCE, 'Region')} more than the other replicas’ stores`
+      : 'it moves one leader at a time, and skips Regions that are hot or have a lagging replica');
+  return {
+    sentence: `PD is not moving a replica of Region ${region}, because ${replicas}. It is not moving the leader, because ${leader}.`,
+    causes,
+  };
+}

@@ -1,0 +1,72 @@
+// From a call or a message back to its operation, and from there to the person who asked for it.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import type { Cause } from './cause.ts';
+import { commandCause } from './obstacles.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { during, last, lastCommand, withId } from './search.ts';
+
+export const startOf = (asked: Asked, op: number): RecordOf<'client/op-started'> | null =>
+  last(asked, 'client/op-started', asked.world.at, ({ event }) => event.op === op);
+
+/** Who asked for an operation: a person, or a load that a person started. */
+export function requestOf(asked: Asked, op: number): Cause[] {
+  const started = startOf(asked, op);
+  if (started === null) return [];
+  const given = last(asked, 'command/given', started.at, ({ event }) => event.op === op);
+  return commandCause(
+    given ??
+      lastCommand(
+        asked,
+        started,
+        (command) => command.type === 'load' && command.client === started.id.node,
+      ),
+  );
+}
+
+/** The request behind a call that a client sent. */
+export function requestOfCall(
+  asked: Asked,
+  client: NodeId,
+  call: number,
+  before: JournalRecord,
+): Cause[] {
+  const op = operationOfCall(asked, client, call, before);
+  return op === null ? [] : requestOf(asked, op);
+}
+
+/** A client records where it routes an operation, and then sends the call, in the same step and order. */
+export function operationOfCall(
+  asked: Asked,
+  client: NodeId,
+  call: number,
+  before: JournalRecord,
+): number | null {
+  const isCall = ({ id, event }: RecordOf<'network/sent'>): boolean =>
+    id.node === client && event.to !== PD_NODE;
+  const sent = last(asked, 'network/sent', before.at, (record) => {
+    const { message } = record.event;
+    return isCall(record) && 'id' in message && message.id === call;
+  });
+  if (sent === null) return null;
+  const instant = { from: sent.at, to: sent.at };
+  const place = during(asked, 'network/sent', instant, isCall).indexOf(sent);
+  const routed = during(asked, 'client/routed', instant, ({ id }) => id.node === client);
+  return (routed[place] ?? routed.at(-1))?.event.op ?? null;
+}
+
+/** The operation that a message between a client and a store belongs to. */
+export function operationOfMessage(asked: Asked, sent: RecordOf<'network/sent'>): number | null {
+  const { from, to, message } = sent.event;
+  if (!('id' in message)) return null;
+  if (from === PD_NODE || to === PD_NODE) {
+    const call = from === PD_NODE ? withId(asked, 'network/sent', sent, sent.cause) : sent;
+    const client = from === PD_NODE ? to : from;
+    return (
+      last(asked, 'client/op-started', call ?? sent, ({ id }) => id.node === client)?.event.op ??
+      null
+    );
+  }
+  return operationOfCall(asked, from.startsWith('c') ? from : to, message.id, sent);
+}

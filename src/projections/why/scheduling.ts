@@ -1,0 +1,155 @@
+// Why PD changed a Region, and why a Region split.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import { PD_NODE, storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
+import { commas, nodeName, plural } from '../state/format.ts';
+import { planWords, reasonWords } from '../words/operator-words.ts';
+import { fact, type Cause } from './cause.ts';
+import { commandCause, linkTroubles, outages } from './obstacles.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { last, lastCommand, latest } from './search.ts';
+
+/** The newest request for a change to the Region before that record: PD's operator, or a person's command to the store. */
+export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
+  const created = last(
+    asked,
+    'pd/operator-created',
+    before,
+    ({ event }) => event.operator.regionId === region,
+  );
+  const given = lastCommand(
+    asked,
+    before,
+    (command) => command.type === 'admin' && command.region === region,
+  );
+  return created !== null && created.n > (given?.n ?? -1)
+    ? [operator(asked, created)]
+    : commandCause(given);
+}
+
+export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
+  const { regionId, steps, reason } = created.event.operator;
+  const sentence = `PD planned to ${planWords(regionId, steps)}, because ${reasonWords(reason)}`;
+  return fact(created, sentence, () => behindReason(asked, reason, created));
+}
+
+const askedOfPd = (asked: Asked, before: JournalRecord, types: RegExp): Cause[] =>
+  commandCause(
+    lastCommand(
+      asked,
+      before,
+      (command) => command.type === 'pd' && types.test(command.request.type),
+    ),
+  );
+
+function behindReason(
+  asked: Asked,
+  reason: OperatorReason,
+  created: RecordOf<'pd/operator-created'>,
+): Cause[] {
+  switch (reason.type) {
+    case 'asked':
+      return askedOfPd(asked, created, /./);
+    case 'store-down':
+      return unheardByPd(asked, reason.store, created);
+    case 'store-offline':
+      return askedOfPd(asked, created, /delete-store/);
+    case 'evict-leader':
+    case 'grant-leader':
+      return askedOfPd(asked, created, /add-scheduler/);
+    case 'role':
+    case 'rule-bounds':
+    case 'location':
+      return askedOfPd(asked, created, /rules|label|isolation|pin/);
+    case 'leaders':
+    case 'size':
+      return whyUneven(asked, reason.to, created);
+    case 'flow':
+      return commandCause(lastCommand(asked, created, ({ type }) => type === 'load'));
+    case 'too-few':
+    case 'too-many':
+      return commandCause(
+        lastCommand(
+          asked,
+          created,
+          (command) =>
+            (command.type === 'config-set' && command.name === 'replication.max-replicas') ||
+            (command.type === 'admin' && command.region === created.event.operator.regionId) ||
+            (command.type === 'pd' && command.request.type.endsWith('rules')),
+        ),
+      );
+    case 'joint':
+    case 'learner':
+      return whyOrdered(asked, created.event.operator.regionId, created);
+  }
+}
+
+/** Why PD got no heartbeats from a store. */
+export function unheardByPd(
+  asked: Asked,
+  store: StoreId,
+  { at }: Pick<JournalRecord, 'at'>,
+): Cause[] {
+  const node = storeNode(store);
+  const span = { from: at, to: at };
+  return [...outages(asked, node, span), ...linkTroubles(asked, { from: node, to: PD_NODE }, span)];
+}
+
+/** A store has less than its share if it is new, if it was away, or if splits have made new Regions elsewhere. */
+function whyUneven(asked: Asked, store: StoreId, created: JournalRecord): Cause[] {
+  const node = storeNode(store);
+  const joined = lastCommand(
+    asked,
+    created,
+    (command) => command.type === 'join' && command.node === node,
+  );
+  const split = last(asked, 'raftstore/region-split', created, () => true);
+  const away = last(
+    asked,
+    'pd/store-changed',
+    created,
+    ({ event }) => event.store.id === store && event.store.state !== 'Up',
+  );
+  const stopped = outages(asked, node, { from: split?.at ?? 0, to: created.at });
+  const absence =
+    stopped.length > 0 || away === null || latest([split, away]) === split
+      ? stopped
+      : unheardByPd(asked, store, away);
+  const record = latest(absence.map((cause) => cause.record));
+  const reasons = [
+    ...commandCause(joined),
+    ...(record === null ? [] : [fact(record, `${nodeName(node)} had been away`, () => absence)]),
+  ];
+  return reasons.length > 0 || split === null ? reasons : whySplit(asked, split);
+}
+
+export function whySplit(asked: Asked, split: RecordOf<'raftstore/region-split'>): Cause[] {
+  const { region } = split.event;
+  const wanted = last(
+    asked,
+    'raftstore/split-asked',
+    split,
+    ({ event }) => event.region === region,
+  );
+  if (wanted === null) return [];
+  const { why, size, count } = wanted.event;
+  if (why === 'command' || why === 'half') return whyOrdered(asked, region, wanted);
+  const grown = why === 'size' ? `${commas(size)} bytes` : plural(count, 'key');
+  const load = lastCommand(asked, wanted, ({ type }) => type === 'load');
+  const ended = last(asked, 'client/load-ended', wanted, ({ n }) => n > (load?.n ?? -1));
+  const write = lastCommand(
+    asked,
+    wanted,
+    (command) => command.type === 'request' && !/get|scan|read/.test(command.request.type),
+  );
+  const cause =
+    write !== null && (load === null || (ended !== null && write.n > ended.n)) ? write : load;
+  return [
+    fact(
+      wanted,
+      `Region ${region} had grown to ${grown}, so ${nodeName(wanted.id.node)} asked to split it`,
+      () => commandCause(cause),
+    ),
+  ];
+}

@@ -1,0 +1,84 @@
+// Looks up records for a chain of reasons. Each search starts at a place in the journal, so it stays short in a long history.
+
+import { countWhile } from '../../base/sorted.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { sameId, type RecordId } from '../../sim/record-id.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Asked, RecordOf, Records } from './reason.ts';
+
+type Type = LoomEvent['type'];
+type Test<T extends Type> = (record: RecordOf<T>) => boolean;
+
+/** A stretch of time, with both ends. */
+export interface Span {
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** Either a record, and then what came before it, or an instant, and then what came up to it. */
+export type Limit = JournalRecord | Micros;
+
+const listOf = <T extends Type>({ records }: Asked, type: T): readonly RecordOf<T>[] =>
+  records.ofType(type) as readonly RecordOf<T>[];
+
+const countTo = (list: readonly JournalRecord[], limit: Limit): number =>
+  countWhile(list, ({ n, at }) => (typeof limit === 'number' ? at <= limit : n < limit.n));
+
+export function last<T extends Type>(
+  asked: Asked,
+  type: T,
+  limit: Limit,
+  test: Test<T>,
+): RecordOf<T> | null {
+  const list = listOf(asked, type);
+  for (let i = countTo(list, limit) - 1; i >= 0; i--) if (test(list[i]!)) return list[i]!;
+  return null;
+}
+
+export function during<T extends Type>(
+  asked: Asked,
+  type: T,
+  { from, to }: Span,
+  test: Test<T>,
+): RecordOf<T>[] {
+  const list = listOf(asked, type);
+  return list.slice(countTo(list, from - 1), countTo(list, to)).filter(test);
+}
+
+/** The record of this type with that id. One node's ids ascend, so the search ends as soon as it has passed the id. */
+export function withId<T extends Type>(
+  asked: Asked,
+  type: T,
+  limit: Limit,
+  id: RecordId | null,
+): RecordOf<T> | null {
+  if (id === null) return null;
+  const found = last(asked, type, limit, (each) => each.id.node === id.node && each.id.n <= id.n);
+  return found !== null && sameId(found.id, id) ? found : null;
+}
+
+export const lastCommand = (
+  asked: Asked,
+  limit: Limit,
+  test: (command: Command) => boolean,
+): RecordOf<'command/given'> | null =>
+  last(asked, 'command/given', limit, ({ event }) => test(event.command));
+
+/** The latest of some records. */
+export const latest = <R extends JournalRecord>(records: readonly (R | null)[]): R | null =>
+  records.reduce((a, b) => (b !== null && (a === null || b.n > a.n) ? b : a), null);
+
+/** For a reader that keeps the journal as one list. */
+export function recordsOf(kept: readonly JournalRecord[]): Records {
+  const byType = new Map<string, JournalRecord[]>();
+  for (const record of kept) {
+    const list = byType.get(record.event.type);
+    if (list === undefined) byType.set(record.event.type, [record]);
+    else list.push(record);
+  }
+  return {
+    ofType: (type) => byType.get(type) ?? [],
+    numbered: (n) => kept[n - (kept[0]?.n ?? 0)] ?? null,
+  };
+}

@@ -1,0 +1,139 @@
+// The other transaction in the way: the one that held a lock, committed first, or rolled this one back.
+
+import type { JournalRecord } from '../../sim/record.ts';
+import { PD_NODE } from '../../tikv/ids.ts';
+import { nodeName, shown } from '../state/format.ts';
+import { tsWord, txnName } from '../words/txn-words.ts';
+import { fact, type Cause } from './cause.ts';
+import { commandCause, outages, silence } from './obstacles.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { requestOf } from './requests.ts';
+import { during, last, lastCommand, type Span } from './search.ts';
+
+const beginOf = (asked: Asked, startTs: number | string): RecordOf<'client/txn-begun'> | null =>
+  last(asked, 'client/txn-begun', asked.world.at, ({ event }) => event.startTs === startTs);
+
+export function locksMet(asked: Asked, op: number, span: Span): Cause[] {
+  const own = during(asked, 'client/txn-locking', span, ({ event }) => event.op === op);
+  const met = [
+    ...during(asked, 'client/lock-met', span, ({ event }) => event.op === op),
+    ...during(asked, 'txn/lock-wait-started', span, ({ event }) =>
+      own.some((each) => each.event.startTs === event.startTs),
+    ),
+  ];
+  return met
+    .filter(({ event }, i) => met.findIndex((each) => each.event.lockTs === event.lockTs) === i)
+    .map((record) => {
+      const { key, lockTs } = record.event;
+      const sentence = `${shown(key)} was locked by transaction ${txnName(asked.world, lockTs)}`;
+      return fact(record, sentence, () =>
+        whyLocked(asked, lockTs, { from: record.at, to: span.to }),
+      );
+    });
+}
+
+/** Why a transaction held its locks during this time: what it was asked to do, and what kept it from finishing. */
+export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Cause[] {
+  const isOurs = ({ event }: { event: { startTs: number } }): boolean => event.startTs === startTs;
+  const locking =
+    last(asked, 'client/txn-prewriting', span.to, isOurs) ??
+    last(asked, 'client/txn-locking', span.to, isOurs);
+  if (locking === null) return [];
+  const client = locking.id.node;
+  const since = { from: locking.at, to: span.to };
+  const stores = during(
+    asked,
+    'client/routed',
+    since,
+    ({ event }) => event.op === locking.event.op,
+  );
+  const kept = [
+    ...outages(asked, client, since),
+    ...[PD_NODE, ...new Set(stores.map(({ event }) => event.to))].flatMap((other) =>
+      silence(asked, client, other, since),
+    ),
+  ];
+  const unfinished = fact(
+    locking,
+    `${nodeName(client)} took the lock, and was then held up`,
+    () => kept,
+  );
+  return [...(kept.length === 0 ? [] : [unfinished]), ...requestOf(asked, locking.event.op)];
+}
+
+export function whyFailed(asked: Asked, ended: RecordOf<'client/op-ended'>): Cause[] {
+  const { outcome } = ended.event;
+  if (outcome.status !== 'failed') return [];
+  const { why } = outcome;
+  const { world } = asked;
+  if (why.type === 'aborted-by-gc')
+    return commandCause(
+      lastCommand(
+        asked,
+        ended,
+        (command) => command.type === 'request' && command.request.type === 'gc',
+      ),
+    );
+  if (why.type === 'lock-not-free' || why.type === 'lock-wait-timeout')
+    return whyLocked(asked, why.lockTs, { from: ended.at, to: ended.at });
+  if (why.type !== 'txn-refused') return [];
+  const { error } = why;
+  if (error.kind === 'Deadlock') {
+    const sentence = `Transaction ${txnName(world, error.lockTs)} held ${shown(error.lockKey)}, and was waiting for this one`;
+    return [
+      fact(ended, sentence, () => whyLocked(asked, error.lockTs, { from: ended.at, to: ended.at })),
+    ];
+  }
+  if (error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs)
+    return cameFirst(asked, error.key, error.conflictStartTs, ended);
+  if (error.kind === 'AlreadyExist')
+    return cameFirst(asked, error.key, error.existingStartTs, ended);
+  return 'startTs' in error ? rolledBack(asked, error.startTs, ended) : [];
+}
+
+function cameFirst(
+  asked: Asked,
+  key: string,
+  startTs: number | 'max',
+  before: JournalRecord,
+): Cause[] {
+  const isTheirs = ({ event }: { event: { startTs: number | 'max' } }): boolean =>
+    event.startTs === startTs;
+  const [written] = during(
+    asked,
+    'mvcc/write-written',
+    { from: beginOf(asked, startTs)?.at ?? 0, to: before.at },
+    isTheirs,
+  ).filter(({ event }) => event.key === key);
+  const prewriting = last(asked, 'client/txn-prewriting', before, isTheirs);
+  const record = written ?? prewriting;
+  if (record === null) return [];
+  const did =
+    written === undefined
+      ? `was committing ${shown(key)}`
+      : `committed ${shown(key)} at timestamp ${tsWord(asked.world, written.event.commitTs)}`;
+  return [
+    fact(record, `Transaction ${txnName(asked.world, startTs)} came first: it ${did}`, () =>
+      prewriting === null ? [] : requestOf(asked, prewriting.event.op),
+    ),
+  ];
+}
+
+/** Another client found this transaction's lock expired, and rolled it back. */
+function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord): Cause[] {
+  const settled = last(
+    asked,
+    'client/lock-settled',
+    before,
+    ({ event }) =>
+      event.lockTs === startTs && event.status !== 'alive' && event.status !== 'pushed',
+  );
+  if (settled === null) return [];
+  const sentence = `${nodeName(settled.id.node)} found its lock on ${shown(settled.event.key)} expired, and rolled it back`;
+  return [
+    fact(settled, sentence, () => [
+      ...whyLocked(asked, startTs, { from: settled.at, to: settled.at }),
+      ...requestOf(asked, settled.event.op),
+    ]),
+  ];
+}
