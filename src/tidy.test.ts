@@ -327,16 +327,14 @@ describe('texts', () => {
 
   test('comments cite sections of the manual that exist', () => {
     const citation = /\b([a-z-]+\.md)(#[a-z-]+(?:, #[a-z-]+)*)/g;
-    const broken = everything
-      .filter((path) => isCode(path) && !isTest(path))
-      .flatMap((path) =>
-        [...commentsOf(read(path)).matchAll(citation)].flatMap(([, page = '', anchors = '']) =>
-          anchors
-            .split(', ')
-            .filter((anchor) => !anchorsOf(`src/manual/${page}`).includes(anchor))
-            .map((anchor) => `${path}: ${page}${anchor}`),
-        ),
-      );
+    const broken = everything.filter(isCode).flatMap((path) =>
+      [...commentsOf(read(path)).matchAll(citation)].flatMap(([, page = '', anchors = '']) =>
+        anchors
+          .split(', ')
+          .filter((anchor) => !anchorsOf(`src/manual/${page}`).includes(anchor))
+          .map((anchor) => `${path}: ${page}${anchor}`),
+      ),
+    );
     expect(broken).toEqual([]);
   });
 

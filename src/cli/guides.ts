@@ -5,6 +5,7 @@ import { ExitError } from './exit-error.ts';
 import { conditionParts } from './reference/conditions.ts';
 import { consoleParts } from './reference/console.ts';
 import { eventParts } from './reference/events.ts';
+import { invariantParts } from './reference/invariants.ts';
 import { lessonParts } from './reference/lessons.ts';
 import { limitParts } from './reference/limits.ts';
 import type { Parts } from './reference/markup.ts';
@@ -19,6 +20,7 @@ const allParts = async (): Promise<Parts> => ({
   ...eventParts(),
   ...settingParts(),
   ...limitParts(),
+  ...invariantParts(),
   ...lessonParts(),
 });
 

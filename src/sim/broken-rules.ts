@@ -19,7 +19,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...CORRECTIONS,
 ]);
 
-/** All of them: the exercises' names first. */
+/** All of them, with the mutations first. */
 export const RULE_NAMES: readonly string[] = [...KNOWN];
 
 /** The names of all mutations, for the error message about an unknown one. */

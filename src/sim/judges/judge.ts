@@ -9,7 +9,7 @@ import type { RaftHistory } from './raft-history.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
 export interface Judge {
-  /** As the catalogue of invariants counts them: `inv:R1`. */
+  /** Its id in the manual, such as `inv:R1`. (invariants.md#invariants) */
   readonly id: `inv:${string}`;
   readonly name: string;
   /** What must hold, in one sentence. */

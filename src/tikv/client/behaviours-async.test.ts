@@ -1,4 +1,4 @@
-// Commits without a second phase, and reads at one moment. The ids are those of the list that was read from client-go.
+// Commits without a second phase, and reads at one moment. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

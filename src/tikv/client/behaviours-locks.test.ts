@@ -1,5 +1,5 @@
-// What a client does about the locks of others: readers pass them, writers wait for them, and of the dead nothing stays. The
-// ids are those of the list that was read from client-go.
+// What a client does about the locks of others: readers pass them, writers wait for them, and of the dead nothing stays.
+// (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

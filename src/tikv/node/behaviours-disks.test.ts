@@ -1,4 +1,4 @@
-// Slow, stuck and full disks. The ids are those of the list that was read from TiKV's tests.
+// Slow, stuck and full disks. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,4 +1,4 @@
-// Members that come and go. The ids are those of the list that was read from TiKV's tests.
+// Members that come and go. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,4 +1,4 @@
-// Snapshots, and logs that are given up. The ids are those of the list that was read from TiKV's tests.
+// Snapshots, and logs that are given up. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,4 +1,4 @@
-// Regions that are split. The ids are those of the list that was read from TiKV's tests.
+// Regions that are split. (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';

@@ -1,4 +1,4 @@
-// CheckQuorum and PreVote: rows C1 to C12 of what etcd's and TiKV's Raft are known to do.
+// CheckQuorum and PreVote. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

@@ -1,4 +1,4 @@
-// Flow control and progress: rows T1 to T10 of what etcd's and TiKV's Raft are known to do.
+// Flow control and progress. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// Membership: rows M1 to M14 of what etcd's and TiKV's Raft are known to do.
+// Membership. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

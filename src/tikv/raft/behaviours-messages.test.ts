@@ -1,4 +1,4 @@
-// Appends, heartbeats, proposals, one message at a time: rows R14 to R17 and R20 to R27 of the known behaviours.
+// Appends, heartbeats, proposals, one message at a time. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// RawNode and Ready: rows W1 to W12 of what etcd's and TiKV's Raft are known to do.
+// RawNode and Ready. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';

@@ -1,4 +1,4 @@
-// Replication and commit: rows R1 to R13 of what etcd's and TiKV's Raft are known to do.
+// Replication and commit. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

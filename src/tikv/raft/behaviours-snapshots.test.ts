@@ -1,4 +1,4 @@
-// Snapshots: rows S1 to S12 of what etcd's and TiKV's Raft are known to do.
+// Snapshots. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

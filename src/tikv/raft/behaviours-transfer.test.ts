@@ -1,4 +1,4 @@
-// Leader transfer and reads: rows L1 to L9 and X1 to X6 of what etcd's and TiKV's Raft are known to do.
+// Leader transfer and reads. (tikv-sources.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -90,7 +90,7 @@ function syncHardStateOnly(of: Parameters<Rules['mustSync']>[0]): Verdict {
   return overruled(RULES.mustSync(of), of.hardState || of.snapshot);
 }
 
-/** The exercises' names. The rules that each one breaks come first. */
+/** The mutations, each with the rules that it breaks. */
 export const MUTATIONS: Readonly<Record<string, { breaks: readonly RuleId[]; patch: Patch }>> = {
   'mut:M01': { breaks: ['raft/vote-log'], patch: PERMITS['raft/vote-log'] },
   'mut:M02': { breaks: ['raft/vote-log'], patch: { voteLog: longerLog } },

@@ -1,0 +1,39 @@
+// The tables of invariants.md, taken from the judges and the rules themselves.
+
+import { brokenName, mutations } from '../../projections/words/mutation-words.ts';
+import { ruleWords } from '../../projections/words/rule-words.ts';
+import { HARMLESS_ALONE, RULE_NAMES } from '../../sim/broken-rules.ts';
+import { allJudges } from '../../sim/judges/invariant-monitor.ts';
+import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { code, codes, table, type Parts, type Row } from './markup.ts';
+
+function ruleRow(rule: string): Row {
+  const harmless = HARMLESS_ALONE[rule];
+  const note = harmless === undefined ? '' : ` *Switching off only this rule is safe.* ${harmless}`;
+  return [code(rule), ruleWords(rule) + note];
+}
+
+function editionRow(edition: number): Row {
+  const added = lackedBy(edition - 1).filter((rule) => !lackedBy(edition).includes(rule));
+  return [`${edition}`, codes(added)];
+}
+
+export function invariantParts(): Parts {
+  const rules = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
+  const laterEditions = Array.from(
+    { length: NEWEST_EDITION - FIRST_EDITION },
+    (_, i) => FIRST_EDITION + 1 + i,
+  );
+  return {
+    invariants: table(
+      ['Id', 'Name', 'What must hold'],
+      allJudges().map(({ id, name, says }) => [code(id), name, says]),
+    ),
+    rules: table(['Rule', 'What it says'], rules.map(ruleRow)),
+    mutations: table(
+      ['Mutation', 'What goes wrong'],
+      mutations().map(([id, words]) => [code(brokenName(id)), words]),
+    ),
+    editions: table(['Edition', 'Rules that it added'], laterEditions.map(editionRow)),
+  };
+}
