@@ -101,6 +101,10 @@ test('a run by keyboard alone', async ({ page }) => {
   await expect(page.getByRole('combobox', { name: 'Search the manual' })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(heading('Keyboard')).toBeInViewport();
+  // A result leads to the row that matched, however long its table is.
+  await page.keyboard.insertText('right-derive-when-split');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('row', { name: /^raftstore.right-derive/ })).toBeInViewport();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
 });

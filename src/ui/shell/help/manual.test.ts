@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPage } from './markdown.ts';
 import { allPages, groups } from './pages.ts';
-import { search } from './search.ts';
+import { bestOf, search } from './search.ts';
 
 const html = (text: string) => readPage('here.md', text).html();
 
@@ -52,5 +52,12 @@ test('a search needs every word, takes signs literally, and marks its matches', 
   expect(search(pages, 'one OP(1)').map(({ excerpt }) => excerpt)).toEqual([
     ['', 'One', ' ', 'op(1)', '. Two'],
   ]);
-  for (const query of ['', '  ', '.*', '[', '\\', '李😀']) expect(search(pages, query)).toEqual([]);
+  for (const query of ['', '  ', 'ne', '.*', '[', '\\', '李😀'])
+    expect(search(pages, query)).toEqual([]);
+});
+
+test('the row to show is the first with the most of the query', () => {
+  const rows = ['Online', 'hibernate-regions', 'hibernate-regions again'];
+  expect(bestOf(rows, 'online hibernate-regions')).toBe(1);
+  expect(bestOf(rows, 'lease')).toBe(-1);
 });

@@ -9,6 +9,7 @@ import { idOf, type Page } from './markdown.ts';
 import { allPages, groups, INDEX } from './pages.ts';
 import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';
 import { Search } from './search-field.tsx';
+import { bestOf } from './search.ts';
 import './help.css';
 import './markdown.css';
 
@@ -94,6 +95,25 @@ function Contents({ shown }: { shown: Page | undefined }) {
   );
 }
 
+/** A section can be a long table, so this marks the row or paragraph that matched and scrolls to it. */
+function showMatch(heading: Element, sought: string, article: HTMLElement): void {
+  const parts = [heading];
+  // Only headings have an id.
+  for (let block = heading.nextElementSibling; block?.id === ''; block = block.nextElementSibling)
+    parts.push(...(block.matches('table, ul, ol') ? block.querySelectorAll('tr, li') : [block]));
+  const match =
+    parts[
+      bestOf(
+        parts.map((part) => part.textContent),
+        sought,
+      )
+    ];
+  if (match === undefined || match === heading) return;
+  match.classList.add('help-found');
+  const [box, view] = [match.getBoundingClientRect(), article.getBoundingClientRect()];
+  if (box.bottom > view.bottom) article.scrollTop += box.top - view.top - view.height / 4;
+}
+
 function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: boolean }) {
   const article = useRef<HTMLElement>(null);
   const html = useMemo(() => ({ __html: page.html() }), [page]);
@@ -103,6 +123,9 @@ function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: bo
     const [, anchor] = visit.place.split('#');
     const heading = anchor === undefined ? null : document.getElementById(idOf(anchor));
     element.scrollTop = visit.scrollTop ?? heading?.offsetTop ?? 0;
+    element.querySelector('.help-found')?.classList.remove('help-found');
+    if (heading && visit.sought && visit.scrollTop === null)
+      showMatch(heading, visit.sought, element);
     noteScroll(element.scrollTop);
     // The keyboard and a screen reader go on from the heading. After Back to a search, they go on in its field.
     heading?.setAttribute('tabindex', '-1');

@@ -57,6 +57,7 @@ export function readPage(name: string, source: string): Page {
     } else if (section && token.content !== '' && tokens[i - 1]?.type !== 'heading_open') {
       section.text += `${token.type === 'inline' ? plain(token) : token.content} `;
     }
+    if (section && /^(?:td|th|list_item)_close$/.test(token.type)) section.text += '· ';
     // The dialog's title is an h2.
     if (token.type.startsWith('heading_')) token.tag = `h${Math.min(6, Number(token.tag[1]) + 2)}`;
     // On a phone a row becomes a list, and each cell is labeled with its column.

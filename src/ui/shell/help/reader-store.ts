@@ -9,6 +9,8 @@ export interface Visit {
   readonly scrollTop: number | null;
   /** The search that the reader left from. Back returns to its results. */
   readonly query: string;
+  /** The search that led here. */
+  readonly sought?: string;
 }
 
 interface Reader {
@@ -39,7 +41,7 @@ export const resume = (): void =>
 
 export const goTo = (place: string): void =>
   useReader.setState(({ visit, earlier, query }) => ({
-    visit: { place, scrollTop: null, query: '' },
+    visit: { place, scrollTop: null, query: '', sought: query },
     earlier: [...earlier, { ...visit, scrollTop, query }].slice(-VISITS_KEPT),
     query: '',
     contentsOpen: false,

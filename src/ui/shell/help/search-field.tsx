@@ -16,8 +16,8 @@ export function Search() {
   const index = chosen.query === query ? chosen.index : 0;
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    list.current?.children[index]?.scrollIntoView({ block: 'nearest' });
-  }, [index, query]);
+    if (found.length > 0) list.current?.children[index]?.scrollIntoView({ block: 'nearest' });
+  }, [index, found]);
 
   const onKeyDown = (event: KeyboardEvent) => {
     const hit = hits[index];
