@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { refereeFunctions } from '../lab/referee.ts';
 import { freshPages } from './guides.ts';
 
 const src = fileURLToPath(new URL('../', import.meta.url));
@@ -40,4 +41,15 @@ test('the manual lists the URL parameters that the page reads, and no others', (
   // For the tests of pictures.
   const known = new Set(read.filter((name) => name !== 'still'));
   expect(new Set(listed.map(([, name]) => name))).toEqual(known);
+});
+
+test('the page of conditions has the functions that only challenges know', () => {
+  const page = readFileSync(`${src}manual/conditions.md`, 'utf8');
+  const names = Object.keys(
+    refereeFunctions(
+      () => [],
+      () => null,
+    ),
+  );
+  expect(names.filter((name) => !page.includes(`| \`${name}(`))).toEqual([]);
 });

@@ -44,9 +44,8 @@ test('relative links lead to files and headings that exist', () => {
 
 test('both tables of pages list every page of the manual', () => {
   const names = readdirSync(import.meta.dirname).filter((name) => /(?<!README)\.md$/.test(name));
-  const linksOf = (path: string) => pages.get(join(path))?.links;
-  expect(linksOf('src/manual/README.md')).toEqual(expect.arrayContaining(names));
-  expect(linksOf('README.md')).toEqual(
-    expect.arrayContaining(names.map((name) => `src/manual/${name}`)),
-  );
+  const missing = (path: string, folder: string) =>
+    names.filter((name) => !pages.get(join(path))?.links.includes(`${folder}${name}`));
+  expect(missing('src/manual/README.md', '')).toEqual([]);
+  expect(missing('README.md', 'src/manual/')).toEqual([]);
 });

@@ -102,6 +102,7 @@ const RECORDS: Readonly<Record<string, RecordKind>> = {
       status: '`ok`, `failed`, `undetermined`, `abandoned`, or null',
       value: 'what a read returned, as text',
       pairs: 'what a scan returned, as a list of `[key, value]`',
+      sum: 'the total of a scan’s values, or null if one is not a whole number',
       succeeded: 'whether a `cas` swapped',
       reason: 'why it did not succeed',
     },
