@@ -47,6 +47,7 @@ const OWN_WORLD = [
   'manual/examples.test.ts',
   'ui/session/*.test.ts',
   'ui/two-tabs.test.ts',
+  'ui/views/bank/open-bank.test.ts',
 ];
 
 const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [

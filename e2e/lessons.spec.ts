@@ -100,6 +100,42 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.locator('.desk .challenge')).toContainText('0 of 4 actions');
 });
 
+test('the bank challenge coaches, from the first click to the reason for the win', async ({
+  page,
+}) => {
+  await page.goto(`/${fast}&scene=wrong-total`);
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  const tools = page.getByRole('toolbar', { name: 'What you may do' });
+  // While the script still moves time, there is nothing to press.
+  await page.evaluate(() => window.lab.run('speed 2ms'));
+  await button('Next').click();
+  await expect(page.getByText('Time is running.')).toBeVisible();
+  await expect(button(/^c1: move 30 from/)).toBeDisabled();
+  await expect(tools).toBeHidden();
+  await page.evaluate(() => window.lab.run('speed 250ms'));
+  await expect(tools.getByRole('button', { name: 'Pause' })).toBeVisible();
+
+  await button('Show a hint').click();
+  await tools.getByRole('button', { name: 'Cut' }).click();
+  await expect(tools).toContainText('Click a store or a client to cut it off');
+  await button('Inspect client c1').click();
+  await expect(page.locator('[data-teller=c1]')).toContainText('cut off');
+  await button('Start again').click();
+  await expect(page.getByText('0 of 6 actions')).toBeVisible();
+
+  await page.getByLabel('Look for locks before you read').click();
+  await button('Kill c1 at a step').click();
+  await button(/^Kill c1 before bob’s commit/).click();
+  await expect(page.getByText('70 + 100 = 170')).toHaveCount(2);
+  await button('c2: Read both').click();
+  await expect(page.getByText(/Why it worked.*ignored the lock/)).toBeVisible();
+  await expect(page.getByText('= 200')).toHaveCount(0);
+  await page.reload();
+  await button('Next').click();
+  await page.evaluate(() => window.lab.run('speed 1s'));
+  await expect(page.getByText('Hint 1 of 3.')).toBeVisible();
+});
+
 /** Presses Tab until the focus is on what has this name. */
 async function tabTo(page: Page, name: RegExp): Promise<void> {
   for (let presses = 0; presses < 120; presses++) {

@@ -155,6 +155,8 @@ export interface ClusterPlan {
 export interface ClusterRow extends ClusterInfo {
   /** What its databases hold, by our own count; null if it could not be counted. */
   readonly bytes: number | null;
+  /** How many stores have a disk now, whereas `stores` is what it began with; null if it is only in memory. */
+  readonly storesNow: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
   readonly histories: readonly KeptHistory[];
 }

@@ -39,6 +39,12 @@ export function infoOf(entry: ClusterEntry): ClusterInfo {
   return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };
 }
 
+/** The stores that have a disk, including those that joined later; null if none has one yet. */
+export async function storesWithDisks({ id, generation }: ClusterEntry): Promise<number | null> {
+  const disks = await databasesUnder(`loom/${id}/${generation}/s`);
+  return disks.length === 0 ? null : disks.length;
+}
+
 /** Eight letters and digits. */
 export function newId(): string {
   const words = crypto.getRandomValues(new Uint32Array(2));

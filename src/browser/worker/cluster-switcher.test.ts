@@ -120,3 +120,15 @@ test('after a failure the same cluster can be opened again, or another one', asy
   expect(room.state.phase).toEqual({ name: 'running' });
   await room.end();
 });
+
+test('the list counts the stores that a cluster has now', async () => {
+  const { room, desk, open } = newTab();
+  await open();
+  const id = room.state.cluster?.id;
+  for (const line of ['join s4', 'join s5', 'join s6', 'wait 1s', 'destroy s6', 'wait 1s'])
+    expect(await room.running?.lab.run(line)).toMatchObject({ ok: true });
+  await desk.create({ stores: 1, clients: 1, seed: 2, settings: {} });
+  const row = (await desk.list()).clusters.find((each) => each.id === id);
+  expect(row).toMatchObject({ stores: 1, storesNow: 3 });
+  await room.end();
+});

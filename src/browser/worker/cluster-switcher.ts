@@ -14,6 +14,7 @@ import {
   type ClusterEntry,
   type ClusterList,
   type Home,
+  storesWithDisks,
 } from '../storage/cluster-list.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelf, storedShelf } from './kept-histories.ts';
@@ -250,6 +251,7 @@ export class ClusterSwitcher {
     const row = async (entry: ClusterEntry): Promise<ClusterRow> => ({
       ...infoOf(entry),
       bytes: this.#list === null ? null : await sizeUnder(`loom/${entry.id}/`),
+      storesNow: this.#list === null ? null : await storesWithDisks(entry),
       open: this.#isHere(entry.id) ? 'here' : isElsewhere(entry.id) ? 'elsewhere' : 'no',
       histories: await this.#shelf.list(entry.id),
     });

@@ -56,7 +56,7 @@ export const nodes: Table<Command, NodesCommand['type']> = {
   // Nobody can type these two: their lines are remarks.
   'power-cut': entry(
     { kept: v.array(v.strictTuple([node, inputKey])), missed },
-    () => '# power cut: the page was closed or lost its power',
+    () => '# power cut: the cluster was closed or lost its power',
   ),
   crash: entry(
     { node, kept: v.nullable(inputKey) },

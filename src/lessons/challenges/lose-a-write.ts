@@ -46,7 +46,7 @@ export const loseAWrite = defineScene({
       },
       {
         when: "ruleOff('M06')",
-        text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot take back an acknowledgment.',
+        text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot undo an acknowledgment.',
       },
       {
         text: 'A store without joe became the leader, and only the leader answers reads. With every rule on, a confirmed write is on a majority of disks, and that majority never elects a store that lacks it.',

@@ -33,7 +33,7 @@ export const wrongTotal = defineScene({
         text: 'The transfer was rolled back, but nothing recorded that. A late prewrite locked the key again, and that half was committed. With the rule on, the rollback record turns such a prewrite away.',
       },
       {
-        text: 'The read saw one half of a transfer without the other. With every rule on, a read sees all of a transaction or none of it.',
+        text: 'The read saw one half of a transfer without the other. With every rule on, a read sees either a whole transaction or nothing.',
       },
     ],
     goals: [

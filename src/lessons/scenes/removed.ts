@@ -63,7 +63,7 @@ export const removed = defineScene({
       id: 'asks',
       ask: {
         question:
-          'S3 is back, does not know that it was removed, and asks for votes. What does it get?',
+          'S3 comes back, does not know that it was removed, and asks for votes. What does it get?',
         options: [
           {
             id: 'votes',

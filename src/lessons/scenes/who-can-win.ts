@@ -14,16 +14,17 @@ export const whoCanWin = defineScene({
   script: [
     {
       id: 'equal',
-      until: "leader('r1') == 's1' && quiet()",
+      do: ['put ann 100', 'put bob 70'],
+      until: "leader('r1') == 's1' && op(2).ended && quiet()",
       within: '10s',
-      say: 'S1 is the leader. It will copy every write to S2 and S3.',
+      expect: ["stores().every(s => peer(s.id).persisted == region('r1').commit)"],
+      say: 'S1 is the leader. It has copied two writes, ann and bob, to S2 and S3.',
     },
     {
-      id: 'two-writes',
-      do: ['put ann 100', 'put bob 70'],
-      until: 'op(2).ended && quiet()',
-      expect: ["stores().every(s => peer(s.id).persisted == region('r1').commit)"],
-      say: 'Two writes, ann and bob, are on all three stores.',
+      id: 'cut',
+      do: ['cut s1 s3'],
+      highlight: ['store:s3'],
+      say: 'ann and bob are on all three stores. From now on, nothing that S1 sends reaches S3.',
     },
     {
       id: 'enough',
@@ -41,7 +42,7 @@ export const whoCanWin = defineScene({
         answer: "op(3).ok ? 'yes' : 'no'",
         rule: 'A write is done when the leader that took it knows that a majority has it on disk.',
       },
-      do: ['cut s1 s3', 'put joe 30'],
+      do: ['put joe 30'],
       until: "op(3).ended && peer('s2').applied == region('r1').commit",
       within: '10s',
       expect: ["peer('s3').lastIndex < region('r1').commit"],

@@ -85,7 +85,7 @@ export const nodes: WordsTable<NodesCommand['type']> = {
   },
   'power-cut': {
     line: () =>
-      fault([], strong('Power cut'), ': the page was closed, so every node lost its memory'),
+      fault([], strong('Power cut'), ': this cluster was closed, so every node lost its memory'),
     mark: () => breaks('reload'),
     back: notTakenBack,
   },

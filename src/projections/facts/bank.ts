@@ -3,7 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
-import { canTalk, cutFrom } from './reach.ts';
+import { canTalk } from './reach.ts';
 import { regionOfKey, versionsOfKey } from './key-home.ts';
 import type { KeyVersions, Transaction } from '../state/mvcc.ts';
 import { canDecide, storesOf } from './questions.ts';
@@ -59,9 +59,6 @@ export interface Teller {
   readonly client: NodeId;
   /** Since when it is dead; null: it lives. */
   readonly deadSince: Micros | null;
-  /** The nodes that it cannot talk to, because a link is cut. */
-  readonly cutFrom: readonly NodeId[];
-  readonly isPaused: boolean;
   /** Its newest transfer of those that are of interest. */
   readonly txn: Transaction | null;
   /** What it works on. */
@@ -229,8 +226,6 @@ function tellersOf(world: World, transfers: readonly Transaction[]): Teller[] {
     return {
       client,
       deadSince: dead ? node.since : null,
-      cutFrom: cutFrom(world, client),
-      isPaused: node?.status === 'paused',
       txn: transfers.findLast((txn) => txn.client === client) ?? null,
       op: world.clients[client]?.open.at(-1) ?? null,
       got: last !== undefined && last.startedAt >= since ? readBy(last) : [],

@@ -48,7 +48,7 @@ export function notUp(asked: Asked, store: NodeId): Reason {
     status === 'destroyed'
       ? 'lost its power and its disk'
       : gone?.event.type === 'node/killed' && gone.event.why !== 'command'
-        ? 'lost its power when the page was closed'
+        ? 'lost its power when this cluster was closed'
         : `was killed${stepOf(asked, store, gone)}`;
   return gone === undefined
     ? plainly(`${me} is down.`)

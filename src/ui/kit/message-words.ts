@@ -32,7 +32,8 @@ export function shortLabel(flight: Flight): string | null {
 }
 
 /** For somebody who knows nothing yet: `vote for me?`; null where the mark alone says enough. */
-export function plainLabel({ kind, sign }: Flight): string | null {
+export function plainLabel({ kind, sign, label }: Flight): string | null {
+  if (kind === 'client' || kind === 'client-answer') return label;
   const no = sign === '−';
   if (kind === 'pre-vote') return 'would you vote for me?';
   if (kind === 'pre-vote-answer') return no ? 'no' : 'I would';

@@ -10,7 +10,7 @@ import { Button } from '../kit/button.tsx';
 import { later } from '../kit/later.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { answer } from '../player/scene-player.ts';
-import { useInScene, useScene, type SceneState } from '../session/scene-store.ts';
+import { isChallengeOpen, useInScene, useScene, type SceneState } from '../session/scene-store.ts';
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
 import { useLive, useModel } from '../session/live.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
@@ -42,7 +42,7 @@ const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>
 
 export function LearnScreen() {
   const scene = useScene((state) => state.scene);
-  const running = useScene((state) => state.phase === 'running');
+  const running = useScene((state) => state.phase === 'running' && !state.touched);
   const leaderless = useModel(isLeaderless);
   useLearnTime(scene === null ? leaderless : running);
   const { phone } = useScreenKind();
@@ -82,8 +82,8 @@ export function LearnScreen() {
 /** The script has led to where the visitor takes over. */
 function useOpenChallenge(): Challenge | null {
   const attempt = useAttempt((state) => state.attempt);
-  const { scene, phase } = useScene();
-  return attempt === null || phase === 'coming' ? null : (scene?.challenge ?? null);
+  const challenge = useScene((state) => (isChallengeOpen(state) ? state.scene?.challenge : null));
+  return attempt === null ? null : (challenge ?? null);
 }
 
 /** The words of a lesson, of its challenge, or of a run that was handed in. */

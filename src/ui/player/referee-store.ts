@@ -10,11 +10,9 @@ import type { Command } from '../../sim/command.ts';
 interface Refereed {
   /** Null: no challenge is open, or its script is still running. */
   readonly attempt: Attempt | null;
-  /** Hints that were read. */
-  readonly hints: number;
 }
 
-export const useAttempt = create<Refereed>()(() => ({ attempt: null, hints: 0 }));
+export const useAttempt = create<Refereed>()(() => ({ attempt: null }));
 
 let referee: Referee | null = null;
 
@@ -23,7 +21,7 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<()
   if (scene.challenge === null) return () => undefined;
   const { Lab } = await import('../../lab/lab.ts');
   let lab = new Lab({ loom: '', build: '' });
-  useAttempt.setState({ attempt: null, hints: 0 });
+  useAttempt.setState({ attempt: null });
   const stop = session.onRecords({
     reset: () => {
       lab = new Lab({ loom: '', build: '' });
@@ -39,7 +37,7 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<()
   return () => {
     stop();
     referee = null;
-    useAttempt.setState({ attempt: null, hints: 0 });
+    useAttempt.setState({ attempt: null });
   };
 }
 

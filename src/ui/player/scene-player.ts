@@ -16,7 +16,7 @@ import { guardPast } from '../session/past-guard.ts';
 import { reportFailure, setViewer } from '../session/viewer-store.ts';
 import { WorldSource } from '../session/world-source.ts';
 import { stepsAt, type Place } from './scene-places.ts';
-import { NO_SCENE, setScene, useScene } from '../session/scene-store.ts';
+import { isChallengeOpen, NO_SCENE, setScene, useScene } from '../session/scene-store.ts';
 
 /** The visitor's cluster: its frames stop while a scene is drawn. */
 interface Home {
@@ -163,7 +163,7 @@ function liveOf({ on, source }: Playing): Live {
 function touch(): void {
   const { scene, phase, touched } = useScene.getState();
   // In a challenge that is what one is here for.
-  if (scene?.challenge) return;
+  if (isChallengeOpen(useScene.getState())) return;
   if (scene === null || phase === 'coming' || touched) return;
   setScene({ touched: true });
   // Time was paused for reading. Whoever acts wants to see what comes of it.
@@ -174,6 +174,7 @@ function touch(): void {
 async function playTo(scene: Scene, steps: number): Promise<void> {
   const now = must(playing, 'a scene session');
   setScene({ scene, phase: 'coming', failure: null, touched: false });
+  setViewer({ said: null });
   // What is drawn stands still until the cluster is where it should be.
   now.stopFrames();
   now.source.lookBack.backToNow();
@@ -278,6 +279,8 @@ function play(now: Playing): void {
     setScene({ hastens: performance.now() - began > LONG_MS });
     setTimeout(() => setScene({ hastens: false }), PAUSE_MS);
     await stand(now, answer.ok ? [...steps, answer] : steps, answer.ok ? null : answer);
+    // The step stops time at its end, but whoever has acted meanwhile is still watching.
+    if (useScene.getState().touched) now.on.session.play();
   });
 }
 

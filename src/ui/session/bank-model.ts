@@ -4,6 +4,8 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Account, Bank, Teller } from '../../projections/facts/bank.ts';
 import { bankOf } from '../../projections/facts/bank.ts';
+import { isPaused } from '../../projections/facts/questions.ts';
+import { cutWords } from '../../projections/words/reach-words.ts';
 import { shown } from '../../projections/state/format.ts';
 import {
   accountAside,
@@ -59,7 +61,7 @@ export function bankModel(world: World, now: Micros, keys: readonly Bytes[], bri
     headline: bankHeadline(world, bank),
     reason: bankReason(world, bank),
     accounts: bank.accounts.map((account) => accountModel(account, brief)),
-    tellers: bank.tellers.map((teller) => tellerModel(bank, teller)),
+    tellers: bank.tellers.map((teller) => tellerModel(world, bank, teller)),
     threads: bank.tellers.map((teller) =>
       bank.accounts.map((account) => threadModel(bank, teller, account)),
     ),
@@ -99,24 +101,25 @@ function accountModel(account: Account, brief: boolean) {
   };
 }
 
-const isNoAmount = ({ stored }: Account): boolean => Number.isNaN(Number(stored));
+/** Which way the next transfer goes; null: there are no two accounts. */
+export function wayOf({ accounts, isMoney }: Bank) {
+  const [first, second] = accounts;
+  if (first === undefined || second === undefined || !isMoney) return null;
+  const back = Number(first.stored ?? 0) < AMOUNT && Number(second.stored ?? 0) >= AMOUNT;
+  return { from: (back ? second : first).key, to: (back ? first : second).key, back };
+}
 
-function tellerModel(bank: Bank, teller: Teller) {
+function tellerModel(world: World, bank: Bank, teller: Teller) {
   const { client, deadSince, txn, op } = teller;
-  const [first, second] = bank.accounts;
-  const poor = Number(first?.stored ?? 0) < AMOUNT && Number(second?.stored ?? 0) >= AMOUNT;
-  const [from, to] = poor ? [second, first] : [first, second];
   return {
     client,
     ...tellerWords(bank, teller),
     dead: deadSince !== null,
+    /** What keeps a living client from working. */
+    fault: isPaused(world, client) ? 'frozen' : cutWords(world, client),
     busy: op !== null,
     txn: txn?.startTs ?? null,
-    /** The way of its money; null: there are no two accounts. */
-    move:
-      from === undefined || to === undefined || bank.accounts.some(isNoAmount)
-        ? null
-        : { from: from.key, to: to.key, back: poor },
+    move: wayOf(bank),
   };
 }
 

@@ -46,3 +46,7 @@ export function isIsolated(world: World, node: NodeId): boolean {
 
 export const hasCuts = (world: World): boolean =>
   Object.values(world.links).some((link) => link.cut);
+
+/** A store whose disk was destroyed does not count. */
+export const storeCount = (world: World): number =>
+  nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;

@@ -60,3 +60,11 @@ export const useVisitorActs = (): boolean =>
   useScene((state) => state.scene === null || state.touched);
 
 export const useInScene = (): boolean => useScene((state) => state.scene !== null);
+
+/** The script has run to its end undisturbed. Until then it moves time itself, and a run with other commands is not the challenge's. */
+export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): boolean =>
+  scene !== null &&
+  scene.challenge !== null &&
+  phase === 'standing' &&
+  steps.length === scene.script.length &&
+  !touched;

@@ -17,6 +17,7 @@ import { usePinned } from '../session/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
 import { CompareView } from '../views/compare/compare-view.tsx';
 import { SceneMarks } from '../player/scene-marks.tsx';
+import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../session/live.ts';
 import { useRegionShown, useManyRegions, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
@@ -32,9 +33,10 @@ type StageProps = Pick<ArrangedProps, 'headline' | 'phone'>;
 
 export const Stage = memo(function Stage({ headline, phone }: StageProps) {
   const [ref, size] = useSize<HTMLDivElement>();
+  const targets = useToolTargets();
   const logOpen = useViewer((viewer) => viewer.logOpen);
   return (
-    <div className="stage" ref={ref}>
+    <div className="stage" ref={ref} data-tool-on={targets}>
       <PointedStyle />
       <SceneMarks />
       {size !== null && <Shown {...size} headline={headline} phone={phone} />}

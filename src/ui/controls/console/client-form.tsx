@@ -1,17 +1,18 @@
 // What a client asks for: a verb, its words, Send. The answer is shown at the client in the ring and in the line below.
 
 import { Fragment, useEffect, useState, type FormEvent } from 'react';
-import { shown } from '../../../projections/state/format.ts';
+import { listed, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { by } from '../../../lab/commands/clients.ts';
 import { nextClient } from '../../../sim/commands/nodes.ts';
 import { Button } from '../../kit/button.tsx';
 import { Choice } from '../../kit/choice.tsx';
 import { PathSelect, USUAL } from '../raft/path-select.tsx';
-import { useModel, useSession } from '../../session/live.ts';
+import { useLive, useModel } from '../../session/live.ts';
+import { showNote } from '../../session/page-notes.ts';
 import { act, runLine } from '../../session/tools.ts';
 import { useViewer, type ViewerState } from '../../session/viewer-store.ts';
-import { requestLine, type Verb } from './request-line.ts';
+import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
 import './client.css';
 
 /** An input: its name, its label, what it says while it is empty, and a word before it. */
@@ -47,6 +48,9 @@ const VERBS: readonly (readonly [Verb, string, readonly Input[]])[] = [
       ['payee', 'To account', 'to', 'to'],
     ],
   ],
+  ['begin', 'start a transaction for the next requests', []],
+  ['commit', 'commit the open transaction', []],
+  ['rollback', 'discard the open transaction', []],
 ];
 
 const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob' };
@@ -69,7 +73,7 @@ interface RequestFormProps {
 }
 
 function RequestForm({ stacked, draft }: RequestFormProps) {
-  const session = useSession();
+  const { session, source } = useLive();
   const clients = useModel(makeClients);
   const [client, setClient] = useState('c1');
   const [verb, setVerb] = useState<Verb>(draft === null ? 'put' : 'move');
@@ -92,8 +96,15 @@ function RequestForm({ stacked, draft }: RequestFormProps) {
     if (line === null)
       return event.currentTarget.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (client === next) await act(session, { type: 'join', node: client, labels: [] });
-    void runLine(session, `${by(client)}${line}`);
     if (verb === 'put') setWords((old) => ({ ...old, value: nextValue(old['value'] ?? '') }));
+    const opened = verb === 'move' ? accountsToOpen(source.live, client, words) : [];
+    for (const each of [...openingLines(opened), line])
+      if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return undefined;
+    if (opened.length > 0) {
+      const balances = listed(opened.map(([key, value]) => `${shown(key)} = ${value}`));
+      const text = `${client} first opens the accounts in a transaction: ${balances}. Transactions do not see raw keys.`;
+      showNote({ topic: 'bank', text, seconds: 15 });
+    }
   };
   return (
     <form

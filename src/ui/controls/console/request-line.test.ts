@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
-import { requestLine, type Verb } from './request-line.ts';
+import { bankOf } from '../../../projections/facts/bank.ts';
+import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
 
 /** What the console reads of the form's line. */
 function requestOf(verb: Verb, words: Record<string, string>, path = ' '): unknown {
@@ -41,4 +43,25 @@ test.each<[Verb, Record<string, string>, string, unknown]>([
   ['move', { amount: '30', payer: 'ann' }, '', null],
 ])('%s %o%s', (verb, words, path, request) => {
   expect(requestOf(verb, words, path)).toEqual(request);
+});
+
+test('the form can do what its errors advise: begin, put, commit', () => {
+  expect(
+    (['begin', 'commit', 'rollback'] as const).map((verb) => requestOf(verb, {})),
+  ).toMatchObject([{ type: 'begin' }, { type: 'commit' }, { type: 'rollback' }]);
+});
+
+test('the first transfer opens its accounts, with the amounts that the page has shown', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['put ann 100', 'put bob 70', 'wait 4s']);
+  const transfer = async (payer: string, payee: string) => {
+    const words = { amount: '30', payer, payee };
+    await runAll(lab, openingLines(accountsToOpen(lab.world, 'c1', words)));
+    await runAll(lab, [requestLine('move', words, '') ?? '', 'wait 3s']);
+    return bankOf(lab.world, lab.world.at, ['ann', 'bob']).accounts.map(({ stored }) => stored);
+  };
+  expect(await transfer('ann', 'bob')).toEqual(['70', '100']);
+  expect(await transfer('ann', 'bob')).toEqual(['40', '130']);
+  // A misspelled name gets an error, not an account.
+  expect(await transfer('ann', 'bbo')).toEqual(['40', '130']);
 });

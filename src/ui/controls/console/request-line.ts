@@ -1,10 +1,23 @@
 // The console line that the words of the client's form make.
 
-import { bytesOf } from '../../../base/bytes.ts';
+import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { versionsOfKey } from '../../../projections/facts/key-home.ts';
+import { dataAt } from '../../../projections/state/region-data.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import { wordOf } from '../../../projections/words/line-word.ts';
 
-/** What the form offers: commands on raw keys, and a transfer between two accounts. */
-export type Verb = 'put' | 'get' | 'delete' | 'scan' | 'cas' | 'move';
+/** What the form offers: commands on keys, a transfer between two accounts, and the steps of a transaction. */
+export type Verb =
+  | 'put'
+  | 'get'
+  | 'delete'
+  | 'scan'
+  | 'cas'
+  | 'move'
+  | 'begin'
+  | 'commit'
+  | 'rollback';
 
 /** The inputs that cannot stay empty. */
 const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
@@ -14,6 +27,9 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   scan: [],
   cas: ['key'],
   move: ['amount', 'payer', 'payee'],
+  begin: [],
+  commit: [],
+  rollback: [],
 };
 
 /** `path`: how a read is answered, as an option of the line. Null: something is missing. */
@@ -26,6 +42,10 @@ export function requestLine(
   const word = (name: string) => wordOf(bytesOf(given(name)));
   if (NEEDED[verb].some((name) => given(name) === '')) return null;
   switch (verb) {
+    case 'begin':
+    case 'commit':
+    case 'rollback':
+      return verb;
     case 'put':
       return `put ${word('key')} ${word('value')}`;
     case 'get':
@@ -40,3 +60,34 @@ export function requestLine(
       return `cas ${word('key')} ${given('previous') === '' ? '--absent' : word('previous')} ${word('value')}`;
   }
 }
+
+type Balance = readonly [key: Bytes, value: Bytes];
+
+/**
+ * The accounts that a transfer from the form has to open first. Transactions do not see raw keys, so an account starts with
+ * the number that the raw key of its name holds. A name that is nowhere gets 100, but only in a first transfer: later it is
+ * more likely a typo.
+ */
+export function accountsToOpen(
+  world: World,
+  client: NodeId,
+  words: Readonly<Record<string, string>>,
+): Balance[] {
+  const isBusy = world.transactions.list.some(
+    (txn) => txn.client === client && txn.endedAt === null,
+  );
+  if (isBusy || (world.clients[client]?.open.length ?? 0) > 0) return [];
+  const keys = ['payer', 'payee'].map((name) => bytesOf((words[name] ?? '').trim()));
+  const missing = keys.filter((key) => versionsOfKey(world, key) === null);
+  return missing.flatMap((key): Balance[] => {
+    const raw = Object.values(world.regions).flatMap((region) => dataAt(region, key) ?? []);
+    const value = raw.find((each) => /^\d{1,15}$/.test(each));
+    return value === undefined && missing.length < keys.length ? [] : [[key, value ?? '100']];
+  });
+}
+
+/** One transaction that writes these balances. */
+export const openingLines = (balances: readonly Balance[]): string[] =>
+  balances.length === 0
+    ? []
+    : ['begin', ...balances.map(([key, value]) => `put ${wordOf(key)} ${value}`), 'commit'];

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { useLive } from '../../session/live.ts';
-import { select, type Tool } from '../../session/viewer-store.ts';
+import { select, useViewer, type Tool } from '../../session/viewer-store.ts';
 import { openAt } from './open-menu.ts';
 import { toolKind } from './tool-work.ts';
 import { touch } from './touch.ts';
@@ -13,6 +13,10 @@ export interface AtPoint {
   readonly x: number;
   readonly y: number;
 }
+
+/** For `data-tool-on`: what the tool in hand can be pointed at. */
+export const useToolTargets = (): string | undefined =>
+  useViewer(({ tool }) => (tool === null ? undefined : toolKind(tool).on.join(' ')));
 
 export function useTouch(tool: Tool | null) {
   const live = useLive();

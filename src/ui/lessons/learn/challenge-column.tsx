@@ -8,6 +8,7 @@ import { inLanguage, type Challenge, type Scene } from '../../../lab/scene-forma
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { CHALLENGES } from '../../../lessons/catalogue.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { offerFile } from '../../session/say-done.ts';
 import { copy } from '../../session/copy.ts';
@@ -20,7 +21,7 @@ import { LinkNote } from '../../player/link-note.tsx';
 import { useViewer } from '../../session/viewer-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
-import { noteSolved, useProgress } from './progress.ts';
+import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import './challenge.css';
 
@@ -48,6 +49,11 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     <section className="lesson challenge" aria-label={`Challenge: ${scene.title}`}>
       <LinkNote />
       <h2 className="lesson-head">{solved ? challenge.solved : challenge.task}</h2>
+      {solved && attempt.because !== null && (
+        <p className="challenge-because">
+          <strong>Why it worked.</strong> {attempt.because}
+        </p>
+      )}
       <Goals
         goals={challenge.goals}
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
@@ -61,7 +67,8 @@ export function ChallengeColumn({ scene, challenge }: Props) {
             {tools && <Budget most={challenge.budget.actions} />}
             <SolvedBefore id={scene.id} />
             <Rules challenge={challenge} off={attempt?.rule ?? null} />
-            <Hints hints={challenge.hints} />
+            <Hints id={scene.id} hints={challenge.hints} />
+            <StartAgain />
           </>
         )
       )}
@@ -104,6 +111,14 @@ function SolvedBefore({ id }: { id: string }) {
   );
 }
 
+function StartAgain() {
+  return (
+    <Button icon="restart" className="challenge-again" onClick={() => backTo(Infinity)}>
+      Start again
+    </Button>
+  );
+}
+
 function Over({ reason }: { reason: string }) {
   return (
     <div role="status">
@@ -141,9 +156,13 @@ function Rules({ challenge, off }: { challenge: Challenge; off: string | null })
   );
 }
 
-function Hints({ hints }: { hints: readonly string[] }) {
-  const read = useAttempt((state) => state.hints);
-  const next = () => useAttempt.setState({ hints: read + 1 });
+/** A hint that was read stays read, also in the next attempt and after a reload. */
+const useHintsRead = (id: string, { length }: readonly string[]): number =>
+  useProgress((progress) => Math.min(length, hintsOf(progress, id)));
+
+function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
+  const read = useHintsRead(id, hints);
+  const next = () => noteHints(id, read + 1);
   if (hints.length === 0) return null;
   if (read === 0)
     return (
@@ -153,12 +172,14 @@ function Hints({ hints }: { hints: readonly string[] }) {
     );
   return (
     <div className="lesson-rule hint" role="status">
-      <p>
-        <strong>
-          Hint {read} of {hints.length}.
-        </strong>{' '}
-        {hints[read - 1]}
-      </p>
+      {hints.slice(0, read).map((hint, i) => (
+        <p key={hint}>
+          <strong>
+            Hint {i + 1} of {hints.length}.
+          </strong>{' '}
+          {hint}
+        </p>
+      ))}
       {read < hints.length && (
         <button type="button" className="lesson-link" onClick={next}>
           Next hint
@@ -169,7 +190,8 @@ function Hints({ hints }: { hints: readonly string[] }) {
 }
 
 function Result({ scene, challenge }: Props) {
-  const { attempt, hints } = useAttempt();
+  const { attempt } = useAttempt();
+  const hints = useHintsRead(scene.id, challenge.hints);
   const session = useSession();
   const [name, setName] = useState('');
   const [said, setSaid] = useState<string | null>(null);

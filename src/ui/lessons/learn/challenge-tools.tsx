@@ -1,7 +1,7 @@
 // What may be done in a challenge, and how often still.
 
-import { Fragment, useState } from 'react';
-import { bytesOf } from '../../../base/bytes.ts';
+import { Fragment, useMemo, useState } from 'react';
+import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Challenge } from '../../../lab/scene-format.ts';
 import { recentWrites } from '../../../projections/facts/writes.ts';
 import { brokenWords } from '../../../projections/words/broken-words.ts';
@@ -13,9 +13,14 @@ import { Icon, type IconName } from '../../kit/icon.tsx';
 import { isOwn } from '../../player/own-scenes.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../session/live.ts';
-import { act, runLine } from '../../session/tools.ts';
+import { act } from '../../session/tools.ts';
 import { useViewer, type Tool } from '../../session/viewer-store.ts';
 import { takeTool } from '../../controls/faults/touch.ts';
+import { bankModel } from '../../session/bank-model.ts';
+import { pinsNow } from '../../session/use-view.ts';
+import { offerKillSteps } from '../../views/bank/kill-at.ts';
+import { moveWords, readAccounts, startTransfer } from '../../views/bank/move-money.ts';
+import { ChallengeLine } from './challenge-line.tsx';
 import { useAttempt } from '../../player/referee-store.ts';
 
 /** Tools that are pointed at a store or a link. */
@@ -34,7 +39,7 @@ const POINTED: readonly {
 
 const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
 
-/** What each client can be asked for with one press: to write, to read, to move money. */
+/** What each client can be asked for with one press: to write, and to read. */
 function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const clients = Object.keys(world.clients);
   const asked = Object.values(world.clients)
@@ -62,8 +67,6 @@ interface Asks {
   readonly read: string;
 }
 
-const ACCOUNTS = ['ann', 'bob'] as const;
-
 export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const live = useLive();
   const { session } = live;
@@ -73,6 +76,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
   return (
     <div className="challenge-tools" role="toolbar" aria-label="What you may do">
+      <ChallengeLine />
       <Button
         icon={playing ? 'pause' : 'play'}
         onClick={() => (playing ? session.stop() : session.play())}
@@ -93,6 +97,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
       ))}
       {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
       <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+      <BankTools allow={allow} />
       <Budget most={challenge.budget.actions} />
     </div>
   );
@@ -152,7 +157,6 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
   return clients.map(({ client, alone, write, read }) => {
     const who = alone ? '' : `${client}: `;
     const ask = (request: ClientRequest) => void act(session, { type: 'request', client, request });
-    const [from, to] = ACCOUNTS;
     return (
       <Fragment key={client}>
         {allow.includes('put') && (
@@ -166,22 +170,57 @@ function ClientTools({ allow }: { allow: readonly string[] }) {
             {who}Read {read}
           </Button>
         )}
-        {allow.includes('move') && (
-          <Button
-            icon="send"
-            onClick={() => void runLine(session, `${client}: move 30 ${from} ${to}`)}
-          >
-            {who}Move 30
-          </Button>
-        )}
-        {allow.includes('read') && (
-          <Button icon="eye" onClick={() => ask({ type: 'read', keys: ACCOUNTS, at: null })}>
-            {who}Read both
-          </Button>
-        )}
       </Fragment>
     );
   });
+}
+
+/** The same actions as on the clients' cards, and the way to kill a client at an exact step. */
+function BankTools({ allow }: { allow: readonly string[] }) {
+  const live = useLive();
+  const keys = useAccounts();
+  const tellers = useModel((world, now) => bankModel(world, now, keys, true).tellers, [keys]);
+  const [first] = tellers;
+  return (
+    <>
+      {tellers.map(({ client, move, dead, busy }) => (
+        <Fragment key={client}>
+          {allow.includes('move') && move !== null && (
+            <Button
+              icon="send"
+              disabled={dead || busy}
+              onClick={() => void startTransfer(live, client, keys)}
+            >
+              {client}: {moveWords(move)}
+            </Button>
+          )}
+          {allow.includes('read') && (
+            <Button
+              icon="eye"
+              disabled={dead}
+              onClick={() => void readAccounts(live, client, keys)}
+            >
+              {client}: Read {keys.length === 2 ? 'both' : 'all'}
+            </Button>
+          )}
+        </Fragment>
+      ))}
+      {first !== undefined &&
+        allow.includes('kill') &&
+        allow.includes('move') &&
+        pinsNow().length > 1 && (
+          <Button icon="kill" onClick={() => offerKillSteps(first.client)}>
+            Kill {first.client} at a step
+          </Button>
+        )}
+    </>
+  );
+}
+
+/** The scene's accounts; ann and bob if it names none. */
+function useAccounts(): readonly Bytes[] {
+  const named = useScene(({ scene }) => scene?.cluster.accounts);
+  return useMemo(() => (named?.length ? named.map(bytesOf) : ['ann', 'bob']), [named]);
 }
 
 export function Budget({ most }: { most: number | null }) {

@@ -25,6 +25,8 @@ export interface Progress {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** By challenge: the fewest actions that solved it. */
   readonly challenges: Readonly<Record<string, number>>;
+  /** By challenge: how many of its hints were opened. */
+  readonly hints?: Readonly<Record<string, number>>;
   /** The lesson that was opened last. */
   readonly last: string | null;
 }
@@ -35,13 +37,21 @@ export interface LessonProgress {
 }
 
 /** Ids contain no dots. */
-type Fact = `answered.${string}.${string}` | `done.${string}` | `solved.${string}.${number}`;
+type Fact =
+  | `answered.${string}.${string}`
+  | `done.${string}`
+  | `${'solved' | 'hints'}.${string}.${number}`;
 
 const KEY = 'progress';
 const NONE: LessonProgress = { answered: [], done: false };
 
 export const progressOf = ({ lessons }: Pick<Progress, 'lessons'>, id: string): LessonProgress =>
   (Object.hasOwn(lessons, id) ? lessons[id] : undefined) ?? NONE;
+
+export function hintsOf({ hints }: Pick<Progress, 'hints'>, id: string): number {
+  const count = isRecord(hints) && Object.hasOwn(hints, id) ? hints[id] : 0;
+  return typeof count === 'number' ? count : 0;
+}
 
 /** The same object if the facts add nothing. Unknown facts, which a later release may write, are skipped. */
 function withFacts(progress: Progress, facts: readonly string[]): Progress {
@@ -58,6 +68,8 @@ function withFacts(progress: Progress, facts: readonly string[]): Progress {
     const best = Object.hasOwn(sum.challenges, id) ? sum.challenges[id] : undefined;
     if (kind === 'solved' && Number(detail) < (best ?? Infinity))
       return { ...sum, challenges: { ...sum.challenges, [id]: Number(detail) } };
+    if (kind === 'hints' && Number(detail) > hintsOf(sum, id))
+      return { ...sum, hints: { ...sum.hints, [id]: Number(detail) } };
     return sum;
   }, progress);
 }
@@ -114,7 +126,8 @@ function refresh(last?: string): void {
   const stored = last === undefined || last === sum.last ? sum : { ...sum, last };
   if (stored !== summary && unreadable === null) remember('localStorage', KEY, stored);
   const shown = withFacts(stored, unstored);
-  useProgress.setState({ lessons: shown.lessons, challenges: shown.challenges, last: shown.last });
+  const { lessons, challenges, hints = {} } = shown;
+  useProgress.setState({ lessons, challenges, hints, last: shown.last });
   useUnreadableProgress.setState({ unreadable });
 }
 
@@ -143,6 +156,8 @@ export const noteAnswer = (id: string, step: string): void => note(`answered.${i
 export const noteDone = (id: string): void => note(`done.${id}`, id);
 
 export const noteSolved = (id: string, actions: number): void => note(`solved.${id}.${actions}`);
+
+export const noteHints = (id: string, count: number): void => note(`hints.${id}.${count}`);
 
 /** Removes what cannot be read, and keeps the rest. Returns a function that undoes it. */
 export function removeUnreadableProgress(): () => void {

@@ -5,7 +5,8 @@ import type { Clusters, ClusterRow, Session } from '../../../browser/protocol/se
 import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
-import { useSession, useSessionState } from '../../session/live.ts';
+import { useModel, useSession, useSessionState } from '../../session/live.ts';
+import { storeCount } from '../../session/readings.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
 import { KeptHistories } from './kept-histories.tsx';
 import { say } from '../../session/say-done.ts';
@@ -119,6 +120,8 @@ interface RowProps {
 
 function Row({ row, onChanged, onOpened }: RowProps) {
   const session = useSession();
+  const here = useModel(storeCount);
+  const stores = (row.open === 'here' ? here : row.storesNow) || row.stores;
   const [problem, setProblem] = useState<string | null>(null);
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
@@ -133,7 +136,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     });
   const open = () =>
     void session.clusters.open(row.id).then((done) => {
-      say(`open ${row.name}`, done, `${plural(row.stores, 'store')}, seed ${row.seed}.`);
+      say(`open ${row.name}`, done, `${plural(stores, 'store')}, seed ${row.seed}.`);
       if (done.ok) onOpened();
       else setProblem(done.reason);
     });
@@ -142,7 +145,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       <div className="cluster-about">
         <strong>{row.name}</strong>
         <span className="cluster-facts">
-          {plural(row.stores, 'store')}, seed {row.seed}
+          {plural(stores, 'store')}, seed {row.seed}
           {row.bytes !== null && `, ${bytesWords(row.bytes)}`}
           {row.open === 'elsewhere' && ', open in another tab'}
         </span>

@@ -5,7 +5,8 @@ import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
-import { useSession, useSessionState } from '../../session/live.ts';
+import { useModel, useSession, useSessionState } from '../../session/live.ts';
+import { storeCount } from '../../session/readings.ts';
 import { share } from '../../controls/share.tsx';
 import { ClusterList } from './cluster-list.tsx';
 import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
@@ -19,6 +20,7 @@ export function ClusterMenu() {
   const session = useSession();
   const { cluster } = useSessionState();
   const [dialog, setDialog] = useState<'new' | 'list' | 'settings' | null>(null);
+  const stores = useModel(storeCount);
   const close = () => setDialog(null);
   return (
     <>
@@ -32,7 +34,7 @@ export function ClusterMenu() {
       >
         {cluster !== null && (
           <p className="menu-label">
-            {plural(cluster.stores, 'store')}, seed {cluster.seed}
+            {plural(stores || cluster.stores, 'store')}, seed {cluster.seed}
           </p>
         )}
         <MenuItem icon="add" onSelect={() => setDialog('new')}>

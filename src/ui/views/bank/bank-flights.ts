@@ -51,7 +51,11 @@ export function bankMessages(
 }
 
 const keysIn = (request: TxnRequest): readonly Bytes[] =>
-  request.type === 'get' ? [request.key] : keysOf(request);
+  request.type === 'get'
+    ? [request.key]
+    : request.type === 'batch-get'
+      ? request.keys
+      : keysOf(request);
 
 /** The first key that hangs here; of a message without keys, its Region’s account. */
 function accountOf(
@@ -65,9 +69,9 @@ function accountOf(
 }
 
 function requestTraits(world: World, request: TxnRequest, keys: readonly Bytes[]) {
-  const [first = ''] = keys;
+  const [first] = keys;
   const many = keys.length === 2 ? 'both' : `${keys.length} keys`;
-  const name = keys.length > 1 ? many : shown(first);
+  const name = keys.length > 1 ? many : first === undefined ? '' : shown(first);
   const txn = txnOf(world, startTsOf(request));
   const letter = txn === null ? '' : letterOf(txn).slice(0, 2);
   const { word, tone } = requestAction(request);

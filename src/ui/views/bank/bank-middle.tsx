@@ -8,10 +8,10 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { useInScene, useScene } from '../../session/scene-store.ts';
 import { useLive, useSessionState, type Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
-import { setViewer } from '../../session/viewer-store.ts';
 import type { BankLayout } from './bank-layout.ts';
 import type { BankModel } from '../../session/bank-model.ts';
-import { moveLine, moveTogether } from './move-money.ts';
+import { moveTogether, readAccounts, startTransfer } from './move-money.ts';
+import { offerKillSteps } from './kill-at.ts';
 import { openBank, useOpening } from './open-bank.ts';
 
 export function Middle({ model, layout }: { model: BankModel; layout: BankLayout }) {
@@ -46,7 +46,7 @@ function Says({ model, layout, guides }: SaysProps) {
   const large = layout.look === 'large';
   const last = meetings.at(-1);
   const isHalf = sums?.differ === true && !model.dead && !model.busy;
-  useFirstStop(isHalf && guides && !phone);
+  useFirstStop(isHalf && guides && !phone && !layout.brief);
   // What a reader concludes from the locks of a dead client says more than a sum that has not changed.
   const concludes = left && reason !== null && sums?.differ !== true && sums?.isBad !== true;
   return (
@@ -134,7 +134,7 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   if (isHalf && !playing)
     return (
       <Button look="primary" icon="play" onClick={() => session.play()}>
-        Go on
+        Paused so you can look. Go on
       </Button>
     );
   const [first] = tellers;
@@ -149,10 +149,8 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
       </Button>
     );
   if (dead && held && alive !== undefined) {
-    const keys = model.accounts.map(({ name }) => name).join(' ');
-    const by = alive.client === 'c1' ? '' : `${alive.client}: `;
     return (
-      <Button look="primary" onClick={() => void runLine(session, `${by}read ${keys}`)}>
+      <Button look="primary" onClick={() => void readAccounts(live, alive.client)}>
         Let {alive.client} read both accounts
       </Button>
     );
@@ -161,14 +159,14 @@ function NextStep({ model, isHalf }: { model: BankModel; isHalf: boolean }) {
   const { client, move } = first;
   if (!moved)
     return (
-      <Button look="primary" onClick={() => void runLine(session, moveLine(client, move))}>
+      <Button look="primary" onClick={() => void startTransfer(live, client)}>
         Move 30 from {move.from} to {move.to}
       </Button>
     );
   return (
     <div className="bank-next">
       <Button onClick={() => void moveTogether(live)}>Both clients at once</Button>
-      <Button icon="kill" onClick={() => setViewer({ selection: { type: 'dying', client } })}>
+      <Button icon="kill" onClick={() => offerKillSteps(client)}>
         Kill {client} at a step
       </Button>
     </div>

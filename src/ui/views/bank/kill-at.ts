@@ -6,30 +6,38 @@ import type { CommitStep } from '../../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
 import { isAlive } from '../../../projections/facts/questions.ts';
+import { wordOf } from '../../../projections/words/line-word.ts';
 import type { Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { pinsNow } from '../../session/use-view.ts';
-import { showStatus } from '../../session/viewer-store.ts';
-import { bankModel } from '../../session/bank-model.ts';
-import { moveLine } from './move-money.ts';
+import { setViewer, showStatus } from '../../session/viewer-store.ts';
+import { isChallengeOpen, useScene } from '../../session/scene-store.ts';
+import { startTransfer } from './move-money.ts';
+
+/** Opens the list of those places, also where the panel is a drawer. */
+export const offerKillSteps = (client: NodeId): void =>
+  setViewer({ selection: { type: 'dying', client }, panelOpen: true });
 
 export async function killAt(live: Live, client: NodeId, step: CommitStep): Promise<void> {
   const { session, source } = live;
-  const pinned = pinsNow();
   const { world } = source;
-  const now = source.shownAt();
   if (world.clients[client]?.trap === step) return void runLine(session, `disarm ${client}`);
-  const { transfers } = bankOf(world, now, pinned);
-  const ran = transfers.some((txn) => txn.client === client);
-  if (ran) {
+  const line = `kill ${client} at ${step}`;
+  const { transfers } = bankOf(world, source.shownAt(), pinsNow());
+  if (isChallengeOpen(useScene.getState())) {
+    // Every command costs the learner an action, so nothing is cleaned up unasked.
+    setViewer({ selection: null, panelOpen: false });
+    if (!isAlive(world, client))
+      return showStatus(line, `${client} is dead. Restart it first.`, true);
+  } else if (transfers.some((txn) => txn.client === client)) {
     const problem = await cleanUp(live, client);
-    if (problem !== null) return showStatus(`kill ${client} at ${step}`, problem, true);
+    if (problem !== null) return showStatus(line, problem, true);
   }
-  await runLine(session, `kill ${client} at ${step}`);
-  const { tellers } = bankModel(source.live, source.liveAt(), pinned, true);
-  const move = tellers.find((teller) => teller.client === client)?.move ?? null;
-  if (move !== null) await runLine(session, moveLine(client, move));
-  session.play();
+  const { answer } = await runLine(session, line);
+  if (!answer.ok) return undefined;
+  // A transfer that is under way may still come to that step.
+  if (source.live.clients[client]?.open.length === 0) await startTransfer(live, client);
+  return session.play();
 }
 
 /** The client lives again, and no lock of it is left: another client reads the accounts once the locks have expired. */
@@ -50,6 +58,6 @@ async function cleanUp({ session, source }: Live, client: NodeId): Promise<strin
       ({ state }) => state === 'locked' || state === 'expired',
     );
   if (first !== null || !isHeld()) return first;
-  const keys = pinned.join(' ');
+  const keys = pinned.map(wordOf).join(' ');
   return (await run('wait 4s')) ?? (await run(`read ${keys}`)) ?? run(quiet);
 }

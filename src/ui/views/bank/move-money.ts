@@ -1,29 +1,45 @@
-// What a click of a client does: a transfer between the two accounts.
+// The one way to start a client's transfer, whichever button or key asks for it.
 
-import type { Bytes } from '../../../base/bytes.ts';
 import { by } from '../../../lab/commands/clients.ts';
+import { bankOf } from '../../../projections/facts/bank.ts';
 import { wordOf } from '../../../projections/words/line-word.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Live } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { pinsNow } from '../../session/use-view.ts';
-import { AMOUNT, bankModel } from '../../session/bank-model.ts';
+import { AMOUNT, bankModel, wayOf } from '../../session/bank-model.ts';
 
-export interface Way {
-  readonly from: Bytes;
-  readonly to: Bytes;
+/** The label of a button that starts it. */
+export const moveWords = ({ back }: { readonly back: boolean }): string =>
+  `Move ${AMOUNT}${back ? ' back' : ''}`;
+
+/** The money goes from the first account to the second, or back once the first is empty. Time keeps its pace. */
+export async function startTransfer(
+  { session, source }: Live,
+  client: NodeId,
+  keys = pinsNow(),
+): Promise<void> {
+  const way = wayOf(bankOf(source.live, source.liveAt(), keys));
+  if (way !== null)
+    await runLine(session, `${by(client)}move ${AMOUNT} ${wordOf(way.from)} ${wordOf(way.to)}`);
 }
 
-export const moveLine = (client: NodeId, { from, to }: Way): string =>
-  `${by(client)}move ${AMOUNT} ${wordOf(from)} ${wordOf(to)}`;
+/** One read of all accounts, at one timestamp. */
+export async function readAccounts(
+  { session }: Live,
+  client: NodeId,
+  keys = pinsNow(),
+): Promise<void> {
+  await runLine(session, `${by(client)}read ${keys.map(wordOf).join(' ')}`);
+}
 
 /** The clients in front of the accounts that could begin a transfer now. */
-export function readyTellers({ source }: Live): { readonly client: NodeId; readonly move: Way }[] {
+function readyTellers({ source }: Live): NodeId[] {
   const pinned = pinsNow();
   if (pinned.length < 2) return [];
   const { tellers } = bankModel(source.world, source.shownAt(), pinned, true);
   return tellers.flatMap(({ client, move, dead, busy }) =>
-    move === null || dead || busy ? [] : [{ client, move }],
+    move === null || dead || busy ? [] : [client],
   );
 }
 
@@ -31,8 +47,8 @@ export function readyTellers({ source }: Live): { readonly client: NodeId; reado
 export function moveMoney(live: Live): void {
   const focused = document.activeElement?.closest('[data-teller]')?.getAttribute('data-teller');
   const ready = readyTellers(live);
-  const teller = ready.find(({ client }) => client === focused) ?? ready[0];
-  if (teller !== undefined) void runLine(live.session, moveLine(teller.client, teller.move));
+  const teller = ready.find((client) => client === focused) ?? ready[0];
+  if (teller !== undefined) void startTransfer(live, teller);
 }
 
 /** All clients at the same instant. */
@@ -41,6 +57,6 @@ export async function moveTogether(live: Live): Promise<void> {
   const ready = readyTellers(live);
   const { playing } = session.state();
   session.stop();
-  for (const { client, move } of ready) await runLine(session, moveLine(client, move));
+  for (const client of ready) await startTransfer(live, client);
   if (playing) session.play();
 }

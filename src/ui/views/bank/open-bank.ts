@@ -1,6 +1,5 @@
-// Opening the bank: two clients, two accounts with 100 each, in separate Regions, because in one Region a single log entry
-// would commit both and hide the two phases. If the cluster already holds data, the bank gets a new cluster. Every step is a
-// line of the recording, as if the visitor had typed it.
+// Opening the bank: two clients, and two accounts with 100 each in Regions of their own. If the open cluster is in use, the
+// bank gets a cluster of its own. Every step is a line of the recording, as if somebody had typed it.
 
 import { create } from 'zustand';
 import type { Session } from '../../../browser/protocol/session-types.ts';
@@ -11,6 +10,8 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Live } from '../../session/live.ts';
 import { setAllTools, setViewer, showStatus } from '../../session/viewer-store.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { hasCuts } from '../../session/readings.ts';
 import { useRunOn } from '../../session/run-on.ts';
 import { withPins } from '../../session/pins.ts';
 
@@ -52,11 +53,27 @@ export async function openBankAddress(live: Live): Promise<void> {
 
 const LED = "wait until {leader('r1')}";
 
+/** Empty and healthy, so that the bank neither disturbs anything nor has to wait for a repair. */
+function hasRoom(world: World): boolean {
+  const isWhole = Object.values(world.nodes).every(({ status }) => status === 'up');
+  const isPlain = storesOf(world).length >= PLAN.stores && world.broken.length === 0;
+  return heldKeys(world).size === 0 && isWhole && isPlain && !hasCuts(world);
+}
+
 async function open({ session, source }: Live): Promise<void> {
-  if (session.state().phase.name === 'elsewhere' || heldKeys(source.live).size > 0) {
+  const { phase, cluster } = session.state();
+  if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
     const made = await session.clusters.create(PLAN);
     if (!made.ok) return showStatus('', made.reason, true);
+    showNote({
+      topic: 'bank',
+      text: `The bank opened in a cluster of its own. ${cluster?.name ?? 'Your cluster'} keeps its data, and you can return to it under All clusters.`,
+      seconds: 15,
+    });
   }
+  // Only after an answer from this cluster is `source.live` its world, and not that of the one before.
+  const led = (await session.run(LED)) as RunAnswer;
+  if (!led.ok) return showStatus('', led.reason, true);
   setViewer({ selection: null, region: null, railOpen: null, sheet: 'stage' });
   setViewer(withPins(...ACCOUNTS));
   const problem = await fill(session, () => source.live);
@@ -81,7 +98,7 @@ async function fill(session: Session, world: () => World): Promise<string | null
   const opened = ['begin as setup', `put ${ann} 100`, `put ${bob} 100`, 'commit setup'];
   const quiet = 'wait until {quiet()}';
   const split = [`split ${bob} --txn`, 'wait until {regions().length > 1}'];
-  const problem = await run(LED, ...clients, ...opened, quiet, ...split, quiet);
+  const problem = await run(...clients, ...opened, quiet, ...split, quiet);
   return problem ?? run(...apart(world()), quiet, ...readsOf(world()), quiet);
 }
 

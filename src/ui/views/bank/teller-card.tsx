@@ -5,12 +5,11 @@ import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { placeOf } from '../../kit/place.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
-import { useInScene } from '../../session/scene-store.ts';
-import { useSession } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { useInScene, useScene } from '../../session/scene-store.ts';
+import { useLive } from '../../session/live.ts';
 import { select, useViewer } from '../../session/viewer-store.ts';
 import { AMOUNT, TONES, type TellerModel } from '../../session/bank-model.ts';
-import { moveLine } from './move-money.ts';
+import { moveWords, startTransfer } from './move-money.ts';
 import { useOpening } from './open-bank.ts';
 
 interface TellerProps {
@@ -19,24 +18,28 @@ interface TellerProps {
 }
 
 export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps) {
-  const { client, words, tone, dead, busy, move, txn } = teller;
-  const session = useSession();
+  const { client, words, tone, dead, fault, busy, move, txn } = teller;
+  const live = useLive();
+  // The lesson moves time, at its own pace, and stops it at the end of the step.
+  const isScripted = useScene(({ scene, phase }) => scene !== null && phase !== 'standing');
   const isOpening = useOpening((state) => state.isOpening);
   const scene = useInScene();
   const tool = useViewer((viewer) => viewer.tool);
-  const { chooseNode } = useTouch(tool);
+  const { chooseNode, isNodeTarget } = useTouch(tool);
   return (
     <section
       className="teller"
       data-teller={client}
       data-node={client}
       data-dead={dead}
-      aria-label={`Client ${client}, ${dead ? 'dead, ' : ''}${words}`}
+      data-fault={(!dead && fault !== null) || undefined}
+      aria-label={`Client ${client}, ${dead ? 'dead, ' : fault === null ? '' : `${fault}, `}${words}`}
       style={placeOf(box)}
     >
       <button
         type="button"
         className="teller-name"
+        data-target={isNodeTarget || undefined}
         aria-label={`Inspect client ${client}`}
         onClick={({ shiftKey }) => chooseNode(client, shiftKey)}
       >
@@ -47,11 +50,11 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
         <Button
           look={busy || isOpening || scene ? '' : 'primary'}
           className="teller-move"
-          disabled={busy || isOpening}
+          disabled={busy || isOpening || isScripted}
           aria-label={`${client}: move ${AMOUNT} from ${move.from} to ${move.to}`}
-          onClick={() => void runLine(session, moveLine(client, move))}
+          onClick={() => void startTransfer(live, client)}
         >
-          {move.back ? `Move ${AMOUNT} back` : `Move ${AMOUNT}`}
+          {moveWords(move)}
         </Button>
       )}
       <button
@@ -65,6 +68,7 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
         <ToneMark tone={tone} />
         {words}
       </button>
+      {!dead && fault !== null && <em className="teller-fault">{fault}</em>}
     </section>
   );
 });

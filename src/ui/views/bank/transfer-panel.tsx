@@ -18,7 +18,7 @@ import { useLive, useModel } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { select } from '../../session/viewer-store.ts';
 import { PLACES } from './dying.ts';
-import { killAt } from './kill-at.ts';
+import { killAt, offerKillSteps } from './kill-at.ts';
 import { usePinned } from '../../session/pins.ts';
 import './transfer-panel.css';
 
@@ -87,7 +87,7 @@ export function TransferPanel({ startTs }: { startTs: number | null }) {
         <Steps model={model} />
       </ol>
       <div className="transfer-actions">
-        <Button look="small" icon="kill" onClick={() => select({ type: 'dying', client })}>
+        <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
           Kill {client} at a step
         </Button>
         {letter !== null && (

@@ -6,12 +6,20 @@ import {
   type HasWrite,
   type RecentWrite,
 } from '../../../projections/facts/writes.ts';
+import { leaderOf } from '../../../projections/facts/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { plainMoment } from '../../../projections/words/plain-moment.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { ringModel, type CardLook, type LinkModel } from '../ring/ring-model.ts';
+import { isCut } from '../../session/readings.ts';
+import {
+  ringModel,
+  type CardLook,
+  type ClientCardModel,
+  type LinkModel,
+  type PdCardModel,
+} from '../ring/ring-model.ts';
 
 const WRITES_SHOWN = 3;
 
@@ -114,5 +122,39 @@ export function cardsModel(world: World, _now: Micros, region: RegionId): CardsM
       isDown(link.a) || isDown(link.b) ? { ...link, talking: false } : link,
     ),
     ...plainMoment(world, region),
+  };
+}
+
+export interface SceneCardsModel extends CardsModel {
+  readonly clients: readonly ClientCardModel[];
+  /** PD is drawn only while something is wrong with it. */
+  readonly pd: PdCardModel | null;
+}
+
+/** In a lesson or a challenge the clients take part, each with its link to the store that it needs. */
+export function sceneCardsModel(world: World, now: Micros, region: RegionId): SceneCardsModel {
+  const model = cardsModel(world, now, region);
+  const { clients, pd } = ringModel(world, region);
+  const links = clients.flatMap(({ node: a }): LinkModel[] => {
+    const asked = world.clients[a]?.open.flatMap(({ to }) => to ?? []) ?? [];
+    const flying = world.flights.flatMap(({ from, to }) =>
+      from === a ? to : to === a ? from : [],
+    );
+    const needed = new Set([leaderOf(world, region)?.store, ...asked, ...flying]);
+    return model.cards
+      .filter(({ node }) => needed.has(node))
+      .map(({ node: b }) => ({
+        a,
+        b,
+        talking: true,
+        cutThere: isCut(world, a, b),
+        cutBack: isCut(world, b, a),
+      }));
+  });
+  return {
+    ...model,
+    clients,
+    pd: pd?.status === 'up' ? null : pd,
+    links: [...model.links, ...links],
   };
 }

@@ -5,17 +5,23 @@ import type { RefusedVote } from '../../../projections/facts/refused-vote.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { typeScale, useScreenKind, useSize } from '../../kit/use-size.ts';
-import { useTouch } from '../../controls/faults/use-touch.ts';
-import { layoutCards } from '../ring/cluster-layout.ts';
+import { layoutCards, type ClusterLayout } from '../ring/cluster-layout.ts';
+import { ClientCard, PdCard } from '../ring/side-cards.tsx';
+import { useToolTargets, useTouch } from '../../controls/faults/use-touch.ts';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';
 import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { laneLength, spotOn } from '../../kit/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { useScene } from '../../session/scene-store.ts';
+import { useInScene, useScene } from '../../session/scene-store.ts';
 import { useSessionState, useStageModel, type Make } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
-import { cardsModel, type CardsModel } from './card-model.ts';
+import {
+  cardsModel,
+  sceneCardsModel,
+  type CardsModel,
+  type SceneCardsModel,
+} from './card-model.ts';
 import { LearnStoreCard, type CardPart } from './learn-card.tsx';
 import './cards.css';
 
@@ -38,15 +44,22 @@ interface Props {
 export function CardStage(props: Props) {
   const [ref, size] = useSize<HTMLDivElement>();
   const type = typeScale();
+  const targets = useToolTargets();
   return (
-    <div className="card-stage stage" ref={ref}>
+    <div className="card-stage stage" ref={ref} data-tool-on={targets}>
       {size !== null && <Cards {...props} width={size.width / type} height={size.height / type} />}
     </div>
   );
 }
 
 /** Where the cards stand, their lanes, and the sentence in the middle. */
-type CardsLayout = ReturnType<typeof layoutCards>;
+type CardsLayout = Omit<ClusterLayout, 'size' | 'clients' | 'pd'> &
+  Partial<Pick<ClusterLayout, 'clients' | 'pd'>>;
+
+/** The first visit and the wall of a talk show stores alone. */
+type Cast = CardsModel & Partial<SceneCardsModel>;
+
+const listOf = (names: string): string[] => (names === '' ? [] : names.split(' '));
 
 const Cards = memo(function Cards({
   width,
@@ -54,9 +67,11 @@ const Cards = memo(function Cards({
   ...others
 }: Props & { width: number; height: number }) {
   const { phone } = useScreenKind();
-  const names = useStageModel(cardsModel)
-    .cards.map(({ node }) => node)
-    .join(' ');
+  const make = useInScene() ? sceneCardsModel : cardsModel;
+  const model = useStageModel<Cast>(make, [make]);
+  const names = model.cards.map(({ node }) => node).join(' ');
+  const clients = model.clients?.map(({ node }) => node).join(' ') ?? '';
+  const pd = model.pd?.node ?? null;
   const layout = useMemo(() => {
     const narrow = width < 760;
     const many = names.split(' ').length > 3;
@@ -69,13 +84,15 @@ const Cards = memo(function Cards({
     const top = phone ? 23 : Math.min(84, Math.max(60, height * 0.09));
     const foot = phone ? 9 : Math.max(56, Math.min(height * 0.17, height - 560));
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
-    return layoutCards(names === '' ? [] : names.split(' '), area, {
+    return layoutCards({ stores: listOf(names), clients: listOf(clients), pd }, area, {
       card,
       widest: 320,
       radius: 10,
     });
-  }, [names, width, height, phone]);
-  return <CardsPicture {...others} width={width} height={height} layout={layout} lines />;
+  }, [names, clients, pd, width, height, phone]);
+  return (
+    <CardsPicture {...others} width={width} height={height} layout={layout} make={make} lines />
+  );
 });
 
 interface PictureProps extends Props {
@@ -84,7 +101,7 @@ interface PictureProps extends Props {
   readonly layout: CardsLayout;
   /** Words beside messages, and a second sentence in the middle. */
   readonly lines: boolean;
-  readonly make?: Make<CardsModel>;
+  readonly make?: Make<Cast>;
 }
 
 export function CardsPicture(props: PictureProps) {
@@ -98,7 +115,7 @@ export function CardsPicture(props: PictureProps) {
     lines,
     make = cardsModel,
   } = props;
-  const model = useStageModel(make, [make]);
+  const model = useStageModel<Cast>(make, [make]);
   const tool = useViewer((viewer) => viewer.tool);
   const { chooseNode, chooseLink } = useTouch(tool);
   const { playing, rate, heartbeats, messages } = useTempo();
@@ -110,7 +127,7 @@ export function CardsPicture(props: PictureProps) {
   const isPaused = !useSessionState().playing && isHome;
   const obstacles = useMemo(
     () => [
-      ...layout.stores.map(({ box }) => box),
+      ...[...layout.stores, ...(layout.clients ?? [])].map(({ box }) => box),
       ...(centre === null || phone
         ? []
         : [{ x: centre.x - 125, y: centre.y - 34, width: 250, height: 90 }]),
@@ -142,6 +159,7 @@ export function CardsPicture(props: PictureProps) {
           ))}
         </g>
       )}
+      <Sides model={model} layout={layout} onChoose={chooseNode} />
       {layout.stores.map(({ node, box }) => {
         const card = byNode.get(node);
         const { part = null, tag = null } = parts[node] ?? {};
@@ -174,6 +192,25 @@ export function CardsPicture(props: PictureProps) {
         <Refusal {...refusal} lanes={layout.lanes} />
       )}
     </svg>
+  );
+}
+
+interface SidesProps {
+  readonly model: Cast;
+  readonly layout: CardsLayout;
+  readonly onChoose: (node: string) => void;
+}
+
+function Sides({ model, layout, onChoose }: SidesProps) {
+  const common = { selected: false, onChoose };
+  return (
+    <>
+      {model.clients?.map((card, i) => {
+        const box = layout.clients?.[i]?.box;
+        return box && <ClientCard key={card.node} card={card} box={box} {...common} />;
+      })}
+      {model.pd && layout.pd && <PdCard card={model.pd} box={layout.pd.box} {...common} />}
+    </>
   );
 }
 

@@ -65,24 +65,40 @@ export function layoutCluster(nodes: ClusterNodes, area: Box): ClusterLayout {
   return routed(placeAll(nodes, area, 'tiny'), 'tiny', area);
 }
 
-/** The same for large cards that stand alone, without clients and PD. */
+/** The same for large cards. Clients and PD get the largest corner cards that keep clear of them, or else a row above. */
 export function layoutCards(
-  stores: readonly string[],
+  nodes: ClusterNodes,
   area: Box,
   { card, widest, radius }: { card: readonly [number, number]; widest: number; radius: number },
-): Pick<ClusterLayout, 'stores' | 'centre' | 'lanes' | 'radius'> {
-  const places = ringOf(stores, area, card, widest);
+): Omit<ClusterLayout, 'size'> {
+  const around = ringOf(nodes.stores, area, card, widest);
+  const isClear = ({ box }: Place) => around.every((store) => !overlaps(grown(box, 8), store.box));
+  const corners = (['large', 'middle', 'small', 'tiny'] as const)
+    .map((size) => cornersOf(nodes, { ...area, y: area.y + LIFT }, size))
+    .find((sides) => everyPlace({ ...sides, stores: [] }).every(isClear));
+  const { clients, pd } = corners ?? rowOf(nodes, area);
+  const row = SIZES.tiny.client[1] + 12;
+  const below = { ...area, y: area.y + row, height: area.height - row };
+  const places = corners === undefined ? ringOf(nodes.stores, below, card, widest) : around;
   const centre = places.length === 3 ? betweenThree(places) : centreFor(places, area);
   const words =
     centre === null
       ? null
       : { x: centre.x - centre.width / 2, y: centre.y - 42, width: centre.width, height: 84 };
   return {
-    stores: places,
-    centre,
-    radius,
-    lanes: routeLanes({ stores: places, all: places, words }),
+    ...{ stores: places, clients, pd, centre, radius },
+    lanes: routeLanes({ stores: places, all: everyPlace({ stores: places, clients, pd }), words }),
   };
+}
+
+/** The smallest cards, side by side. */
+function rowOf(nodes: ClusterNodes, area: Box): Pick<Placed, 'clients' | 'pd'> {
+  const { clients, pd } = cornersOf(nodes, { ...area, y: area.y + LIFT }, 'tiny');
+  const beside = ({ node, box }: Place, i: number): Place => ({
+    node,
+    box: { ...box, x: area.x + i * (box.width + 8), y: area.y },
+  });
+  return { clients: clients.map(beside), pd };
 }
 
 /** Between the upper card and the two lower ones, where the triangle is wide enough for a line. */

@@ -19,6 +19,7 @@ import {
   replicasOf,
 } from '../../../projections/facts/questions.ts';
 import { backOffShort } from '../../../projections/words/outcome-words.ts';
+import { cutWords } from '../../../projections/words/reach-words.ts';
 import { commas, nodeName, plural } from '../../../projections/state/format.ts';
 import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica-status.ts';
 import { installWords } from '../../controls/raft/progress-words.ts';
@@ -51,6 +52,8 @@ export interface ClientCardModel {
   readonly asks: string | null;
   readonly tone: 'quiet' | 'waits' | 'ok' | 'unsure' | 'failed';
   readonly answer: string | null;
+  /** Which of its links are cut, in words; null: none is. */
+  readonly cut: string | null;
   readonly ariaLabel: string;
 }
 
@@ -200,6 +203,12 @@ function cardSays(card: ReturnType<typeof cardOf>, replica: Replica | null): str
 }
 
 export function clientCard(world: World, node: NodeState): ClientCardModel {
+  const card = clientAtWork(world, node);
+  const cut = cutWords(world, node.id);
+  return { ...card, cut, ariaLabel: cut === null ? card.ariaLabel : `${card.ariaLabel}, ${cut}` };
+}
+
+function clientAtWork(world: World, node: NodeState): Omit<ClientCardModel, 'cut'> {
   const client = world.clients[node.id];
   const operation = client === undefined ? undefined : newestOf(client);
   const base = { node: node.id, status: node.status };

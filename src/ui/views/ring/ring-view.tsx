@@ -12,7 +12,6 @@ import { momentOf, type Moment, type MomentTone } from '../../../projections/wor
 import { textWidth, wrapped } from '../../kit/text-width.ts';
 import { useModel, useStageModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
-import { toolKind } from '../../controls/faults/tool-work.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { layoutCluster, type ClusterLayout } from './cluster-layout.ts';
 import { JointSets } from './joint-sets.tsx';
@@ -57,7 +56,6 @@ export const RingView = memo(function RingView(props: RingViewProps) {
   return (
     <svg
       className={`ring ${tool === null ? '' : 'tool-in-hand'}`}
-      data-tool-on={tool === null ? undefined : toolKind(tool).on.join(' ')}
       viewBox={`0 0 ${width} ${height}`}
       role="group"
       aria-label={`Region ${model.region}: ${plural(model.stores.length, 'store')} in a ring`}

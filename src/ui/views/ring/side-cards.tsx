@@ -30,9 +30,12 @@ export const ClientCard = memo(function ClientCard(props: SideProps<ClientCardMo
       <text className="side-name" x="26" y="21">
         {card.node}
       </text>
-      {tall && (
-        <text className="card-small" x="46" y="21">
-          client
+      {card.cut !== null && (
+        <rect className="side-cut" width={box.width} height={box.height} rx="6" />
+      )}
+      {(tall || card.cut !== null) && (
+        <text className={`card-small ${card.cut === null ? '' : 'answer-failed'}`} x="46" y="21">
+          {card.cut === null ? 'client' : cutLabel(card.cut, box.width - 50)}
         </text>
       )}
       {(tall ? lines : lines.slice(card.answer === null ? 0 : 1)).map((line, i) => (
@@ -60,6 +63,9 @@ export const PdCard = memo(function PdCard(props: SideProps<PdCardModel>) {
     </SideFrame>
   );
 });
+
+const cutLabel = (cut: string, room: number): string =>
+  textWidth(cut, 12, true) <= room ? cut : 'cut';
 
 /** The text, shortened until it fits. */
 function fitted(text: string, room: number, code = false): string {

@@ -33,9 +33,11 @@ export function sidesOf(world: World): { sides: readonly Side[]; more: number } 
   return { sides, more: Math.max(0, clients.length - CLIENTS) };
 }
 
-function clientSide(world: World, { node, asks, answer, tone }: ClientCardModel): Side {
+function clientSide(world: World, { node, asks, answer, tone, cut }: ClientCardModel): Side {
   const client = world.clients[node];
   const base = { node, kind: 'client', name: node } as const;
+  if (cut !== null)
+    return { ...base, does: [cut, asks, answer].filter(Boolean).join(' · '), tone: 'failed' };
   const load = client?.load?.load;
   if (load !== undefined) {
     const open = `${client?.open.length ?? 0} unanswered`;

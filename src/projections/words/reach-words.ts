@@ -1,0 +1,16 @@
+// How a picture marks a client that cannot reach everyone.
+
+import type { NodeId } from '../../tikv/ids.ts';
+import { storesOf } from '../facts/questions.ts';
+import { cutFrom } from '../facts/reach.ts';
+import { nodeName } from '../state/format.ts';
+import type { World } from '../state/world.ts';
+
+/** `cut off`, `no link to S2`, `no link to 3 nodes`; null if none of its links is cut. */
+export function cutWords(world: World, client: NodeId): string | null {
+  const lost = cutFrom(world, client);
+  const [first] = lost;
+  if (first === undefined) return null;
+  if (storesOf(world).every((store) => lost.includes(store))) return 'cut off';
+  return `no link to ${lost.length === 1 ? nodeName(first) : `${lost.length} nodes`}`;
+}

@@ -1,0 +1,42 @@
+// One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
+
+import type { Attempt } from '../../../lab/referee.ts';
+import { useAttempt } from '../../player/referee-store.ts';
+import { useSessionState } from '../../session/live.ts';
+import { usePins } from '../../session/use-view.ts';
+import { useViewer, type Tool } from '../../session/viewer-store.ts';
+
+const INSTRUCTIONS: Readonly<Partial<Record<Tool, string>>> = {
+  kill: 'Click a store or a client to kill it.',
+  restart: 'Click a dead store or client to restart it.',
+  pause: 'Click a store or a client to freeze it, or a frozen one to wake it up.',
+  cut: 'Click a link to cut it, or a store to cut it off from everyone, including clients.',
+  campaign: 'Click the store that should ask for votes.',
+};
+
+/** The bank has no links to click. */
+const CUT_IN_BANK = 'Click a store or a client to cut it off from everyone, or to reconnect it.';
+
+function waitingWords({ goals, failed, solvedAt }: Attempt, playing: boolean): string | null {
+  if (failed !== null || solvedAt !== null) return null;
+  if (!playing) return 'Time is paused. Your actions take effect when you press Run.';
+  return goals.includes(null) ? null : 'All goals hold. They count once the cluster has settled.';
+}
+
+export function ChallengeLine() {
+  const tool = useViewer((viewer) => viewer.tool);
+  const refusal = useViewer(({ said }) => (said?.refused === true ? said.answer : null));
+  const { playing } = useSessionState();
+  const waiting = useAttempt(({ attempt }) => attempt && waitingWords(attempt, playing));
+  const isBank = usePins().length > 0;
+  const instruction = tool === 'cut' && isBank ? CUT_IN_BANK : tool && INSTRUCTIONS[tool];
+  return (
+    <p
+      className="challenge-line"
+      role="status"
+      data-refused={(tool === null && refusal !== null) || undefined}
+    >
+      {instruction ?? refusal ?? waiting}
+    </p>
+  );
+}

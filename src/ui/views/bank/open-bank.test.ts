@@ -1,0 +1,42 @@
+// Opening the bank from a cluster that holds data, on the real engine.
+
+import { expect, test, vi } from 'vitest';
+import type { ClusterPlan } from '../../../browser/protocol/session-types.ts';
+import { bankOf } from '../../../projections/facts/bank.ts';
+import { labOf, runAll } from '../../../storm/lab-of.ts';
+import type { Live } from '../../session/live.ts';
+import { usePageNotes } from '../../session/page-notes.ts';
+
+vi.stubGlobal('matchMedia', () => ({ matches: false }));
+const { useViewer } = await import('../../session/viewer-store.ts');
+const { openBank } = await import('./open-bank.ts');
+
+test.each([['put ann 100'], ['kill s1', 'kill s2']])(
+  'after %s the bank opens in a cluster of its own, and says so',
+  async (...lines) => {
+    usePageNotes.setState({ notes: [] });
+    let lab = await labOf(7, { clients: 1 });
+    await runAll(lab, ['wait 3s', ...lines, 'wait 1s']);
+    // As on the page, the new cluster's world arrives only with the answer to the next call.
+    const source = { live: lab.world };
+    const session = {
+      state: () => ({ phase: { name: 'running' }, cluster: { name: 'Cluster 1' } }),
+      clusters: {
+        create: async ({ seed, clients }: ClusterPlan) => {
+          lab = await labOf(seed, { clients });
+          return { ok: true };
+        },
+      },
+      run: async (line: string) => {
+        source.live = lab.world;
+        return lab.run(line);
+      },
+      setSpeed: () => undefined,
+      play: () => undefined,
+    };
+    await openBank({ session, source } as unknown as Live);
+    expect(useViewer.getState().said).toBeNull();
+    expect(bankOf(lab.world, lab.world.at, useViewer.getState().pinned).read).toBe(200);
+    expect(usePageNotes.getState().notes[0]?.text).toMatch(/cluster of its own.*Cluster 1/);
+  },
+);
