@@ -189,3 +189,48 @@ test('an option that a method does not have is refused, and nothing is sent', as
   expect(lab.conductor.commands).toHaveLength(given);
   await got(txn.commit());
 });
+
+test('an argument of the wrong type is refused instead of thrown, and nothing is sent', async () => {
+  const txn = await got(client.begin({ pessimistic: true }));
+  const given = lab.conductor.commands.length;
+  const calls: readonly (readonly [object, string, ...unknown[]])[] = [
+    [client.raw, 'put', 'n', 5],
+    [client.raw, 'put', 'n'],
+    [client.raw, 'get', null],
+    [client.raw, 'delete', new Uint8Array([1])],
+    [client.raw, 'scan', 'a', 'z'],
+    [client.raw, 'compareAndSwap', 'a', undefined, '1'],
+    [
+      client.raw,
+      'batchPut',
+      [
+        ['a', '1'],
+        ['b', 2],
+      ],
+    ],
+    [client.raw, 'batchPut', { a: '1' }],
+    [client.raw, 'batchGet', 'ab'],
+    [client.raw, 'batchDelete', ['a', 1]],
+    [txn, 'set', 'a', { b: 1 }],
+    [txn, 'insert', 1, '1'],
+    [txn, 'lockKeys', 'a'],
+    [client.snapshot(txn.startTs), 'scan', 1, 2, 3],
+  ];
+  for (const [on, method, ...args] of calls)
+    expect.soft(await Reflect.apply(Reflect.get(on, method), on, args), method).toMatchObject({
+      error: {
+        type: 'misuse',
+        message: expect.stringMatching(`^The argument .* of ${method} must be`),
+      },
+    });
+  expect(lab.conductor.commands).toHaveLength(given);
+  for (const at of ['soon', null, undefined, 1n])
+    for (const read of ['get', 'scan'] as const)
+      expect(await errorOf(client.snapshot(at as never)[read]('a', 'z', 5))).toBe('misuse');
+});
+
+test('an option that is false is as good as none', async () => {
+  const txn = await got(client.begin({ pessimistic: false, asyncCommit: false, onePc: false }));
+  await got(txn.set('a', '1'));
+  expect(await got(txn.commit())).toMatchObject({ path: '2pc' });
+});

@@ -3,13 +3,22 @@
 import { bytesOf } from '../../base/bytes.ts';
 import type { ClientRequest, TxnMode } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { answerOf, type Answer, type Asked } from './answer.ts';
+import { answerOf, refused, type Answer, type Asked } from './answer.ts';
 import { refusal } from './options.ts';
 import { RawClient } from './raw-client.ts';
 import { Snapshot, Transaction } from './transaction.ts';
 
 /** Asks this client of the cluster, or (null) one that has no transaction open. */
 type Ask = (request: ClientRequest, client: NodeId | null) => Promise<Asked>;
+
+export interface BeginOptions {
+  /** Locks keys before it writes them. */
+  readonly pessimistic?: boolean;
+  /** Counts as committed once every key is locked, if the transaction is small enough. */
+  readonly asyncCommit?: boolean;
+  /** Commits with a single request, if all keys are in one Region. */
+  readonly onePc?: boolean;
+}
 
 const BEGIN_OPTIONS = {
   pessimistic: 'boolean',
@@ -29,8 +38,12 @@ export class Client {
   }
 
   /** Each transaction has a client of the cluster to itself until it ends, so only four can be open at a time. */
-  async begin(mode: Omit<TxnMode, 'at'> = {}): Promise<Answer<Transaction>> {
-    return refusal('begin', mode ?? {}, BEGIN_OPTIONS) ?? this.#begin(mode);
+  async begin(options: BeginOptions = {}): Promise<Answer<Transaction>> {
+    const problem = refusal('begin', options ?? {}, BEGIN_OPTIONS);
+    if (problem !== null) return problem;
+    // A request names only the modes that are on.
+    const given = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
+    return this.#begin(Object.fromEntries(given));
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {
@@ -45,6 +58,13 @@ export class Client {
 
   /** As of a timestamp that PD has issued. */
   snapshot(at: number): Snapshot {
+    if (typeof at !== 'number') {
+      const asked = { ok: false, reason: 'The timestamp of a snapshot must be a number.' } as const;
+      return new Snapshot(
+        async () => asked,
+        async () => refused('misuse', asked.reason),
+      );
+    }
     return new Snapshot(
       (keys) => this.#ask({ type: 'read', keys: keys.map(bytesOf), at }, null),
       () => this.#begin({ at }),

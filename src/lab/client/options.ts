@@ -1,4 +1,4 @@
-// A program in JavaScript can pass any option. Those that a method cannot obey are refused before anything is sent.
+// A JavaScript program can pass anything. Arguments and options that a method cannot obey are refused before anything is sent.
 
 import { refused, type Answer } from './answer.ts';
 
@@ -24,17 +24,56 @@ export function refusal(method: string, given: unknown, known: OptionTypes): Ans
   return null;
 }
 
-/**
- * Makes each method of a class refuse options after its last argument, such as `get('a', { store: 's2' })`. Other extra
- * arguments pass, because `map` and `forEach` add their own.
- */
-export function refuseExtraOptions(prototype: object, except: readonly string[] = []): void {
-  for (const name of Object.getOwnPropertyNames(prototype)) {
-    if (name === 'constructor' || except.includes(name)) continue;
+const isText = (value: unknown): boolean => typeof value === 'string';
+const isListOf = (fits: (item: unknown) => boolean) => (value: unknown) =>
+  Array.isArray(value) && Array.from(value).every(fits);
+const isPair = (value: unknown): boolean =>
+  isListOf(isText)(value) && (value as unknown[]).length === 2;
+
+const TEXT = { fits: isText, expected: 'a string' };
+const PARAMETERS = {
+  ...{ key: TEXT, value: TEXT, from: TEXT, to: TEXT },
+  previous: {
+    fits: (value: unknown) => value === null || isText(value),
+    expected: 'a string or null',
+  },
+  limit: { fits: Number.isSafeInteger, expected: 'a whole number' },
+  keys: { fits: isListOf(isText), expected: 'an array of strings' },
+  pairs: { fits: isListOf(isPair), expected: 'an array of [key, value] strings' },
+};
+
+/** A method that ends in `options` checks those itself. */
+type Signature = readonly (keyof typeof PARAMETERS | 'options')[];
+
+/** Null if the arguments fit. Extra arguments pass unless they are options, because `map` and `forEach` add their own. */
+function argumentRefusal(
+  method: string,
+  signature: Signature,
+  args: unknown[],
+): Answer<never> | null {
+  for (const [i, name] of signature.entries()) {
+    if (name === 'options') return null;
+    const { fits, expected } = PARAMETERS[name];
+    if (!fits(args[i]))
+      return refused('misuse', `The argument \`${name}\` of ${method} must be ${expected}.`);
+  }
+  const extra = args.slice(signature.length).find(isOptions);
+  return extra === undefined ? null : refusal(method, extra, {});
+}
+
+type Methods<T> = {
+  [Name in keyof T]: T[Name] extends (...args: never[]) => unknown ? Name : never;
+}[keyof T];
+
+/** Makes each method of a class refuse wrong arguments, such as `put('n', 5)` or `get('a', { store: 's2' })`. */
+export function checkArguments<T extends object>(
+  prototype: T,
+  signatures: Readonly<Record<Methods<T>, Signature>>,
+): void {
+  for (const [name, signature] of Object.entries<Signature>(signatures)) {
     const method = Reflect.get(prototype, name) as (...args: unknown[]) => Promise<Answer<unknown>>;
     Reflect.set(prototype, name, function (this: object, ...args: unknown[]) {
-      const extra = args.slice(method.length).find(isOptions);
-      const problem = extra === undefined ? null : refusal(name, extra, {});
+      const problem = argumentRefusal(name, signature, args);
       return problem === null ? method.apply(this, args) : Promise.resolve(problem);
     });
   }

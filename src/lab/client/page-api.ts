@@ -46,7 +46,7 @@ export interface PageLab {
   idle(): Promise<IdleAnswer>;
   /** The recording as canonical JSON text. */
   export(): Promise<string>;
-  /** Reads, writes and transactions for programs, in the shape of TiKV's own clients (client/README.md). */
+  /** Reads, writes and transactions for programs, in the shape of TiKV's own clients (library.md in the manual). */
   readonly client: Client;
   /** Opens a recording, as JSON text or as data. Refused as a whole, with place and remedy, where anything in it is wrong. */
   import(recording: unknown): Promise<ImportAnswer>;

@@ -3,7 +3,7 @@
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
-import { refuseExtraOptions } from './options.ts';
+import { checkArguments } from './options.ts';
 
 export type Pair = readonly [key: string, value: string];
 
@@ -37,7 +37,16 @@ function allWritten(answers: readonly Answer<void>[]): Answer<void> {
 
 export class RawClient {
   static {
-    refuseExtraOptions(this.prototype);
+    checkArguments(this.prototype, {
+      put: ['key', 'value'],
+      get: ['key'],
+      delete: ['key'],
+      scan: ['from', 'to', 'limit'],
+      compareAndSwap: ['key', 'previous', 'value'],
+      batchPut: ['pairs'],
+      batchGet: ['keys'],
+      batchDelete: ['keys'],
+    });
   }
 
   readonly #ask: (request: RawClientRequest) => Promise<Asked>;

@@ -3,7 +3,7 @@
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import type { ClientRequest, CommitPath } from '../../tikv/client/request.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
-import { refusal, refuseExtraOptions } from './options.ts';
+import { checkArguments, refusal } from './options.ts';
 import { pairsOf, valueOf, type Pair } from './raw-client.ts';
 
 export interface Committed {
@@ -20,7 +20,17 @@ export interface LockOptions {
 
 export class Transaction {
   static {
-    refuseExtraOptions(this.prototype, ['lockKeys']);
+    checkArguments(this.prototype, {
+      get: ['key'],
+      batchGet: ['keys'],
+      scan: ['from', 'to', 'limit'],
+      set: ['key', 'value'],
+      insert: ['key', 'value'],
+      delete: ['key'],
+      lockKeys: ['keys', 'options'],
+      commit: [],
+      rollback: [],
+    });
   }
 
   readonly #client: (request: ClientRequest) => Promise<Asked>;
@@ -123,7 +133,11 @@ export class Transaction {
 /** Reads as of one timestamp; nothing has to be ended. */
 export class Snapshot {
   static {
-    refuseExtraOptions(this.prototype);
+    checkArguments(this.prototype, {
+      get: ['key'],
+      batchGet: ['keys'],
+      scan: ['from', 'to', 'limit'],
+    });
   }
 
   readonly #read: (keys: readonly string[]) => Promise<Asked>;
