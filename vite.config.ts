@@ -4,6 +4,7 @@ import react from '@vitejs/plugin-react';
 import type { Plugin, Rolldown } from 'vite';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { root } from './src/scripts/house.mjs';
+import { licenseList } from './src/scripts/licenses.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 
@@ -64,18 +65,21 @@ const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   },
 ];
 
+/** Vite loads this file again for each build, so one build's sources never reach another's list. */
+const bundled = new Set<string>();
+
 export default defineConfig(({ isSsrBuild }) => ({
   root: 'src',
   publicDir: '../public',
   cacheDir: '../node_modules/.vite',
   // Relative, so that the built page runs under any path of any host.
   base: './',
-  plugins: [react(), ownFilesOnly, pageFiles()],
+  plugins: [react(), ownFilesOnly, pageFiles(), licenseList(bundled, { writes: true })],
   define: {
     __BUILD_ID__: JSON.stringify(fingerprint()),
     __ENGINE_ID__: JSON.stringify(engineFingerprint()),
   },
-  worker: { format: 'es' },
+  worker: { format: 'es', plugins: () => [licenseList(bundled, { writes: false })] },
   // Packages that only a worker imports are found too late otherwise, and the page reloads.
   optimizeDeps: { include: ['idb', 'sorted-btree'] },
   build: {

@@ -1,6 +1,6 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
-import { findChromium } from '../src/scripts/chromium.mjs';
+import { findChromium } from '../src/package/find-chromium.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
 const SLOW = '*.slow.spec.ts';

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { licenses } from './scripts/page-files.mjs';
+import { licenses } from './scripts/licenses.mjs';
 import { engineSources } from './scripts/sources.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -361,11 +361,10 @@ describe('texts', () => {
     expect(everything.filter((path) => isCode(path) && marker.test(read(path)))).toEqual([]);
   });
 
-  test('the page ships the license of each package in it', () => {
-    const { dependencies } = JSON.parse(read('package.json'));
-    const text = licenses();
-    for (const [name, version] of Object.entries(dependencies))
-      expect(text).toMatch(`${name} ${version as string} (`);
+  test('a bundle ships the license of each package in it, and of no other', () => {
+    const files = ['idb/build/index.js', 'idb/other.js', '@fontsource/ibm-plex-mono/files/a.woff2'];
+    const text = licenses([...files.map((file) => join(root, 'node_modules', file)), root]);
+    expect(text.match(/^\S+(?= \d\S* \()/gm)).toEqual(['@fontsource/ibm-plex-mono', 'idb']);
     expect(text).toContain('SIL OPEN FONT LICENSE');
     expect(text).not.toContain('(undefined)');
   });

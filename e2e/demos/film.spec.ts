@@ -1,7 +1,7 @@
 // The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
 
 import { expect, test } from 'playwright/test';
-import { Demo } from '../../src/cli/film/film.mjs';
+import { Demo } from './film.mjs';
 
 test('a film shows what it waits for, and says what it cannot show', async ({ page, baseURL }) => {
   await page.setViewportSize({ width: 1280, height: 808 });
@@ -20,4 +20,22 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.see('leeder()')).rejects.toThrow('Did you mean `leader`?');
   await expect(demo.run('kill s9')).rejects.toThrow('There is no store s9');
   expect(demo.chapters.map(({ title }) => title)).toEqual(['Three computers']);
+
+  // A transaction brings its keys into the picture unasked, and the next raw write brings the stores back.
+  for (const line of ['begin', 'put ann 70', 'put bob 130', 'commit']) await demo.run(line);
+  await demo.run('stop');
+  await demo.run("wait until {lock('ann') != null && lock('bob') != null}");
+  const locked = demo.loom.locator('.bank-wall-accounts [data-state=locked]');
+  await expect(locked).toHaveText([/ann.*→ 70/, /bob.*→ 130/]);
+  await demo.run('wait until {locks().length == 0 && quiet()}');
+  await demo.run('put joe 55');
+  await expect(demo.loom.locator('.present-foot')).toBeVisible();
+
+  await demo.view('chronicle');
+  await expect(demo.loom.locator('.chronicle')).toBeVisible();
+  await demo.view('keys', 'bob');
+  await expect(demo.loom.locator('.bank-wall-value')).toHaveText('130');
+  await expect(demo.view('keys')).rejects.toThrow('needs 1 to 4 keys');
+  await expect(demo.view('rign' as 'ring')).rejects.toThrow('Use one of: auto, cards');
+  await expect(demo.next()).rejects.toThrow('No scene is open');
 });

@@ -1,16 +1,9 @@
 // The page as these tests drive it: through `window.lab` alone. What is on the disks is read from IndexedDB itself.
 
 import { expect, type Page } from 'playwright/test';
-import type { BrowserLab } from '../../src/browser/page/page-lab.ts';
 import type { SessionState } from '../../src/browser/protocol/session-types.ts';
 import { imageDigest } from '../../src/sim/memory-disk.ts';
 import type { DiskImage } from '../../src/tikv/node/node.ts';
-
-declare global {
-  interface Window {
-    readonly lab: BrowserLab;
-  }
-}
 
 /** For tests of threads and disks: the smallest picture leaves the processor to them. */
 export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };

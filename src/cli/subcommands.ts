@@ -3,6 +3,7 @@
 import { LOOM_VERSION } from '../browser/protocol/version.ts';
 import { helpText } from '../lab/console/all.ts';
 import { ExitError } from './exit-error.ts';
+import { FILM_USAGE, makeFilm } from './film.ts';
 import { gradeFolder } from './grade.ts';
 import { runProgram, say, type Main } from './program.ts';
 import { RUN_USAGE, runFile } from './run.ts';
@@ -66,6 +67,12 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     summary: 'Runs clusters under random faults, and checks every rule.',
     usage: STORM_USAGE,
     main: runStorms,
+  },
+  {
+    name: 'film',
+    summary: 'Records a scripted demo as a video.',
+    usage: FILM_USAGE,
+    main: makeFilm,
   },
 ];
 

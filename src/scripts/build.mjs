@@ -6,11 +6,11 @@ import { ensureInstalled, ensureNode, root, runTool } from './house.mjs';
 import { fingerprint } from './sources.mjs';
 
 /** Whether dist/ holds what the sources of this moment make, after building it where it does not. */
-export async function ensureBuilt() {
+export async function ensureBuilt(logLevel = 'info') {
   const stamp = join(root, 'dist', '.sources');
   const sources = fingerprint();
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === sources) return true;
-  if ((await runTool('vite', ['build'])) !== 0) return false;
+  if ((await runTool('vite', ['build', '--logLevel', logLevel])) !== 0) return false;
   writeFileSync(stamp, sources);
   return true;
 }

@@ -11,7 +11,7 @@ import { fingerprint } from './sources.mjs';
  * @param {string[]} entries paths from the project's root
  * @param {string} folder
  */
-export async function bundleForNode(entries, folder) {
+export async function bundleForNode(entries, folder, { sourcemap = true } = {}) {
   const { build } = await import('vite');
   await build({
     root: join(root, 'src'),
@@ -22,6 +22,7 @@ export async function bundleForNode(entries, folder) {
       outDir: folder,
       emptyOutDir: true,
       copyPublicDir: false,
+      sourcemap,
       target: 'node20',
       rolldownOptions: {
         input: entries.map((entry) => join(root, entry)),

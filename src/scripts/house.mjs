@@ -30,9 +30,12 @@ export async function ensureInstalled() {
   if (isInstalled()) return;
   console.log('Installing packages (npm ci) …');
   const npm = process.env['npm_execpath'];
+  // As part of `npm pack` or `npm install --global`, this would inherit their flags and run `prepare` again.
+  const own = ['--include=dev', '--ignore-scripts', '--no-global', '--no-dry-run'];
+  const args = ['ci', '--no-audit', '--no-fund', ...own];
   const code = npm?.endsWith('npm-cli.js')
-    ? await run(process.execPath, [npm, 'ci', '--no-audit', '--no-fund'])
-    : await run('npm', ['ci', '--no-audit', '--no-fund'], { shell: process.platform === 'win32' });
+    ? await run(process.execPath, [npm, ...args])
+    : await run('npm', args, { shell: process.platform === 'win32' });
   if (code === 0) return;
   console.error('npm ci failed; what it says is above.');
   process.exit(1);

@@ -3,6 +3,7 @@
 import './styles.ts';
 import { createRoot } from 'react-dom/client';
 import { openSession } from '../browser/page/session.ts';
+import type { Remote } from '../browser/protocol/remote.ts';
 import type { Session } from '../browser/protocol/session-types.ts';
 import { App } from './app.tsx';
 import { keepPins } from './session/pins.ts';
@@ -22,6 +23,13 @@ import { followLinks, linkToOpen } from './session/page-link.ts';
 import { watchForUpdates } from './session/updates.ts';
 import { useViewer } from './session/viewer-store.ts';
 import { WorldSource } from './session/world-source.ts';
+
+declare global {
+  interface Window {
+    /** For the demo kit, which ships with the page. */
+    loomRemote?: () => Promise<Remote>;
+  }
+}
 
 /** `?type=1.25`: larger type everywhere, from 1 to 2. */
 const typeOf = (query: URLSearchParams): number =>
@@ -61,6 +69,7 @@ async function start(root: HTMLElement): Promise<void> {
     followLinks(session);
     followPublicAddress();
     checkEmbedding();
+    window.loomRemote = async () => (await import('./shell/remote.ts')).remoteOf(live);
     const openAddress = async () => (await import('./player/open-address.ts')).openAddress();
     const leadsOn = LEADS_ON.test(location.search + location.hash);
     if (leadsOn) await openAddress();

@@ -4,7 +4,8 @@
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
 import { startConductor, type ConductorThread } from '../worker/conductor-thread.ts';
-import { newPageLab, type BrowserLab } from './page-lab.ts';
+import type { BrowserLab } from '../protocol/browser-lab.ts';
+import { newPageLab } from './page-lab.ts';
 import { PageSession } from './page-session.ts';
 import { answersOfEnded, type ConductorCalls, type OpenRequest } from '../protocol/protocol.ts';
 import { connect, type Caller } from '../protocol/rpc.ts';

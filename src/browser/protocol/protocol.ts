@@ -1,6 +1,7 @@
 // The messages between the page and the conductor's thread: calls with answers, and unsolicited news. They keep their
 // order, so the page has all records up to an answer when that answer arrives.
 
+import type { NodePlace } from './browser-lab.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Evaluation } from '../../lab/conditions/evaluation.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -61,13 +62,6 @@ export interface OpenRequest {
 export interface PumpAnswer {
   /** The recording that was playing has ended, and time is stopped there. */
   readonly ended: boolean;
-}
-
-export interface NodePlace {
-  readonly node: NodeId;
-  readonly status: string;
-  /** True: in a worker of its own. */
-  readonly worker: boolean;
 }
 
 /**

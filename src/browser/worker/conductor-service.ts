@@ -1,6 +1,7 @@
 // The conductor's side of the page's calls: it advances time for frames, runs the lab, and switches clusters. It runs
 // in the conductor's worker, or in the page if workers are not available.
 
+import type { NodePlace } from '../protocol/browser-lab.ts';
 import { ask } from '../../lab/client/ask.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
@@ -20,7 +21,6 @@ import type { Stretch } from '../protocol/pace.ts';
 import {
   answersOfEnded,
   type ConductorCalls,
-  type NodePlace,
   type OpenRequest,
   type PumpAnswer,
 } from '../protocol/protocol.ts';

@@ -168,7 +168,10 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   end: v.nullable(v.strictObject(place)),
 } satisfies FieldsOf<WithHash>);
 
-/** What is wrong with a field, worded to follow the field's name. */
+/**
+ * What is wrong with a field, worded to follow the field's name.
+ * @internal This keeps valibot out of the package's types.
+ */
 export function issueWords({ kind, type, received, message }: v.BaseIssue<unknown>): string {
   const isField = kind === 'schema' && type === 'strict_object';
   if (isField && received === 'undefined') return 'is missing';
@@ -196,6 +199,12 @@ export function clusterProblem(config: ClusterConfig): string | null {
   if (!isWhole(clients, 1, CLIENTS_MAX))
     return `A cluster has 1 to ${CLIENTS_MAX} clients, not ${clients}.`;
   return settingsProblem(settings);
+}
+
+/** The same for a cluster whose shape is not checked yet, with the place of the problem. */
+export function clusterShapeProblem(given: unknown): string | null {
+  const checked = v.safeParse(v.object({ cluster }), { cluster: given }, { abortEarly: true });
+  return checked.success ? null : placedWords(checked.issues[0]);
 }
 
 /** Why a seed cannot be; null if it can. */

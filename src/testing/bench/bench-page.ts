@@ -2,10 +2,9 @@
 // beside what IndexedDB itself can do in the same page at the same time of day; and a frame of the Weave.
 
 import { spawn, type ChildProcess } from 'node:child_process';
-import { resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import type { Browser, chromium as Chromium } from 'playwright';
-import type { BrowserLab } from '../../browser/page/page-lab.ts';
+import { findChromium } from '../../package/find-chromium.mjs';
+import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { medians, percentile, type Figure } from './figures.ts';
 import { busyStory } from '../fixtures/weave-stories.ts';
 
@@ -27,14 +26,6 @@ async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> 
     await browser.close();
     server.kill();
   }
-}
-
-async function findChromium(): Promise<string | null> {
-  const path = pathToFileURL(resolve('src/scripts/chromium.mjs')).href;
-  const found = (await import(/* @vite-ignore */ path)) as {
-    findChromium(): Promise<string | null>;
-  };
-  return found.findChromium();
 }
 
 /** The page as `npm start` serves it, built first where the sources have changed. */

@@ -1,6 +1,6 @@
 // The leader loses its power, and no write is lost. Copy this file for a film of your own.
 
-/** @param {import('./film.mjs').Demo} demo */
+/** @param {import('../../package/demo.ts').Demo} demo */
 export async function film(demo) {
   await demo.open('?seed=7');
 

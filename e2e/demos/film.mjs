@@ -1,0 +1,2 @@
+// Demos written for the first release import the kit from here.
+export { Demo } from '../../src/package/demo.ts';

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import * as library from './library.ts';
+
+const { clientOf, startInMemory } = library;
+
+test('the library exports what it has promised, and no more', () => {
+  expect(Object.keys(library).toSorted()).toEqual(['clientOf', 'startInMemory']);
+});
+
+test.each([
+  [3, 'The options must be an object.'],
+  [{ stores: 5 }, 'has no option `stores`. Try startInMemory({ seed: 3, cluster: { stores: 5 } })'],
+  [{ seed: 1.5 }, 'A seed must be a whole number'],
+  [{ cluster: 5 }, 'cluster: must be an object.'],
+  [{ cluster: { stores: 9 } }, /^cluster\.stores: .*1 to 7/],
+  [{ cluster: { store: 5 } }, 'cluster.store: does not belong here.'],
+  [{ cluster: { settings: { 'no.such': 1 } } }, 'There is no setting no.such'],
+])('startInMemory(%j) says what is wrong', async (options, words) => {
+  await expect(startInMemory(options as never)).rejects.toThrow(words);
+});
+
+test('clientOf notices a forgotten await', () => {
+  expect(() => clientOf(startInMemory() as never)).toThrow('await startInMemory()');
+});

@@ -1,0 +1,76 @@
+// `tikv-loom`: a cluster in memory, and a client for it. Whatever this file exports works in every later release.
+
+import { clientOf as clientOfLab } from '../lab/client/ask.ts';
+import type { Client } from '../lab/client/client.ts';
+import type { Evaluation } from '../lab/conditions/evaluation.ts';
+import { startInMemory as start } from '../lab/in-memory.ts';
+import { Lab as WholeLab } from '../lab/lab.ts';
+import { clusterShapeProblem, seedProblem } from '../lab/recording/recording-format.ts';
+import type { EventsAnswer, IdleAnswer, RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
+import type { World } from '../projections/state/world.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import type { JournalRecord } from '../sim/record.ts';
+
+export type { Answer, ClientError } from '../lab/client/answer.ts';
+export type { Transaction } from '../lab/client/transaction.ts';
+export type { Client, JournalRecord };
+
+/** A cluster in memory. Its time is virtual, counts in milliseconds, and moves only while a call waits. */
+export interface Lab {
+  /** Runs one console line, such as `kill s1` or `wait 2s`. */
+  run(line: string): Promise<RunAnswer>;
+  /** Moves time until the condition is true, for at most `within`: milliseconds, or a duration such as `5s`. */
+  until(condition: string, options?: { readonly within?: number | string }): Promise<UntilAnswer>;
+  /** The value of an expression now, such as `leader('r1')`. */
+  evaluate(expression: string): Evaluation;
+  /** Runs exactly one input. `moved` is false if nothing can happen any more. */
+  step(): Promise<{ readonly moved: boolean; readonly at: number }>;
+  now(): number;
+  /** The cluster's state. The object changes as time moves, so clone what you want to keep. */
+  state(): World;
+  /** The journal's records from number `since` on, as far as they are kept. */
+  events(since?: number): EventsAnswer;
+  /** Whether every operation has its answer. */
+  idle(): IdleAnswer;
+  /** The journal's fingerprint. Equal runs have equal hashes. */
+  hash(): string;
+  /** The recording as JSON text, for `loom run` or the page. */
+  export(): string;
+}
+
+export interface StartOptions {
+  /** A whole number below 2^32. The default is 1. */
+  readonly seed?: number;
+  /** The default is three stores, one client and Loom's settings. */
+  readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>>;
+  /** Gets every record of the journal, in order. */
+  readonly onRecords?: (records: readonly JournalRecord[]) => void;
+}
+
+/** Starts a cluster. Rejects with a `TypeError` if an option is wrong. There is nothing to close. */
+export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
+  const problem = optionsProblem(options);
+  if (problem !== null) throw new TypeError(problem);
+  return start(options);
+}
+
+function optionsProblem(options: StartOptions): string | null {
+  const example = 'Try startInMemory({ seed: 3, cluster: { stores: 5 } }).';
+  if (typeof options !== 'object' || options === null)
+    return `The options must be an object. ${example}`;
+  const { seed = 1, cluster = {}, onRecords = () => {}, ...others } = options;
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) return `startInMemory has no option \`${unknown}\`. ${example}`;
+  if (typeof cluster !== 'object') return `cluster: must be an object. ${example}`;
+  if (typeof onRecords !== 'function') return 'onRecords: must be a function.';
+  return (
+    seedProblem(seed) ?? clusterShapeProblem({ stores: 1, clients: 1, settings: {}, ...cluster })
+  );
+}
+
+/** A client in the shape of TiKV's own: raw keys, transactions and snapshots. */
+export function clientOf(lab: Lab): Client {
+  if (!(lab instanceof WholeLab))
+    throw new TypeError('clientOf needs a lab. Try clientOf(await startInMemory()).');
+  return clientOfLab(lab);
+}

@@ -1,0 +1,44 @@
+// `tikv-loom/playwright`: Playwright's `test` with a `demo` fixture, which serves the page and drives it.
+
+import { test as base } from 'playwright/test';
+import { builtPage } from './built-page.ts';
+import { Demo, STAGE_SIZE } from './demo.ts';
+import { findChromium } from './find-chromium.mjs';
+import './page.ts';
+import { serveFolder } from './server.ts';
+
+export { expect } from 'playwright/test';
+export type { Demo };
+
+/** For `test.use`, or for `use` in the configuration. */
+export interface DemoOptions {
+  /** The address of a Loom that is already running. Without it, the fixture serves the package's own page. */
+  loomAddress: string | undefined;
+  /** 2 halves the time of captions, titles and rests. `Infinity` skips them, and plays scenes at full speed. */
+  pace: number;
+}
+
+export const test = base.extend<DemoOptions & { demo: Demo }>({
+  loomAddress: [undefined, { option: true }],
+  pace: [1, { option: true }],
+  // Playwright looks only for the browser that it has downloaded itself.
+  launchOptions: [
+    async ({ launchOptions, browserName }, provide, { project }) => {
+      // The fixtures `channel` and `headless` depend on this one, so their values come from the configuration.
+      const { channel, headless = true } = { ...launchOptions, ...project.use };
+      const isChosen = browserName !== 'chromium' || channel || launchOptions.executablePath;
+      const executablePath = isChosen ? null : await findChromium({ headless });
+      await provide(executablePath === null ? launchOptions : { ...launchOptions, executablePath });
+    },
+    { scope: 'worker' },
+  ],
+  // The stage is served by a route, and routes do not see what a service worker handles.
+  serviceWorkers: 'block',
+  viewport: STAGE_SIZE,
+  demo: async ({ page, loomAddress, pace }, provide) => {
+    if (loomAddress !== undefined) return provide(new Demo(page, loomAddress, pace));
+    const served = await serveFolder(builtPage());
+    await provide(new Demo(page, served.address, pace));
+    served.close();
+  },
+});

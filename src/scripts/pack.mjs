@@ -1,0 +1,49 @@
+// Builds what the package ships: the page in dist/, and the command, the library and their types in lib/.
+import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, posix } from 'node:path';
+import { ensureBuilt } from './build.mjs';
+import { bundleForNode } from './bundle.mjs';
+import { cache, ensureInstalled, ensureNode, root, runTool } from './house.mjs';
+
+const MODULES = ['package/library.ts', 'package/page.ts', 'package/playwright.ts'];
+const lib = join(root, 'lib');
+
+if (!isPlainInstall()) {
+  ensureNode();
+  await ensureInstalled();
+  if (!(await ensureBuilt('error'))) process.exit(1);
+  const entries = ['cli/bin.ts', ...MODULES].map((path) => `src/${path}`);
+  await bundleForNode(entries, lib, { sourcemap: false });
+  await writeTypes();
+}
+
+/** `prepare` is the only script that npm runs to pack a git dependency, but it also follows each install in a checkout. */
+function isPlainInstall() {
+  const { npm_command: command = '', npm_config_local_prefix: project } = process.env;
+  return (
+    project !== undefined &&
+    realpathSync(project) === realpathSync(root) &&
+    !['pack', 'publish', 'link', 'run', 'run-script'].includes(command)
+  );
+}
+
+/** Copies the declarations that the public modules reach, and no others. */
+async function writeTypes() {
+  const all = join(cache, 'types');
+  rmSync(all, { recursive: true, force: true });
+  const options = ['-p', 'src/package/tsconfig.types.json', '--outDir', all];
+  if ((await runTool('typescript', options, { program: 'tsc' })) !== 0) process.exit(1);
+  // A set visits what is added to it during the loop.
+  const reached = new Set(MODULES);
+  for (const path of reached) {
+    const name = path.replace(/\.ts$/, '.d.ts');
+    const text = readFileSync(join(all, name), 'utf8');
+    for (const [, from = ''] of text.matchAll(/(?:\bfrom |^import |\bimport\()['"]([^'"]+)['"]/gm))
+      if (from.startsWith('.')) reached.add(posix.join(posix.dirname(path), from));
+      else if (!from.startsWith('playwright'))
+        throw new Error(`The public types reach ${path}, which needs the package ${from}.`);
+    const target = join(lib, 'types', name);
+    mkdirSync(dirname(target), { recursive: true });
+    writeFileSync(target, text.replaceAll(/(['"]\.[^'"\s]+)\.ts(['"])/g, '$1.js$2'));
+  }
+}

@@ -1,0 +1,189 @@
+// Packs Loom, installs the tarball in an empty folder, and uses it there as the manual says. `.ci/run` runs this.
+
+import assert from 'node:assert/strict';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { chromium } from 'playwright';
+import { findChromium } from '../package/find-chromium.mjs';
+import { serveFolder } from '../package/server.ts';
+import { root } from '../scripts/house.mjs';
+import { examplesOf, type Example } from './manual.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'loom-package-'));
+const inFolder = (...path: string[]): string => join(folder, ...path);
+const read = (path: string): string => readFileSync(inFolder(path), 'utf8');
+const { devDependencies: pinned } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+const env = { ...process.env, npm_config_audit: 'false', npm_config_fund: 'false' };
+const count = { passed: 0, failed: 0 };
+let printed = '';
+
+async function check(name: string, work: () => unknown): Promise<void> {
+  try {
+    await work();
+    count.passed += 1;
+    console.log(`ok    ${name}`);
+  } catch (error) {
+    count.failed += 1;
+    console.log(`FAIL  ${name}\n${error instanceof Error ? error.message : String(error)}`);
+  }
+}
+
+/** Runs a shell line in the folder, and returns all that it printed. */
+function sh(line: string, exitCode = 0): string {
+  const options = { cwd: folder, env, shell: true, encoding: 'utf8', timeout: 300_000 } as const;
+  const { status, stdout, stderr } = spawnSync(line, options);
+  assert.equal(status, exitCode, `${line} exited with ${status}:\n${stdout}${stderr}`);
+  return stdout + stderr;
+}
+
+/** Runs code in the page at this address, and returns what it logged. */
+async function inPage(address: string, code: string): Promise<string> {
+  const executablePath = await findChromium();
+  const browser = await chromium.launch(executablePath === null ? {} : { executablePath });
+  try {
+    const page = await browser.newPage();
+    const [logged, problems]: [string[], string[]] = [[], []];
+    page.on('console', (message) => logged.push(message.text()));
+    page.on('pageerror', (error) => problems.push(error.message));
+    page.on('response', (response) => response.status() >= 400 && problems.push(response.url()));
+    await page.goto(address);
+    await page.waitForFunction(() => window.lab?.status().phase.name === 'running');
+    await page.getByRole('main').waitFor();
+    await page.evaluate(`(async () => {\n${code}\n})()`);
+    assert.deepEqual(problems, []);
+    return logged.join('\n');
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Starts a `loom serve` line, and runs code in the page that it serves. */
+async function served(line: string, code = ''): Promise<string> {
+  // npx starts the server as a child, so the whole process group has to end.
+  const server = spawn(line, { cwd: folder, env, shell: true, detached: true });
+  try {
+    let said = '';
+    for await (const text of server.stdout) {
+      said += String(text);
+      const address = /http:\S+/.exec(said)?.[0];
+      if (address !== undefined) return await inPage(address, code);
+    }
+    throw new Error(`${line} ended without an address.`);
+  } finally {
+    if (server.pid !== undefined && server.exitCode === null) process.kill(-server.pid);
+  }
+}
+
+async function runShell(code: string): Promise<string> {
+  let all = '';
+  for (const line of code.trim().split('\n'))
+    all += line.startsWith('npx loom serve')
+      ? await served(line)
+      : sh(line.replace(/^npm install .*playwright$/, `$&@${pinned.playwright}`));
+  return all;
+}
+
+async function runExample({ language, attributes, code, line }: Example): Promise<void> {
+  if (language === 'output') {
+    for (const each of code.split('\n').filter((text) => text.trim() !== '…'))
+      assert(printed.includes(each.trim()), `\`${each}\` is not in:\n${printed}`);
+    return;
+  }
+  const { file = `example-${line}.mjs`, 'run-by': runner } = attributes;
+  if (language === 'sh') printed = await runShell(code);
+  else if (runner !== undefined && attributes['file'] === undefined)
+    printed = await served('npx loom serve --port 0', code);
+  else {
+    writeFileSync(inFolder(file), code);
+    // The other files are for the commands that follow them.
+    if (runner === undefined && language === 'js') printed = sh(`node ${file}`);
+    if (runner === undefined && language === 'ts')
+      printed = sh(`${tsc(7)} --module nodenext ${file} && node ${file.replace(/ts$/, 'js')}`);
+  }
+}
+
+async function runPage(page: string): Promise<void> {
+  for (const example of examplesOf(page))
+    await check(`${page}, line ${example.line}`, () => runExample(example));
+}
+
+const tsc = (version: 5 | 7): string =>
+  `node "${join(version === 7 ? root : inFolder('typescript-5'), 'node_modules/typescript/bin/tsc')}"`;
+
+/** With both compilers and both ways to resolve modules, and without `skipLibCheck`. */
+async function checkTypes(files: string, types: string): Promise<void> {
+  const strict = `--noEmit --strict --allowJs --checkJs --target es2022 ${types}`;
+  for (const version of [5, 7] as const)
+    for (const modules of ['nodenext', 'esnext --moduleResolution bundler'])
+      await check(`types of ${files}: TypeScript ${version}, ${modules}`, () =>
+        sh(`${tsc(version)} ${strict} --module ${modules} ${files}`),
+      );
+}
+
+const packagesIn = (file: string): string[] =>
+  read(`node_modules/tikv-loom/${file}`).match(/^\S+(?= \d\S* \(.*\)$)/gm) ?? [];
+
+function checkContents(): void {
+  const installed = readdirSync(inFolder('node_modules')).filter((name) => !name.startsWith('.'));
+  assert.deepEqual(installed, ['tikv-loom']);
+  assert.match(read('node_modules/tikv-loom/dist/license.txt'), /Apache License\s+Version 2\.0/);
+  const [page, node] = [packagesIn('dist/licenses.txt'), packagesIn('lib/licenses.txt')];
+  // One of each kind: the page's own script, a worker's, and a font.
+  for (const name of ['react', 'sorted-btree', '@fontsource/ibm-plex-mono'])
+    assert(page.includes(name), `The page's licenses lack ${name}.`);
+  assert(node.includes('sirv') && !page.includes('sirv'));
+  assert(!node.includes('react') && !node.includes('vite'), node.join(', '));
+}
+
+const TYPED = `import 'tikv-loom/page';
+import { startInMemory } from 'tikv-loom';
+const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
+export const hashes: string[] = [lab.hash(), await window.lab.hash()];
+// @ts-expect-error
+await startInMemory({ cluster: { settings: { 'no.such': 1 } } });
+// @ts-expect-error
+await window.lab.client.raw.put('n', 5);
+`;
+
+try {
+  const packed = execFileSync('npm', ['pack', '--silent', '--json', '--pack-destination', folder], {
+    cwd: root,
+    encoding: 'utf8',
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
+  const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
+  console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
+  await check('the tarball is small', () => assert(size < 3_000_000));
+  sh('npm init --yes && npm install --prefix typescript-5 typescript@5.9.3');
+
+  await runPage('command-line.md');
+  await check('nothing else is installed, and the licenses ship', checkContents);
+  await check('the copied site works under a path', async () => {
+    const site = await serveFolder(inFolder('www'));
+    await inPage(`${site.address}loom/`, '').finally(() => site.close());
+  });
+  await check('a film without Playwright says what to install', () =>
+    assert.match(sh('npx loom film nothing-is-lost', 1), /npm install --save-dev playwright/),
+  );
+
+  await runPage('library.md');
+  writeFileSync(inFolder('typed.mts'), TYPED);
+  await checkTypes('typed.mts conflict.mts', '');
+
+  await runPage('demos.md');
+  await check('the film is in the working directory', () => {
+    assert.match(read('films/transfer.vtt'), /Both keys are locked/);
+    assert(existsSync(inFolder('films/transfer-pictures/00001.jpg')));
+  });
+  sh(`npm install @playwright/test@${pinned.playwright} @types/node@${pinned['@types/node']}`);
+  await checkTypes('failover.spec.ts elect.spec.ts transfer.film.mjs', '--types node');
+  await check('a demo in an ES module project with @playwright/test', () =>
+    sh('npm pkg set type=module && npx playwright test elect'),
+  );
+} finally {
+  rmSync(folder, { recursive: true, force: true });
+}
+console.log(`${count.passed} passed, ${count.failed} failed`);
+process.exitCode = count.failed === 0 ? 0 : 1;
