@@ -25,8 +25,9 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   for (const line of ['begin', 'put ann 70', 'put bob 130', 'commit']) await demo.run(line);
   await demo.run('stop');
   await demo.run("wait until {lock('ann') != null && lock('bob') != null}");
-  const locked = demo.loom.locator('.bank-wall-accounts [data-state=locked]');
+  const locked = demo.loom.locator('.bank-wall-accounts > [data-state=locked]');
   await expect(locked).toHaveText([/ann.*→ 70/, /bob.*→ 130/]);
+  await expect(demo.sentence).toContainText('locked');
   await demo.run('wait until {locks().length == 0 && quiet()}');
   await demo.run('put joe 55');
   await expect(demo.loom.locator('.present-foot')).toBeVisible();

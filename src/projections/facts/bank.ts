@@ -185,11 +185,12 @@ function transfersOf(world: World, keys: readonly Bytes[]): Transaction[] {
   });
 }
 
-/** It reads or locks accounts to change them. One that only writes opens accounts, and one that only reads changes nothing. */
+/** It reads or locks accounts to change them. One that only writes counts only while it is under way, because it opens accounts. */
 function isTransfer(world: World, txn: Transaction, keys: readonly Bytes[]): boolean {
   const { reads, buffer, phase, client } = txn;
   if (txn.pessimistic && txn.keys.some(({ key }) => keys.includes(key))) return true;
-  if (buffer.length > 0) return reads.length > 0 && buffer.some(([key]) => keys.includes(key));
+  if (buffer.length > 0)
+    return (reads.length > 0 || overAt(txn) === null) && buffer.some(([key]) => keys.includes(key));
   if (phase !== 'open' && phase !== 'abandoned' && phase !== 'failed') return false;
   if (reads.length > 0) return reads.some(({ key }) => keys.includes(key));
   const { open = [], ended = [] } = world.clients[client] ?? {};
