@@ -8,11 +8,15 @@ import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
 import {
+  COLLECTED_KEPT,
+  isVersion,
   KEYS_KEPT,
   TIMESTAMPS_KEPT,
   VERSIONS_KEPT,
+  valueOf,
   type KeyVersions,
   type Transactions,
+  type WriteRow,
 } from '../state/mvcc.ts';
 import { foldUnlocked } from './fold-transactions.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
@@ -36,17 +40,31 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       putRow(versions, 'writes', row as KeyVersions['writes'][0], (each) => each.commitTs);
       return;
     case 'mvcc/write-removed':
+      noteCollected(versions, (write) => write.commitTs === event.commitTs);
       versions.writes = versions.writes.filter(({ commitTs }) => commitTs !== event.commitTs);
       return;
     case 'mvcc/value-written':
       putRow(versions, 'values', row as KeyVersions['values'][0], (each) => each.startTs);
       return;
     case 'mvcc/value-removed':
+      noteCollected(versions, (write) => write.startTs === event.startTs);
       versions.values = versions.values.filter(({ startTs }) => startTs !== event.startTs);
       return;
     default:
       return;
   }
+}
+
+/** Only garbage collection removes a Put or a Delete. A long value is noted with whichever of its two records goes first. */
+function noteCollected(versions: Own<KeyVersions>, isRemoved: (write: WriteRow) => boolean): void {
+  const write = versions.writes.find((each) => isVersion(each) && isRemoved(each));
+  if (write === undefined) return;
+  const { commitTs, startTs, writeType } = write;
+  if (versions.collected.some((each) => each.commitTs === commitTs)) return;
+  const value = writeType === 'Put' ? valueOf(versions, write) : null;
+  versions.collected = [...versions.collected, { commitTs, startTs, value }]
+    .toSorted((a, b) => Number(b.commitTs) - Number(a.commitTs))
+    .slice(0, COLLECTED_KEPT);
 }
 
 const CHANGES: readonly string[] = [
@@ -80,6 +98,7 @@ const newVersions = (key: Bytes): KeyVersions => ({
   lock: null,
   writes: [],
   values: [],
+  collected: [],
   dropped: 0,
   changedAt: 0,
 });

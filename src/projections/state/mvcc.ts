@@ -27,22 +27,34 @@ export interface KeyVersions {
   readonly writes: readonly WriteRow[];
   /** Values too long for their records; newest first. */
   readonly values: readonly ValueRow[];
+  /** Versions that garbage collection has removed from this store; newest first. */
+  readonly collected: readonly CollectedVersion[];
   /** Versions that were too many to keep here; a read below them is not answered. */
   readonly dropped: number;
   readonly changedAt: Micros;
+}
+
+export interface CollectedVersion {
+  readonly commitTs: PlainTs;
+  readonly startTs: PlainTs;
+  /** Null: it was a delete. */
+  readonly value: Bytes | null;
 }
 
 /** It has neither versions nor a lock. */
 export const isBare = ({ lock, writes, dropped }: KeyVersions): boolean =>
   lock === null && writes.length === 0 && dropped === 0;
 
+/** A Put or a Delete. The other records of WRITE only mark a rollback, or a lock that changed nothing. */
+export const isVersion = ({ writeType }: WriteRow): boolean =>
+  writeType === 'Put' || writeType === 'Delete';
+
 export const valueOf = ({ values }: KeyVersions, { startTs, shortValue }: WriteRow): Bytes | null =>
   shortValue ?? values.find((each) => each.startTs === startTs)?.value ?? null;
 
 /** What a read of the newest version finds. Null where that is a delete, or there is none. */
 export function newestValue(versions: KeyVersions): Bytes | null {
-  const { writes } = versions;
-  const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
+  const newest = versions.writes.find(isVersion);
   return newest?.writeType === 'Put' ? valueOf(versions, newest) : null;
 }
 
@@ -52,6 +64,7 @@ export type StoreVersions = KeyVersions[];
 /** Kept per store, and per key. */
 export const KEYS_KEPT = 512;
 export const VERSIONS_KEPT = 48;
+export const COLLECTED_KEPT = 12;
 
 export type TxnPhase =
   | 'open'
@@ -215,8 +228,17 @@ export function versionsOn(
 export const timestampAt = ({ given }: Transactions, position: number): number | null =>
   given.find(({ n }) => n === position)?.timestamp ?? null;
 
+/** The same, but for a position outside those that are known, a timestamp as near as can be. */
+export function timestampNear({ given }: Transactions, n: number): number {
+  const [first, last] = [given[0], given.at(-1)];
+  if (first === undefined || last === undefined) return n;
+  if (n < first.n) return first.timestamp - (first.n - n);
+  if (n > last.n) return last.timestamp + (n - last.n);
+  return given[n - first.n]?.timestamp ?? last.timestamp;
+}
+
 /**
- * The same as a number, for drawings: a commit that a store has timed itself is between two that PD has issued, each such
+ * A timestamp's position as a number, for drawings: a commit that a store has timed itself is between two that PD has issued, each such
  * commit at a place of its own.
  */
 export function placeOf({ given }: Transactions, ts: PlainTs): number | null {

@@ -5,12 +5,12 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { txnOf } from '../../../projections/facts/transaction.ts';
 import { versionsNow, versionsOfKey } from '../../../projections/facts/key-home.ts';
 import {
+  isVersion,
   placeOf,
   timestampAt,
   valueOf,
   type KeyVersions,
   type Transaction,
-  type WriteRow,
 } from '../../../projections/state/mvcc.ts';
 import { settledRead } from '../../../projections/facts/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
@@ -28,9 +28,6 @@ export interface ChronicleShape {
   /** Reads before this place are refused; null: garbage was never collected. */
   readonly safePoint: number | null;
 }
-
-const isVersion = ({ writeType }: WriteRow): boolean =>
-  writeType === 'Put' || writeType === 'Delete';
 
 const isShown = ({ lock, writes }: KeyVersions): boolean => lock !== null || writes.some(isVersion);
 
@@ -142,25 +139,16 @@ function keptBars(world: World, versions: KeyVersions): BarModel[] {
   });
 }
 
-/** Versions that are gone, as far as their transactions are still known. */
-function collectedBars(world: World, { key, writes, dropped }: KeyVersions): BarModel[] {
+/** Versions that garbage collection has removed. */
+function collectedBars(world: World, { writes, collected }: KeyVersions): BarModel[] {
   const oldest = writes.findLast(isVersion);
-  if (dropped > 0 || world.pd.safePoint === 0) return [];
   const place = (ts: PlainTs) => placeOf(world.transactions, ts) ?? -Infinity;
-  const before = oldest === undefined ? Infinity : tsOf(oldest.commitTs);
-  const gone = world.transactions.list
-    .flatMap(({ startTs, commitTs, buffer, keys }) => {
-      if (commitTs === null || commitTs >= before || commitTs > world.pd.safePoint) return [];
-      const written = buffer.find(([each]) => each === key);
-      const ended = keys.find((each) => each.key === key)?.end === 'committed';
-      return written === undefined || !ended ? [] : [{ startTs, commitTs, value: written[1] }];
-    })
-    .toSorted((a, b) => a.commitTs - b.commitTs);
+  const gone = collected.toReversed();
   return gone.map(({ startTs, commitTs, value }, i) => {
     const word = value === null ? 'deleted' : shown(value);
     return {
-      commitTs,
-      startTs,
+      commitTs: Number(commitTs),
+      startTs: Number(startTs),
       from: place(commitTs),
       to: place(gone[i + 1]?.commitTs ?? oldest?.commitTs ?? world.pd.safePoint),
       kind: 'collected',
