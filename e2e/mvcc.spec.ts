@@ -38,9 +38,7 @@ test('begin, put, put, commit: the inspector shows both keys', async ({ page }) 
   const inspector = page.getByRole('region', { name: 'Inspector' });
   await expect(inspector.getByRole('heading', { name: 'Key ann' })).toBeVisible();
   await expect(inspector.getByText(/^in Region 1, on its leader S\d/)).toBeVisible();
-  await expect(
-    inspector.getByRole('row', { name: /\d to \d, Put \d = 43, picked/ }),
-  ).toBeAttached();
+  await expect(inspector.getByRole('row', { name: /Put 43, commit \d, start \d/ })).toBeAttached();
   await expect(inspector.locator('.mvcc-sentence')).toContainText(/A read at \d finds 43\./);
   const slider = inspector.getByRole('slider', { name: 'Read at timestamp' });
   await slider.focus();

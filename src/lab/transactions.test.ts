@@ -113,7 +113,7 @@ describe('the first transaction', () => {
     );
     await lab.until("count('mvcc/lock-removed') == 6");
     expect(await text(lab, 'mvcc bob')).toMatch(
-      /^bob in Region 1, on S\d\nLOCK {5}none\nWRITE {4}\d to \d Put = 57\nDEFAULT {2}none/,
+      /^bob in Region 1, on S\d\nLOCK {5}none\nWRITE {4}Put = 57, commit \d, start \d\nDEFAULT {2}none/,
     );
     expect(await text(lab, 'txn t1')).toMatch(
       /^t1 of c1, start \d: committed at \d, ann and bob, primary ann$/,

@@ -123,8 +123,24 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'To say “failed” would be a guess. The write may still be carried out.',
   ),
   gc: term(
-    'Garbage collection: deleting what is no longer needed.',
-    'Logs and old versions would otherwise fill the disks.',
+    'Garbage collection removes old versions that no read can see anymore.',
+    'Every write adds a version, so they would otherwise fill the disks.',
+  ),
+  trim: term(
+    'Log compaction: dropping old log entries that are already applied.',
+    'It keeps the log short. Keys and their versions stay as they are.',
+  ),
+  seek: term(
+    'Jumps to the first key at or after the one you name.',
+    'The keys are sorted, so it need not look at the others.',
+  ),
+  scan: term(
+    'Reads all keys in a range, in order.',
+    'Databases use it to read a table or an index.',
+  ),
+  hash: term(
+    'A number computed from a key. Similar keys get unrelated numbers.',
+    'It spreads keys evenly, but loses their order.',
   ),
   epoch: term(
     'Two numbers that count the splits and the changes of members of a Region.',
@@ -232,6 +248,7 @@ const ALSO: Readonly<Record<string, string>> = {
   'pre-cand.': 'pre-vote',
   'election timer': 'election timeout',
   safepoint: 'safe point',
+  'garbage collection': 'gc',
   majorities: 'majority',
   entries: 'entry',
   commits: 'commit',
@@ -246,7 +263,7 @@ const ALSO: Readonly<Record<string, string>> = {
 /** In a sentence these are everyday words. */
 const EVERYDAY: readonly string[] = [
   ...['next', 'match', 'undo', 'lag', 'lags', 'probe', 'conf', 'replicate'],
-  ...['joint', 'unknown', 'follow', 'push'],
+  ...['joint', 'unknown', 'follow', 'push', 'trim'],
 ];
 
 /** The longest first: `commit index` before `commit`. */

@@ -44,11 +44,11 @@ export function mvccText(world: World, key: Bytes): string {
         ];
   const rows = writes.map((write) => {
     const value = valueOf(versions, write);
-    if (write.writeType === 'Rollback') return `${at(write.commitTs)} Rollback`;
+    if (write.writeType === 'Rollback') return `Rollback, start ${at(write.startTs)}`;
     const what = write.writeType === 'Put' && value !== null ? ` = ${shown(value)}` : '';
-    return `${at(write.commitTs)} to ${at(write.startTs)} ${write.writeType}${what}`;
+    return `${write.writeType}${what}, commit ${at(write.commitTs)}, start ${at(write.startTs)}`;
   });
-  const long = values.map(({ startTs, value }) => `${at(startTs)} = ${shown(value)}`);
+  const long = values.map(({ startTs, value }) => `${shown(value)}, start ${at(startTs)}`);
   return [
     `${shown(key)} in Region ${versions.region}, on ${nodeName(store)}`,
     ...section('LOCK', locks),
@@ -140,7 +140,7 @@ export function readWords(
     row === null || lock === null ? null : lockWords(me, at(row.startTs), lock.facts['passed']);
   if (result.type === 'found') {
     const { commitTs, startTs, value } = result;
-    const after = ` The newest commit up to ${me} is ${at(commitTs ?? 'max')}; it points to the value of ${at(startTs)}.`;
+    const after = ` The newest commit up to ${me} is ${at(commitTs ?? 'max')}, by the transaction that started at ${at(startTs)}.`;
     const found = { before: `A read at ${me} finds`, value: shown(value), after };
     return { ...said, ...found, picked: commitTs, lock: about };
   }

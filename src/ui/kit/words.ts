@@ -34,7 +34,7 @@ const CONTENTS: ByType<EntryContent, string> = {
 /** Commands that change the Region itself. */
 const ADMIN_WORDS: Readonly<Record<string, string>> = {
   'change-peer': 'conf',
-  'compact-log': 'gc',
+  'compact-log': 'trim',
   'batch-split': 'split',
 };
 

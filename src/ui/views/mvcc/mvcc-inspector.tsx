@@ -57,8 +57,8 @@ function Stores({ model, choose }: { model: MvccModel; choose: (store: NodeId) =
 
 const HEADS = [
   { column: 'lock', word: 'LOCK', under: 'write in progress' },
-  { column: 'write', word: 'WRITE', under: 'commit → start' },
-  { column: 'value', word: 'DEFAULT', under: 'start = value' },
+  { column: 'write', word: 'WRITE', under: 'versions' },
+  { column: 'value', word: 'DEFAULT', under: 'long values' },
 ] as const;
 
 function Versions({ model }: { model: MvccModel }) {
@@ -113,16 +113,18 @@ function BoxMark({ column, place, box }: { column: Column; place: number; box: B
       <text className="mvcc-box-head" x={x + 8} y={y + 16}>
         {clipped(box.head, 11)}
       </text>
-      <text className="mvcc-box-under" x={x + 8} y={y + 31}>
-        {box.under}
-      </text>
+      {box.lines.map((line, i) => (
+        <text key={line} className="mvcc-box-under" x={x + 8} y={y + 31 + 14 * i}>
+          {clipped(line, 13)}
+        </text>
+      ))}
     </g>
   );
 }
 
 /** The same rows for those who listen. */
 function Table({ rows }: { rows: readonly RowModel[] }) {
-  const words = (box: BoxModel | null) => (box === null ? '' : `${box.head}, ${box.under}`);
+  const words = (box: BoxModel | null) => (box === null ? '' : [box.head, ...box.lines].join(', '));
   return (
     <table className="unseen">
       <caption>Versions, newest first</caption>

@@ -16,8 +16,8 @@ test('boxes stand side by side inside the panel, rows below each other', () => {
 });
 
 test('an arrow begins at its box and ends before the value', () => {
-  expect(arrowOf('write', 1).line).toBe('M196 68.5H214');
-  expect(arrowOf('lock', 0).line).toBe('M92 20.5H214');
+  expect(arrowOf('write', 1).line).toBe('M196 85H214');
+  expect(arrowOf('lock', 0).line).toBe('M92 27H214');
 });
 
 test('marks stand where the handle stands at their timestamp', () => {

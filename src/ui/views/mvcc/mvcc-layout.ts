@@ -3,8 +3,8 @@
 /** Three columns, as wide as the panel lets them be. */
 const COLUMNS = { lock: [0, 92], write: [108, 88], value: [216, 88] } as const;
 export const WIDTH = 304;
-const BOX = 39;
-const PITCH = 48;
+const BOX = 52;
+const PITCH = 58;
 const ARROW_HEAD = 7;
 
 export type Column = keyof typeof COLUMNS;

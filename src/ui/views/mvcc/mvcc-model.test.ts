@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { startInMemory } from '../../../lab/in-memory.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -24,17 +25,26 @@ describe('the key of the picture', () => {
     expect(under).toMatch(/Region 1, .*leader S1, .* 5$/);
     expect(more).toBe(0);
     const words = rows.map(({ lock, write, value }) =>
-      [lock, write, value].map((box) => (box === null ? '' : `${box.head}, ${box.under}`)),
+      [lock, write, value].map((box) => (box === null ? '' : [box.head, ...box.lines].join(', '))),
     );
     expect(words.slice(0, 5)).toEqual([
-      ['412 Put, 2.9\u00a0s to live', '', '412 = 43, not visible'],
-      ['', '407 to 401, Put', '401 = 50, picked'],
-      ['', '395, Rollback', ''],
-      ['', '390 to 388, Put', '388 = 57, inline'],
-      ['', '383 to 380, Put', '380 = 55, inline'],
+      ['Put 43, start 412, 2.9\u00a0s to live', '', ''],
+      ['', 'Put 50, commit 407, start 401', ''],
+      ['', 'Rollback, start 395', ''],
+      ['', 'Put 57, commit 390, start 388', ''],
+      ['', 'Put 55, commit 383, start 380', ''],
     ]);
-    expect(words.at(-3)).toEqual(['', '353 to 350, Delete', '']);
+    expect(words.at(-3)).toEqual(['', 'Delete, commit 353, start 350', '']);
     expect(rows.map(({ write }) => write?.state === 'picked').indexOf(true)).toBe(1);
+  });
+
+  test('DEFAULT has exactly the records that the store has there', async () => {
+    const lab = await startInMemory();
+    for (const value of ['short', 'x'.repeat(300), 'tiny'])
+      for (const line of ['begin', `put ann ${value}`, 'commit']) await lab.run(line);
+    await lab.until("versions('ann').length == 3");
+    const drawn = at(lab.world, null).rows.map(({ value }) => value?.head.slice(0, 3) ?? null);
+    expect(drawn).toEqual([null, 'xxx', null]);
   });
 
   test('its marks and the slider', () => {

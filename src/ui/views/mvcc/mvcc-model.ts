@@ -5,7 +5,7 @@ import { textOf, type Bytes } from '../../../base/bytes.ts';
 import {
   isBare,
   newestValue,
-  valueOf,
+  timestampNear,
   versionsOn,
   type KeyVersions,
   type LockRow,
@@ -22,7 +22,7 @@ import { tsOf, type PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 
 export interface BoxModel {
   readonly head: string;
-  readonly under: string;
+  readonly lines: readonly string[];
   /** All of it, for the tooltip. */
   readonly whole: string;
   readonly state: 'plain' | 'lock' | 'hidden' | 'picked' | 'rollback';
@@ -67,7 +67,7 @@ export function mvccModel(world: World, chosen: Chosen) {
   const marks = marksOf(world, versions);
   const { from, to } = rangeOf(world, marks);
   const n = Math.min(to, Math.max(from, chosen.n ?? placeToBegin(marks, to)));
-  const read = readWords(world, versions, { ts: timestampAt(world, n), me: `${n}` });
+  const read = readWords(world, versions, { ts: timestampNear(world.transactions, n), me: `${n}` });
   const applied = world.replicas[store]?.[versions.region]?.applied ?? 0;
   const role = store === leader ? `its leader ${nodeName(store)}` : nodeName(store);
   const rows = rowsOf(world, versions, read.picked);
@@ -98,28 +98,19 @@ function rowsOf(world: World, versions: KeyVersions, picked: number | null): Row
 }
 
 function lockRow(world: World, versions: KeyVersions, lock: LockRow): RowModel {
-  const at = tsWord(world, lock.startTs);
+  const start = tsWord(world, lock.startTs);
   const life = lifeLeft(world, lock);
-  const long = versions.values.find(({ startTs }) => startTs === lock.startTs)?.value;
-  const value = lock.shortValue ?? long ?? null;
-  const owner = `Lock of the transaction that started at ${at}, ${lock.lockType}`;
+  const owner = `Lock of the transaction that started at ${start}, ${lock.lockType}`;
   return {
     key: `lock ${lock.startTs}`,
     lock: {
-      head: `${at} ${lock.lockType}`,
-      under: life === null ? 'expired' : `${life} to live`,
-      whole: `${owner}; its primary is ${textOf(lock.primary)}; start_ts ${lock.startTs}, ttl ${lock.ttl} ms`,
+      head: headOf(lock.lockType, lock.shortValue),
+      lines: [`start ${start}`, life === null ? 'expired' : `${life} to live`],
+      whole: `${owner}${inlineWords(lock.shortValue)}; its primary is ${textOf(lock.primary)}; start_ts ${lock.startTs}, ttl ${lock.ttl} ms`,
       state: 'lock',
     },
     write: null,
-    value:
-      value === null
-        ? null
-        : {
-            ...valueBox(at, value, lock.shortValue !== null),
-            under: 'not visible',
-            state: 'hidden',
-          },
+    value: valueBox(world, versions, { startTs: lock.startTs, state: 'hidden' }),
   };
 }
 
@@ -128,45 +119,49 @@ function versionRow(
   versions: KeyVersions,
   { write, picked }: { readonly write: WriteRow; readonly picked: number | null },
 ): RowModel {
-  const [at, start] = [tsWord(world, write.commitTs), tsWord(world, write.startTs)];
-  const key = `write ${write.commitTs}`;
-  const isPicked = picked !== null && picked === tsOf(write.commitTs);
-  if (write.writeType === 'Rollback') {
+  const { commitTs, startTs, writeType, shortValue } = write;
+  const [at, start] = [tsWord(world, commitTs), tsWord(world, startTs)];
+  const key = `write ${commitTs}`;
+  if (writeType === 'Rollback') {
     const kind = write.protected ? 'protected' : 'can be removed';
-    const whole = `Rollback of the transaction that started at ${at}, ${kind}; start_ts ${write.startTs}`;
-    return {
-      key,
-      lock: null,
-      write: { head: at, under: 'Rollback', whole, state: 'rollback' },
-      value: null,
-    };
+    const whole = `Rollback of the transaction that started at ${start}, ${kind}; start_ts ${startTs}`;
+    const box: BoxModel = { head: 'Rollback', lines: [`start ${start}`], whole, state: 'rollback' };
+    return { key, lock: null, write: box, value: null };
   }
-  const value = write.writeType === 'Put' ? valueOf(versions, write) : null;
-  const state = isPicked ? ('picked' as const) : ('plain' as const);
-  const own = value === null ? null : valueBox(start, value, write.shortValue !== null);
+  const state = picked === tsOf(commitTs) ? 'picked' : 'plain';
   return {
     key,
     lock: null,
     write: {
-      head: `${at} to ${start}`,
-      under: write.writeType,
-      whole: `Committed at ${at} by the transaction that started at ${start}, ${write.writeType}; commit_ts ${write.commitTs}, start_ts ${write.startTs}`,
+      head: headOf(writeType, shortValue),
+      lines: [`commit ${at}`, `start ${start}`],
+      whole: `Committed at ${at} by the transaction that started at ${start}, ${writeType}${inlineWords(shortValue)}; commit_ts ${commitTs}, start_ts ${startTs}`,
       state,
     },
-    value: own === null ? null : { ...own, under: isPicked ? 'picked' : own.under, state },
+    value: valueBox(world, versions, { startTs, state }),
   };
 }
 
-function valueBox(start: string, value: Bytes, isShort: boolean): BoxModel {
-  const place = isShort
-    ? 'a short value: it is in the record itself, not in DEFAULT'
-    : 'a long value: it is in DEFAULT';
-  const under = isShort ? 'inline' : 'long';
+/** `Put 40`: a short value is part of the record. */
+const headOf = (type: string, shortValue: Bytes | null): string =>
+  shortValue === null ? type : `${type} ${shown(shortValue)}`;
+
+const inlineWords = (shortValue: Bytes | null): string =>
+  shortValue === null ? '' : ` ${textOf(shortValue)} (short, so it is kept in this record)`;
+
+/** Null where DEFAULT has no record of this transaction. */
+function valueBox(
+  world: World,
+  { values }: KeyVersions,
+  { startTs, state }: { readonly startTs: PlainTs; readonly state: BoxModel['state'] },
+): BoxModel | null {
+  const value = values.find((each) => each.startTs === startTs)?.value;
+  if (value === undefined) return null;
   return {
-    head: `${start} = ${shown(value)}`,
-    under,
-    whole: `${textOf(value)} (${place})`,
-    state: 'plain',
+    head: shown(value),
+    lines: [`start ${tsWord(world, startTs)}`, ...(state === 'hidden' ? ['not visible'] : [])],
+    whole: `${textOf(value)} (long, so it is kept in DEFAULT)`,
+    state,
   };
 }
 
@@ -201,16 +196,6 @@ function rangeOf(world: World, marks: readonly MarkModel[]): { from: number; to:
 function placeToBegin(marks: readonly MarkModel[], to: number): number {
   const lock = marks.find(({ kind }) => kind === 'lock');
   return lock === undefined ? to : Math.ceil(lock.n) - 1;
-}
-
-/** The n-th timestamp; beyond those that are known, one as near as can be. */
-function timestampAt(world: World, n: number): number {
-  const { given } = world.transactions;
-  const [first, last] = [given[0], given.at(-1)];
-  if (first === undefined || last === undefined) return n;
-  if (n < first.n) return first.timestamp - (first.n - n);
-  if (n > last.n) return last.timestamp + (n - last.n);
-  return given[n - first.n]?.timestamp ?? last.timestamp;
 }
 
 /** The keys that have versions, of one Region or of all, for a list to choose from. */
