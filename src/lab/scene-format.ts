@@ -49,6 +49,17 @@ export const SCENE_FORMAT = 'loom/1';
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
+/** Pictures of the keys themselves: the ordered map, the versions in it, and the same keys placed by range and by hash. */
+export const KEY_PICTURES = ['map', 'versions', 'range-or-hash'] as const;
+
+export type KeyPicture = (typeof KEY_PICTURES)[number];
+
+export const isKeyPicture = (name: unknown): name is KeyPicture =>
+  KEY_PICTURES.includes(name as KeyPicture);
+
+/** What a scene can name as its `picture`. */
+export const PICTURES = ['cards', 'bank', ...KEY_PICTURES] as const;
+
 /** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
   /** How long each store waits for a leader, until its timer is set again: `{ s1: '1200ms' }`. */
@@ -94,9 +105,9 @@ export interface SceneSource {
   readonly steer?: readonly Steer[];
   /**
    * `cards`: large cards with the newest writes. `bank`: the cluster's accounts over their Regions, with the clients between
-   * them. Else the page chooses between Ring and Weave.
+   * them. Or one of `KEY_PICTURES`. Else the page chooses between Ring and Weave.
    */
-  readonly picture?: 'cards' | 'bank';
+  readonly picture?: (typeof PICTURES)[number];
   readonly script: readonly StepSource[];
   /** What the visitor does, from the end of the script on. */
   readonly challenge?: ChallengeSource;

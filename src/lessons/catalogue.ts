@@ -43,6 +43,9 @@ import { txnAsync } from './scenes/txn-async.ts';
 import { txnUnknown } from './scenes/txn-unknown.ts';
 import { txnSplit } from './scenes/txn-split.ts';
 import { writeDone } from './scenes/write-done.ts';
+import { oneMap } from './scenes/one-map.ts';
+import { rangeOrHash } from './scenes/range-or-hash.ts';
+import { versionsSeek } from './scenes/versions-seek.ts';
 import { hotRegion } from './scenes/hot-region.ts';
 
 export interface Group {
@@ -54,6 +57,11 @@ export interface Group {
 
 /** All lessons, in the order in which a teacher would show them. */
 export const COURSE: readonly Group[] = [
+  {
+    title: 'Keys',
+    lessons: [oneMap, rangeOrHash, versionsSeek],
+    more: [],
+  },
   {
     title: 'Elections',
     lessons: [elect, loseTheLeader, whoCanWin, splitVote, disruptive],

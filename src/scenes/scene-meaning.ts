@@ -262,7 +262,9 @@ class Check {
         inside ??= this.expression(expression);
         return { text: standIn };
       };
-      return readLine(text, { nodes: this.nodes, regions: REGIONS, value });
+      // Only playing the scene can tell which timestamps PD will have issued.
+      const timestamp = (position: number): number => position;
+      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp });
     };
     const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
     const read = first.ok ? first : (others.find((other) => other.ok) ?? first);

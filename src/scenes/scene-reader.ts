@@ -10,6 +10,7 @@ import { namesRead, orderBindings } from './scene-bindings.ts';
 import {
   inLanguage,
   LONGEST_WAIT,
+  PICTURES,
   SCENE_FORMAT,
   type Scene,
   type ScenePath,
@@ -325,7 +326,7 @@ const SceneSchema = v.strictObject({
   start: v.optional(v.nullable(v.literal('empty', 'must be empty, or left out')), null),
   steer: v.optional(v.pipe(v.array(steer), v.maxLength(40, 'has more than 40 entries')), []),
   picture: v.optional(
-    v.nullable(v.picklist(['cards', 'bank'], 'must be cards, bank, or left out')),
+    v.nullable(v.picklist(PICTURES, `must be ${PICTURES.join(', ')}, or left out`)),
     null,
   ),
   script: v.pipe(

@@ -75,7 +75,8 @@ export async function handOut(
   }
 }
 
-async function startReplays(challenges: readonly Scene[]) {
+/** A thread for the calls of `ReplayCalls`. Whoever starts it ends it. */
+export async function startReplays(challenges: readonly Scene[]) {
   const thread = await startConductor();
   const caller = connect<ReplayCalls>(thread.port);
   void thread.ended.then((reason) => caller.fail(new Error(reason)));

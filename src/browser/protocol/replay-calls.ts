@@ -4,6 +4,7 @@ import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
+import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { Answering } from './rpc.ts';
 
@@ -13,6 +14,7 @@ export interface ReplayCalls {
   grade(found: FoundHandIn): Grade;
   sceneFromRun: typeof sceneFromRun;
   handoutOf: typeof handoutOf;
+  runTrial: typeof runTrial;
 }
 
 /** If there are no workers, this is the page's own thread. */
@@ -27,5 +29,6 @@ export function replayTable(): Answering<ReplayCalls> {
     grade: (found) => gradeAny(found, graders, breathe),
     sceneFromRun,
     handoutOf,
+    runTrial,
   };
 }

@@ -15,9 +15,15 @@ import { LINES_MAX } from '../../lab/recording/script.ts';
 import { LONGEST_WAIT } from '../../lab/scene-format.ts';
 import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/line-args.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';
-import { KEYS_KEPT, TRANSACTIONS_KEPT, VERSIONS_KEPT } from '../../projections/state/mvcc.ts';
+import {
+  COLLECTED_KEPT,
+  KEYS_KEPT,
+  TRANSACTIONS_KEPT,
+  VERSIONS_KEPT,
+} from '../../projections/state/mvcc.ts';
 import { LONGEST as GRADED_MAX } from '../../scenes/grade.ts';
 import { NAME_MAX } from '../../scenes/hand-in.ts';
+import { TRIAL_KEYS_MAX, TRIAL_REGIONS_MAX } from '../../scenes/range-or-hash.ts';
 import { MADE_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
 import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';
 import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
@@ -60,6 +66,8 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'The YAML text of a scene': characters(SCENE_TEXT_MAX),
     'Steps in a scene': countText(STEPS_MAX),
     'The text of a step': characters(LONGEST_SAY),
+    'Regions in the picture `range-or-hash`': countText(TRIAL_REGIONS_MAX),
+    'Keys in the picture `range-or-hash`': countText(TRIAL_KEYS_MAX),
     'One wait in a scene': time(LONGEST_WAIT),
     'Virtual time of a graded attempt': time(GRADED_MAX),
     'A name in a hand-in. Longer ones are cut': characters(NAME_MAX),
@@ -74,6 +82,7 @@ const KEPT: Readonly<Record<string, number>> = {
   Transactions: TRANSACTIONS_KEPT,
   'Keys whose versions are shown': KEYS_KEPT,
   'Versions of each key': VERSIONS_KEPT,
+  'Removed versions of each key': COLLECTED_KEPT,
 };
 
 export const limitParts = (): Parts => ({

@@ -16,6 +16,7 @@ const SAYS: Readonly<Record<string, string>> = {
   entry: 'an entry of a replica’s log, or null',
   client: 'a client',
   ops: 'the operations of one client or of all, the newest last',
+  position: 'a timestamp’s number on the screen and in console lines',
   link: 'one direction of a link',
   schedulers: 'PD’s schedulers',
   leader: 'the leader’s store, or null',

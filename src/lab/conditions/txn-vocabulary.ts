@@ -9,7 +9,12 @@ import {
   type HeldKey,
 } from '../../projections/facts/transaction.ts';
 import { storeOfKey } from '../../projections/facts/key-home.ts';
-import { versionsOn, type KeyVersions, type Transaction } from '../../projections/state/mvcc.ts';
+import {
+  placeOf,
+  versionsOn,
+  type KeyVersions,
+  type Transaction,
+} from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 
 /** The newest transaction of that name; null if there is none. */
@@ -70,6 +75,14 @@ const heldView = (
 /** Committed versions, the newest first. */
 export const versionViews = (world: World, key: CallArgument | undefined): Value =>
   committedOf(rowsOf(world, keyOf(key, 'versions')));
+
+/** A timestamp as the screen and the console number it: its position among those that PD has issued. */
+export function positionView(world: World, ts: CallArgument | undefined): Value {
+  if (typeof ts !== 'number')
+    throw new BadArgument("Give a timestamp, such as position(txn('A').commitTs).");
+  const place = placeOf(world.transactions, ts);
+  return place === null ? null : Math.floor(place);
+}
 
 /** The newest committed version of a key that transactions write; null if it has none. */
 export function newestVersion(world: World, key: Bytes): { region: number; value: string } | null {

@@ -38,6 +38,7 @@ import {
   lockView,
   lockViews,
   newestVersion,
+  positionView,
   txnView,
   txnViews,
   versionViews,
@@ -92,6 +93,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     lock: fn('lock(k)', ([key]) => lockView(world, key)),
     locks: fn('locks()', () => lockViews(world)),
     versions: fn('versions(k)', ([key]) => versionViews(world, key)),
+    position: fn('position(timestamp)', ([ts]) => positionView(world, ts)),
     link: fn('link(from, to)', ([from, to]) =>
       linkView(world, nodeId(world, from, null), nodeId(world, to, null)),
     ),

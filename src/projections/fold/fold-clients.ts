@@ -172,6 +172,9 @@ export function foldServed(
   const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
   operation.served = { store, path };
+  const { request, scanned = [] } = operation;
+  if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
+    operation.scanned = [...scanned, region];
   const read = 'read' in operation.request ? operation.request.read : undefined;
   if (operation.readCall !== call) return;
   if (read?.type === 'lease' && path !== 'local')

@@ -59,6 +59,8 @@ export interface Operation {
   /** Of a read that names its path: its newest call that reads. Its other calls resolve locks, always at a leader. */
   readonly readCall?: number;
   readonly fallback?: Fallback;
+  /** Of a scan: the Regions that have served a part of it, in order. */
+  readonly scanned?: readonly RegionId[];
   /** It waits before it asks again: why, since when, and until when. */
   readonly waiting: {
     kind: BackoffKind;

@@ -17,6 +17,7 @@ import { MessageList } from '../controls/faults/message-list.tsx';
 import { txnKeys } from '../views/mvcc/mvcc-model.ts';
 import { TxnList } from '../views/mvcc/txn-list.tsx';
 import { useModel } from '../session/live.ts';
+import { isKeyPicture } from '../../lab/scene-format.ts';
 import { isApart, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { WeavePanel } from './weave-panel.tsx';
@@ -65,7 +66,10 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
         </>
       )}
       {selection?.type === 'event' && <WhySection selection={selection} />}
-      {!apart && <EventsList key={`${bank}`} title="Events" first={bank ? OF_THE_BANK : null} />}
+      {!inspects && isKeyPicture(view) && <TxnList />}
+      {(!apart || isKeyPicture(view)) && (
+        <EventsList key={`${bank}`} title="Events" first={bank ? OF_THE_BANK : null} />
+      )}
       {/* Versions need the room. */}
       {!apart && selection?.type !== 'key' && (
         <Legend folded={weave || bank || (lowPanel && linking)} />

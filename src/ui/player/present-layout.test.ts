@@ -1,10 +1,12 @@
 // A talk can be read from the last row: everything that lessons say fits on the wall in type of at least 26 of 720.
 
 import { expect, test } from 'vitest';
-import { inLanguage, type Text } from '../../lab/scene-format.ts';
+import { inLanguage, isKeyPicture, type Text } from '../../lab/scene-format.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import { overlaps, within } from '../kit/geometry.ts';
+import type { Size } from '../kit/use-size.ts';
 import {
+  arrangeKeys,
   arrangePresent,
   CARD_SCALE,
   fitted,
@@ -59,8 +61,10 @@ test.each(SCENES.map((scene) => [scene.id, scene] as const))('%s can be read', (
     ];
   });
   const stores = names(scene.cluster.stores + Number(joins));
+  const wordsOn = (screen: Size) =>
+    (isKeyPicture(scene.picture) ? arrangeKeys(screen) : arrangePresent(screen, stores)).words;
   const tooLong = SCREENS.flatMap((screen) =>
-    sayings.filter((saying) => !fitted(saying, arrangePresent(screen, stores).words).fits),
+    sayings.filter((saying) => !fitted(saying, wordsOn(screen)).fits),
   );
   expect(tooLong).toEqual([]);
   expect(SMALLEST_TYPE).toBe(26);

@@ -51,6 +51,20 @@ export const wordsAboveBank = (screen: Size): Box => ({
   height: 290,
 });
 
+/** A picture of keys has type of 13, which this scale makes the smallest that the wall allows. */
+const KEYS_SCALE = SMALLEST_TYPE / 13;
+const KEYS_WORDS = 420;
+
+/** Words on the left, and beside them a picture of keys, in its own units. */
+export function arrangeKeys(screen: Size) {
+  const unit = unitOf(screen);
+  const words: Box = { x: MARGIN, y: TOP, width: KEYS_WORDS, height: 720 - TOP - MARGIN };
+  const wallFrom = (MARGIN + KEYS_WORDS + 8) * unit;
+  const scale = KEYS_SCALE * unit;
+  const width = Math.min(520, (screen.width - wallFrom) / scale - 8);
+  return { words, picture: { width, height: screen.height / scale, scale, wallFrom } };
+}
+
 /** The stores stand clockwise around the words and the middle. */
 export function arrangePresent(screen: Size, names: readonly string[]): PresentLayout {
   const unit = unitOf(screen);

@@ -17,7 +17,7 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
   [
     /^key:([\w./-]+)$/,
     ([key]) =>
-      `.account[data-key='${key}'] ${FRAME} .weft-keys [data-key='${key}'] text { text-decoration: underline; font-weight: 700; }`,
+      `:is(.account, .keys-row, .keys-column li)[data-key='${key}'] ${FRAME} .weft-keys [data-key='${key}'] text { text-decoration: underline; font-weight: 700; }`,
   ],
   [
     /^lock:([\w./-]+)$/,
@@ -29,7 +29,11 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
     ([name]) =>
       `:is(.thread, .weft)[data-name='${name}'] :is(.thread-line, .weft-line) { stroke-width: 7; } .knot[data-name='${name}'] .knot-focus ${RING} .times-hits [data-name='${name}'] ${FRAME}`,
   ],
-  [/^region:r(\d+)$/, ([id]) => `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'] ${FRAME}`],
+  [
+    /^region:r(\d+)$/,
+    ([id]) =>
+      `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'], .keys [data-region='${id}'] ${FRAME}`,
+  ],
   [/^pd$/, () => `[data-node='pd1'] .card-focus ${RING}`],
   [
     /^timer:(s\d+)$/,

@@ -36,12 +36,14 @@ export function keepView(session: Session): void {
   });
 }
 
+const KEPT_VIEWS = ['ring', 'weave', 'map', 'versions'] as const;
+
 function read(cluster: string): Partial<ViewerState> {
   const kept = recall('sessionStorage', 'view');
   if (kept?.['cluster'] !== cluster) return {};
   const { view, region } = kept;
   return {
-    view: view === 'ring' || view === 'weave' ? view : null,
+    view: KEPT_VIEWS.find((each) => each === view) ?? null,
     region: typeof region === 'number' ? region : null,
   };
 }

@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import { isKeyPicture, type Scene } from '../../lab/scene-format.ts';
 import { regionOfKey } from '../../projections/facts/key-home.ts';
 import { hasManyRegions } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -44,6 +44,9 @@ export function useView(): StageView {
   const chosen = useViewer((viewer) => viewer.view);
   const pinned = usePins();
   const many = useModel((world) => areApart(world, pinned), [pinned]);
+  const picture = useScene(({ scene }) => scene?.picture);
+  const tools = useViewer((viewer) => viewer.lessonTools);
+  if (isKeyPicture(picture) && (chosen === null || !tools)) return picture;
   return chosen ?? (many ? 'weave' : 'ring');
 }
 
@@ -55,7 +58,11 @@ function areApart(world: World, pinned: readonly Bytes[]): boolean {
 
 /** Views that show no cluster at work: they need the whole width, and have panels of their own. */
 export const isApart = (view: StageView | null): boolean =>
-  view === 'chronicle' || view === 'compare';
+  view === 'chronicle' || view === 'compare' || isKeyPicture(view);
+
+/** What the Map tab opens: in a lesson about keys its own picture, and else all keys. */
+export const mapViewNow = (): StageView | null =>
+  isKeyPicture(useScene.getState().scene?.picture) ? null : 'map';
 
 /** In the Weave, where no Region is chosen, the timeline and its legend are of all Regions. */
 export function useOfAllRegions(): boolean {

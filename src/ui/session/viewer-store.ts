@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
+import type { KeyPicture } from '../../lab/scene-format.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { readText, recall, remember } from './memory.ts';
 
@@ -64,7 +65,7 @@ export interface Opened {
 export type WeaveShows = 'stores' | 'transactions';
 
 /** What the stage shows; `compare` has no tab. */
-export type StageView = 'ring' | 'weave' | 'chronicle' | 'compare';
+export type StageView = 'ring' | 'weave' | 'chronicle' | 'compare' | KeyPicture;
 
 export type Sheet = 'stage' | 'client' | 'events' | 'faults';
 

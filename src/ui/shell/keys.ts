@@ -1,6 +1,6 @@
 // The keyboard: single keys act where no field has the focus and no dialog is open. The manual lists them in views.md.
 
-import { regionNow } from '../session/use-view.ts';
+import { mapViewNow, regionNow } from '../session/use-view.ts';
 import { mapRegions } from '../../projections/facts/region-map.ts';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { openConsole } from '../controls/console/console-log.ts';
@@ -143,6 +143,7 @@ const VIEW_KEYS: Readonly<Record<string, StageView>> = {
   Digit1: 'ring',
   Digit2: 'weave',
   Digit3: 'chronicle',
+  Digit4: 'map',
 };
 
 /** Alt with a number changes the view. */
@@ -150,7 +151,7 @@ function showView(event: KeyboardEvent): boolean {
   const view = VIEW_KEYS[event.code];
   if (view === undefined) return false;
   event.preventDefault();
-  setViewer({ view });
+  setViewer({ view: view === 'map' ? mapViewNow() : view });
   return true;
 }
 

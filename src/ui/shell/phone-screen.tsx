@@ -1,5 +1,6 @@
 // The phone: the ring above, the sentence, the timeline, and tabs whose sheets hold the rest.
 
+import { isKeyPicture } from '../../lab/scene-format.ts';
 import { alarmsOf } from '../../projections/facts/alarms.ts';
 import { weaveSentence } from '../../projections/words/alarm-words.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -26,7 +27,7 @@ import { EventLog } from '../panel/event-log.tsx';
 import { Legend } from '../panel/legend.tsx';
 import { RuleBanners } from '../controls/raft/rule-banners.tsx';
 import { useModel } from '../session/live.ts';
-import { useView } from '../session/use-view.ts';
+import { isApart, mapViewNow, useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Sheet } from '../session/viewer-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
@@ -47,9 +48,12 @@ interface Tab {
 
 const CHRONICLE: Tab = { sheet: 'stage', word: 'Chronicle', icon: 'versions' };
 
+const MAP: Tab = { sheet: 'stage', word: 'Map', icon: 'map' };
+
 const TABS: readonly Tab[] = [
   { sheet: 'stage', word: 'Stage', icon: 'stage' },
   CHRONICLE,
+  MAP,
   { sheet: 'client', word: 'Client', icon: 'send' },
   { sheet: 'events', word: 'Events', icon: 'list' },
   { sheet: 'faults', word: 'Faults', icon: 'kill' },
@@ -90,21 +94,20 @@ export function PhoneScreen() {
   );
 }
 
-/** The Chronicle is another picture on the stage. */
+/** The Chronicle and the Map are other pictures on the stage. */
 function TabButton({ tab }: { tab: Tab }) {
   const sheet = useViewer((viewer) => viewer.sheet);
   const view = useView();
-  const chronicle = view === 'chronicle';
+  const own = view === 'chronicle' ? CHRONICLE : isKeyPicture(view) ? MAP : TABS[0];
   const { sheet: to, word, icon } = tab;
-  const isOpen = to === sheet && (to !== 'stage' || chronicle === (tab === CHRONICLE));
+  const isOpen = to === sheet && (to !== 'stage' || tab === own);
   const open = () => {
     if (to !== 'stage') return setViewer({ sheet: to === sheet ? 'stage' : to });
-    const isOver = chronicle || view === 'compare';
-    return setViewer({
-      ...{ sheet: to, selection: null },
-      ...(tab === CHRONICLE && { view: 'chronicle' }),
-      ...(tab !== CHRONICLE && isOver && { view: null }),
-    });
+    setViewer({ sheet: to, selection: null });
+    if (tab === CHRONICLE) return setViewer({ view: 'chronicle' });
+    if (tab === MAP) return setViewer({ view: mapViewNow() });
+    // In a lesson about keys, no choice would mean the Map again.
+    return isApart(view) ? setViewer({ view: mapViewNow() === null ? 'ring' : null }) : undefined;
   };
   return (
     <button type="button" className="tab" aria-current={isOpen ? 'page' : undefined} onClick={open}>
@@ -127,6 +130,7 @@ function ClusterCaption() {
   const view = useView();
   const all = useModel(allRegionsSay);
   if (view === 'chronicle') return <ChronicleCaption />;
+  if (isKeyPicture(view)) return <p className="caption">Tap a row to seek it.</p>;
   if (view === 'compare')
     return <p className="caption">The same transfer, committed in three ways. Swipe to compare.</p>;
   if (view === 'weave') return <p className="caption">{all}</p>;

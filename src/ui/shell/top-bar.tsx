@@ -1,18 +1,21 @@
 // The top bar: the house's name, the cluster's menu, the view, the theme, help.
 
+import { isKeyPicture } from '../../lab/scene-format.ts';
 import { Button } from '../kit/button.tsx';
 import { Logo } from '../kit/icon.tsx';
 import { ClusterMenu } from './clusters/cluster-menu.tsx';
 import { RulesChip } from '../controls/raft/rules-chip.tsx';
 import { useInScene } from '../session/scene-store.ts';
-import { useManyRegions, useView } from '../session/use-view.ts';
+import { mapViewNow, useManyRegions, useView } from '../session/use-view.ts';
 import { setViewer } from '../session/viewer-store.ts';
+import { useScreenKind } from '../kit/use-size.ts';
 import { Hint } from '../kit/hint.tsx';
 import { ShareButton } from '../controls/share.tsx';
 import { ThemeButton } from '../controls/theme-button.tsx';
 
 export function TopBar({ phone }: { phone: boolean }) {
   const scene = useInScene();
+  const { drawer } = useScreenKind();
   return (
     <header className="top-bar">
       <div className="top-left">
@@ -31,7 +34,7 @@ export function TopBar({ phone }: { phone: boolean }) {
       </div>
       {!phone && <Views />}
       <div className="top-right">
-        <RulesChip short={phone} />
+        <RulesChip short={phone || drawer} />
         {!phone && <ShareButton />}
         <ThemeButton />
         <Button
@@ -51,10 +54,12 @@ const VIEWS = [
   { view: 'ring', word: 'Ring', means: 'One Region as a circle' },
   { view: 'weave', word: 'Weave', means: 'All Regions by store' },
   { view: 'chronicle', word: 'Chronicle', means: 'Every version of every key, and one read' },
+  { view: 'map', word: 'Map', means: 'All keys in order, with their Regions and versions' },
 ] as const;
 
 function Views() {
-  const shown = useView();
+  const current = useView();
+  const shown = isKeyPicture(current) ? 'map' : current;
   const many = useManyRegions();
   return (
     <nav className="top-views" aria-label="Views">
@@ -66,7 +71,7 @@ function Views() {
             aria-current={view === shown ? 'page' : undefined}
             // With one Region the Weave is a single column: it is there, and nothing leads to it by itself.
             data-quiet={view === 'weave' && !many}
-            onClick={() => setViewer({ view })}
+            onClick={() => setViewer({ view: view === 'map' ? mapViewNow() : view })}
           >
             {word}
           </button>

@@ -2,6 +2,7 @@
 
 import { memo } from 'react';
 import { Button } from '../kit/button.tsx';
+import { isKeyPicture } from '../../lab/scene-format.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';
@@ -16,6 +17,7 @@ import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../session/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
 import { CompareView } from '../views/compare/compare-view.tsx';
+import { KeyPicture } from '../views/map/key-picture.tsx';
 import { SceneMarks } from '../player/scene-marks.tsx';
 import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../session/live.ts';
@@ -60,6 +62,7 @@ function Shown(props: ArrangedProps) {
   const region = useRegionShown();
   const pinned = usePinned();
   const size = { width: props.width / type, height: props.height / type };
+  if (isKeyPicture(view)) return <KeyPicture name={view} {...size} scale={type} />;
   if (view === 'chronicle') return <ChronicleView {...size} phone={props.phone} />;
   if (view === 'compare') return <CompareView {...size} phone={props.phone} />;
   if (pinned.length > 0) return <BankStage {...size} phone={props.phone} keys={pinned} />;

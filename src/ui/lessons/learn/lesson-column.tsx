@@ -2,12 +2,13 @@
 // another answer is right. One black button is always the next thing to do.
 
 import { useEffect } from 'react';
-import type { Ask, Option, Step } from '../../../lab/scene-format.ts';
+import { isKeyPicture, type Ask, type Option, type Step } from '../../../lab/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { SCENES } from '../../../lessons/catalogue.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
 import { listenToPages } from '../../player/page-keys.ts';
 import {
   answer,
@@ -238,16 +239,24 @@ function Answer({ state, ask, chosen }: AnswerProps) {
       <p className="lesson-say">
         <Terms>{wrongWay ?? step.say}</Terms>
       </p>
-      {ask.rule !== null && (
-        <div className="lesson-rule">
-          <small>The rule</small>
-          <Terms>{say(ask.rule)}</Terms>
-        </div>
-      )}
+      {ask.rule !== null && <Rule text={say(ask.rule)} />}
       {other !== undefined && wantsWorld && <PlayWorld option={other} primary />}
       <Onward state={state} quiet={wantsWorld} />
       {other !== undefined && !wantsWorld && <PlayWorld option={other} primary={false} />}
     </>
+  );
+}
+
+/** It folds on a phone, where a picture of keys leaves little room for words. */
+function Rule({ text }: { text: string }) {
+  const { phone } = useScreenKind();
+  const folds = useScene(({ scene }) => isKeyPicture(scene?.picture)) && phone;
+  const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
+  return (
+    <Box className="lesson-rule">
+      <Label>The rule</Label>
+      <Terms>{text}</Terms>
+    </Box>
   );
 }
 

@@ -2,11 +2,14 @@
 // edge, into the margin below the picture.
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
+import { isKeyPicture } from '../../../lab/scene-format.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { bankHeadline } from '../../../projections/words/account-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { usePinned } from '../../session/pins.ts';
+import { useView } from '../../session/use-view.ts';
+import { KeyPicture } from '../../views/map/key-picture.tsx';
 import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
@@ -18,6 +21,7 @@ import { useScene, type SceneState } from '../../session/scene-store.ts';
 import { useLive, useModel, useStageModel } from '../../session/live.ts';
 import { BankWall } from './bank-wall.tsx';
 import {
+  arrangeKeys,
   arrangePresent,
   fitted,
   LINE_GAP,
@@ -75,6 +79,7 @@ function Wall({ size }: { size: Size }) {
   const pinned = usePinned();
   const scene = useScene();
   const { chosen } = useTalk();
+  const view = useView();
   const plain = useModel(plainVisit);
   const money = useModel(
     (world, now) => (pinned.length === 0 ? null : bankHeadline(world, bankOf(world, now, pinned))),
@@ -90,6 +95,16 @@ function Wall({ size }: { size: Size }) {
     () => arrangePresent(size, names === '' ? [] : names.split(' ')),
     [size, names],
   );
+  const name = scene.scene === null ? view : scene.scene.picture;
+  if (isKeyPicture(name)) {
+    const keys = arrangeKeys(size);
+    return (
+      <>
+        <Words saying={saying} unit={unit} box={keys.words} />
+        <KeyPicture name={name} {...keys.picture} />
+      </>
+    );
+  }
   if (accounts.length > 0)
     return (
       <>

@@ -1,0 +1,98 @@
+// The pictures of keys: in their lessons, and in free play.
+
+import { openStopped } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { expect, test } from './support/test.ts';
+
+test('the Map in free play, and the three lessons about keys', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const found = page.locator('.keys-row[data-state="found"] code');
+  const seek = page.getByRole('textbox', { name: 'Seek' });
+  const read = page.getByRole('slider', { name: 'Read at timestamp' });
+  const run = (...lines: string[]) =>
+    page.evaluate(async (all) => {
+      for (const line of all) await window.lab.run(line);
+      await window.lab.until('quiet()');
+    }, lines);
+
+  await page.keyboard.press('Alt+4');
+  await expect(page.getByText('No keys yet.')).toBeVisible();
+  await run(...Array.from({ length: 60 }, (_, i) => `put k${i + 10} ${i}`));
+  await seek.fill('k675');
+  await expect(found).toHaveText(['k68']);
+  await expect(found).toBeInViewport();
+  expect(await page.locator('li.keys-row').count()).toBeLessThan(45);
+  await seek.press('Enter');
+  await expect(button('No more keys')).toBeVisible();
+  await seek.press('ArrowUp');
+  await expect(seek).toHaveValue('k67');
+
+  await button('Versions').click();
+  await run('begin', 'put ann 1', 'commit', 'begin', 'put ann 2', 'commit');
+  await expect(read).toHaveAttribute('aria-valuetext', /returns 2\.$/);
+  await button(/^Collect garbage up to/).click();
+  await page.evaluate(() => window.lab.until("versions('ann').length == 1"));
+  await expect(page.locator('.keys-row[data-state="removed"] b')).toHaveText(['1']);
+
+  const open = async (title: string) => {
+    await button('Lessons').click();
+    await page.getByRole('region', { name: 'Keys' }).getByRole('button', { name: title }).click();
+  };
+  const advance = async (...steps: number[]) => {
+    for (const step of steps) {
+      // Next, then "show me" for a question, then "Speed up".
+      await expect(async () => {
+        const lesson = page.locator('.lesson');
+        const before = Number(await lesson.getAttribute('data-step'));
+        if (before < step) await page.locator('.scene-next, .lesson-show').click({ timeout: 500 });
+        expect(before).toBe(step);
+      }).toPass({ intervals: [100] });
+    }
+  };
+
+  await open('Where is a key kept?');
+  await advance(3);
+  await expect(page.locator('.keys-band')).toHaveCount(4);
+  await expect(page.locator('[data-key="joe"]')).toHaveCount(0);
+  await advance(4);
+  await button('Next question').click();
+  await expect(seek).toHaveCount(0);
+  await page.getByRole('button', { name: /^eve/ }).click();
+  await advance(5);
+  await expect(page.locator('.lesson-words')).toContainText('eve sorts before fay');
+  await expect(found).toHaveText(['gus', 'ivy', 'joe', 'kim']);
+  await expect(page.locator('.keys-step small')).toHaveCount(1);
+  await button('Call Next').click();
+  await expect(found.last()).toHaveText('max');
+  expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
+  await page.locator('.keys-grip').dragTo(page.locator('[data-key="tom"]'));
+  await expect(seek).toHaveValue('tom');
+
+  await open('Why ranges, and not a hash?');
+  const verdicts = page.locator('.keys-verdict strong');
+  await advance(2);
+  await expect(page.locator('.keys-column')).toHaveCount(8);
+  await expect(verdicts).toHaveCount(0);
+  await advance(4);
+  await expect(verdicts).toHaveText(['1 Region', '1 Region', 'all 4 Regions', 'all 4 Regions']);
+  await page.getByRole('textbox', { name: 'Scan from' }).last().fill('gus');
+  await expect(verdicts.first()).toHaveText('2 Regions');
+  await expect(page.locator('[data-found]')).toHaveCount(10);
+  await page.locator('[data-key="bob"]').first().hover();
+  await expect(page.locator('[data-pointed]')).toHaveCount(2);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await open('How does a read find the right version?');
+  await advance(2);
+  await expect(read).toHaveCount(0);
+  await advance(4);
+  await expect(found).toHaveText(['ann_7']);
+  await expect(page.locator('.keys-row[data-state="removed"] code')).toHaveText(['ann_5', 'ann_3']);
+  expect(await axeFindings(page)).toEqual([]);
+  await read.press('ArrowDown');
+  await expect(found).toHaveText(['bob_9']);
+  await read.dragTo(page.locator('.keys-axis span', { hasText: /^6$/ }));
+  await expect(page.getByText('Rejected: older than the safe point.')).toBeVisible();
+  expect(await scrolls(page)).toBe(false);
+});

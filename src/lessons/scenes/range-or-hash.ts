@@ -1,0 +1,87 @@
+// Ranges make scans cheap and pile up growing keys; a hash does the opposite. The script drives the cluster with ranges, and
+// the picture repeats its requests on a second cluster that hashes its keys.
+
+import { defineScene } from '../../lab/scene-format.ts';
+import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
+
+const SALES = Array.from({ length: 12 }, (_, i) => `put sale${String(i + 1).padStart(2, '0')} 1`);
+
+export const rangeOrHash = defineScene({
+  format: 'loom/1',
+  id: 'range-or-hash',
+  title: 'Why ranges, and not a hash?',
+  minutes: 3,
+  seed: 2,
+  cluster: { stores: 3 },
+  picture: 'range-or-hash',
+  script: [
+    {
+      id: 'writes',
+      do: [PUT_JOE, ...PUT_THE_OTHERS],
+      until: PD_IS_READY,
+      expect: ['ops().every(o => o.ok)'],
+      title: 'Two ways to divide a map.',
+      say: 'These two clusters hold the same twelve keys, and each is about to divide them among four Regions. One uses ranges, as TiKV does. The other uses a hash of each key.',
+    },
+    {
+      ...FOUR_REGIONS,
+      say: 'Both clusters now have four Regions. In both, a get of one key asks just one Region.',
+    },
+    {
+      id: 'scan',
+      ask: {
+        question: 'With a hash, how many Regions must you ask to scan from joe up to pam?',
+        options: [
+          {
+            id: 'one',
+            text: 'One',
+            note: 'The one that holds joe',
+            why: 'That works with ranges. But the hash of joe says nothing about the keys after it: kim and max are in other Regions.',
+          },
+          {
+            id: 'three',
+            text: 'Three, one per key',
+            note: 'For joe, kim and max',
+            why: 'Before the scan, you don’t know which keys exist. Even the Region with no match has to be asked, because it might have held one.',
+          },
+          { id: 'all', text: 'All four', note: 'A match could be anywhere' },
+        ],
+        answer: "regions().length == 4 ? 'all' : 'one'",
+        rule: 'A scan must ask every Region that could hold a key in its range.',
+      },
+      do: ['scan joe pam'],
+      until: ALL_ENDED,
+      within: '5s',
+      expect: ["client('c1').last.pairs.length == 3", "count('raftstore/read-served') == 1"],
+      title: 'All four. With ranges, just one.',
+      say: 'Ranges keep neighbors together, so a scan knows where to look. A hash scatters them, so any Region might hold a match.',
+    },
+    {
+      id: 'sales',
+      ask: {
+        question: 'You write sale01 to sale12. With ranges, how many Regions share that work?',
+        options: [
+          { id: 'one', text: 'One', note: 'The keys are neighbors' },
+          {
+            id: 'all',
+            text: 'All four',
+            note: 'They take turns',
+            why: 'Regions don’t take turns: the key alone picks the Region. All twelve keys sort between pam and tom, so they share one range.',
+          },
+        ],
+        answer: "key('sale01').region == key('sale12').region ? 'one' : 'all'",
+        rule: 'Ranges make scans cheap, and a hash spreads writes. To spread growing keys in TiKV, start them with a hash or a random prefix.',
+      },
+      do: SALES,
+      until: ALL_ENDED,
+      within: '5s',
+      title: 'One. That is the price of ranges.',
+      say: 'Keys that only grow, like order numbers, are neighbors too. One Region gets every new write, while the hash spreads them out.',
+    },
+    {
+      id: 'try',
+      title: 'Now try your own scan.',
+      say: 'Change the first or the last key of either scan, and both clusters run it. Point at a key to find it in the other cluster.',
+    },
+  ],
+});

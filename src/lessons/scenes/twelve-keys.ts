@@ -1,0 +1,22 @@
+// Where the scenes about the ordered map begin: twelve keys that are written in no order, and four Regions.
+
+import type { StepSource } from '../../lab/scene-format.ts';
+
+export const ALL_ENDED = 'ops().every(o => o.ended)';
+
+/** PD can split a Region only once its leader has reported to it. */
+export const PD_IS_READY = 'now > 3000 && quiet()';
+
+export const FOUR_REGIONS: Omit<StepSource, 'say'> = {
+  id: 'regions',
+  do: ['operator add split-region r1 --keys eve --keys joe --keys pam'],
+  until: 'regions().length == 4 && quiet()',
+  within: '5s',
+};
+
+export const PUT_JOE = 'put joe 30';
+
+export const PUT_THE_OTHERS: readonly string[] = [
+  ...['put tom 80', 'put ann 100', 'put eve 55', 'put zoe 15', 'put bob 70', 'put max 90'],
+  ...['put gus 20', 'put pam 60', 'put dan 45', 'put kim 25', 'put ivy 10'],
+];

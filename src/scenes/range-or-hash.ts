@@ -1,0 +1,107 @@
+// The same keys, scan and writes on a cluster of their own, placed by range or by hash. TiKV has only ranges, so the hashing
+// cluster does what an application would do: it puts the hash in front of each key, and splits where the hash changes.
+
+import type { Bytes } from '../base/bytes.ts';
+import { startInMemory } from '../lab/in-memory.ts';
+import type { Lab } from '../lab/lab.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { placementOf, type Placement, type ScanRange } from '../projections/facts/placement.ts';
+import type { Command } from '../sim/command.ts';
+import type { RawClientRequest } from '../tikv/client/request.ts';
+
+export interface Trial {
+  readonly by: 'range' | 'hash';
+  /** Where the ranges begin, but for the first. A hash gets as many Regions. */
+  readonly borders: readonly Bytes[];
+  readonly keys: readonly Bytes[];
+  readonly scan: ScanRange | null;
+  /** Written after the scan. */
+  readonly written: readonly Bytes[];
+}
+
+export const TRIAL_REGIONS_MAX = 6;
+export const TRIAL_KEYS_MAX = 100;
+
+/** PD can split a Region only once its leader has reported to it. */
+const PD_IS_READY = 'now > 3000 && quiet()';
+
+/** The keys in the answer are the trial's own, without their hash. */
+export async function runTrial(trial: Trial): Promise<Read<{ readonly placement: Placement }>> {
+  const { by, borders, keys, scan, written } = trial;
+  const count = borders.length + 1;
+  if (count > TRIAL_REGIONS_MAX || keys.length + written.length > TRIAL_KEYS_MAX)
+    return refuse(
+      `This picture compares up to ${TRIAL_REGIONS_MAX} Regions and ${TRIAL_KEYS_MAX} keys.`,
+    );
+  const hashes = Array.from({ length: count }, (_, hash) => hash);
+  const put = (key: Bytes): Command =>
+    request({ type: 'put', key: by === 'hash' ? `${crc32(key) % count}/${key}` : key, value: '1' });
+  const ranges = scan === null ? [] : by === 'hash' ? hashes.map((n) => under(n, scan)) : [scan];
+  const splits = by === 'hash' ? hashes.slice(1).map((hash) => `${hash}/`) : borders;
+  const lab = await startInMemory({ seed: 2 });
+  const ready = `regions().length == ${count} && quiet()`;
+  const ended = 'ops().every(o => o.ended)';
+  const problem =
+    (await play(lab, [], PD_IS_READY)) ??
+    (await play(lab, splits.length === 0 ? [] : [splitAt(splits)], ready)) ??
+    (await play(lab, keys.map(put), ended)) ??
+    (await play(lab, ranges.map(scanOf), ended)) ??
+    (await play(lab, written.map(put), ended));
+  if (problem !== null) return refuse(problem);
+  const placement = placementOf(lab.world, Math.max(1, ranges.length));
+  return { ok: true, placement: by === 'hash' ? withoutHashes(placement, scan) : placement };
+}
+
+/** Why it did not work; null where it did. */
+async function play(lab: Lab, commands: readonly Command[], until: string): Promise<string | null> {
+  for (const command of commands) {
+    const given = await lab.give(command);
+    if (!given.ok) return given.reason;
+  }
+  const answer = await lab.until(until, { within: '30s' });
+  return answer.met ? null : answer.why;
+}
+
+const request = (asked: RawClientRequest): Command => ({
+  type: 'request',
+  client: 'c1',
+  request: asked,
+});
+
+const scanOf = (range: ScanRange): Command => request({ type: 'scan', ...range });
+
+const splitAt = (keys: readonly Bytes[]): Command => ({
+  type: 'pd',
+  request: { type: 'split-region', region: 1, policy: 'usekey', keys, space: 'raw' },
+});
+
+/** The part of a scan that has one hash. `0` is the byte after `/`, so it ends a scan that has no end. */
+const under = (hash: number, { from, to, limit }: ScanRange): ScanRange => ({
+  from: `${hash}/${from}`,
+  to: to === '' ? `${hash}0` : `${hash}/${to}`,
+  limit,
+});
+
+const plain = (keys: readonly Bytes[]): Bytes[] => keys.map((key) => key.slice('0/'.length));
+
+/** The client merges the parts of its scan, and keeps as many keys as were asked for. */
+const withoutHashes = (placed: Placement, scan: ScanRange | null): Placement => ({
+  regions: placed.regions.map((region) => ({
+    ...region,
+    keys: plain(region.keys),
+    written: plain(region.written),
+  })),
+  scan,
+  found: plain(placed.found).toSorted().slice(0, scan?.limit),
+  written: plain(placed.written),
+});
+
+/** CRC-32 as zlib has it, so that a student can check where a key goes. */
+function crc32(bytes: Bytes): number {
+  let crc = ~0;
+  for (let i = 0; i < bytes.length; i++) {
+    crc ^= bytes.charCodeAt(i);
+    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  }
+  return ~crc >>> 0;
+}

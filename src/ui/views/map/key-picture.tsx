@@ -1,0 +1,77 @@
+// One of the pictures of keys, on the stage or on the wall. It is drawn in units of its own, and scaled as a whole.
+
+import type { KeyPicture as Name } from '../../../lab/scene-format.ts';
+import { Button } from '../../kit/button.tsx';
+import { useInScene, useScene, type SceneState } from '../../session/scene-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { MapView } from './map-view.tsx';
+import type { PictureProps } from './picture-parts.tsx';
+import { RangeOrHashView } from './range-or-hash-view.tsx';
+import { VersionsView } from './versions-view.tsx';
+
+const VIEWS = { map: MapView, versions: VersionsView, 'range-or-hash': RangeOrHashView };
+
+const SWITCH = [
+  ['map', 'Keys'],
+  ['versions', 'Versions'],
+] as const;
+
+/** The switch stands beside the headings where the picture is wide enough to have them, and else above it. */
+const SWITCH_HEIGHT = 40;
+const HEADINGS_FROM = 620;
+
+function questionOf({
+  scene,
+  steps,
+  asking,
+  touched,
+  phase,
+}: SceneState): PictureProps['question'] {
+  if (scene === null || touched) return null;
+  if (asking || phase === 'coming') return 'open';
+  return scene.script.slice(steps.length).some(({ ask }) => ask !== null) ? 'ahead' : null;
+}
+
+interface KeyPictureProps {
+  readonly name: Name;
+  readonly width: number;
+  readonly height: number;
+  /** Pixels of a unit. */
+  readonly scale: number;
+  /** On a projector: how far from the left edge it begins, in pixels. */
+  readonly wallFrom?: number;
+}
+
+export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureProps) {
+  const question = useScene(questionOf);
+  const step = useScene(({ scene, steps }) => `${scene?.id} ${steps.length}`);
+  const inScene = useInScene();
+  const wall = wallFrom !== undefined;
+  const tools = useViewer(({ lessonTools }) => !inScene || lessonTools) && !wall;
+  const hasSwitch = tools && name !== 'range-or-hash';
+  const above = hasSwitch && width < HEADINGS_FROM ? SWITCH_HEIGHT : 0;
+  const View = VIEWS[name];
+  return (
+    <div
+      className="keys"
+      data-wall={wall || undefined}
+      style={{ width, height, scale: `${scale}`, left: wallFrom, paddingTop: above }}
+    >
+      {hasSwitch && (
+        <div className="keys-switch" role="group" aria-label="What the map shows">
+          {SWITCH.map(([view, word]) => (
+            <Button
+              key={view}
+              look="small"
+              aria-pressed={view === name}
+              onClick={() => setViewer({ view })}
+            >
+              {word}
+            </Button>
+          ))}
+        </div>
+      )}
+      <View {...{ width, question, tools, wall, step }} height={height - above} />
+    </div>
+  );
+}

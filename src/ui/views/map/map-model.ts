@@ -1,0 +1,155 @@
+// Seek and Next on the ordered map, and where its rows and Regions are drawn.
+
+import { bytesOf, hexOf, textOf, type Bytes } from '../../../base/bytes.ts';
+import { countWhile } from '../../../base/sorted.ts';
+import {
+  endedOperations,
+  type MapEntry,
+  type MapKey,
+  type MapRegion,
+  type OrderedMap,
+} from '../../../projections/facts/ordered-map.ts';
+import { shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+
+/** An iterator: the key that it sought, and how many keys it has asked for since. */
+export interface Cursor extends MapKey {
+  readonly count: number;
+  /** What a client's scan returned. Without it, the cursor walks the map as it is now. */
+  readonly found?: readonly Bytes[];
+}
+
+/** The newest scan of any client. Its result counts until another operation ends, which may have changed the map. */
+export function newestScan(world: World): (Cursor & { readonly op: number }) | null {
+  const ended = endedOperations(world);
+  for (const { op, request, outcome } of ended.toReversed()) {
+    if (request.type !== 'scan' && request.type !== 'txn-scan') continue;
+    if (outcome?.status !== 'ok' || outcome.result.type !== 'scan') continue;
+    const found = outcome.result.pairs.map(([key]) => key);
+    const space = request.type === 'scan' ? 'raw' : 'txn';
+    const isFresh = op === ended.at(-1)?.op;
+    return { op, space, key: request.from, count: found.length, ...(isFresh && { found }) };
+  }
+  return null;
+}
+
+export interface Row extends MapKey {
+  /** Null: the key was sought, but is not stored. */
+  readonly entry: MapEntry | null;
+  readonly region: MapRegion;
+  readonly y: number;
+}
+
+export interface Band {
+  readonly region: MapRegion;
+  readonly y: number;
+  readonly height: number;
+}
+
+export interface MapLayout {
+  readonly rows: readonly Row[];
+  readonly bands: readonly Band[];
+  readonly height: number;
+}
+
+export interface Spacing {
+  /** From one row to the next. */
+  readonly pitch: number;
+  /** Inside a Region, above and below its rows; and between two Regions. */
+  readonly pad: number;
+  readonly gap: number;
+  /** A Region needs this height for its labels. */
+  readonly least: number;
+}
+
+/** Raw keys come first, and `raw` sorts before `txn`. */
+const isBefore = (a: MapKey, b: MapKey): boolean =>
+  a.space === b.space ? a.key < b.key : a.space < b.space;
+
+export const isSameKey = (a: MapKey, b: MapKey): boolean => a.space === b.space && a.key === b.key;
+
+/** Every row with its place. A sought key that is not stored gets a row too, in the Region that would hold it. */
+export function layOutMap(map: OrderedMap, sought: MapKey | null, spacing: Spacing): MapLayout {
+  const { pitch, pad, gap, least } = spacing;
+  const bound = sought === null ? null : boundOf(sought.space, sought.key);
+  const home = map.regions.findLast(({ start }) => bound !== null && start <= bound);
+  const rows: Row[] = [];
+  const bands: Band[] = [];
+  let top = 0;
+  for (const region of map.regions) {
+    const own: (MapEntry | null)[] = [...region.entries];
+    if (region === home && sought !== null) {
+      const place = countWhile(region.entries, (entry) => isBefore(entry, sought));
+      const there = region.entries[place];
+      if (there === undefined || !isSameKey(there, sought)) own.splice(place, 0, null);
+    }
+    for (const [i, entry] of own.entries()) {
+      const { space, key } = entry ?? (sought as MapKey);
+      rows.push({ space, key, entry, region, y: top + pad + i * pitch });
+    }
+    const height = Math.max(least, own.length * pitch + 2 * pad);
+    bands.push({ region, y: top, height });
+    top += height + gap;
+  }
+  return { rows, bands, height: Math.max(0, top - gap) };
+}
+
+export interface Walk {
+  /** The row of the sought key. */
+  readonly start: Row;
+  /** The rows that Seek and each Next have landed on. */
+  readonly visited: readonly Row[];
+  /** Where one more Next would land; null: there are no more keys. */
+  readonly next: Row | null;
+}
+
+/** An iterator stays in its key space, as a client's scan does. */
+export function walkOf({ rows }: MapLayout, cursor: Cursor): Walk | null {
+  const place = countWhile(rows, (row) => isBefore(row, cursor));
+  const start = rows[place];
+  if (start === undefined) return null;
+  const ahead = rows.slice(place).filter((row) => row.entry !== null && row.space === cursor.space);
+  const found = new Set(cursor.found);
+  const visited =
+    cursor.found === undefined
+      ? ahead.slice(0, cursor.count)
+      : ahead.filter(({ key }) => found.has(key));
+  const last = visited.at(-1);
+  return { start, visited, next: ahead[last === undefined ? 0 : ahead.indexOf(last) + 1] ?? null };
+}
+
+/** The stored key above or below a key; null at either end of the map. */
+export function neighborOf({ rows }: MapLayout, of: MapKey, by: number): Row | null {
+  const stored = rows.filter(({ entry }) => entry !== null);
+  const side = stored.filter((row) => (by < 0 ? isBefore(row, of) : isBefore(of, row)));
+  return (by < 0 ? (side.at(by) ?? side[0]) : (side[by - 1] ?? side.at(-1))) ?? null;
+}
+
+/** The whole walk in a sentence, for screen readers. */
+export function walkWords({ start, visited, next }: Walk): string {
+  const [first, last] = [visited[0], visited.at(-1)];
+  const pair = ({ key, entry, region }: Row) =>
+    `${shown(key)} = ${shown(entry?.value ?? '')} in Region ${region.id}`;
+  const seek = `Seek ${shown(start.key)} ${first === undefined ? 'finds no key' : `lands on ${pair(first)}`}.`;
+  const walked = last === undefined || last === first ? '' : ` Next has reached ${pair(last)}.`;
+  return `${seek}${walked}${next === null ? ' No more keys.' : ''}`;
+}
+
+/** `61 6e 6e`. */
+export const spacedHex = (key: Bytes): string => hexOf(key.slice(0, 16)).replace(/..\B/g, '$& ');
+
+/** A key as it is typed: `\xff` is one byte, and so is every byte that could not be seen or typed. */
+export const typedOf = (key: Bytes): string =>
+  key
+    .replace(/\\(?=x[0-9a-f]{2})/gi, '\\x5c')
+    .split(/(\p{ASCII})/u)
+    .map((part) =>
+      part !== '' && (part < ' ' || part === '\x7f') ? `\\x${hexOf(part)}` : textOf(part),
+    )
+    .join('');
+
+export const keyOfTyped = (text: string): Bytes =>
+  bytesOf(text).replace(/\\x([0-9a-f]{2})/gi, (_, hex: string) =>
+    String.fromCharCode(Number.parseInt(hex, 16)),
+  );

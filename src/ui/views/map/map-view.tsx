@@ -1,0 +1,355 @@
+// The ordered map: all keys in the order of their bytes, the Regions that hold them, and an iterator to move by hand.
+
+import { useMemo, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { textOf } from '../../../base/bytes.ts';
+import {
+  orderedMap,
+  rangeWords,
+  type MapKey,
+  type OrderedMap,
+} from '../../../projections/facts/ordered-map.ts';
+import { capital, counted, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { useModel } from '../../session/live.ts';
+import {
+  keyOfTyped,
+  layOutMap,
+  neighborOf,
+  newestScan,
+  spacedHex,
+  typedOf,
+  walkOf,
+  walkWords,
+  type Band,
+  type Cursor,
+  type MapLayout,
+  type Row,
+  type Walk,
+} from './map-model.ts';
+import {
+  Arrow,
+  Grip,
+  Heading,
+  RunButton,
+  ScrollingList,
+  useChoice,
+  useDragWithin,
+  useSight,
+  type PictureProps,
+  type Sight,
+} from './picture-parts.tsx';
+
+const SAMPLE = ['put joe 30', 'put ann 100', 'put tom 80', 'put eve 55', 'put bob 70'];
+
+type Measures = ReturnType<typeof measuresOf>;
+
+/** Rows shrink until the map fits. One that is too long for that scrolls. */
+function measuresOf({ width, height, wall }: PictureProps, map: OrderedMap) {
+  const size = width >= 820 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
+  const narrow = size === 'narrow';
+  const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
+  const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
+  const rowWidth = Math.min(narrow ? 200 : 300, (width - left) * (narrow ? 0.48 : 0.44));
+  const head = narrow ? 0 : height >= 700 ? 124 : 76;
+  const [pad, gap] = narrow || height < 700 ? [2, 4] : [4, 10];
+  const lines = map.regions.reduce((sum, { entries }) => sum + entries.length, 1);
+  const room = height - head - 20 - map.regions.length * (2 * pad + gap);
+  const fitting = Math.floor(room / lines);
+  const pitch = fitting < 20 ? 32 : Math.max(wall ? 20 : 26, Math.min(narrow ? 36 : 44, fitting));
+  return { size, margin, left, rowWidth, head, pitch, pad, gap, least: 60 } as const;
+}
+
+/** The visitor's own cursor, until a client's scan is newer. While a question is ahead, only a scan brings one. */
+function useCursor(map: OrderedMap, { question, step }: PictureProps) {
+  const scan = useModel(newestScan);
+  const [own, setOwn] = useChoice<Cursor>(`${step} ${scan?.op}`);
+  const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
+  const [space, key] = [first?.space, first?.key];
+  const cursor = useMemo((): Cursor | null => {
+    if (question === 'open' || (question === 'ahead' && scan === null)) return null;
+    if (own !== null) return own;
+    return scan ?? (space === undefined || key === undefined ? null : { space, key, count: 1 });
+  }, [question, scan, own, space, key]);
+  const seek = (to: MapKey, count = 1) => setOwn({ space: to.space, key: to.key, count });
+  return { cursor, seek };
+}
+
+type Seek = ReturnType<typeof useCursor>['seek'];
+
+export function MapView(props: PictureProps) {
+  const map = useModel(orderedMap);
+  const { cursor, seek } = useCursor(map, props);
+  const at = measuresOf(props, map);
+  const { pitch, pad, gap, least } = at;
+  const layout = useMemo(
+    () => layOutMap(map, cursor, { pitch, pad, gap, least }),
+    [map, cursor, pitch, pad, gap, least],
+  );
+  const walk = useMemo(() => cursor && walkOf(layout, cursor), [layout, cursor]);
+  const tip = (cursor?.found === undefined ? walk?.visited.at(-1) : undefined) ?? walk?.start;
+  const reach = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
+  const sight = useSight(
+    props.height,
+    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(reach, 4) + 2) * pitch],
+    `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
+  );
+  const visited = new Set(walk?.visited);
+  const style = {
+    '--left': `${at.left}px`,
+    '--row-width': `${at.rowWidth}px`,
+    '--row-height': `${pitch - (pitch > 34 ? 4 : 2)}px`,
+    '--margin': `${at.margin}px`,
+  } as CSSProperties;
+  return (
+    <div className="keys-map" data-size={at.size} data-low={pitch < 38 || undefined} style={style}>
+      {at.head > 0 && <Headings map={map} at={at} />}
+      <ScrollingList sight={sight} name="The ordered map" height={layout.height + 20}>
+        {layout.bands
+          .filter(({ y, height }) => sight.shows(y, y + height))
+          .map((band) => (
+            <RegionBand key={band.region.id} band={band} />
+          ))}
+        <ul aria-label="Keys, in order">
+          {layout.rows
+            .filter(({ y }) => sight.shows(y, y + pitch))
+            .map((row) => (
+              <KeyRow
+                key={`${row.space} ${row.key}`}
+                row={row}
+                tagged={map.spaces.length > 1}
+                state={row.entry === null ? 'sought' : visited.has(row) ? 'found' : 'plain'}
+                onPick={cursor === null ? undefined : () => seek(row)}
+              />
+            ))}
+        </ul>
+        {walk !== null && (
+          <>
+            <SeekField {...{ walk, layout, at, seek }} readOnly={props.wall} />
+            <Steps {...{ walk, at, sight, seek }} />
+          </>
+        )}
+        {layout.rows.length === 0 && (
+          <div className="keys-empty">
+            <p>No keys yet.</p>
+            {props.tools && <RunButton lines={SAMPLE}>Write five keys</RunButton>}
+          </div>
+        )}
+      </ScrollingList>
+      {map.gap !== null && <p className="keys-note">{map.gap}</p>}
+      <p className="unseen" role="status">
+        {walk && walkWords(walk)}
+      </p>
+    </div>
+  );
+}
+
+function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
+  const regions = map.regions.length;
+  const stores = new Set(map.regions.flatMap((region) => region.stores)).size;
+  const keys = map.regions.reduce((sum, { entries }) => sum + entries.length, 0);
+  const isEverywhere = map.regions.every((region) => region.stores.length === stores);
+  const some = (count: number, what: string) =>
+    `${capital(counted(count))} ${what}${count === 1 ? '' : 's'}`;
+  return (
+    <div className="keys-head" style={{ height: at.head }}>
+      <Heading
+        left={at.left}
+        title="One map"
+        under={keys > 20 ? `${plural(keys, 'key')}, sorted` : 'sorted by key'}
+      />
+      <Heading
+        left={at.left + at.rowWidth + 36}
+        title={some(regions, 'Region')}
+        under={regions === 1 ? 'it covers the whole map' : 'each a range of that map'}
+      />
+      {at.size === 'wide' && (
+        <p className="keys-heading keys-stores">
+          <strong>{some(stores, 'store')}</strong>
+          {isEverywhere ? 'each keeps a copy' : 'they share the copies'}
+        </p>
+      )}
+      <p className="keys-row keys-columns" aria-hidden="true">
+        <span>key</span>
+        <span className="keys-hex">its bytes, in hex</span>
+        <span>value</span>
+      </p>
+    </div>
+  );
+}
+
+function RegionBand({ band: { region, y, height } }: { band: Band }) {
+  const { id, from, to, stores, leader } = region;
+  const leads = leader === null ? 'no leader' : `${nodeName(leader)} leads`;
+  return (
+    <div className="keys-band" data-region={id} style={{ top: y, height }}>
+      <i className="keys-range" data-from={from !== null} data-to={to !== null} />
+      {height >= 128 && (
+        <>
+          <small>{from === null ? 'from the very start' : `from ${from}, included`}</small>
+          <small>{to === null ? 'to the very end' : `up to ${to}, not included`}</small>
+        </>
+      )}
+      <div className="keys-region">
+        <p>
+          <strong>Region {id}</strong>
+          <code title={rangeWords(region)}>{rangeWords(region)}</code>
+          <span className="keys-leader">{leads}</span>
+        </p>
+        <p className="keys-stores">
+          <b>{stores.map(nodeName).join(', ')}</b>
+          {leads}
+        </p>
+      </div>
+    </div>
+  );
+}
+
+interface RowProps {
+  readonly row: Row;
+  /** The map has keys of both spaces. */
+  readonly tagged: boolean;
+  readonly state: 'plain' | 'found' | 'sought';
+  readonly onPick: (() => void) | undefined;
+}
+
+function KeyRow({ row: { key, space, entry, y }, tagged, state, onPick }: RowProps) {
+  const tags = [tagged && space, entry?.locked === true && 'locked'].filter(Boolean).join(', ');
+  return (
+    <li
+      className="keys-row"
+      data-key={key}
+      data-state={state}
+      style={{ top: y }}
+      title={entry === null ? undefined : `${typedOf(key)} = ${textOf(entry.value.slice(0, 200))}`}
+      onClick={onPick}
+    >
+      <code>
+        <span>{key === '' ? '(start)' : typedOf(key.slice(0, 64))}</span>
+        {tags !== '' && <small>{tags}</small>}
+      </code>
+      <span className="keys-hex" aria-hidden="true">
+        {spacedHex(key)}
+      </span>
+      <b>{entry === null ? 'not stored' : shown(entry.value)}</b>
+    </li>
+  );
+}
+
+const KEY_STEPS: Readonly<Record<string, number>> = {
+  ArrowUp: -1,
+  ArrowDown: 1,
+  PageUp: -10,
+  PageDown: 10,
+};
+
+interface IteratorProps {
+  readonly walk: Walk;
+  readonly at: Measures;
+  readonly seek: Seek;
+}
+
+function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean }) {
+  const { walk, layout, at, seek, readOnly } = props;
+  const { start } = walk;
+  // Half of an escape such as \x6 must stay as it was typed.
+  const [draft, setDraft] = useState('');
+  const text = keyOfTyped(draft) === start.key ? draft : typedOf(start.key);
+  const drag = useDragWithin('.keys-sheet', (_x, y) => {
+    const under = layout.rows.findLast((row) => row.y <= y) ?? layout.rows[0];
+    if (under !== undefined && under !== start) seek(under);
+  });
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = KEY_STEPS[event.key];
+    if (by === undefined && event.key !== 'Enter') return;
+    event.preventDefault();
+    const to = by === undefined ? null : neighborOf(layout, start, by);
+    if (to !== null) seek(to);
+    if (by === undefined && walk.next !== null) seek(start, walk.visited.length + 1);
+  };
+  return (
+    <div className="keys-seek" style={{ top: start.y }}>
+      {start.y > 24 && !readOnly && (
+        <small>{at.size === 'narrow' ? 'Drag or type' : 'Drag it, or type any key'}</small>
+      )}
+      <label className="keys-pill" {...drag}>
+        <Grip />
+        Seek
+        <input
+          className="keys-field"
+          aria-description="Up and Down move to another key. Enter calls Next."
+          style={{ width: `${Math.max(3, text.length) + 0.5}ch` }}
+          value={text}
+          readOnly={readOnly}
+          spellCheck={false}
+          autoCapitalize="none"
+          autoComplete="off"
+          onFocus={({ target }) => target.select()}
+          onKeyDown={onKeyDown}
+          onChange={({ target: { value } }) => {
+            setDraft(value);
+            seek({ space: start.space, key: keyOfTyped(value) });
+          }}
+        />
+      </label>
+    </div>
+  );
+}
+
+/** One arc for each step of the iterator, and the button for the next. */
+function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
+  const { start, visited, next } = walk;
+  const half = (at.pitch - (at.pitch > 34 ? 4 : 2)) / 2;
+  const [x, reach] = [at.left - 2, at.size === 'narrow' ? 20 : 34];
+  const arc = (from: Row, to: Row, tone: 'step' | 'next') => (
+    <Arrow key={to.y} {...{ x, reach, tone }} from={from.y + half + 6} to={to.y + half - 3} />
+  );
+  const steps = visited
+    .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))
+    .filter(({ from, to }) => from !== to && sight.shows(from.y, to.y));
+  const last = visited.at(-1) ?? start;
+  // Labels stand between two rows, but never under the field.
+  const below = (y: number) => Math.max(y, start.y + half + (at.pitch < 38 ? 28 : 32));
+  const labelAt = (from: Row, to: Row) =>
+    below(Math.max(to.y - at.pitch, (from.y + to.y) / 2) + half + 8);
+  const lastLabel = steps.at(-1);
+  const end = Math.max(
+    below(last.y + at.pitch + half - 8) + 6,
+    lastLabel === undefined ? 0 : labelAt(lastLabel.from, lastLabel.to) + 28,
+  );
+  return (
+    <>
+      <svg className="keys-arrows" aria-hidden="true">
+        <Arrow
+          x={x}
+          from={start.y + half}
+          to={start.y + half}
+          reach={at.left - at.margin - 60}
+          tone="seek"
+        />
+        {steps.map(({ from, to }) => arc(from, to, 'step'))}
+        {next !== null && next !== last && arc(last, next, 'next')}
+      </svg>
+      {steps.map(({ from, to, isFirst }) => (
+        <p key={to.y} className="keys-step" style={{ top: labelAt(from, to) }} aria-hidden="true">
+          <strong>{isFirst ? `lands on ${shown(to.key)}` : 'Next'}</strong>
+          {from.region !== to.region && (
+            <small>
+              {at.size === 'wide' && at.pitch >= 38
+                ? `a new request, to Region ${to.region.id}`
+                : 'a new request'}
+            </small>
+          )}
+        </p>
+      ))}
+      <div className="keys-step" style={{ top: end }}>
+        <Button
+          look="small"
+          aria-disabled={next === null}
+          onClick={() => next !== null && seek(start, visited.length + 1)}
+        >
+          {next === null ? 'No more keys' : 'Call Next'}
+        </Button>
+      </div>
+    </>
+  );
+}
