@@ -30,7 +30,7 @@ test('a first visit: kill the leader, nothing is lost, and all tools are one cli
   await page.getByRole('button', { name: 'Events' }).click();
   await page
     .getByRole('region', { name: 'What happened' })
-    .getByRole('button', { name: /You killed Store \d while it was the leader/ })
+    .getByRole('button', { name: /You killed S\d, the leader/ })
     .click();
   await expect(page.getByRole('heading', { name: /^S\d is down\.$/ })).toBeVisible();
   await page.getByRole('button', { name: 'Back to now' }).click();

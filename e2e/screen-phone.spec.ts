@@ -30,7 +30,7 @@ test('watch, kill by touch, read on', async ({ page }) => {
   await expect(page.getByTestId('console-line')).toContainText('put a 1');
   await shoot(page, 'screen-phone-client');
   await page.getByRole('button', { name: 'Faults' }).tap();
-  await page.getByRole('button', { name: /^Restart Store/ }).tap();
+  await page.getByRole('button', { name: /^Restart S\d/ }).tap();
   await expect(page.getByRole('button', { name: /^S\d, down/ })).toHaveCount(0);
 });
 
@@ -96,6 +96,11 @@ test('a tool is picked up, touches a store and is put down; the squares cut; a l
   await page.getByRole('button', { name: 'Kill', exact: true }).tap();
   await expect(strip).toContainText('Kill:');
   await page.getByRole('button', { name: /^S2, / }).tap();
+  // The first tap only says what it would cost.
+  const cost = page.getByRole('region', { name: 'What killing S2 would cost' });
+  await expect(cost).toContainText('If you kill S2, every Region keeps a majority.');
+  await expect(page.getByRole('button', { name: /^S2, down/ })).toBeHidden();
+  await cost.getByRole('button', { name: 'Kill S2' }).tap();
   await expect(page.getByRole('button', { name: /^S2, down/ })).toBeVisible();
   await expect(strip).toContainText('S2 is down');
 

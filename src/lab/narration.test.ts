@@ -1,10 +1,12 @@
-// The guide's sentences over a real cluster: they name the newest thing that matters, the right nodes, and nothing that
-// cannot come. How they read is in projections/testdata.
+// The guide over a real cluster: what it leads with, and what its history lists. How the sentences read is in
+// projections/testdata, and ui/stage/guide.test.ts checks them in free play.
 
 import { expect, test } from 'vitest';
-import { leaderOf } from '../projections/facts/questions.ts';
-import { longName } from '../projections/state/format.ts';
 import { narrate } from '../projections/events/narrate.ts';
+import { costOfLosing, shortfallsOf } from '../projections/facts/availability.ts';
+import { leaderOf } from '../projections/facts/questions.ts';
+import { costWords } from '../projections/words/cost-words.ts';
+import { historyLines } from '../projections/words/history-words.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import type { Lab } from './lab.ts';
 
@@ -14,58 +16,72 @@ async function ready(): Promise<Lab> {
   return lab;
 }
 
-const told = (lab: Lab) => narrate(lab.world, 1, lab.world.at);
+const told = (lab: Lab) => narrate(lab.world, lab.conductor.now);
+const listed = (lab: Lab) => historyLines(lab.world).map(({ text }) => text);
 
-/** What a leader without a majority is told. */
-const ALONE = /majority/;
-
-test('a write is told when it is sent, when it is answered, and no longer after a fault', async () => {
-  const lab = await ready();
-  await runAll(lab, ['put a 1']);
-  expect(told(lab).what).toMatch(/^Client c1 .*a = 1.* waiting/);
-  await lab.until('op(1).ended');
-  expect(told(lab).what).toMatch(/^Client c1 wrote a = 1\.$/);
-  await lab.run('kill s2');
-  expect(told(lab).what).toMatch(/Store 2/);
+test('the guide leads with the worst fact about any Region, and a broken rule comes before that', async () => {
+  const lab = await labOf(2, { clients: 1 });
+  await runAll(lab, ['wait 3s', 'join s4', 'join s5', 'load append 10/s for 16s', 'wait 25s']);
+  expect(listed(lab)).toContain('Writes split 1 Region into 10.');
+  await runAll(lab, ['kill s4', 'wait 5s']);
+  expect(told(lab).what).toBe('Six Regions have no replica to spare.');
+  expect(told(lab).then).toMatch(
+    /^S4 is down, so each is left with 2 of 3\. In about 10\ss, PD starts/,
+  );
+  expect(costWords(lab.world, 'kill', 's5').result).toBe('4 of 10 Regions stop.');
+  const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
+  await lab.run('kill s5');
+  expect(told(lab).what).toBe('Four Regions have stopped.');
+  expect(shortfallsOf(lab.world).stopped.map(({ region }) => region.id)).toEqual(
+    doomed.map(({ id }) => id),
+  );
+  const { at } = lab.world;
+  const broken = [{ name: 'election-safety', at }];
+  expect(narrate(lab.world, at, broken)).toMatchObject({
+    what: 'One term has two leaders.',
+    aside: 'Four Regions have stopped.',
+  });
+  expect(narrate(lab.world, at - 1, broken).what).toBe('Four Regions have stopped.');
 });
 
-test('only a leader that reaches no majority is said to commit nothing', async () => {
+test('the history has each event once, at its own time, however late it is read', async () => {
+  const lab = await ready();
+  const elected = lab.world.timeline.terms[1]?.at(-1)?.leaderFrom;
+  await runAll(lab, ['put a 1', 'wait 1s', 'put a 1', 'wait 1s', 'put b 2', 'wait 10s']);
+  const times = lab.world.timeline.writes.map(({ endedAt }) => endedAt);
+  expect(historyLines(lab.world)).toEqual([
+    { at: times[2], text: 'c1 wrote b = 2.', why: null },
+    { at: times[1], text: 'c1 wrote a = 1 (2 times).', why: expect.stringContaining('majority') },
+    {
+      at: elected,
+      text: expect.stringMatching(/^S\d was elected/),
+      why: expect.stringContaining('heartbeats'),
+    },
+  ]);
+});
+
+test('no step of a transaction is explained with heartbeats', async () => {
+  const lab = await ready();
+  for (const line of ['begin', 'put ann 1', 'commit'])
+    for (const step of [line, 'wait 1s']) {
+      await lab.run(step);
+      expect(Object.values(told(lab)).join(' '), line).not.toMatch(/heartbeat/);
+    }
+});
+
+test('a leader that is cut off is said to commit nothing, and a follower is not', async () => {
   const lab = await ready();
   const leader = leaderOf(lab.world, 1)?.store ?? '';
-  const [follower] = ['s1', 's2', 's3'].filter((store) => store !== leader);
-  await lab.run(`isolate ${follower}`);
-  expect(told(lab).then).not.toMatch(ALONE);
+  await lab.run(`isolate ${leader === 's1' ? 's2' : 's1'}`);
+  expect(told(lab).aside).toBeNull();
   await runAll(lab, ['heal', `isolate ${leader}`]);
-  expect(told(lab).then).toMatch(ALONE);
-  expect(told(lab).then).toContain(longName(leader));
-  await lab.run('heal');
-  expect(told(lab).then).not.toMatch(ALONE);
+  expect(told(lab).aside).toMatch(
+    RegExp(`^${leader.toUpperCase()} still thinks .* commit nothing`),
+  );
 });
 
-test('what PD and clients are asked for is told, and PD’s refusal with its reason', async () => {
+test('a refusal of PD is told with its reason', async () => {
   const lab = await ready();
-  const cases = [
-    ['join s4', /Store 4/],
-    ['split m', /PD .* at m/],
-    ['config set max-replicas 4', /PD|replicas/],
-    ['store delete s4', /^PD refused\. S4 .{20,}/],
-    ['load hot 20/s', /c1: .* 20 a second/],
-    ['load stop', /c1/],
-  ] as const;
-  for (const [line, words] of cases) {
-    await lab.run(line);
-    expect(told(lab).what, line).toMatch(words);
-    await lab.run('wait 1s');
-  }
-});
-
-test('where there are several Regions, it is said which one has the leader', async () => {
-  const lab = await ready();
-  expect(told(lab).then).not.toMatch(/Region 1/);
-  await runAll(lab, ['split m', 'wait 3s']);
-  expect(told(lab).then).toMatch(/Store \d .*Region 1/);
-  await lab.run("kill {leader('r1')}");
-  expect(told(lab).what).toMatch(/Store \d .*Region 1/);
-  await lab.until("leader('r1')", { within: '10s' });
-  expect(told(lab).what).toMatch(/Store \d .*Region 1 .*term \d+/);
+  await lab.run('store delete s3');
+  expect(told(lab).what).toMatch(/^PD refused\. S3 .{20,}/);
 });

@@ -91,7 +91,7 @@ class Conversation {
   #now(): string[] {
     const world = this.#world;
     const { at } = must(this.#lab, 'a cluster').world;
-    const { what, then, aside } = narrate(world, 1, at);
+    const { what, then, aside } = narrate(world, at);
     const { title, lines, chip } = momentOf(world, 1, at);
     const guide = [what, then, aside].filter((each) => each !== null);
     return [

@@ -1,226 +1,222 @@
-// "Now": what happened and what follows from it, for people who see a cluster for the first time. The second sentence
-// gives a reason.
+// "Now": the most important fact about the whole cluster, why it matters, and the fact that comes next.
 
-import { must } from '../../base/assert.ts';
-import { storeNode, type Micros, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
-import type { Command } from '../../sim/command.ts';
-import type { Replica } from '../state/raft.ts';
-import {
-  candidatesOf,
-  hasManyRegions,
-  isAlive,
-  leaderlessSince,
-  leaderOf,
-  openOperations,
-  canDecide,
-  membersIn,
-  votingReplicas,
-  replicasOf,
-  termSpans,
-} from '../facts/questions.ts';
-import type { Operation } from '../state/clients.ts';
-import { majoritiesOf, type Majority } from '../state/membership.ts';
-import { reaches } from '../facts/region-map.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { shortfallsOf, type Availability } from '../facts/availability.ts';
+import { leaderOf, openOperations, termSpans } from '../facts/questions.ts';
+import { mapRegions, reachesMajority } from '../facts/region-map.ts';
+import { transactionsInSight } from '../facts/transaction.ts';
+import { capital, clock, commas, counted } from '../state/format.ts';
+import type { HistoryItem } from '../state/history.ts';
+import { untilChange } from '../state/until-change.ts';
 import type { World } from '../state/world.ts';
-import { callErrorWords, endedWords } from '../words/outcome-words.ts';
-import { commandWords } from '../commands/all.ts';
-import { requestWords } from '../words/request-words.ts';
-import { capital, counted, duration, longName, nodeName } from '../state/format.ts';
-import { wordsOf } from '../words/line.ts';
-import { NOTICED, unsettled } from '../words/moment.ts';
-import { neededCount, neededWords } from '../words/quorum-words.ts';
+import { brokenWords } from '../words/broken-words.ts';
+import { electionWords, unsettledWords } from '../words/election-words.ts';
+import { explanationOf, itemText, type BrokenRule } from '../words/history-words.ts';
+import { planWords, reasonWords } from '../words/operator-words.ts';
+import { missingVoters, repairWords, troubleWords } from '../words/outage-words.ts';
+import { callErrorWords } from '../words/outcome-words.ts';
+import { loadWords, requestWords } from '../words/request-words.ts';
+import { transactionsSentence } from '../words/txn-sentence.ts';
 
-export interface Narration {
-  /** The newest thing that matters. */
+interface News {
   readonly what: string;
-  /** What the cluster does now, and why; null where there is nothing to say. */
+  /** Why it is so, or what follows; null where there is nothing to add. */
   readonly then: string | null;
-  /** Something that is easily misunderstood at this moment. */
+}
+
+export interface Narration extends News {
+  /** What goes on meanwhile, while a lasting problem has the headline. */
   readonly aside: string | null;
 }
 
-export function narrate(world: World, region: RegionId, at: Micros): Narration {
-  if (replicasOf(world, region).length === 0)
-    return {
-      what: 'The cluster is starting.',
-      then: 'Each store reads its disk and registers with PD.',
-      aside: null,
-    };
+type Source = (world: World, at: Micros) => News | null;
+
+/** `broken`: the safety rules that were found broken, at any time. */
+export function narrate(world: World, at: Micros, broken: readonly BrokenRule[] = []): Narration {
+  if (mapRegions(world).length === 0) return { ...starting(world), aside: null };
+  const rule = broken.findLast((each) => each.at <= at);
+  const sources = [stopped, noSpare, elections, pdOut, reduced, moves, splits, requests, newest];
+  const found: News[] = rule === undefined ? [] : [brokenRule(rule)];
+  let isLasting = rule !== undefined;
+  for (const source of sources) {
+    // Only the worst lasting problem is told, except that stopped Regions matter even after a rule has broken.
+    if (found.length > 0 && LASTING.has(source) && source !== stopped) continue;
+    const news = source(world, at);
+    if (news === null) continue;
+    found.push(news);
+    isLasting ||= LASTING.has(source);
+    if (found.length === 2 || !isLasting) break;
+  }
+  const [first = QUIET, second] = found;
+  return { ...first, aside: second === undefined ? null : asideWords(world, second, at) };
+}
+
+const QUIET: News = { what: 'Every Region has a leader.', then: null };
+
+/** The history is right below, so its newest item is not repeated. An election is worth following step by step. */
+function asideWords(world: World, news: News, at: Micros): string | null {
+  if (news.what === newest(world, at)?.what) return null;
+  return news.what === elections(world, at)?.what ? news.then : news.what;
+}
+
+function starting(world: World): News {
+  const pd = world.nodes[PD_NODE];
+  return pd !== undefined && pd.incarnation > 0 && pd.status !== 'up'
+    ? {
+        what: 'The cluster can’t start without PD.',
+        then: 'Each store has to register with PD first.',
+      }
+    : {
+        what: 'The cluster is starting.',
+        then: 'Each store reads its disk and registers with PD.',
+      };
+}
+
+const brokenRule = ({ name, at }: BrokenRule): News => ({
+  what: `${brokenWords(name)}.`,
+  then: `That broke a safety rule at ${clock(at)}\u00a0s. The list of rules shows the evidence.`,
+});
+
+/** `Region 5 has`, `Four Regions have`. */
+function subject(regions: readonly RegionId[], one: string, many: string): string {
+  return regions.length === 1
+    ? `Region ${regions[0]} ${one}`
+    : `${capital(counted(regions.length))} Regions ${many}`;
+}
+
+const idsOf = (regions: readonly Availability[]): RegionId[] =>
+  regions.map(({ region }) => region.id);
+
+const stopped: Source = (world) => {
+  const regions = shortfallsOf(world).stopped;
+  if (regions.length === 0) return null;
+  const trouble = troubleWords(world, missingVoters(world, regions));
+  const [it, its] = regions.length === 1 ? ['it has', 'its'] : ['they have', 'their'];
   return {
-    what: newest(world, region),
-    then: follows(world, region, at),
-    aside: aside(world, region),
+    what: `${subject(idsOf(regions), 'has', 'have')} stopped.`,
+    then: `${trouble}, so ${it} no majority. No write to ${its} keys can be committed.`,
   };
-}
+};
 
-/** The newest of: a fault, a leader's election, an answer at a client. */
-function newest(world: World, region: RegionId): string {
-  const fault = world.timeline.faults.at(-1);
-  const elected = termSpans(world, region).findLast((span) => span.leaderFrom !== null);
-  const answered = lastAnswered(world);
-  const electedAt = elected?.leaderFrom ?? -1;
-  const answeredAt = answered?.endedAt ?? -1;
-  const faultAt = fault?.at ?? -1;
-  const leaderless = leaderOf(world, region) === null;
-  const asked = openOperations(world).findLast((operation) =>
-    isNews(operation, faultAt, electedAt),
+const noSpare: Source = (world, at) => {
+  const regions = shortfallsOf(world).noSpare;
+  if (regions.length === 0) return null;
+  const trouble = troubleWords(world, missingVoters(world, regions));
+  const [left, ...other] = new Set(
+    regions.map(({ working, voters }) => `${working.length} of ${voters.length}`),
   );
-  if (asked !== undefined && asked.startedAt >= answeredAt)
-    return `${longName(asked.client)} asked to ${requestWords(asked.request)}. It is waiting for the answer.`;
-  if (fault !== undefined && faultAt >= electedAt && (leaderless || faultAt >= answeredAt))
-    return faultWords(world, region, fault.command, fault.at);
-  if (answered !== null && answeredAt >= electedAt) return operationWords(answered);
-  if (elected !== undefined && elected.leader !== null)
-    return `${longName(elected.leader)} was elected leader${ofRegion(world, region)} in term ${elected.term}.`;
-  return 'No leader has been elected yet.';
-}
-
-/** Asked after whatever else happened. */
-const isNews = ({ startedAt }: Operation, faultAt: Micros, electedAt: Micros): boolean =>
-  startedAt >= faultAt && startedAt >= electedAt;
-
-function lastAnswered(world: World): Operation | null {
-  let last: Operation | null = null;
-  for (const client of Object.values(world.clients)) {
-    const ended = client.ended.at(-1);
-    if (ended !== undefined && (ended.endedAt ?? 0) > (last?.endedAt ?? -1)) last = ended;
-  }
-  return last;
-}
-
-function operationWords(operation: Operation): string {
-  const { client, outcome } = operation;
-  const who = longName(client);
-  return outcome === null
-    ? `${who} lost its power while it was waiting for an answer.`
-    : `${endedWords(who, { ...operation, outcome })}.`;
-}
-
-/** ` of Region 5`, where there are several. */
-const ofRegion = (world: World, region: RegionId): string =>
-  hasManyRegions(world) ? ` of Region ${region}` : '';
-
-function faultWords(world: World, region: RegionId, command: Command, at: Micros): string {
-  switch (command.type) {
-    case 'kill':
-    case 'pause':
-    case 'destroy': {
-      const verb = { kill: 'killed', pause: 'paused', destroy: 'destroyed' }[command.type];
-      return `You ${verb} ${longName(command.node)}${ledAt(world, region, command.node, at)}.`;
-    }
-    case 'restart':
-      return `You restarted ${longName(command.node)}. It knows only what is on its disk.`;
-    case 'join':
-      return `${longName(command.node)} joined with an empty disk.`;
-    default: {
-      const { refused } = world.pd;
-      if (command.type === 'pd' && refused?.at === at) return `PD refused. ${refused.reason}`;
-      const line = commandWords(command).line(command, world);
-      return `${wordsOf(must(line, 'a line of every command on the timeline').pieces)}.`;
-    }
-  }
-}
-
-/** ` while it was the leader`: where a leadership of the node ended with this fault, or goes on through it. */
-function ledAt(world: World, region: RegionId, node: NodeId, at: Micros): string {
-  const led = termSpans(world, region).some(
-    (span) =>
-      span.leader === node &&
-      span.leaderFrom !== null &&
-      span.leaderFrom <= at &&
-      (span.leaderTo === null || span.leaderTo >= at),
-  );
-  if (!led) return '';
-  return ` while it was the leader${ofRegion(world, region)}`;
-}
-
-/** What the cluster does now. */
-function follows(world: World, region: RegionId, at: Micros): string | null {
-  const candidate = candidatesOf(world, region)[0];
-  const leader = leaderOf(world, region);
-  if (candidate !== undefined && (leader === null || (candidate.campaign?.term ?? 0) > leader.term))
-    return campaignWords(candidate);
-  if (leader === null) return leaderlessWords(world, region, at);
-  const alone = cutOffWords(world, leader);
-  if (alone !== null) return alone;
-  const open = openOperations(world).find((operation) => operation.waiting !== null);
-  if (open?.waiting)
-    return `${longName(open.client)} will try again soon, because ${callErrorWords(open.waiting.error)}.`;
-  const last = leader.log.lastIndex;
-  if (last > leader.commit && replicasOf(world, region).length > 1)
-    return `${longName(leader.store)} has sent entry ${last} to the others. ${disksWords(leader)}`;
-  const leads = `${longName(leader.store)} is the leader${ofRegion(world, region)}.`;
-  return replicasOf(world, region).length === 1
-    ? `${leads} It has no followers, so an entry is committed as soon as it is on its disk.`
-    : `${leads} Its heartbeats keep the others from starting an election.`;
-}
-
-/** A leader that has lost its majority does not know it yet; null where it reaches one. */
-function cutOffWords(world: World, leader: Replica): string | null {
-  const majorities = majoritiesOf(leader.members);
-  const peers = world.regions[leader.region]?.region.peers ?? [];
-  const isReached = (voter: PeerId) => {
-    if (voter === leader.peer) return true;
-    const storeId = peers.find(({ id }) => id === voter)?.storeId;
-    return storeId !== undefined && reaches(world, leader.store, storeNode(storeId));
+  const effect =
+    other.length > 0
+      ? 'one more failure could stop them'
+      : `${regions.length === 1 ? 'it' : 'each'} is left with ${left}`;
+  const ids = idsOf(regions);
+  const electing = leaderless(world).filter((id) => ids.includes(id));
+  const next =
+    electing.length === 0
+      ? repairWords(world, regions, at)
+      : `${ids.length === 1 ? 'It needs' : subject(electing, 'needs', 'need')} a new leader.`;
+  return {
+    what: `${subject(ids, 'has', 'have')} no replica to spare.`,
+    then: `${trouble}, so ${effect}.${next === null ? '' : ` ${next}`}`,
   };
-  const reached = (voters: readonly PeerId[]) => voters.filter(isReached).length;
-  const short = majorities.find(({ voters, needed }) => reached(voters) < needed);
-  if (short === undefined) return null;
-  const me = longName(leader.store);
-  const count = reached(short.voters);
-  const who =
-    count === 1
-      ? 'no other store'
-      : `only ${counted(count)} of ${counted(short.voters.length)} stores, itself included`;
-  return `${me} still thinks it is the leader, but it reaches ${who}. Without a majority it can commit nothing, and it steps down after an election timeout.`;
+};
+
+/** Regions that have a majority, but no leader that reaches it. One that a split has just made is not missing a leader yet. */
+const leaderless = untilChange((world): RegionId[] => {
+  const without = new Set(idsOf(shortfallsOf(world).stopped));
+  const made = new Set(world.timeline.splits.map((split) => split.made));
+  const isNew = (id: RegionId) =>
+    made.has(id) && termSpans(world, id).every(({ leader }) => leader === null);
+  const isLed = (id: RegionId) => {
+    const store = leaderOf(world, id)?.store;
+    if (store === undefined) return false;
+    return world.nodes[store]?.status === 'up' && reachesMajority(world, id, store);
+  };
+  return mapRegions(world)
+    .map(({ id }) => id)
+    .filter((id) => !without.has(id) && !isLed(id) && !isNew(id));
+});
+
+const elections: Source = (world, at) => {
+  const regions = leaderless(world);
+  const [only] = regions;
+  if (only === undefined) return null;
+  const what = `${subject(regions, 'needs', 'need')} a leader.`;
+  if (regions.length > 1)
+    return { what, then: 'Each Region holds its own election. Its writes wait until then.' };
+  const words = [electionWords(world, only, at), unsettledWords(world, only)];
+  return { what, then: words.filter((each) => each !== null).join(' ') };
+};
+
+const pdOut: Source = (world) =>
+  world.nodes[PD_NODE]?.status === 'up'
+    ? null
+    : {
+        what: `${troubleWords(world, [PD_NODE])}.`,
+        then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+      };
+
+const reduced: Source = (world) => {
+  const regions = shortfallsOf(world).reduced;
+  if (regions.length === 0) return null;
+  return {
+    what: `${troubleWords(world, missingVoters(world, regions))}.`,
+    then: 'Every Region still has a majority, and a replica to spare.',
+  };
+};
+
+const LASTING: ReadonlySet<Source> = new Set([stopped, noSpare, pdOut, reduced]);
+
+/** Moves and splits take milliseconds, so they stay in the news for this long, or until the user does something. */
+const STILL_NEWS: Micros = 3_000_000;
+
+function recent(world: World, at: Micros, types: readonly HistoryItem['type'][]): News | null {
+  const item = world.history.findLast(({ type }) => type === 'single' || types.includes(type));
+  if (item === undefined || item.type === 'single' || at - item.at > STILL_NEWS) return null;
+  const isAskedSince = ownRequests(world).some(({ startedAt }) => startedAt >= item.at);
+  return isAskedSince ? null : { what: itemText(item), then: explanationOf(world, item) };
 }
 
-/** Why an entry does not need every disk. */
-function disksWords({ members }: Replica): string {
-  const needed = capital(neededCount(majoritiesOf(members), counted));
-  return `${needed} disks are enough, because any later majority includes one of them.`;
-}
+const moves: Source = (world, at) => {
+  const operators = world.nodes[PD_NODE]?.status === 'up' ? Object.values(world.pd.operators) : [];
+  const [first] = operators;
+  if (first === undefined) return recent(world, at, ['replica-moves', 'leader-moves']);
+  const { regionId, steps, reason } = first.plan;
+  const changed = new Set(operators.map(({ plan }) => plan.regionId)).size;
+  return {
+    what: `PD is changing ${changed === 1 ? `Region ${regionId}` : `${commas(changed)} Regions`}.`,
+    then: `It wants to ${planWords(regionId, steps)}, because ${reasonWords(reason)}.`,
+  };
+};
 
-/** Why a candidate does not need every vote. */
-const votesWords = (majorities: readonly Majority[]): string =>
-  `It needs ${neededWords(majorities, 'votes', counted)}. Each store votes once per term, so only one candidate can win.`;
+const splits: Source = (world, at) => recent(world, at, ['splits']);
 
-function campaignWords(candidate: Replica): string | null {
-  const { campaign } = candidate;
-  if (campaign === null) return null;
-  const me = longName(candidate.store);
-  const waited = candidate.heardAt === null ? 0 : campaign.startedAt - candidate.heardAt;
-  const why = waited > 0 ? `${me} has heard no leader for ${duration(waited)}, so it` : me;
-  return campaign.kind === 'pre-vote'
-    ? `${why} asks the others whether it could win an election. This pre-vote changes no term, so it cannot disturb a working leader.`
-    : `${why} asks for votes in term ${campaign.term}. ${votesWords(campaign.majorities)}`;
-}
+const ownRequests = (world: World) => openOperations(world).filter(({ op }) => !isLoadOp(op));
 
-function leaderlessWords(world: World, region: RegionId, at: Micros): string {
-  const replicas = votingReplicas(world, region);
-  const up = replicas.filter((replica) => isAlive(world, replica.store));
-  const alive = up.length;
-  if (!canDecide(world, region, (store) => isAlive(world, store)))
-    return `${capital(alive === 0 ? 'none' : counted(alive))} of ${counted(replicas.length)} stores ${alive === 1 ? 'is' : 'are'} up. A leader needs the votes of ${neededCount(majoritiesOf(membersIn(world, region)), counted)}.`;
-  const since = leaderlessSince(world, region) ?? at;
-  const time =
-    at - since < NOTICED ? 'is no leader' : `has been no leader for ${duration(at - since)}`;
-  return `There ${time}. The first store whose election timer runs out will ask for votes.`;
-}
+const transactions = (world: World, at: Micros): string | null =>
+  transactionsSentence(world, transactionsInSight(world, at));
 
-/** An entry that a majority has on disk, and that is not committed because its leader failed. */
-function aside(world: World, region: RegionId): string | null {
-  const open = unsettled(world, region);
-  if (
-    open === null ||
-    !canDecide(world, region, (store) => open.disks.some((each) => each.store === store))
-  )
-    return null;
-  const leader = leaderOf(world, region);
-  if (leader !== null) return null;
-  const dead = termSpans(world, region).findLast((span) => span.leader !== null);
-  const by = dead?.leader ?? null;
-  const why = by === null ? '' : `: ${nodeName(by)} failed before it could commit it`;
-  return `Entry ${open.index} is on ${counted(open.disks.length)} disks, but not committed${why}.`;
-}
+const requests: Source = (world, at) => {
+  const asked = ownRequests(world)
+    .toSorted((a, b) => a.startedAt - b.startedAt)
+    .at(-1);
+  if (asked !== undefined) {
+    const { client, request, waiting } = asked;
+    const retry = waiting && `It will try again soon, because ${callErrorWords(waiting.error)}.`;
+    return {
+      what: `${client} is waiting to ${requestWords(request)}.`,
+      then: retry ?? transactions(world, at),
+    };
+  }
+  const { node, load } = Object.values(world.clients).find((each) => each.load !== null) ?? {};
+  return load
+    ? { what: `${node} is running a load.`, then: `It sends ${loadWords(load.load)}.` }
+    : null;
+};
+
+const newest: Source = (world, at) => {
+  const item = world.history.at(-1);
+  if (item === undefined) return null;
+  return { what: itemText(item), then: explanationOf(world, item) ?? transactions(world, at) };
+};

@@ -87,7 +87,7 @@ export function votingReplicas(world: World, region: RegionId): Replica[] {
 export const commitOf = (world: World, region: RegionId): number =>
   Math.max(0, ...replicasOf(world, region).map((replica) => replica.commit));
 
-export const termSpans = (world: World, region: RegionId): readonly TermSpan[] =>
+export const termSpans = (world: StableWorld, region: RegionId): readonly TermSpan[] =>
   world.timeline.terms[region] ?? [];
 
 /** Since when there is no leader; null if there is one. 0 if there never was one. */

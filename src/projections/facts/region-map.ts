@@ -85,7 +85,7 @@ const passes = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut !== true;
 
 /** True where both can talk both ways, and `b` takes in what it hears: a paused store does not. */
-export const reaches = (world: World, a: NodeId, b: NodeId): boolean =>
+export const reaches = (world: StableWorld, a: NodeId, b: NodeId): boolean =>
   isAlive(world, a) &&
   (a === b || (world.nodes[b]?.status === 'up' && passes(world, a, b) && passes(world, b, a)));
 
@@ -111,7 +111,7 @@ export function groupsOf(world: StableWorld): NodeId[][] {
 }
 
 /** Whether a leader on this store can still write to the Region. */
-export const reachesMajority = (world: World, region: RegionId, store: NodeId): boolean =>
+export const reachesMajority = (world: StableWorld, region: RegionId, store: NodeId): boolean =>
   canDecide(world, region, (voter) => reaches(world, store, voter));
 
 /** Which of the groups can still write to a Region; null where none can. */

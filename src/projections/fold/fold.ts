@@ -15,6 +15,7 @@ import {
   foldVersions,
 } from './fold-mvcc.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
+import { noteClient, noteCommand, noteElection, notePd, noteSplit } from './fold-history.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
 import {
   foldLateRefusal,
@@ -53,8 +54,12 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     foldNetwork(world, at, id, event);
     if (event.type === 'network/sent') foldCall(world, event);
   },
-  raft: (world, at, { node }, event) => foldRaft(world, at, node, event),
+  raft(world, at, { node }, event) {
+    if (event.type === 'raft/became-leader') noteElection(world, at, node, event);
+    foldRaft(world, at, node, event);
+  },
   raftstore(world, at, { node }, event) {
+    if (event.type === 'raftstore/region-split') noteSplit(world, at, event);
     foldRaftstore(world, at, node, event);
     const { type } = event;
     if (type === 'raftstore/read-served') foldServed(world, node, event);
@@ -71,6 +76,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
   client(world, at, { node }, event) {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
+    noteClient(world, at, node, event);
     if (event.type !== 'client/trap-met') return;
     foldTrapMet(world, node);
     markFault(world, at, { type: 'kill', node });
@@ -85,10 +91,12 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     if (event.node === PD_NODE && event.type === 'node/booted') foldPdDown(world);
   },
   pd(world, at, _id, event) {
+    notePd(world, at, event);
     foldPd(world, at, event);
     foldTimestamps(world, event);
   },
   command(world, at, _id, { command }) {
+    noteCommand(world, at, command);
     foldUndo(world, command);
     markFault(world, at, command);
     foldRules(world, command);

@@ -8,6 +8,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Hold } from '../../sim/network.ts';
 import type { ClientState } from './clients.ts';
 import type { LinkState, NodeState, RegionState } from './cluster.ts';
+import type { HistoryItem } from './history.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
@@ -44,6 +45,8 @@ export interface World {
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
   readonly timeline: Timeline;
+  /** What the guide lists, oldest first. */
+  readonly history: readonly HistoryItem[];
   /** What can be taken back, the newest last. */
   readonly undo: readonly UndoStep[];
 }
@@ -79,6 +82,7 @@ export function newWorld(): World {
     transactions: newTransactions(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [] },
+    history: [],
     undo: [],
   };
 }

@@ -6,6 +6,7 @@ import { hasWrite, recentWrites } from '../facts/writes.ts';
 import {
   canDecide,
   candidatesOf,
+  hasManyRegions,
   isAlive,
   leaderOf,
   leadersOf,
@@ -15,6 +16,8 @@ import {
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { duration, nodeName, nodeNames, shown } from '../state/format.ts';
+import { shortfallsOf } from '../facts/availability.ts';
+import { missingVoters, troubleWords } from './outage-words.ts';
 import { neededWords } from './quorum-words.ts';
 
 export interface PlainMoment {
@@ -38,6 +41,12 @@ export function plainMoment(world: World, region: RegionId): PlainMoment {
       lines: [
         `${count(voters.length - up.length)} of ${count(voters.length).toLowerCase()} stores are down.`,
       ],
+    };
+  const stopped = shortfallsOf(world).stopped.filter((each) => each.region.id === region);
+  if (stopped.length > 0)
+    return {
+      title: 'No majority',
+      lines: [`${troubleWords(world, missingVoters(world, stopped))}.`],
     };
   if (leader !== undefined && older.length > 0)
     return {
@@ -74,7 +83,10 @@ export function plainMoment(world: World, region: RegionId): PlainMoment {
     };
   return {
     title: `${nodeName(leader.store)} is the leader`,
-    lines: ['It takes every write', 'and copies it to the others.'],
+    lines: [
+      hasManyRegions(world) ? `It takes each write to Region ${region}` : 'It takes every write',
+      'and copies it to the others.',
+    ],
   };
 }
 

@@ -10,6 +10,7 @@ import { listRecord, newEventList, type EventList } from '../events/event-list.t
 import { doomWords } from './loss-words.ts';
 import { clock, commas, duration, listed, percent, shown } from '../state/format.ts';
 import { lineKey, lineText } from './line.ts';
+import { historyLines } from './history-words.ts';
 import { momentOf } from './moment.ts';
 import { narrate } from '../events/narrate.ts';
 import { ruleWords } from './rule-words.ts';
@@ -76,10 +77,10 @@ describe('the picture "ring", in words', () => {
   });
 
   test('what happened, in two sentences, and what is easily misunderstood', () => {
-    const { what, then, aside } = narrate(world, 1, 13_705_000);
-    expect(what).toMatch(/Store 1 .*leader/);
-    expect(plain(then ?? '')).toMatch(/^Store 2 .*1\.1 s, so .*term 7\. .*two of three.* so /);
-    expect(aside).toMatch(/^Entry 12 .*two disks.*: S1 /);
+    const { what, then, aside } = narrate(world, 13_705_000);
+    expect(what).toBe('Region 1 has no replica to spare.');
+    expect(then).toBe('S1 is down, so it is left with 2 of 3. It needs a new leader.');
+    expect(aside).toMatch(/^S2 .*term 7\. .*two of three.* so .*Entry 12 .*two disks.*: S1 /);
   });
 
   test('what somebody asked of PD, of a client or of a message is said as it was', () => {
@@ -88,7 +89,7 @@ describe('the picture "ring", in words', () => {
       const event = { type: 'command/given', command, op: null } as const;
       const id = { node: WORLD, n: 0 };
       foldRecord(after, { n: after.records, at: after.at, id, cause: null, event });
-      return narrate(after, 1, after.at).what;
+      return historyLines(after)[0]?.text;
     };
     const split = { type: 'split-region', policy: 'approximate', keys: [], space: 'raw' } as const;
     expect(says({ type: 'pd', request: { ...split, region: 1 } })).toMatch(

@@ -24,6 +24,8 @@ const PER_LIFE = 100_000_000;
 export const firstLoadOp = (client: number, incarnation: number): number =>
   client * PER_CLIENT + incarnation * PER_LIFE;
 
+export const isLoadOp = (op: number): boolean => op >= PER_CLIENT;
+
 export interface LoadRunnerParts {
   readonly sink: Sink<never, ClientEvent>;
   readonly rng: Rng;

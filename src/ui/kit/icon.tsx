@@ -29,6 +29,7 @@ const PATHS = {
   left: 'M9.5 4 5.5 8l4 4',
   right: 'M6.5 4l4 4-4 4',
   add: 'M8 3v10M3 8h10',
+  retire: 'M6.5 2.5h-3v11h3M6.5 8h7M10.5 5l3 3-3 3',
   trash: 'M3 4.5h10M6 4.5V3h4v1.5M4.3 4.5l.6 8.5h6.2l.6-8.5M6.8 7v4M9.2 7v4',
   download: 'M8 2.5v8M4.8 7.5 8 10.7l3.2-3.2M3 13.5h10',
   upload: 'M8 10.7v-8M4.8 5.7 8 2.5l3.2 3.2M3 13.5h10',

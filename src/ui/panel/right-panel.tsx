@@ -12,6 +12,8 @@ import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
 import { ComparePanel } from '../views/compare/compare-panel.tsx';
 import { WhySection } from '../controls/console/ask-why.tsx';
 import { LinkSquares } from '../controls/faults/link-squares.tsx';
+import { useCost } from '../controls/faults/aim.ts';
+import { CostPanel } from '../controls/faults/cost-panel.tsx';
 import { toolKind } from '../controls/faults/tool-work.ts';
 import { MessageList } from '../controls/faults/message-list.tsx';
 import { txnKeys } from '../views/mvcc/mvcc-model.ts';
@@ -40,6 +42,7 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
   const weave = view === 'weave';
   const apart = isApart(view);
   const bank = usePinned().length > 0;
+  const cost = useCost();
   const inspects = selection !== null && selection.type !== 'event';
   return (
     <aside className="right-panel" aria-label="Details and events">
@@ -57,7 +60,8 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
       {!inspects && view === 'chronicle' && <ChroniclePanel />}
       {!inspects && view === 'compare' && <ComparePanel />}
       {inspects && <Inspector selection={selection} />}
-      {!inspects && !apart && (
+      {!inspects && cost !== null && <CostPanel cost={cost} />}
+      {!inspects && !apart && cost === null && (
         <>
           {!messages && bank && <TransferPanel startTs={null} />}
           {!messages && !bank && (weave ? <WeavePanel /> : <Data />)}

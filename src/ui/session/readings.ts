@@ -3,10 +3,10 @@
 import type { NodeState } from '../../projections/state/cluster.ts';
 import { candidatesOf, leaderOf, replicasOf } from '../../projections/facts/questions.ts';
 import type { Replica } from '../../projections/state/raft.ts';
-import { linkKey, type World } from '../../projections/state/world.ts';
+import { linkKey, type StableWorld, type World } from '../../projections/state/world.ts';
 import { nodeRank, type NodeId, type RegionId } from '../../tikv/ids.ts';
 
-export const nodesOf = (world: World, kind: NodeState['kind']): NodeState[] =>
+export const nodesOf = (world: StableWorld, kind: NodeState['kind']): NodeState[] =>
   Object.values(world.nodes)
     .filter((node) => node.kind === kind)
     .toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
@@ -18,7 +18,7 @@ export function regionShown(world: World, chosen: RegionId | null): RegionId {
   return 1 in world.regions ? 1 : Number(Object.keys(world.regions)[0] ?? 1);
 }
 
-export const statusOf = (world: World, node: NodeId): NodeState['status'] =>
+export const statusOf = (world: StableWorld, node: NodeId): NodeState['status'] =>
   world.nodes[node]?.status ?? 'down';
 
 /** The leader, or the last one with its progress. */
@@ -33,11 +33,11 @@ export function lastLeaderOf(world: World, region: RegionId): Replica | null {
 export const candidateOf = (world: World, region: RegionId): Replica | null =>
   candidatesOf(world, region)[0] ?? null;
 
-export const isCut = (world: World, from: NodeId, to: NodeId): boolean =>
+export const isCut = (world: StableWorld, from: NodeId, to: NodeId): boolean =>
   world.links[linkKey(from, to)]?.cut ?? false;
 
 /** True where a node is cut off from every other store, both ways. */
-export function isIsolated(world: World, node: NodeId): boolean {
+export function isIsolated(world: StableWorld, node: NodeId): boolean {
   const others = nodesOf(world, 'store').filter((other) => other.id !== node);
   return (
     others.length > 0 && others.every(({ id }) => isCut(world, node, id) && isCut(world, id, node))

@@ -41,7 +41,8 @@ export type Tool =
   | 'disk-stuck'
   | 'disk-lying'
   | 'skew'
-  | 'campaign';
+  | 'campaign'
+  | 'retire';
 
 /** What can be touched: a node, one direction of a link or both, a message under way, a transaction. */
 export type Target =

@@ -1,10 +1,6 @@
 // The phone: the ring above, the sentence, the timeline, and tabs whose sheets hold the rest.
 
 import { isKeyPicture } from '../../lab/scene-format.ts';
-import { alarmsOf } from '../../projections/facts/alarms.ts';
-import { weaveSentence } from '../../projections/words/alarm-words.ts';
-import type { World } from '../../projections/state/world.ts';
-import type { Micros } from '../../tikv/ids.ts';
 import { AccountsMenu } from '../views/bank/accounts-menu.tsx';
 import { BankCaption } from '../views/bank/bank-caption.tsx';
 import { usePinned } from '../session/pins.ts';
@@ -26,14 +22,16 @@ import { Inspector } from '../panel/inspector.tsx';
 import { EventLog } from '../panel/event-log.tsx';
 import { Legend } from '../panel/legend.tsx';
 import { RuleBanners } from '../controls/raft/rule-banners.tsx';
-import { useModel } from '../session/live.ts';
 import { isApart, mapViewNow, useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Sheet } from '../session/viewer-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
 import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
-import { makeNarration, TryNext } from '../stage/guide.tsx';
+import { TryNext, useNarration } from '../stage/guide.tsx';
+import { StoryList } from '../stage/story-list.tsx';
+import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
+import { CostSheet } from '../controls/faults/cost-panel.tsx';
 import { Notices } from '../controls/notices.tsx';
 import { Stage } from '../stage/stage.tsx';
 import { TopBar } from './top-bar.tsx';
@@ -85,6 +83,7 @@ export function PhoneScreen() {
           {inspects ? <Inspector selection={selection} /> : <SheetContent sheet={sheet} />}
         </div>
       )}
+      <CostSheet />
       <nav className="tabs" aria-label="Views">
         {TABS.map((tab) => (
           <TabButton key={tab.word} tab={tab} />
@@ -117,23 +116,18 @@ function TabButton({ tab }: { tab: Tab }) {
   );
 }
 
-const allRegionsSay = (world: World, now: Micros): string =>
-  weaveSentence(world, alarmsOf(world, now));
-
 function Caption() {
   const pinned = usePinned();
   return pinned.length > 0 ? <BankCaption keys={pinned} /> : <ClusterCaption />;
 }
 
 function ClusterCaption() {
-  const { what, then } = useModel(makeNarration);
+  const { what, then } = useNarration();
   const view = useView();
-  const all = useModel(allRegionsSay);
   if (view === 'chronicle') return <ChronicleCaption />;
   if (isKeyPicture(view)) return <p className="caption">Tap a row to seek it.</p>;
   if (view === 'compare')
     return <p className="caption">The same transfer, committed in three ways. Swipe to compare.</p>;
-  if (view === 'weave') return <p className="caption">{all}</p>;
   return (
     <p className="caption">
       {what} {then}
@@ -170,9 +164,11 @@ function SheetContent({ sheet }: { sheet: Sheet }) {
       {pinned.length > 0 && <DyingPanel client="c1" />}
       <h2 className="panel-heading">Choose a tool, then tap a store</h2>
       <ToolButtons />
+      <ClusterButtons />
       <LinkSquares />
       <h2 className="panel-heading">Try next</h2>
       <TryNext />
+      <StoryList brief />
     </div>
   );
 }

@@ -6,7 +6,6 @@ import { later } from '../kit/later.ts';
 import { useScreenKind, type ScreenKind } from '../kit/use-size.ts';
 import { listenToMenus } from '../controls/faults/open-menu.ts';
 import { LearnScreen } from '../lessons/learn-screen.tsx';
-import { StoryKeeper } from '../stage/story.ts';
 import { StageTerms } from '../lessons/learn/terms.tsx';
 import { listenToKeys } from './keys.ts';
 import { useLive } from '../session/live.ts';
@@ -43,7 +42,6 @@ export function Screen() {
   }, [phone]);
   return (
     <Tooltip.Provider delayDuration={300} skipDelayDuration={100}>
-      <StoryKeeper />
       <StageTerms />
       <Suspense>
         <Frame {...kind} />

@@ -1,4 +1,4 @@
-// The left rail: what happened in two sentences, and what is worth trying now.
+// The left rail: the news, what is worth trying, the buttons that change the cluster, and what happened.
 
 import { memo } from 'react';
 import { openBank } from '../views/bank/open-bank.ts';
@@ -9,6 +9,8 @@ import { narrate, type Narration } from '../../projections/events/narrate.ts';
 import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { Icon } from '../kit/icon.tsx';
 import { useLive, useModel } from '../session/live.ts';
+import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
+import { useBrokenRules } from './story.ts';
 import { StoryList } from './story-list.tsx';
 import { act } from '../session/tools.ts';
 import { setAllTools, setViewer } from '../session/viewer-store.ts';
@@ -16,8 +18,11 @@ import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
 import '../shell/shell.css';
 
-export const makeNarration = (world: World, now: Micros, region: RegionId): Narration =>
-  narrate(world, region, now);
+export function useNarration(): Narration {
+  const broken = useBrokenRules();
+  return useModel((world, now) => narrate(world, now, broken), [broken]);
+}
+
 function whyNothing(world: World, _now: Micros, region: RegionId): string {
   if (replicasOf(world, region).length > 0)
     return 'Suggestions return when the client has its answer.';
@@ -45,23 +50,19 @@ export const Guide = memo(function Guide() {
           />
         </header>
         <Now />
+        <TryNext most={2} />
       </section>
-      <section aria-labelledby="guide-next">
-        <h2 className="panel-heading" id="guide-next">
-          Try next
-        </h2>
-        <TryNext />
-      </section>
-      <Button look="plain" icon="left" onClick={() => setAllTools(false)}>
+      <ClusterButtons />
+      <StoryList brief />
+      <Button look="plain" className="rail-fewer" icon="left" onClick={() => setAllTools(false)}>
         Fewer tools
       </Button>
-      <StoryList />
     </aside>
   );
 });
 
 export function Now() {
-  const { what, then, aside } = useModel(makeNarration);
+  const { what, then, aside } = useNarration();
   return (
     <div className="now">
       <p className="now-what">{what}</p>
@@ -71,14 +72,14 @@ export function Now() {
   );
 }
 
-export function TryNext() {
+export function TryNext({ most = Infinity }: { readonly most?: number }) {
   const live = useLive();
   const suggestions = useModel(makeSuggestions);
   const why = useModel(whyNothing);
   if (suggestions.length === 0) return <p className="panel-empty">{why}</p>;
   return (
-    <ul className="try-next">
-      {suggestions.map((suggestion) => (
+    <ul className="try-next" aria-label="Try next">
+      {suggestions.slice(0, most).map((suggestion) => (
         <li key={suggestion.key}>
           <Button
             className="try-button"

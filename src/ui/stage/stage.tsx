@@ -27,7 +27,7 @@ import { Unroll } from '../views/weave/region-transition.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
 import { WeaveView } from '../views/weave/weave-view.tsx';
 import { arrangeStage } from './stage-layout.ts';
-import { makeNarration } from './guide.tsx';
+import { useNarration } from './guide.tsx';
 
 const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
 
@@ -127,7 +127,7 @@ function Arranged({ width, height, headline, phone }: ArrangedProps) {
 
 /** One sentence above the picture, where the guide is closed. */
 function Headline() {
-  const { what, then } = useModel(makeNarration);
+  const { what, then } = useNarration();
   return (
     <p className="stage-headline ellipsis">
       <strong>{what}</strong> {then}

@@ -1,32 +1,35 @@
-// The explanations of the last minutes, newest first. A click on one leads to its moment.
+// What happened, newest first. A click on a line leads to its moment.
 
 import { clock } from '../../projections/state/format.ts';
-import { useLive, useLooking } from '../session/live.ts';
-import { leadTo, useStory } from './story.ts';
+import { historyLines } from '../../projections/words/history-words.ts';
+import { useLive, useLiveModel, useLooking } from '../session/live.ts';
+import { leadTo, useBrokenRules } from './story.ts';
 import './story.css';
 
-export function StoryList() {
+/** `brief`: without the explanations, for where "Now" gives them. */
+export function StoryList({ brief = false }: { readonly brief?: boolean }) {
   const live = useLive();
-  const told = useStory((story) => story.told);
+  const broken = useBrokenRules();
+  const lines = useLiveModel((world) => historyLines(world, broken), [broken]);
   const looking = useLooking();
-  const shown = looking === null ? undefined : told.find(({ at }) => at <= looking.at);
+  const shown = looking === null ? undefined : lines.find(({ at }) => at <= looking.at);
   return (
     <section className="story" aria-label="What happened">
       <h2 className="panel-heading">What happened</h2>
+      {lines.length === 0 && <p className="panel-empty">Nothing yet.</p>}
       <ol aria-label="Newest first">
-        {told.map((each, i) => (
-          <li key={`${each.at} ${each.what}`}>
+        {lines.map((line, i) => (
+          <li key={lines.length - i}>
             <button
               type="button"
-              aria-current={each === shown || undefined}
-              onClick={() => leadTo(live, each.at)}
+              aria-current={line === shown || undefined}
+              onClick={() => leadTo(live, line.at)}
             >
-              <time>{clock(each.at)}&nbsp;s</time>
-              {/* What goes on from there does not say it again. */}
-              {(each.then === null || told[i + 1]?.what !== each.what) && (
-                <strong>{each.what}</strong>
-              )}
-              {each.then !== null && <span>{each.then}</span>}
+              <time>{clock(line.at)}</time>
+              <span>
+                {line.text}
+                {!brief && line.why !== null && <small> {line.why}</small>}
+              </span>
             </button>
           </li>
         ))}

@@ -15,9 +15,9 @@ describe('what is worth trying', () => {
 
   test('the dead leader can be restarted; a read can be tried without one; who does not ask yet can ask', () => {
     expect(words(worldOf(ringStory()))).toEqual([
-      'Restart Store 1',
+      'Restart S1',
       'Read a without a leader',
-      'Let Store 3 start an election',
+      'Let S3 start an election',
     ]);
   });
 
@@ -34,20 +34,20 @@ describe('what is worth trying', () => {
   test('where there are several Regions, it is said which one the store leads', async () => {
     const lab = await labOf(7, { clients: 1 });
     await runAll(lab, ["wait until {leader('r1')}", 'put z 1', 'put a 1', 'wait 1s']);
-    expect(words(lab.world).join()).toMatch(/Kill Store \d, the leader/);
+    expect(words(lab.world).join()).toMatch(/Kill S\d, the leader/);
     await runAll(lab, ['split m', 'wait 2s']);
-    expect(words(lab.world).join()).toMatch(/Kill Store \d, the leader of Region 1/);
+    expect(words(lab.world).join()).toMatch(/Kill S\d, the leader of Region 1/);
   });
 
   test('another store can join where PD has none for the replicas of one that is gone', async () => {
     const lab = await labOf(7, { clients: 1 });
     await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'destroy s2', 'wait 20s']);
     const [first] = tryNext(lab.world, 1);
-    expect(first?.words).toBe('Add Store 4');
+    expect(first?.words).toBe('Add S4');
     if (first !== undefined && first.command !== 'bank')
       expect((await lab.give(first.command)).ok).toBe(true);
     await runAll(lab, ['wait 5s']);
-    expect(words(lab.world)).not.toContain('Add Store 5');
+    expect(words(lab.world)).not.toContain('Add S5');
   });
 
   test('stores that wait for a PD that is down need it first', async () => {
@@ -60,6 +60,6 @@ describe('what is worth trying', () => {
     const story = new HandJournal();
     story.go(1).tell('world', { type: 'node/paused', node: 's3' });
     story.tell('world', { type: 'network/cut', from: 's1', to: 's2' });
-    expect(words(worldOf(story)).slice(0, 2)).toEqual(['Resume Store 3', 'Heal the network']);
+    expect(words(worldOf(story)).slice(0, 2)).toEqual(['Resume S3', 'Heal the network']);
   });
 });

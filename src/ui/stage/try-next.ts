@@ -11,7 +11,7 @@ import {
 } from '../../projections/facts/questions.ts';
 import { withoutRoom } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
-import { longName, nodeName, shown } from '../../projections/state/format.ts';
+import { nodeName, shown } from '../../projections/state/format.ts';
 import { STORES_AT_ONCE } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';
@@ -57,13 +57,13 @@ function mending(world: World): Suggestion[] {
   const nodes = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
   for (const { id: node } of nodes.filter(({ status }) => status === 'down'))
     found.push(
-      of(`restart ${node}`, `Restart ${longName(node)}`, 'restart', { type: 'restart', node }),
+      of(`restart ${node}`, `Restart ${nodeName(node)}`, 'restart', { type: 'restart', node }),
     );
   for (const node of stores.filter((store) => statusOf(world, store) === 'paused'))
-    found.push(of(`resume ${node}`, `Resume ${longName(node)}`, 'play', { type: 'resume', node }));
+    found.push(of(`resume ${node}`, `Resume ${nodeName(node)}`, 'play', { type: 'resume', node }));
   if (withoutRoom(world.pd).length > 0 && stores.length < STORES_AT_ONCE) {
     const node = nextStore(stores);
-    const words = `Add ${longName(node)}`;
+    const words = `Add ${nodeName(node)}`;
     found.push(of('join', words, 'add', { type: 'join', node, labels: [] }));
   }
   if (hasCuts(world))
@@ -83,7 +83,7 @@ function leaderless(world: World, region: RegionId): Suggestion[] {
   else found.push(of('write', 'Write a key without a leader', 'send', put('a', '1')));
   if (first !== undefined && canDecide(world, region, (store) => living.includes(store)))
     found.push(
-      of('campaign', `Let ${longName(first)} start an election`, 'target', {
+      of('campaign', `Let ${nodeName(first)} start an election`, 'target', {
         type: 'campaign',
         node: first,
         region,
@@ -100,7 +100,7 @@ function led(world: World, region: RegionId, leader: NodeId, waits: boolean): Su
     found.push(of('read', `Read ${shown(written)} from ${nodeName(leader)}`, 'send', get(written)));
   if (statusOf(world, leader) === 'up' && written !== null)
     found.push(
-      of('kill', `Kill ${longName(leader)}, ${theLeader(world, region)}`, 'kill', {
+      of('kill', `Kill ${nodeName(leader)}, ${theLeader(world, region)}`, 'kill', {
         type: 'kill',
         node: leader,
       }),
@@ -111,7 +111,7 @@ function led(world: World, region: RegionId, leader: NodeId, waits: boolean): Su
   }
   if (!isIsolated(world, leader) && !hasCuts(world) && storesOf(world).length > 1)
     found.push(
-      of('isolate', `Cut ${longName(leader)} off from all others`, 'cut', {
+      of('isolate', `Cut ${nodeName(leader)} off from all others`, 'cut', {
         type: 'isolate',
         node: leader,
       }),

@@ -4,6 +4,7 @@ import { Button } from '../../kit/button.tsx';
 import { regionNow } from '../../session/use-view.ts';
 import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
 import { TOOLS, type ToolKind } from '../faults/tool-work.ts';
+import { ClusterMenuItems } from '../faults/cluster-buttons.tsx';
 import { takeTool } from '../faults/touch.ts';
 import { TIMER_GESTURES } from '../raft/timers.ts';
 import { useLive } from '../../session/live.ts';
@@ -29,11 +30,11 @@ export function ToolsBar() {
   );
 }
 
-/** All of them, for a sheet. */
+/** All of them, for a sheet. Retire is there among the buttons that change the cluster. */
 export function ToolButtons() {
   return (
     <div className="tool-buttons" role="group" aria-label="Faults">
-      {TOOLS.map((kind) => (
+      {TOOLS.filter(({ tool }) => tool !== 'retire').map((kind) => (
         <ToolButton key={kind.tool} kind={kind} />
       ))}
       <Button icon="messages" onClick={() => setViewer({ messagesOpen: true, sheet: 'events' })}>
@@ -87,6 +88,8 @@ function MoreTools() {
           {word}
         </MenuItem>
       ))}
+      <MenuLine />
+      <ClusterMenuItems />
       <MenuLine />
       {/* Elections that collide, elections that do not. */}
       {TIMER_GESTURES.map(({ key, word, shows, line }) => (

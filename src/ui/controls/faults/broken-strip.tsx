@@ -11,6 +11,8 @@ import { Menu, MenuItem } from '../../kit/menu.tsx';
 import { useLive, useModel } from '../../session/live.ts';
 import { setViewer, useViewer, type Tool } from '../../session/viewer-store.ts';
 import { Hint } from '../../kit/hint.tsx';
+import { useAiming, useCost } from './aim.ts';
+import { CostSentence } from './cost-panel.tsx';
 import { toolKind } from './tool-work.ts';
 import { EMPTY_HAND, give } from './touch.ts';
 import './faults.css';
@@ -126,6 +128,8 @@ function InHand({ tool }: { tool: Tool }) {
   const kept = useViewer((viewer) => viewer.toolKept);
   const end = useViewer((viewer) => viewer.toolEnd);
   const { word, icon, on } = toolKind(tool);
+  useAiming();
+  const cost = useCost();
   const keys = on.includes('message')
     ? 'or choose one in the list'
     : !on.includes('store')
@@ -135,9 +139,15 @@ function InHand({ tool }: { tool: Tool }) {
       : 'or press its number';
   return (
     <>
-      <p className="broken-hand ellipsis">
+      <p className="broken-hand ellipsis" aria-live="polite">
         <Icon name={icon} size={14} />
-        <strong>{word}:</strong> click a {on.join(' or a ')}, {keys}.
+        {cost === null ? (
+          <>
+            <strong>{word}:</strong> click a {on.join(' or a ')}, {keys}.
+          </>
+        ) : (
+          <CostSentence cost={cost} />
+        )}
       </p>
       <Button
         look="small"

@@ -20,6 +20,7 @@ import {
   cutCommands,
   DELAY,
   LOSS,
+  lossOf,
   SKEW,
   SLOW_DISK,
   SLOW_LINK,
@@ -117,7 +118,7 @@ function nodeMenu(
       ...(down ? [] : raftEntries(world, region, node)),
       storesOf(world).flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
       [
-        ...(kind === 'store' ? [campaign(node, region, why)] : []),
+        ...(kind === 'store' ? [campaign(node, region, why), retire(world, node)] : []),
         {
           word: 'Destroy node and disk',
           icon: 'trash',
@@ -129,6 +130,14 @@ function nodeMenu(
     ],
   };
 }
+
+const retire = (world: World, node: NodeId): MenuEntry =>
+  toolEntry(
+    world,
+    'retire',
+    { type: 'node', node },
+    { word: lossOf(world, 'retire', node) === null ? 'Keep it after all' : 'Retire' },
+  );
 
 const under = (word: string, icon: IconName, more: readonly MenuEntry[]): MenuEntry => ({
   word,

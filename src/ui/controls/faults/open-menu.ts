@@ -31,7 +31,8 @@ export function openAt(
   setViewer({ opened: { ...opened, x: box.left + box.width / 2, y: box.bottom } });
 }
 
-function targetOf(element: EventTarget | null): [Target, Element] | null {
+/** What an element of the picture stands for. */
+export function targetOf(element: EventTarget | null): [Target, Element] | null {
   if (!(element instanceof Element)) return null;
   const found = element.closest(
     '[data-key], [data-message], [data-txn], [data-way], [data-link], [data-cell], [data-menu-of], [data-node]',

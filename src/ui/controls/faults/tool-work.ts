@@ -2,11 +2,13 @@
 // again. The same commands stand on the menus of the targets.
 
 import { flightById } from '../../../projections/state/flights.ts';
+import { isAlive } from '../../../projections/facts/questions.ts';
 import { txnOf } from '../../../projections/facts/transaction.ts';
 import { newLink } from '../../../projections/state/world.ts';
-import { linkKey, type World } from '../../../projections/state/world.ts';
+import { linkKey, type StableWorld, type World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import type { Loss } from '../../../projections/words/cost-words.ts';
+import { parseNodeId, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import { isCut, isIsolated, statusOf } from '../../session/readings.ts';
 import type { Target, Tool } from '../../session/viewer-store.ts';
@@ -122,6 +124,12 @@ export const TOOLS: readonly ToolKind[] = [
     icon: 'target',
     means: 'Make a store ask for votes now, without waiting for its election timer',
   },
+  {
+    tool: 'retire',
+    word: 'Retire',
+    icon: 'retire',
+    means: 'Have PD move every replica off a store. Use it again to keep the store',
+  },
 ];
 
 export const toolKind = (tool: Tool) => ({
@@ -161,6 +169,13 @@ function onNode(
       const [first] = Object.keys(world.replicas[node] ?? {}).map(Number);
       return [{ type: tool, node, region: region ?? first ?? 1 }];
     }
+    case 'retire': {
+      const id = parseNodeId(node);
+      if (id?.kind !== 'store') return null;
+      const isLeaving = world.pd.stores[id.number]?.state === 'Offline';
+      const type = isLeaving ? 'cancel-delete-store' : 'delete-store';
+      return [{ type: 'pd', request: { type, store: id.number } }];
+    }
     case 'kill':
     case 'restart':
       return [{ type: tool, node }];
@@ -184,6 +199,16 @@ function onNode(
     default:
       return null;
   }
+}
+
+/** How the tool would take this store away. Null where it would not: it is another tool, it would undo a fault, or the store is down. */
+export function lossOf(world: StableWorld, tool: Tool, store: NodeId): Loss | null {
+  const node = world.nodes[store];
+  if (node?.kind !== 'store') return null;
+  if (tool === 'retire') return world.pd.stores[node.number]?.state === 'Offline' ? null : tool;
+  if (tool === 'kill') return isAlive(world, store) ? tool : null;
+  if (tool === 'pause') return node.status === 'up' ? tool : null;
+  return tool === 'cut' && !isIsolated(world, store) ? tool : null;
 }
 
 const DISK_FAULTS = {

@@ -13,7 +13,8 @@ import {
   type Target,
   type Tool,
 } from '../../session/viewer-store.ts';
-import { commandsOf, cutCommands } from './tool-work.ts';
+import { useAim } from './aim.ts';
+import { commandsOf, cutCommands, lossOf } from './tool-work.ts';
 
 export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as const;
 
@@ -33,12 +34,23 @@ export function takeTool({ session, source }: Live, tool: Tool): void {
 }
 
 /** Points the tool in hand at the target; false: there is none, or it cannot be pointed there. */
-export function touch({ session, source }: Live, target: Target, keep = false): boolean {
+export function touch(live: Live, target: Target, keep = false): boolean {
+  const { tool } = useViewer.getState();
+  const asks = useAim.getState().asksFirst && tool !== null && target.type === 'node';
+  if (!asks || lossOf(live.source.world, tool, target.node) === null)
+    return applyTool(live, target, keep);
+  useAim.setState({ store: target.node });
+  return true;
+}
+
+/** The same without asking first. */
+export function applyTool({ session, source }: Live, target: Target, keep = false): boolean {
   const { tool, toolKept } = useViewer.getState();
   if (tool === null) return false;
   const commands = commandsOf(source.world, tool, target);
   if (commands === null) return false;
   void actAll(session, commands);
+  useAim.setState({ store: null });
   setViewer(toolKept || keep ? { toolEnd: null } : EMPTY_HAND);
   return true;
 }

@@ -14,7 +14,7 @@ import { Button } from '../../kit/button.tsx';
 import type { Box } from '../../kit/geometry.ts';
 import { useSize, type Size } from '../../kit/use-size.ts';
 import { CardsPicture, type Parts } from '../../views/cards/card-stage.tsx';
-import { plainVisit } from '../learn/first-visit.tsx';
+import { plainVisit } from '../learn/first-visit-words.ts';
 import { useLearnTime } from '../learn/learn-time.ts';
 import { SceneMarks } from '../../player/scene-marks.tsx';
 import { useScene, type SceneState } from '../../session/scene-store.ts';

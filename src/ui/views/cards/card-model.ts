@@ -7,6 +7,7 @@ import {
   type RecentWrite,
 } from '../../../projections/facts/writes.ts';
 import { leaderOf } from '../../../projections/facts/questions.ts';
+import { mapRegions } from '../../../projections/facts/region-map.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
 import { plainMoment } from '../../../projections/words/plain-moment.ts';
 import { shown } from '../../../projections/state/format.ts';
@@ -95,8 +96,11 @@ export function cardsModel(world: World, _now: Micros, region: RegionId): CardsM
   const recent = recentWrites(world, region, Infinity);
   const led = stores.some(({ look }) => look === 'leader');
   const cards = stores.map(({ node, name, look, paused, timer }): LearnCard => {
-    const writes = boxesOf(world, world.replicas[node]?.[region], recent);
-    const word = paused ? 'paused' : (WORDS[look] ?? look);
+    const isSpare =
+      look === 'starting' &&
+      mapRegions(world).some(({ id, stores: holders }) => id === region && !holders.includes(node));
+    const writes = isSpare ? [] : boxesOf(world, world.replicas[node]?.[region], recent);
+    const word = paused ? 'paused' : isSpare ? 'no replica' : (WORDS[look] ?? look);
     const lacks = writes.filter(({ has }) => has === 'no').map(({ key }) => `no ${key}`);
     const has = writes.filter((write) => write.has !== 'no');
     const listed = [...has.map((box) => `${box.key} ${box.value}${openWords(box)}`), ...lacks].join(

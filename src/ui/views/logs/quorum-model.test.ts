@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HandJournal } from '../../../testing/fixtures/hand-journal.ts';
 import { ringStory } from '../../../testing/fixtures/ring-story.ts';
+import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { quorumModel } from './quorum-model.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
@@ -23,6 +24,14 @@ describe('the commit rule', () => {
     ]);
     expect(model?.sets[0]?.rule).toBe('second of three = 0');
     expect(model?.head).toBe('Why is 6 not committed?');
+  });
+
+  test('a committed entry is explained with what the leader knows now, not with the least it needed', async () => {
+    const lab = await labOf(4, { stores: 5 });
+    await runAll(lab, ['put ann 1', 'wait 4s']);
+    expect(quorumModel(lab.world, 1, null)?.text).toMatch(
+      /five of five disks.* knows of five, and three are a majority\./,
+    );
   });
 
   test('entries of an older term are not counted, and another entry at their place is another entry', () => {

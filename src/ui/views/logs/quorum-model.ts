@@ -53,19 +53,21 @@ function allowed({ log, commit, term }: Replica, index: number): string {
     : `${commas(index)}, of term ${of}: commit stays ${commas(commit)}`;
 }
 
+/** The newest entry on a peer's disk, as far as the leader knows. */
+const matchedBy = (leader: Replica, peer: number): number =>
+  peer === leader.peer
+    ? leader.persistedIndex
+    : (leader.progress.find((line) => line.peer === peer)?.matched ?? 0);
+
 function setOf(world: World, leader: Replica, { side, voters, needed }: Majority) {
   const replicas = replicasOf(world, leader.region);
-  const known = (peer: number): number =>
-    peer === leader.peer
-      ? leader.persistedIndex
-      : (leader.progress.find((line) => line.peer === peer)?.matched ?? 0);
   const sorted = voters
     .map((peer) => {
       const store =
         replicas.find((each) => each.peer === peer)?.store ??
         leader.progress.find((line) => line.peer === peer)?.store ??
         `peer ${peer}`;
-      return { store, name: nodeName(store), index: known(peer) };
+      return { store, name: nodeName(store), index: matchedBy(leader, peer) };
     })
     .toSorted((a, b) => b.index - a.index);
   const decided = sorted[needed - 1]?.index ?? 0;
@@ -77,6 +79,20 @@ function setOf(world: World, leader: Replica, { side, voters, needed }: Majority
     rule: `${rule} = ${side === 'only' ? allowed(leader, decided) : commas(decided)}`,
     decided,
   };
+}
+
+/** As the row of boxes shows it. A new leader has heard from nobody yet, and learned of the commit as a follower. */
+function knownWords(leader: Replica, entry: number, majorities: readonly Majority[]): string {
+  const has = (peer: number) => matchedBy(leader, peer) >= entry;
+  const me = nodeName(leader.store);
+  if (!majorities.every(({ voters, needed }) => voters.filter(has).length >= needed))
+    return `${me} knows that a majority had it when it was committed.`;
+  const [only, joint] = majorities;
+  if (only === undefined || joint !== undefined)
+    return `${me} knows of at least ${neededWords(majorities)}, and that is a majority of both.`;
+  const count = only.voters.filter(has).length;
+  const enough = count === only.needed ? 'that is' : `${counted(only.needed)} are`;
+  return `${me} knows of ${counted(count)}, and ${enough} a majority.`;
 }
 
 function explain(
@@ -96,7 +112,7 @@ function explain(
   if (entry <= leader.commit)
     return {
       head: `Why is ${commas(entry)} committed?`,
-      text: `${where} ${nodeName(leader.store)} knows of ${needed}, and that is a majority${majorities.length === 1 ? '' : ' of both'}. Any later majority includes one of them.`,
+      text: `${where} ${knownWords(leader, entry, majorities)} Any later majority includes one of them.`,
     };
   if (entry > leader.log.lastIndex)
     return { head: `Entry ${commas(entry)}`, text: 'No log has it yet.' };

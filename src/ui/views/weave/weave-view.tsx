@@ -17,6 +17,9 @@ import { Heat } from './paint-heat.ts';
 import { penFor, useInk, type Ink } from './pen.ts';
 import { useGlide } from './use-glide.ts';
 import { layoutWeave, type WeaveLayout } from './weave-layout.ts';
+import { useCost } from '../../controls/faults/aim.ts';
+import { CostSentence } from '../../controls/faults/cost-panel.tsx';
+import { WeaveCost } from './weave-cost.tsx';
 import { WeaveFoot } from './weave-foot.tsx';
 import { WeaveLinks } from './weave-links.tsx';
 import { WeaveUnder } from './weave-breaks.tsx';
@@ -41,6 +44,7 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
   const layout = useGlide(useWeaveLayout(shape, { focus, threads, width, height }));
   const [pointed, setPointed] = useState<number | null>(null);
   const threaded = layout.keysY !== null;
+  const tool = useViewer((viewer) => viewer.tool);
   const shows = useViewer((viewer) => viewer.weaveShows);
   if (shows === 'transactions')
     return (
@@ -60,7 +64,10 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
       <WeaveUnder layout={layout} width={width} height={height} />
       <Canvases layout={layout} focus={focus} width={width} height={height} />
       <WeaveMarks shape={shape} layout={layout} focus={focus} width={width} height={height} />
-      <WeaveLinks shape={shape} layout={layout} />
+      {tool !== 'kill' && tool !== 'pause' && <WeaveLinks shape={shape} layout={layout} />}
+      {(tool === 'kill' || tool === 'pause' || tool === 'cut') && (
+        <WeaveCost {...{ tool, layout, width, height }} />
+      )}
       <WeaveScissors shape={shape} layout={layout} />
       <WeaveTwin layout={layout} shape={shape} />
       <WeaveThreads
@@ -76,14 +83,17 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
   );
 });
 
-const Headline = ({ sentence }: { sentence: string }) => (
-  <>
-    <p className="weave-sentence" title={sentence}>
-      {sentence}
-    </p>
-    <WeaveSwitch />
-  </>
-);
+function Headline({ sentence }: { sentence: string }) {
+  const cost = useCost();
+  return (
+    <>
+      <p className="weave-sentence" title={sentence}>
+        {cost === null ? sentence : <CostSentence cost={cost} />}
+      </p>
+      <WeaveSwitch />
+    </>
+  );
+}
 
 /** The selected Region, or null. */
 const useFocus = (): RegionId | null => useViewer((viewer) => viewer.region);

@@ -1,0 +1,180 @@
+// The guide's history. What the cluster does by itself is merged by kind, but never across something that the user did, so
+// that causes stay before their effects.
+
+import type { Command } from '../../sim/command.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { PdEvent } from '../../tikv/pd/event.ts';
+import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { commandWords } from '../commands/all.ts';
+import { hasManyRegions, leaderOf, termSpans } from '../facts/questions.ts';
+import { mapped } from '../facts/region-map.ts';
+import type { Operation } from '../state/clients.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import { nodeName, withStop } from '../state/format.ts';
+import { HISTORY_KEPT, type HistoryFacts, type HistoryItem, type Topic } from '../state/history.ts';
+import { operatorOn } from '../state/pd.ts';
+import type { World } from '../state/world.ts';
+import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { wordsOf } from '../words/line.ts';
+import { endedWords } from '../words/outcome-words.ts';
+import { isNewer } from './fold-region.ts';
+
+type Item<Type> = HistoryItem & { readonly type: Type };
+
+/** Puts an item on top, in place of the earlier one that it continues. */
+function put(world: World, at: Micros, facts: HistoryFacts, earlier?: HistoryItem): void {
+  const history: Own<World['history']> = own(world, world, 'history');
+  if (earlier !== undefined) history.splice(history.lastIndexOf(earlier), 1);
+  history.push({ ...facts, at, count: (earlier?.count ?? 0) + 1 });
+  if (history.length > HISTORY_KEPT) history.shift();
+}
+
+/** The item of this kind that a new event continues. */
+function openItem<Type extends HistoryItem['type']>(
+  { history }: World,
+  type: Type,
+  fits: (item: Item<Type>) => boolean = () => true,
+): Item<Type> | undefined {
+  const found = history.findLast(
+    (item) => item.type === 'single' || (item.type === type && fits(item as Item<Type>)),
+  );
+  return found?.type === type ? (found as Item<Type>) : undefined;
+}
+
+function putSingle(world: World, at: Micros, topic: Topic, words: string): void {
+  const text = withStop(words);
+  const newest = world.history.at(-1);
+  const isRepeat = newest?.type === 'single' && newest.text === text;
+  put(world, at, { type: 'single', topic, text }, isRepeat ? newest : undefined);
+}
+
+/** Call before the command has changed the world. */
+export function noteCommand(world: World, at: Micros, command: Command): void {
+  const told = commandSentence(world, command);
+  if (told !== null) putSingle(world, at, ...told);
+}
+
+function commandSentence(world: World, command: Command): [Topic, string] | null {
+  if (command.type === 'kill' || command.type === 'pause') {
+    const { node, type } = command;
+    const [only] = hasManyRegions(world) ? [] : Object.values(world.regions);
+    const led = only !== undefined && leaderOf(world, only.region.id)?.store === node;
+    const isClient = type === 'kill' && world.nodes[node]?.kind === 'client';
+    return [
+      isClient ? 'kill-client' : type,
+      `You ${type === 'kill' ? 'killed' : 'paused'} ${nodeName(node)}${led ? ', the leader' : ''}`,
+    ];
+  }
+  if (command.type === 'restart') return ['restart', `You restarted ${nodeName(command.node)}`];
+  if (command.type === 'join') {
+    const topic = command.node.startsWith('s') ? 'join' : 'command';
+    return [topic, `You added ${nodeName(command.node)}`];
+  }
+  if (command.type === 'pd' && command.request.type === 'delete-store')
+    return ['retire', `You asked PD to retire ${nodeName(storeNode(command.request.store))}`];
+  const line = commandWords(command).line(command, world);
+  return line === null ? null : ['command', wordsOf(line.pieces)];
+}
+
+/** Call before the new leader is folded. A split and a transfer each end in an election, which is no separate news. */
+export function noteElection(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  { region, term }: { readonly region: RegionId; readonly term: number },
+): void {
+  const isOnlyRegion = !hasManyRegions(world);
+  const isFirst = termSpans(world, region).every(({ leader }) => leader === null);
+  if (isFirst && world.timeline.splits.some(({ made }) => made === region)) return;
+  const operator = operatorOn(world.pd, region);
+  const step = operator?.plan.steps[operator.step];
+  const heirs = step?.type === 'TransferLeader' ? (step.toStores ?? [step.toStore]) : [];
+  if (heirs.some((id) => storeNode(id) === store)) return;
+  const earlier = openItem(world, 'elections');
+  const regions = [...new Set([...(earlier?.regions ?? []), region])];
+  const stores = [...new Set([...(earlier?.stores ?? []), store])];
+  put(world, at, { type: 'elections', regions, stores, store, term, isOnlyRegion }, earlier);
+}
+
+/** Call before the split is folded. Only the first store that applies it counts. */
+export function noteSplit(
+  world: World,
+  at: Micros,
+  { region, regions }: Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>,
+): void {
+  const known = world.regions[region]?.region;
+  const part = regions.find(({ id }) => id === region);
+  if (known === undefined || part === undefined || !isNewer(part, known)) return;
+  const earlier = openItem(world, 'splits');
+  const count = Object.keys(world.regions).length;
+  const keys = regions
+    .filter(({ startKey }) => startKey !== known.startKey)
+    .flatMap((each) => mapped(each).from ?? []);
+  const isOrdered = operatorOn(world.pd, region)?.plan.kinds.includes('split') === true;
+  const bySize = !isOrdered && earlier?.bySize !== false;
+  const [before, after] = [earlier?.before ?? count, count + regions.length - 1];
+  put(world, at, { type: 'splits', before, after, region, keys, bySize }, earlier);
+}
+
+/** Call before the event is folded. */
+export function notePd(world: World, at: Micros, event: PdEvent): void {
+  if (event.type === 'pd/command-refused')
+    putSingle(world, at, 'refusal', `PD refused. ${event.reason}`);
+  if (event.type === 'pd/store-changed') {
+    const { id, node, state } = event.store;
+    if (state === world.pd.stores[id]?.state) return;
+    if (state === 'Down') putSingle(world, at, 'store-down', `PD marked ${nodeName(node)} as down`);
+    if (state === 'Tombstone')
+      putSingle(world, at, 'store-empty', `${nodeName(node)} is empty and has left the cluster`);
+  }
+  if (event.type !== 'pd/operator-ended' || event.status !== 'SUCCESS') return;
+  const plan = world.pd.operators[event.operator]?.plan;
+  const type = plan === undefined ? null : moveKind(plan);
+  if (plan === undefined || type === null) return;
+  const each = plan.reason.type === 'size' ? replicasOnEach(world) : null;
+  put(world, at, { type, plan, each }, openItem(world, type));
+}
+
+function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {
+  if (steps.some(({ type }) => type === 'AddLearner' || type === 'RemovePeer'))
+    return 'replica-moves';
+  return steps.some(({ type }) => type === 'TransferLeader') ? 'leader-moves' : null;
+}
+
+/** Null where the stores differ. */
+function replicasOnEach({ pd, regions }: World): number | null {
+  const peers = Object.values(regions).flatMap(({ region }) => region.peers);
+  const counts = Object.values(pd.stores)
+    .filter(({ state }) => state !== 'Tombstone')
+    .map(({ id }) => peers.filter(({ storeId }) => storeId === id).length);
+  return new Set(counts).size === 1 ? (counts[0] ?? null) : null;
+}
+
+/** Call after the event is folded, when an operation has all its facts. */
+export function noteClient(world: World, at: Micros, client: NodeId, event: ClientEvent): void {
+  if (event.type === 'client/trap-met')
+    putSingle(world, at, 'kill-client', `${client} died ${COMMIT_STEP_WORDS[event.step].when}`);
+  if (event.type !== 'client/op-ended') return;
+  const { op, outcome } = event;
+  if (isLoadOp(op)) {
+    const earlier = openItem(world, 'load', (item) => item.client === client);
+    const failed = (earlier?.failed ?? 0) + (outcome.status === 'ok' ? 0 : 1);
+    return put(world, at, { type: 'load', client, failed }, earlier);
+  }
+  const operation = world.clients[client]?.ended.at(-1);
+  if (operation?.op === op)
+    putSingle(world, at, topicOf(operation), endedWords(client, { ...operation, outcome }));
+}
+
+function topicOf({ outcome }: Operation): Topic {
+  if (outcome?.status === 'undetermined') return 'unknown';
+  if (outcome?.status !== 'ok') return 'answer';
+  const { result } = outcome;
+  if (result.type === 'put' || result.type === 'delete') return 'write';
+  if (result.type === 'gc') return 'gc';
+  const commits = result.type === 'move' || result.type === 'commit';
+  return commits && result.commitTs !== null ? 'commit' : 'answer';
+}

@@ -1,0 +1,64 @@
+// What happened, for the guide: each event once and at its own time, with repeats merged into one item.
+
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
+
+/** Events that are complete in one sentence. Those of one topic have the same explanation. */
+export type Topic =
+  | 'kill'
+  | 'kill-client'
+  | 'pause'
+  | 'restart'
+  | 'join'
+  | 'retire'
+  | 'command'
+  | 'write'
+  | 'commit'
+  | 'gc'
+  | 'unknown'
+  | 'answer'
+  | 'refusal'
+  | 'store-down'
+  | 'store-empty';
+
+export type HistoryFacts =
+  | { readonly type: 'single'; readonly topic: Topic; readonly text: string }
+  | {
+      readonly type: 'elections';
+      readonly regions: readonly RegionId[];
+      readonly stores: readonly NodeId[];
+      /** The newest winner. */
+      readonly store: NodeId;
+      readonly term: number;
+      /** The cluster had only this Region, so it needs no name. */
+      readonly isOnlyRegion: boolean;
+    }
+  | {
+      readonly type: 'splits';
+      /** Regions in the cluster before the first split, and after the newest. */
+      readonly before: number;
+      readonly after: number;
+      /** The newest Region that split, and its new borders. */
+      readonly region: RegionId;
+      readonly keys: readonly string[];
+      /** PD ordered none of them. */
+      readonly bySize: boolean;
+    }
+  | {
+      readonly type: 'replica-moves' | 'leader-moves';
+      /** The newest. */
+      readonly plan: OperatorPlan;
+      /** Replicas on each store, where balancing has made them equal. */
+      readonly each: number | null;
+    }
+  | { readonly type: 'load'; readonly client: NodeId; readonly failed: number };
+
+export type HistoryItem = HistoryFacts & {
+  /** The instant of the newest event that it stands for. */
+  readonly at: Micros;
+  /** How many events it stands for. */
+  readonly count: number;
+};
+
+/** Beyond this many items, the oldest goes. */
+export const HISTORY_KEPT = 100;

@@ -1,0 +1,284 @@
+// Checks the guide's sentences against the journal. A sentence that no pattern here knows counts as wrong.
+
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { OperatorPlan } from '../../tikv/pd/operator-types.ts';
+import type { JournalFacts, Seen } from './journal-facts.ts';
+
+/** `at`: the present for a claim of "Now", the time shown for a line of the history. */
+export type Check = (facts: JournalFacts, found: string[], at: number) => boolean;
+export type Claims = readonly (readonly [RegExp, Check])[];
+
+const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
+export const count = (word = ''): number =>
+  /^\d/.test(word) ? Number(word.replaceAll(',', '')) : WORDS.indexOf(word.toLowerCase());
+export const nodes = (names = ''): string[] =>
+  (names.match(/S\d+|PD|c\d/g) ?? []).map((name) => (name === 'PD' ? 'pd1' : name.toLowerCase()));
+export const node = (name = ''): string => nodes(name)[0] ?? '';
+
+/** `Region 5` or `Four Regions` names exactly these. */
+const names = (subject = '', ids: readonly number[]): boolean =>
+  subject.startsWith('Region ')
+    ? ids.length === 1 && subject === `Region ${ids[0]}`
+    : ids.length > 1 && count(subject.split(' ')[0]) === ids.length;
+
+/** `S4 and S5 are down and S2 is cut off`: all true, and no voter of these Regions that is out goes unnamed. */
+function troubles(facts: JournalFacts, words = '', regions: readonly number[]): boolean {
+  const parts = [...words.matchAll(/(.+?) (?:is|are) (down|paused|cut off)/g)];
+  const voters = regions.flatMap((id) => facts.holders(id, 'Learner'));
+  const isUp = (store: string) => facts.status.get(store) === 'up';
+  const holds = (store: string, state = '') =>
+    state === 'cut off'
+      ? isUp(store) && voters.some((other) => isUp(other) && !facts.talk(store, other))
+      : facts.status.get(store) === state;
+  return (
+    parts.length > 0 &&
+    parts.every(([, who, state]) => nodes(who).every((store) => holds(store, state))) &&
+    voters.every((store) => isUp(store) || nodes(words).includes(store))
+  );
+}
+
+export function asks(request: ClientRequest | undefined, words = ''): boolean {
+  if (request?.type === 'put') return words.endsWith(` ${request.key} = ${request.value}`);
+  if (request?.type === 'get') return words.startsWith(`read ${request.key}`);
+  if (request?.type === 'move') return new RegExp(`^moved? ${request.amount}\\b`).test(words);
+  return request?.type === 'gc' && words.startsWith('collect');
+}
+
+export const storesIn = ({ steps }: OperatorPlan, type: string): string[] =>
+  steps.flatMap((step) => {
+    if (step.type !== type) return [];
+    return `s${'toStore' in step ? step.toStore : 'fromStore' in step ? step.fromStore : 0}`;
+  });
+
+const hasRoom = (facts: JournalFacts): boolean =>
+  facts
+    .noSpare()
+    .some((id) =>
+      [...facts.storeStates].some(
+        ([store, state]) =>
+          state === 'Up' && facts.talk('pd1', store) && !facts.holders(id).includes(store),
+      ),
+    );
+
+const hasRole = (facts: JournalFacts, store: string, role: string, term?: number): boolean =>
+  facts.leaderless().some((id) => {
+    const known = facts.roles.get(`${node(store)} ${id}`);
+    return known?.role === role && (term === undefined || known.term === term);
+  });
+
+/** How far the transactions of these names have come, by their client's records and those of the stores. */
+function transactions(facts: JournalFacts, list = '') {
+  return list.split(/, | and /).map((name) => {
+    const startTs = facts.all('client/txn-begun').findLast(({ event }) => event.name === name)
+      ?.event.startTs;
+    const isOwn = ({ event }: Seen<{ readonly startTs: unknown }>) => event.startTs === startTs;
+    const writes = facts.all('mvcc/write-written').filter(isOwn);
+    return {
+      hasPrewritten: facts.all('client/txn-prewriting').some(isOwn),
+      isCommitting: facts.all('client/txn-committing').some(isOwn),
+      isCommitted: writes.some(({ event }) => event.writeType !== 'Rollback'),
+      locked: facts
+        .all('mvcc/lock-written')
+        .filter(isOwn)
+        .map(({ event }) => event.key),
+    };
+  });
+}
+
+const SUBJECT = String.raw`(Region \d+|\w+ Regions)`;
+const TROUBLE = String.raw`(.+ (?:down|paused|cut off))`;
+
+const NOW: Claims = [
+  [/^The cluster (is starting|can’t start without PD)\.$/, (f) => f.regions.size === 0],
+  [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (f, [who]) => names(who, f.stopped())],
+  [
+    RegExp(`^${TROUBLE}, so (?:it has|they have) no majority\\.$`),
+    (f, [why]) => troubles(f, why, f.stopped()),
+  ],
+  [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
+  [RegExp(`^${SUBJECT} ha(?:s|ve) no replica to spare\\.$`), (f, [who]) => names(who, f.noSpare())],
+  [
+    RegExp(`^${TROUBLE}, so (?:it|each) is left with (\\d) of (\\d)\\.$`),
+    (f, [why, left, of]) =>
+      troubles(f, why, f.noSpare()) &&
+      f
+        .noSpare()
+        .every(
+          (id) =>
+            f.mostReached(id) === count(left) && f.holders(id, 'Learner').length === count(of),
+        ),
+  ],
+  [
+    RegExp(`^${TROUBLE}, so one more failure could stop them\\.$`),
+    (f, [why]) => troubles(f, why, f.noSpare()),
+  ],
+  [/^It needs a new leader\.$/, (f) => f.noSpare().every((id) => f.leaderless().includes(id))],
+  [
+    RegExp(`^${SUBJECT} needs? a new leader\\.$`),
+    (f, [who]) =>
+      names(
+        who,
+        f.leaderless().filter((id) => f.noSpare().includes(id)),
+      ),
+  ],
+  [RegExp(`^${SUBJECT} needs? a leader\\.$`), (f, [who]) => names(who, f.leaderless())],
+  [
+    /^(S\d+) asks the others whether it could win/,
+    (f, [who = '']) => hasRole(f, who, 'pre-candidate'),
+  ],
+  [
+    /^(S\d+) asks for votes in term (\d+)\.$/,
+    (f, [who = '', term]) => hasRole(f, who, 'candidate', count(term)),
+  ],
+  [
+    /^It needs (\w+) of (\w+) votes\.$/,
+    (f, [needed, of]) =>
+      count(needed) === (count(of) >> 1) + 1 &&
+      f.leaderless().some((id) => f.holders(id, 'Learner').length === count(of)),
+  ],
+  [
+    /^It needs .* old and .* new/,
+    (f) => f.leaderless().some((id) => f.holders(id, 'Learner', 'Voter').length > 0),
+  ],
+  [/^(S\d+) still thinks it is the leader/, (f, [who = '']) => hasRole(f, who, 'leader')],
+  [
+    /^There has been no leader for /,
+    (f) => f.leaderless().some((id) => f.leader(id) === undefined),
+  ],
+  [
+    /^Entry \d+ is on \w+ disks, but not committed: (S\d+) /,
+    (f, [who]) =>
+      f
+        .leaderless()
+        .some(
+          (id) =>
+            f.all('raft/became-leader').findLast(({ event }) => event.region === id)?.node ===
+            node(who),
+        ),
+  ],
+  [/^PD has no other store for a new replica\.$/, (f) => !hasRoom(f)],
+  [
+    /^PD is replacing the missing/,
+    (f) =>
+      [...f.operators.values()].some(
+        ({ reason, regionId }) => reason.type === 'store-down' && f.noSpare().includes(regionId),
+      ),
+  ],
+  [
+    /^If (S\d+) stays silent, PD will replace/,
+    (f, [who]) => hasRoom(f) && f.status.get(node(who)) !== 'up',
+  ],
+  [
+    /^In about (\d+) s, PD starts replacing/,
+    (f, [seconds], at) =>
+      hasRoom(f) &&
+      [...f.all('node/killed'), ...f.all('node/paused')].some(
+        (out) => Math.abs(out.at + 15e6 - at - count(seconds) * 1e6) <= 5e5,
+      ),
+  ],
+  [/^PD is (down|paused)\.$/, (f, [state]) => f.status.get('pd1') === state],
+  [
+    RegExp(`^(S[S\\d, and]+ (?:is|are) .*(?:down|paused|cut off))\\.$`),
+    (f, [why]) => troubles(f, why, f.ids()),
+  ],
+  [
+    /^Every Region still has a majority, and a/,
+    (f) => f.stopped().length + f.noSpare().length === 0,
+  ],
+  [
+    /^PD is changing (Region \d+|\d+ Regions)\.$/,
+    (f, [who]) =>
+      names(who, [...new Set([...f.operators.values()].map(({ regionId }) => regionId))]),
+  ],
+  [
+    /^It wants to (.*Region (\d+).*?), because /,
+    (f, [what, id]) =>
+      [...f.operators.values()].some(
+        ({ regionId, steps }) =>
+          regionId === count(id) &&
+          nodes(what).every((store) =>
+            RegExp(`Store\\w*":\\[?${store.slice(1)}\\b|storeId":${store.slice(1)}\\b`).test(
+              JSON.stringify(steps),
+            ),
+          ),
+      ),
+  ],
+  [
+    /^(c\d) is waiting to (.+)\.$/,
+    (f, [who, what]) =>
+      [...f.open.values()].some((each) => each.node === who && asks(each.event.request, what)),
+  ],
+  [
+    /^It will try again soon, because (.+)\.$/,
+    (f, [why]) =>
+      [...f.open.keys()].some((op) => {
+        const error = f.all('client/backed-off').findLast(({ event }) => event.op === op)
+          ?.event.error;
+        return error !== undefined && (!('node' in error) || error.node === node(why));
+      }),
+  ],
+  [
+    /^(m\S+) is locking /,
+    (f, [who]) => transactions(f, who).every((txn) => txn.hasPrewritten && !txn.isCommitted),
+  ],
+  [
+    /^(m\S+) (?:has locked|left) (.+?)(?: locked)?\.$/,
+    (f, [who, keys = '']) =>
+      transactions(f, who).every(({ locked }) =>
+        keys.split(' and ').every((key) => locked.includes(key)),
+      ),
+  ],
+  [
+    /^(m\S+) is about to commit\.$/,
+    (f, [who]) => transactions(f, who).every((txn) => txn.isCommitting && !txn.isCommitted),
+  ],
+  [
+    /^(m.+|A) (?:is|are) committed\.$/,
+    (f, [who]) => transactions(f, who).every((txn) => txn.isCommitted),
+  ],
+  [
+    /^m\S+ waits for (m[^,]+), /,
+    (f, [holder]) => transactions(f, holder).every(({ locked }) => locked.length > 0),
+  ],
+  [/^(c\d) is running a load\.$/, (f, [who = '']) => f.loads.has(who)],
+  [
+    /^It sends puts.*, (\d+) a second/,
+    (f, [rate]) => f.all('client/load-started').at(-1)?.event.load.rate === count(rate),
+  ],
+];
+
+/** How Raft and TiKV work: these claim nothing about this cluster. */
+const EXPLANATIONS =
+  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica)|PD decides|A store can leave|A write is confirmed|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
+
+export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
+
+/** Null: no pattern knows the sentence. */
+export function verdict(
+  claims: Claims,
+  facts: JournalFacts,
+  text: string,
+  at: number,
+): boolean | null {
+  for (const [pattern, check] of claims) {
+    const found = pattern.exec(text);
+    if (found !== null) return check(facts, found.slice(1), at);
+  }
+  return null;
+}
+
+/** The sentences of a part of "Now" that are not true. */
+export const wrongSentences = (facts: JournalFacts, text: string, at: number): string[] =>
+  plain(text)
+    .split(/(?<=\.) /)
+    .filter((sentence) => !(verdict(NOW, facts, sentence, at) ?? EXPLANATIONS.test(sentence)));
+
+/** What the headline must be about, where something more important than requests is going on. */
+export function headlineOf(facts: JournalFacts): RegExp {
+  if (facts.stopped().length > 0) return /stopped\.$/;
+  if (facts.noSpare().length > 0) return /no replica to spare\.$/;
+  if (facts.leaderless().length > 0) return /a leader\.$/;
+  if (facts.status.get('pd1') !== 'up') return /PD/;
+  if (facts.ids().some(facts.isShort)) return /(down|paused|cut off)\.$/;
+  return facts.operators.size > 0 ? /^PD is changing/ : /./;
+}

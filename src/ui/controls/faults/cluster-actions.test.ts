@@ -1,0 +1,119 @@
+// The buttons of free play do what they say, and the cost that a tool shows is what using it costs.
+
+import { expect, test } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import { costOfLosing } from '../../../projections/facts/availability.ts';
+import { membersIn, storesOf } from '../../../projections/facts/questions.ts';
+import { mapRegions } from '../../../projections/facts/region-map.ts';
+import { isJoint } from '../../../projections/state/membership.ts';
+import { costWords } from '../../../projections/words/cost-words.ts';
+import { historyLines } from '../../../projections/words/history-words.ts';
+import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { clusterActions } from './cluster-actions.ts';
+import { commandsOf, lossOf } from './tool-work.ts';
+
+const START = ["wait until {leader('r1')}", 'wait 1s'];
+
+async function labAfter(lines: readonly string[]): Promise<Lab> {
+  const lab = await labOf(2, { clients: 1 });
+  await runAll(lab, [...START, ...lines]);
+  return lab;
+}
+
+async function use(lab: Lab, tool: 'kill' | 'pause' | 'cut' | 'retire', node: string) {
+  for (const command of commandsOf(lab.world, tool, { type: 'node', node }) ?? [])
+    expect((await lab.give(command)).ok).toBe(true);
+}
+
+test('each button works, or says why it would not', async () => {
+  const lab = await labAfter([]);
+  const action = (key: string) => clusterActions(lab.world, null).find((each) => each.key === key);
+  const press = async (key: string, then: string) => {
+    const { command = null } = action(key) ?? {};
+    if (command === null || command === 'retire') throw new Error(`${key} is not a command`);
+    expect((await lab.give(command)).ok).toBe(true);
+    await runAll(lab, [`wait ${then}`]);
+    return historyLines(lab.world)
+      .map(({ text }) => text)
+      .join(' ');
+  };
+  expect(action('retire')).toMatchObject({
+    command: null,
+    hint: expect.stringMatching(/Add a store/),
+  });
+  expect(action('split')).toMatchObject({ command: null, hint: expect.stringMatching(/two keys/) });
+  expect(action('gc')).toMatchObject({ command: null, hint: expect.stringMatching(/No key has/) });
+  await runAll(lab, [
+    'begin',
+    'put ann 9',
+    'put bob 9',
+    'commit',
+    'wait 1s',
+    'move 1 ann bob',
+    'wait 1s',
+  ]);
+  expect(await press('gc', '5s')).toContain('c1 collected 2 old versions.');
+  expect(action('gc')?.command).toBeNull();
+  expect(await press('split', '2s')).toContain('Region 1 split at bob.');
+  expect(await press('add', '1s')).toContain('You added S4.');
+  expect(await press('load', '1s')).toMatch(/c1 made \d+ requests/);
+  expect(action('load')?.words).toBe('Stop writing');
+  await press('load', '5s');
+  const held = mapRegions(lab.world).filter(({ stores }) => stores.includes('s1')).length;
+  expect(costWords(lab.world, 'retire', 's1').result).toMatch(`PD moves its ${held} replica`);
+  await use(lab, 'retire', 's1');
+  await lab.run('wait 10s');
+  expect(lab.world.pd.stores[1]?.state).toBe('Tombstone');
+});
+
+test('a store whose replicas have nowhere to go is said to stay, and stays', async () => {
+  const lab = await labAfter(['join s4', 'wait 1s', 'kill s4', 'wait 4s']);
+  expect(costWords(lab.world, 'retire', 's1').result).toMatch(/can’t move yet/);
+  await use(lab, 'retire', 's1');
+  await lab.run('wait 10s');
+  expect(mapRegions(lab.world)[0]?.stores).toContain('s1');
+});
+
+const GROWN = ['join s4', 'wait 1s'];
+const MOVE = 'operator add transfer-peer 1 1 4';
+const SITUATIONS: Readonly<Record<string, readonly string[]>> = {
+  'a store that is down': [...GROWN, 'split m', 'wait 2s', MOVE, 'wait 3s', 'kill s1'],
+  'a learner': [...GROWN, 'operator add add-learner 1 4', 'wait 300ms', 'pause s2'],
+  'a cut link': ['partition s1|s2', 'wait 3s'],
+  'a store that is cut off': ['isolate s3', 'wait 3s'],
+  'a joint configuration': [
+    ...GROWN,
+    MOVE,
+    "wait until {seen('raftstore/region-changed', e => e.to.peers.some(p => p.role == 'IncomingVoter'))}",
+    'partition pd1|s1,s2,s3,s4',
+    'wait 300ms',
+    'kill s1',
+  ],
+};
+
+/** For each Region, whether it commits a write once elections have had their time. */
+async function commitsIn(lab: Lab): Promise<boolean[]> {
+  await lab.run('wait 4s');
+  const commits = () => mapRegions(lab.world).map(({ id }) => lab.world.regions[id]?.applied ?? 0);
+  const before = commits();
+  for (const { from } of mapRegions(lab.world)) await runAll(lab, [`put ${from ?? 'a'} 1`]);
+  await lab.run('wait 5s');
+  return commits().map((index, i) => index > (before[i] ?? 0));
+}
+
+test.each(Object.entries(SITUATIONS))('the cost of a tool is real with %s', async (name, lines) => {
+  const present = await labAfter(lines);
+  if (name.includes('joint')) expect(isJoint(membersIn(present.world, 1))).toBe(true);
+  const outcomes = new Set<boolean>();
+  for (const [i, store] of storesOf(present.world).entries()) {
+    const tool = (['kill', 'pause', 'cut'] as const)[(i + lines.length) % 3] ?? 'kill';
+    if (lossOf(present.world, tool, store) === null) continue;
+    const predicted = costOfLosing(present.world, store).map(({ after }) => after.hasMajority);
+    // The same lines give the same cluster, so this is a fork.
+    const fork = await labAfter(lines);
+    await use(fork, tool, store);
+    expect(await commitsIn(fork), `${tool} ${store}`).toEqual(predicted);
+    for (const outcome of predicted) outcomes.add(outcome);
+  }
+  expect(outcomes).toContain(false);
+});

@@ -1,0 +1,152 @@
+// Free play by mouse, with every sentence of the guide checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
+// time is played, and LOOM_GUIDE_SEED which game.
+
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import type { Lab } from '../../lab/lab.ts';
+import { narrate } from '../../projections/events/narrate.ts';
+import { storesOf } from '../../projections/facts/questions.ts';
+import { historyLines } from '../../projections/words/history-words.ts';
+import type { Command } from '../../sim/command.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import { headlineOf, wrongSentences } from '../../testing/harness/guide-oracle.ts';
+import { isTrueLine } from '../../testing/harness/history-oracle.ts';
+import { JournalFacts } from '../../testing/harness/journal-facts.ts';
+import { mendAll } from '../../projections/facts/broken.ts';
+import { clusterActions } from '../controls/faults/cluster-actions.ts';
+import { commandsOf } from '../controls/faults/tool-work.ts';
+import { tryNext } from './try-next.ts';
+
+const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 1);
+const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
+/** After each click the guide is read at these intervals, in milliseconds: at once, during an election, and after it. */
+const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
+const GESTURES = [
+  'tool',
+  'tool',
+  'link',
+  'button',
+  'button',
+  'suggestion',
+  'request',
+  'request',
+  'heal',
+  'heal',
+  'wait',
+] as const;
+
+/** The commands of one click; `a` and `b` choose where it lands. */
+function click(
+  { world }: Lab,
+  gesture: (typeof GESTURES)[number],
+  a: number,
+  b: number,
+): readonly Command[] {
+  const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
+  const stores = storesOf(world);
+  const node = one([...stores, ...stores, 'pd1'], b);
+  switch (gesture) {
+    case 'tool':
+      return (
+        commandsOf(world, one(['kill', 'kill', 'pause', 'cut'] as const, a), {
+          type: 'node',
+          node,
+        }) ?? []
+      );
+    case 'link':
+      return (
+        commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
+      );
+    case 'button': {
+      const { command } = one(clusterActions(world, null), a);
+      if (command === 'retire') return commandsOf(world, command, { type: 'node', node }) ?? [];
+      return command === null ? [] : [command];
+    }
+    case 'suggestion': {
+      const command = tryNext(world, 1)[0]?.command;
+      return command === undefined || command === 'bank' ? [] : [command];
+    }
+    case 'request': {
+      const key = one(['a', 'k', 'z'], b);
+      const requests: ClientRequest[] = [
+        { type: 'put', key, value: `${b}` },
+        { type: 'get', key },
+        { type: 'move', amount: 1 + (b % 5), from: 'ann', to: 'bob' },
+      ];
+      return [{ type: 'request', client: 'c1', request: one(requests, a) }];
+    }
+    case 'heal':
+      return mendAll(world);
+    case 'wait':
+      return [];
+  }
+}
+
+test(
+  'every sentence of the guide is true in free play',
+  { timeout: 60_000 * MINUTES },
+  async () => {
+    const facts = new JournalFacts();
+    const lab = await labOf(SEED, { clients: 1 }, (records) =>
+      records.forEach((each) => facts.take(each)),
+    );
+    await runAll(lab, [
+      'wait 3s',
+      'begin',
+      'put ann 1000',
+      'put bob 1000',
+      'commit',
+      'wait 1s',
+      'join s4',
+    ]);
+    const begin = lab.world.at - 1;
+    const checked = new Set<string>();
+    const wrong = new Set<string>();
+    let sentences = 0;
+    const read = () => {
+      const at = lab.conductor.now;
+      const lines = historyLines(lab.world).filter((line) => line.at > begin);
+      for (const line of lines) {
+        const key = `${line.at} ${line.text}`;
+        if (!checked.has(key) && !isTrueLine(facts, line.text, line.at)) wrong.add(key);
+        checked.add(key);
+      }
+      const whys = lines.flatMap(({ why }) => why ?? []);
+      expect(whys).toEqual([...new Set(whys)]);
+      const { what, then, aside } = narrate(lab.world, at);
+      if (!headlineOf(facts).test(what)) wrong.add(`${at} is not the most important: ${what}`);
+      for (const part of [what, then, aside].filter((each) => each !== null)) {
+        sentences += part.split('. ').length;
+        if (lines.some(({ text }) => text === part)) continue;
+        for (const sentence of wrongSentences(facts, part, at)) wrong.add(`${at} ${sentence}`);
+      }
+    };
+    const clicks = fc.tuple(fc.constantFrom(...GESTURES), fc.nat(999), fc.nat(999));
+    let given = 0;
+    for (const [gesture, a, b] of fc.sample(fc.noBias(clicks), {
+      seed: SEED,
+      numRuns: 20 * MINUTES,
+    })) {
+      if (lab.conductor.now > MINUTES * 60e6) break;
+      for (const command of click(lab, gesture, a, b)) {
+        if (!(await lab.give(command)).ok || command.type === 'request') continue;
+        given += 1;
+        expect(historyLines(lab.world)[0]?.at, `${command.type} is listed at once`).toBe(
+          lab.conductor.now,
+        );
+      }
+      for (const ms of gesture === 'wait' ? Array.from({ length: 16 }, () => 1000) : GLANCES) {
+        await lab.pass(ms * 1000);
+        read();
+      }
+    }
+    if (MINUTES > 1)
+      process.stdout.write(
+        `${given} commands, ${facts.regions.size} Regions, ${sentences} sentences of Now, ${checked.size} lines of history\n`,
+      );
+    expect([...wrong].slice(0, 25)).toEqual([]);
+    expect(lab.conductor.now).toBeGreaterThan(MINUTES * 60e6);
+    expect(checked.size).toBeGreaterThan(10);
+  },
+);
