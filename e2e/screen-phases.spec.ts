@@ -64,7 +64,7 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
   await expect(page.getByText('This cluster is only in memory.')).toBeVisible();
   await expect(page.getByText('this machine is behind: 4×')).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Replayed' })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Restart S2' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Restart Store 2' })).toBeVisible();
   const stage = await page.locator('.stage').boundingBox();
   const notices = await page.locator('.notices').boundingBox();
   expect((stage?.y ?? 0) + (stage?.height ?? 0)).toBeLessThanOrEqual((notices?.y ?? 0) + 1);

@@ -45,6 +45,7 @@ import './views/mvcc/txn-times.css';
 import './views/timeline/timeline-txns.css';
 import './lessons/learn/challenge.css';
 import './views/cards/cards.css';
+import './views/sides/sides.css';
 import './lessons/learn/terms.css';
 import './lessons/learn/learn.css';
 import './lessons/learn/learn-phone.css';

@@ -9,6 +9,7 @@ export const partition = defineScene({
   minutes: 5,
   seed: 4,
   cluster: { stores: 5, clients: 2 },
+  picture: 'sides',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '2s', s3: '2s', s4: '2s', s5: '2s' } }],
   script: [
     {
@@ -19,21 +20,13 @@ export const partition = defineScene({
       bind: { $old: "leader('r1')", $term: "region('r1').term", $same: "region('r1').commit" },
       expect: ['op(1).ok'],
       highlight: ['store:{{$old}}', 'entry:{{$same}}'],
-      say: 'Five stores share one log. {{$old}} is the leader in term {{$term}}, and every store has entry {{$same}}. Three of five are a majority.',
+      say: 'Five stores share one log. {{$old}} is the leader, and every store has ann = 1 as entry {{$same}}. Any three of the five are a majority.',
     },
     {
       id: 'torn',
       do: ['partition s1,s2,c1|s3,s4,s5,c2,pd1', 'set-timer s3 1300ms s4 1900ms s5 1900ms'],
       until: '60ms',
-      highlight: [
-        'link:s1-s3',
-        'link:s1-s4',
-        'link:s1-s5',
-        'link:s2-s3',
-        'link:s2-s4',
-        'link:s2-s5',
-      ],
-      say: 'The network is cut: two stores and c1 are on one side, three stores and c2 on the other. Each side carries on as if the other were down.',
+      say: 'The network splits. Two stores and c1 are on one side, and three stores and c2 are on the other. To each side, the other looks dead.',
     },
     {
       id: 'alone',
@@ -43,7 +36,7 @@ export const partition = defineScene({
       bind: { $lost: 'peer($old).lastIndex' },
       expect: ['!op(2).ended', 'peer($old).commit == $same'],
       highlight: ['store:{{$old}}', 'entry:{{$lost}}'],
-      say: '{{$old}} still accepts a write from c1 as entry {{$lost}}. Only two disks have it and a majority needs three, so it is not committed and c1 gets no answer.',
+      say: '{{$old}} still accepts ann = 2 from c1, as entry {{$lost}}. Only two disks have it and a majority needs three, so it is not committed and c1 gets no answer.',
     },
     {
       id: 'two-leaders',
@@ -75,47 +68,47 @@ export const partition = defineScene({
       within: '5s',
       expect: ['peer($old).term == $term'],
       highlight: ['store:{{$old}}'],
-      say: 'A leader regularly checks whether a majority still answers. {{$old}} finds that it has none and steps down. Its term stays {{$term}}.',
+      say: 'A leader regularly checks whether a majority still answers. {{$old}} finds that it has none and steps down, but ann = 2 stays in its log.',
     },
     {
       id: 'goes-on',
+      ask: {
+        question:
+          'c1 writes ann = 2 on one side, and c2 writes ann = 3 on the other. Which write survives?',
+        options: [
+          {
+            id: 'two',
+            text: 'ann = 2',
+            note: 'It came first',
+            why: 'Coming first is not enough. {{$old}} could copy ann = 2 only to S2, so it was never committed. The other three committed ann = 3.',
+          },
+          { id: 'three', text: 'ann = 3' },
+          {
+            id: 'neither',
+            text: 'Neither',
+            why: 'A majority does not need the other side. {{$new}} replicated ann = 3 to three of the five stores, so that write is committed.',
+          },
+        ],
+        answer: "key('ann').value == '3' ? 'three' : key('ann').value == '2' ? 'two' : 'neither'",
+        rule: 'A write is committed once its leader has replicated it to a majority. Until then, a new leader may replace it.',
+      },
       do: ['c2: put ann 3'],
-      until: 'op(3).ended',
+      until: "op(3).ended && ['s4', 's5'].every(s => peer(s).applied == peer($new).commit)",
       within: '10s',
-      bind: { $kept: 'peer($new).commit' },
-      expect: [
-        'op(3).ok',
-        '!op(2).ended || !op(2).ok',
-        "['s3', 's4', 's5'].every(s => peer(s).persisted >= $kept)",
-      ],
-      highlight: ['client:c2', 'entry:{{$kept}}'],
-      say: 'Only {{$new}} can commit. c2 writes ann there: entry {{$kept}} is on three disks, so c2 gets its answer.',
+      expect: ['op(3).ok', '!op(2).ended'],
+      title: 'Only the majority’s write: ann = 3.',
+      say: '{{$old}} accepted ann = 2 but could copy it only to S2, so c1 got no answer. The other three elected {{$new}} and carried on.',
     },
     {
       id: 'healed',
       do: ['heal'],
       until: 'peer($old).term == $next',
       within: '10s',
-      highlight: ['store:{{$old}}', 'log:{{$old}}'],
-      say: 'The network is whole again. {{$old}} learns of term {{$next}} and becomes a follower.',
+      highlight: ['store:{{$old}}'],
+      say: 'The network heals. {{$old}} hears from {{$new}}, sees its newer term, and follows it. Now watch what happens to ann = 2.',
     },
     {
       id: 'one-log',
-      ask: {
-        question:
-          'c1 wrote ann = 2 on the smaller side, and c2 wrote ann = 3 on the larger one. What is ann now?',
-        options: [
-          {
-            id: 'two',
-            text: 'ann = 2',
-            note: 'It was written first',
-            why: 'The write of 2 never reached a majority, so it was never committed, and c1 never got a yes.',
-          },
-          { id: 'three', text: 'ann = 3' },
-        ],
-        answer: "key('ann').value == '3' ? 'three' : 'two'",
-        rule: 'A committed write stays. One that is not committed may be replaced.',
-      },
       until: "stores().every(s => peer(s.id).applied == region('r1').lastIndex)",
       within: '10s',
       expect: [
@@ -123,9 +116,9 @@ export const partition = defineScene({
         "entry($old, 'r1', $lost).term == $next",
         "op(2).status == 'undetermined'",
       ],
-      highlight: ['entry:{{$lost}}'],
-      title: 'ann is 3.',
-      say: 'Entry {{$lost}} of term {{$term}} was never committed, so the one of term {{$next}} replaces it. c1 was told “outcome unknown”. What c2 was promised is on every store.',
+      highlight: ['client:c1'],
+      title: 'ann = 2 is gone.',
+      say: '{{$new}}’s entry {{$lost}} has replaced it, and all five logs agree again. No promise was broken: c1 never got a confirmation. Its request ended as outcome unknown.',
     },
   ],
 });

@@ -92,10 +92,11 @@ const stopped: Source = (world) => {
   const regions = shortfallsOf(world).stopped;
   if (regions.length === 0) return null;
   const trouble = troubleWords(world, missingVoters(world, regions));
-  const [it, its] = regions.length === 1 ? ['it has', 'its'] : ['they have', 'their'];
+  const [has, its] =
+    regions.length === 1 ? ['the Region has', 'its'] : ['these Regions have', 'their'];
   return {
     what: `${subject(idsOf(regions), 'has', 'have')} stopped.`,
-    then: `${trouble}, so ${it} no majority. No write to ${its} keys can be committed.`,
+    then: `${trouble}, so ${has} no majority. No write to ${its} keys can be committed.`,
   };
 };
 
@@ -109,7 +110,7 @@ const noSpare: Source = (world, at) => {
   const effect =
     other.length > 0
       ? 'one more failure could stop them'
-      : `${regions.length === 1 ? 'it' : 'each'} is left with ${left}`;
+      : `${regions.length === 1 ? 'the Region' : 'each'} is left with ${left}`;
   const ids = idsOf(regions);
   const electing = leaderless(world).filter((id) => ids.includes(id));
   const next =

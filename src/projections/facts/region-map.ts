@@ -8,7 +8,7 @@ import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
 import type { Replica } from '../state/raft.ts';
-import { linkKey, type StableWorld, type World } from '../state/world.ts';
+import { linkKey, type StableWorld } from '../state/world.ts';
 
 export interface MappedRegion {
   readonly id: RegionId;
@@ -108,6 +108,13 @@ export function groupsOf(world: StableWorld): NodeId[][] {
     groups.push(storesOf(world).filter((store) => group.includes(store)));
   }
   return groups;
+}
+
+/** There are exactly two groups of stores, and nothing is cut inside either. */
+export function isTornInTwo(world: StableWorld): boolean {
+  const groups = groupsOf(world);
+  const isWhole = (group: NodeId[]) => group.every((a) => group.every((b) => passes(world, a, b)));
+  return groups.length === 2 && groups.every(isWhole);
 }
 
 /** Whether a leader on this store can still write to the Region. */

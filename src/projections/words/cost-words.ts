@@ -100,7 +100,11 @@ function point(
   return { tone, title, text };
 }
 
-function stopsPoint(world: StableWorld, store: NodeId, costs: readonly RegionCost[]): CostPoint | null {
+function stopsPoint(
+  world: StableWorld,
+  store: NodeId,
+  costs: readonly RegionCost[],
+): CostPoint | null {
   const stops = costs.filter(({ fate }) => fate === 'stops');
   const missing = missingVoters(
     world,
@@ -141,7 +145,10 @@ export function retireProblem(world: StableWorld): string | null {
     : null;
 }
 
-function retiring(world: StableWorld, store: NodeId): Omit<Cost, 'action' | 'heading' | 'condition'> {
+function retiring(
+  world: StableWorld,
+  store: NodeId,
+): Omit<Cost, 'action' | 'heading' | 'condition'> {
   const name = nodeName(store);
   const isMember = membersOfPd(world).some(({ node }) => node === store);
   const problem = retireProblem(world) ?? (isMember ? null : `${name} is not part of the cluster.`);

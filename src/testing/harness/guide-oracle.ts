@@ -92,13 +92,13 @@ const NOW: Claims = [
   [/^The cluster (is starting|can’t start without PD)\.$/, (f) => f.regions.size === 0],
   [RegExp(`^${SUBJECT} ha(?:s|ve) stopped\\.$`), (f, [who]) => names(who, f.stopped())],
   [
-    RegExp(`^${TROUBLE}, so (?:it has|they have) no majority\\.$`),
+    RegExp(`^${TROUBLE}, so (?:the Region has|these Regions have) no majority\\.$`),
     (f, [why]) => troubles(f, why, f.stopped()),
   ],
   [/^No write to (its|their) keys can be committed\.$/, (f) => f.stopped().length > 0],
   [RegExp(`^${SUBJECT} ha(?:s|ve) no replica to spare\\.$`), (f, [who]) => names(who, f.noSpare())],
   [
-    RegExp(`^${TROUBLE}, so (?:it|each) is left with (\\d) of (\\d)\\.$`),
+    RegExp(`^${TROUBLE}, so (?:the Region|each) is left with (\\d) of (\\d)\\.$`),
     (f, [why, left, of]) =>
       troubles(f, why, f.noSpare()) &&
       f

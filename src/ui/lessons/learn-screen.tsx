@@ -16,6 +16,7 @@ import { useLive, useModel } from '../session/live.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
 import { Notices } from '../controls/notices.tsx';
 import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
+import { useSides } from '../views/sides/use-sides.ts';
 import { FirstVisit } from './learn/first-visit.tsx';
 import { LearnBar } from './learn/learn-bar.tsx';
 import { useLearnTime } from './learn/learn-time.ts';
@@ -32,6 +33,7 @@ const LessonBar = later(() => import('./learn/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('./learn/lesson-column.tsx'), 'LessonColumn');
 const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'PastBanner');
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
+const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
 const StoryList = later(() => import('../stage/story-list.tsx'), 'StoryList');
 const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 'TimelineDeck');
@@ -61,7 +63,7 @@ export function LearnScreen() {
       <main className="learn-picture" aria-label="Cluster">
         <Notices />
         {challenge === null ? world && <BrokenChip /> : <RefereeChip />}
-        {scene === null ? <CardStage /> : <LessonPicture phone={phone} />}
+        {scene === null ? <PlainPicture /> : <LessonPicture phone={phone} />}
         {events && (
           <div className="learn-events">
             {selection === null ? <StoryList /> : <ChosenThing selection={selection} />}
@@ -98,6 +100,8 @@ export function SceneColumn() {
     <ChallengeColumn scene={scene} challenge={challenge} />
   );
 }
+
+const PlainPicture = () => (useSides() ? <SidesStage /> : <CardStage />);
 
 function PlainBar() {
   return (

@@ -41,6 +41,9 @@ export const Guide = memo(function Guide() {
           <h2 className="panel-heading" id="guide-now">
             Now
           </h2>
+          <Button look="plain small" className="rail-fewer" onClick={() => setAllTools(false)}>
+            Fewer tools
+          </Button>
           <Button
             look="bare small"
             icon="left"
@@ -54,9 +57,6 @@ export const Guide = memo(function Guide() {
       </section>
       <ClusterButtons />
       <StoryList brief />
-      <Button look="plain" className="rail-fewer" icon="left" onClick={() => setAllTools(false)}>
-        Fewer tools
-      </Button>
     </aside>
   );
 });

@@ -19,7 +19,7 @@ export interface StageParts {
   readonly side: Box | null;
 }
 
-const HEADLINE = 34;
+export const HEADLINE = 34;
 /** The title and the chip stand over ring and logs. */
 const TITLE = 46;
 const PAD = 24;

@@ -1,6 +1,6 @@
 // The stage: the ring, and the logs below it (three stores and a high stage) or beside it.
 
-import { memo } from 'react';
+import { memo, useState } from 'react';
 import { Button } from '../kit/button.tsx';
 import { isKeyPicture } from '../../lab/scene-format.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
@@ -26,7 +26,10 @@ import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { Unroll } from '../views/weave/region-transition.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
 import { WeaveView } from '../views/weave/weave-view.tsx';
-import { arrangeStage } from './stage-layout.ts';
+import { useInScene } from '../session/scene-store.ts';
+import { SidesView } from '../views/sides/sides-view.tsx';
+import { useSides } from '../views/sides/use-sides.ts';
+import { arrangeStage, HEADLINE } from './stage-layout.ts';
 import { useNarration } from './guide.tsx';
 
 const storeCount = (world: World) => storesOf(world).length || world.cluster.stores || 3;
@@ -77,10 +80,39 @@ function Shown(props: ArrangedProps) {
   return (
     <>
       {!props.phone && <Unroll key="ring" view="ring" region={region} />}
-      <Arranged {...props} />
+      <OneRegion {...props} />
       {many && props.phone && (
         <Button look="small" className="weave-back" onClick={() => setViewer({ view: 'weave' })}>
           All Regions
+        </Button>
+      )}
+    </>
+  );
+}
+
+/** A partition is drawn as two sides. The ring stays a click away, for its terms, timers and links. */
+function OneRegion(props: ArrangedProps) {
+  const hasSides = useSides();
+  const scene = useInScene();
+  const [wantsRing, setWantsRing] = useState(false);
+  const type = typeScale();
+  const top = props.headline ? HEADLINE * type : 0;
+  const height = props.height - top - (scene ? 0 : (props.phone ? 56 : 40) * type);
+  return (
+    <>
+      {hasSides && !wantsRing ? (
+        <>
+          {props.headline && <Headline />}
+          <div className="stage-part" style={{ left: 0, top, width: props.width, height }}>
+            <SidesView width={props.width / type} height={height / type} />
+          </div>
+        </>
+      ) : (
+        <Arranged {...props} />
+      )}
+      {hasSides && !scene && (
+        <Button look="small" className="sides-switch" onClick={() => setWantsRing(!wantsRing)}>
+          {wantsRing ? 'Show the two sides' : 'Show the ring'}
         </Button>
       )}
     </>

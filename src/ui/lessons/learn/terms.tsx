@@ -5,6 +5,7 @@ import { Popover } from 'radix-ui';
 import { useEffect, useRef, useState, type PointerEvent } from 'react';
 import { TERMS, termsIn, termsOf } from '../../../projections/words/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
+import { useViewer } from '../../session/viewer-store.ts';
 import './terms.css';
 
 /** So long the mouse rests on a word that is asked. */
@@ -98,7 +99,7 @@ export function StageTerms() {
     const onMove = ({ clientX, clientY, pointerType, buttons }: globalThis.PointerEvent) => {
       clearTimeout(timer);
       setRested(null);
-      if (pointerType !== 'mouse' || buttons !== 0) return;
+      if (pointerType !== 'mouse' || buttons !== 0 || useViewer.getState().tool !== null) return;
       timer = window.setTimeout(() => setRested(restedOn(clientX, clientY)), REST_MS);
     };
     addEventListener('pointermove', onMove, { passive: true });

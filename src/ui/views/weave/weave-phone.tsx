@@ -8,7 +8,7 @@ import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { typeScale } from '../../kit/use-size.ts';
 import { useFrameAndLayout, useLive, useModel } from '../../session/live.ts';
-import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { useTempo } from '../ring/tempo.ts';
 import { endOf } from '../../kit/message-path.ts';
 import { cellModel, cellSays, sightOf } from './cell-model.ts';
@@ -25,6 +25,7 @@ import {
   ROW,
   type PhoneLayout,
 } from './phone-layout.ts';
+import { useTouch } from '../../controls/faults/use-touch.ts';
 import { PhoneLanes, PhoneStates } from './phone-threads.tsx';
 import { laneModel, trafficOf } from './traffic.ts';
 import { lockShape, weaveShape, type LockedKey } from './weave-shape.ts';
@@ -44,6 +45,7 @@ export const WeavePhone = memo(function WeavePhone({
 }) {
   const shape = useModel(weaveShape);
   const under = useModel(lockShape);
+  const { chooseNode } = useTouch(null);
   const [scrolled, setScrolled] = useState(0);
   const stores = shape.stores.map(({ node }) => node);
   const threads = besideBlockers(under.threads);
@@ -69,7 +71,8 @@ export const WeavePhone = memo(function WeavePhone({
             className={out === null ? 'weave-phone-store' : 'weave-phone-store weave-phone-out'}
             style={{ left: px((layout.columns[i]?.x ?? 0) - 22) }}
             aria-label={out === null ? name : `${name}, ${out.join(' ')}`}
-            onClick={() => select({ type: 'node', node })}
+            data-menu-of={node}
+            onClick={() => chooseNode(node)}
           >
             {name}
           </button>
@@ -138,6 +141,7 @@ function PhoneCells({
   layout: PhoneLayout;
   locks: readonly LockedKey[];
 }) {
+  const { chooseNode } = useTouch(null);
   const stores = layout.columns.map(({ store }) => store).join(' ');
   const says = useModel(
     (world) => {
@@ -161,8 +165,8 @@ function PhoneCells({
         aria-label={words}
         style={placeOf({ ...box, y: box.y - index * ROW })}
         onClick={() => {
-          setViewer({ region });
-          select({ type: 'node', node: store });
+          if (useViewer.getState().tool === null) setViewer({ region });
+          chooseNode(store);
         }}
       >
         <PhoneLock lock={locks.find(({ stores: held }) => held.includes(store))} />

@@ -1,0 +1,183 @@
+// The cards of the two sides: a store with its newest entries, and a client with its request.
+
+import { abbreviated } from '../../../projections/facts/replica-status.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import type { Box } from '../../kit/geometry.ts';
+import { button } from '../../kit/press.ts';
+import { textWidth } from '../../kit/text-width.ts';
+import { clipped } from '../../kit/words.ts';
+import { isRow } from './sides-layout.ts';
+import type { EntryBox, SideClient, SideStore } from './sides-model.ts';
+
+interface CardProps<Card> {
+  readonly card: Card;
+  readonly box: Box;
+  readonly onChoose: (node: string, keep: boolean) => void;
+}
+
+/** Cut short where it would be wider than `room`. */
+function fitted(text: string, size: number, room: number): string {
+  let most = text.length;
+  while (most > 2 && textWidth(clipped(text, most), size, size > 13) > room) most--;
+  return clipped(text, most);
+}
+
+/** The place of the nth entry, from the card's corner. */
+export function entryPlace(card: Box, n: number): Box {
+  const [left, pad] = isRow(card)
+    ? [Math.min(104, card.width * (card.width < 300 ? 0.26 : 0.3)), 4]
+    : card.height < 120
+      ? [12, 12]
+      : [16, 16];
+  const height = isRow(card) ? card.height - 2 * pad : card.height - pad - (pad === 16 ? 56 : 42);
+  const space = isRow(card) ? 4 : 9;
+  const width = (card.width - left - pad - 2 * space) / 3;
+  return { x: left + n * (width + space), y: card.height - pad - height, width, height };
+}
+
+const Ground = ({ box }: { readonly box: Box }) => (
+  <>
+    <rect
+      className="learn-ring"
+      x={-3.5}
+      y={-3.5}
+      width={box.width + 7}
+      height={box.height + 7}
+      rx={9}
+    />
+    <rect className="learn-ground" width={box.width} height={box.height} rx={6} />
+  </>
+);
+
+const at = ({ x, y }: Box) => ({ transform: `translate(${x}px, ${y}px)` });
+
+function entryLabel({ index, has, top, bottom, isWrite }: EntryBox): string {
+  if (has === 'no') return `no entry ${index}`;
+  return `entry ${index} ${top}${isWrite ? ' =' : ''} ${bottom}${has === 'yes' ? '' : ' (not committed)'}`;
+}
+
+export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
+  const { node, word, boxes, struck, wasLeader } = card;
+  const name = nodeName(node);
+  const { x } = entryPlace(box, 0);
+  const role = wasLeader ? `${word}, was the leader` : word;
+  const label = `${name}, ${role}: ${[...boxes.map(entryLabel), ...(struck === null ? [] : [`${struck} was replaced`])].join(', ')}`;
+  const line = box.height < 120 ? 30 : 36;
+  return (
+    <g
+      className={`learn-card side-card learn-${card.look}`}
+      style={at(box)}
+      aria-label={label}
+      data-node={node}
+      data-row={isRow(box) || undefined}
+      {...button(({ shiftKey }) => onChoose(node, shiftKey))}
+    >
+      <Ground box={box} />
+      {isRow(box) ? (
+        <>
+          <text className="learn-name" x={8} y={box.height / 2 - 1}>
+            {name}
+            {struck !== null && (
+              <tspan className="side-struck" dx={6}>
+                {fitted(struck, 13, x - 40)}
+              </tspan>
+            )}
+          </text>
+          <text className="learn-word" x={8} y={box.height / 2 + 14}>
+            {fitted(wasLeader && word === 'follower' ? 'was leader' : abbreviated(word), 13, x - 6)}
+          </text>
+        </>
+      ) : (
+        <>
+          <text className="learn-name" x={x} y={line}>
+            {name}
+            <tspan className="learn-word" dx={7}>
+              {struck === null && textWidth(role, 16) < box.width - 70 ? role : word}
+            </tspan>
+          </text>
+          {struck !== null && (
+            <text className="side-struck" x={box.width - x} y={line} textAnchor="end">
+              {struck}
+            </text>
+          )}
+        </>
+      )}
+      {boxes.map((entry, n) => (
+        <Entry key={`${entry.index} ${entry.top}`} entry={entry} place={entryPlace(box, n)} />
+      ))}
+    </g>
+  );
+}
+
+function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box }) {
+  const { index, has, top, bottom, isWrite } = entry;
+  const { x, y, width, height } = place;
+  const middle = { x: width / 2, y: height / 2 };
+  const isLow = height < 44;
+  return (
+    <g
+      className={`learn-write learn-has-${has}`}
+      data-index={index}
+      transform={`translate(${x} ${y})`}
+    >
+      <rect width={width} height={height} rx={3} />
+      {isWrite && isLow ? (
+        <text className="side-pair" x={middle.x} y={middle.y + 4}>
+          {fitted(`${top} = ${bottom}`, 14, width - 4)}
+        </text>
+      ) : (
+        <>
+          <text
+            className={isWrite ? 'learn-key' : 'side-note'}
+            x={middle.x}
+            y={middle.y - (isWrite ? 7 : 3)}
+          >
+            {fitted(top, isWrite ? 15 : 12, width - 2)}
+          </text>
+          <text
+            className={isWrite ? 'learn-value' : 'side-note'}
+            x={middle.x}
+            y={middle.y + (isWrite ? 17 : isLow ? 10 : 14)}
+          >
+            {fitted(bottom, isWrite ? 21 : 12, width - 2)}
+          </text>
+        </>
+      )}
+      {has !== 'no' && <path className="learn-foot" d={`M0 ${height}H${width}`} />}
+    </g>
+  );
+}
+
+export function SideClientCard({ card, box, onChoose }: CardProps<SideClient>) {
+  const { node, does, tone } = card;
+  const isLow = box.height < 50;
+  const state = isLow ? card.state.replace('Still waiting after', 'Waiting') : card.state;
+  const line = isLow ? box.height / 2 + 5 : box.height / 2 - 6;
+  const room = box.width - 76 - (isLow ? textWidth(state, 13, true) : 0);
+  return (
+    <g
+      className="learn-card side-card"
+      style={at(box)}
+      aria-label={`${node} ${does}: ${card.state}`}
+      data-node={node}
+      data-row={isLow || undefined}
+      {...button(({ shiftKey }) => onChoose(node, shiftKey))}
+    >
+      <Ground box={box} />
+      <path className="side-diamond" d={`M${isLow ? 15 : 23} ${line - 12}l6 6l-6 6l-6 -6z`} />
+      <text className="learn-name side-client" x={isLow ? 27 : 38} y={line}>
+        {node}
+        <tspan className="side-does" dx={8}>
+          {fitted(does, isLow ? 12 : 15, room)}
+        </tspan>
+      </text>
+      <text
+        className="side-state"
+        data-tone={tone}
+        {...(isLow ? { x: box.width - 8, y: line, textAnchor: 'end' } : { x: 16, y: line + 26 })}
+      >
+        {state}
+      </text>
+    </g>
+  );
+}
