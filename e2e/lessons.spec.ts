@@ -84,6 +84,18 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.goto(`/${fast}&scene=two-leaders`);
   await expect(page.getByText('Referee: no promise is broken')).toBeVisible();
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  // A click with Cut reaches the link, even where a heartbeat lies on it.
+  await page.evaluate(async () => {
+    window.lab.stop();
+    await window.lab.until('messages().length == 0');
+    await window.lab.until("messages().some(m => m.from == 's1' && m.to == 's3')");
+    await window.lab.run('wait 12ms');
+  });
+  await page.getByRole('button', { name: 'Cut' }).click();
+  await page.locator('.card-ring [data-message]').first().click({ force: true });
+  await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  await page.getByRole('button', { name: 'Start again' }).click();
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await page.getByRole('button', { name: 'Freeze' }).click();
   await page.getByRole('button', { name: /^S1, leader/ }).click();
   await page.getByRole('button', { name: 'Start election' }).click();

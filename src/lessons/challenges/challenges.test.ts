@@ -52,6 +52,11 @@ test.each([
     'voted for',
   ],
   [
+    'lose-a-write',
+    `mutate M10 on / cut s2 s1 / cut s2 s3 / put joe 1 / wait 300ms / kill s2 / mutate M10 off / mutate M01 on / ${lostJoe}`,
+    'A store without joe became the leader',
+  ],
+  [
     'leave-a-lock',
     'kill c1 at before-answer / move 30 ann bob / wait 1s / c2: read ann bob / wait 1s',
     'finished the transfer',

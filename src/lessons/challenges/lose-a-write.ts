@@ -37,15 +37,15 @@ export const loseAWrite = defineScene({
     solved: 'You lost a confirmed write.',
     because: [
       {
-        when: "ruleOff('M01')",
+        when: "ruleOff('M01') && !broken('quorum-durability')",
         text: 'A store voted for a candidate whose log lacked joe, and a new leader’s log replaces everyone else’s. With the rule on, stores that have joe refuse that vote, and every majority includes one of them.',
       },
       {
-        when: "ruleOff('M10')",
+        when: "ruleOff('M10') && broken('quorum-durability') && !broken('persist-before-reply')",
         text: 'The leader confirmed joe before a majority had it, so the stores without joe could elect a leader on their own. With the rule on, every majority of voters includes a store that has the write.',
       },
       {
-        when: "ruleOff('M06')",
+        when: "ruleOff('M06') && broken('persist-before-reply')",
         text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot undo an acknowledgment.',
       },
       {

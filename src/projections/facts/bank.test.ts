@@ -249,6 +249,12 @@ test('with a rule off, the bank does not claim that the total holds', async () =
   expect(everythingSaid(lab)).not.toMatch(/had to follow|asked ann/);
 });
 
+test('readers that ignore locks are not said to clean up', async () => {
+  const { lab, now } = await bank(true);
+  await runAll(lab, ['mutate M20 on', 'kill c1 at between-locks', 'move 30 ann bob', 'wait 1s']);
+  expect(bankReason(lab.world, now())).toContain('no reader will clean up');
+});
+
 test('keys that hold no numbers are not called accounts', async () => {
   const { lab, watch } = await bank(false);
   const doctors = ['amy', 'ben'];

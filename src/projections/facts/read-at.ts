@@ -84,6 +84,14 @@ const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
     return lock?.startTs === startTs && skipsPrimary(world, key, lock);
   });
 
+/** Whether a new read passes the key's lock only because a rule is off. */
+export function ignoresLocks(world: World, key: Bytes): boolean {
+  const versions = versionsOfKey(world, key);
+  if (versions === null) return false;
+  const { lock } = readAt(versions, Number.MAX_SAFE_INTEGER, { broken: world.broken });
+  return lock !== null && !lock.holds && lock.facts['passed'] === null;
+}
+
 /** Whether a read takes the old value although the key's lock belongs to a commit that it should see. That takes a broken rule. */
 export function missesCommit(world: World, versions: KeyVersions, ts: number): boolean {
   const { lock } = versions;

@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Bank, Outage } from '../facts/bank.ts';
 import { versionsOfKey } from '../facts/key-home.ts';
-import { skipsPrimary } from '../facts/read-at.ts';
+import { ignoresLocks, skipsPrimary } from '../facts/read-at.ts';
 import { isTorn, keysEnded, lockedKeys } from '../facts/transaction.ts';
 import { moveOf, onlyReads } from '../facts/transfer.ts';
 import { shown } from '../state/format.ts';
@@ -101,6 +101,8 @@ function deadReason(world: World, bank: Bank, txn: Transaction): string {
   const primary = primaryOf(txn);
   const [left] = lockedKeys(txn);
   if (txn.keys.length === 0) return `No store has locked anything, so there is nothing to undo.`;
+  if (left !== undefined && ignoresLocks(world, left))
+    return `Reads ignore locks now, so no reader will clean up after ${txn.client}.`;
   if (txn.path === '1pc' && txn.committedAt !== null)
     return 'One log entry committed all its keys, so nothing is left to clean up.';
   if (txn.path === 'async') {

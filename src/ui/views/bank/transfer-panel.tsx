@@ -60,6 +60,7 @@ function panelModel(
       /** Behind which step; −1: behind the commit point. Null: this transfer has no such place. */
       behind: [-1, ...steps.keys()].find((step) => follows(steps, step)) ?? null,
     })),
+    isRuleOff: world.broken.length > 0,
     killedAt: txn?.killedAt ?? null,
     trap: world.clients[client]?.trap ?? null,
   };
@@ -183,6 +184,7 @@ export function DyingPanel({ client }: { client: NodeId }) {
       </ol>
       <p className="inspector-remark">
         Choose a place. Loom runs a transfer and kills {client} there.
+        {model.isRuleOff && ' These are the outcomes with every rule on; yours may differ.'}
       </p>
     </section>
   );

@@ -159,6 +159,7 @@ export function sceneCardsModel(world: World, now: Micros, region: RegionId): Sc
     ...model,
     clients,
     pd: pd?.status === 'up' ? null : pd,
-    links: [...model.links, ...links],
+    // Where two links cross, a click means the one between stores, which is drawn last.
+    links: [...links, ...model.links],
   };
 }
