@@ -86,7 +86,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   // A click with Cut reaches the link, even where a heartbeat lies on it.
   await page.evaluate(async () => {
-    window.lab.stop();
+    await window.lab.stop();
     await window.lab.until('messages().length == 0');
     await window.lab.until("messages().some(m => m.from == 's1' && m.to == 's3')");
     await window.lab.run('wait 12ms');
@@ -115,10 +115,12 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
 test('the bank challenge coaches, from the first click to the reason for the win', async ({
   page,
 }) => {
-  await page.goto(`/${fast}&scene=wrong-total`);
+  await openLoom(page, `${fast}&scene=wrong-total`);
   const button = (name: string | RegExp) => page.getByRole('button', { name });
   const tools = page.getByRole('toolbar', { name: 'What you may do' });
   // While the script still moves time, there is nothing to press.
+  await expect(page.getByText('Time is paused while you read.')).toBeVisible();
+  await expect(button('Next')).toBeEnabled();
   await page.evaluate(() => window.lab.run('speed 2ms'));
   await button('Next').click();
   await expect(page.getByText('Time is running.')).toBeVisible();
@@ -175,7 +177,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog', { name: 'Leader' })).toContainText('reads and writes');
   await page.keyboard.press('Escape');
-  await page.evaluate(() => window.lab.play('max').then(window.lab.stop));
+  await page.evaluate(() => window.lab.play('max').then(() => window.lab.stop()));
   await page.keyboard.press('PageDown');
   await expect(lesson.getByRole('status')).toContainText('are on all three stores.');
   const answers = lesson.getByRole('group', { name: /Can c1 still write joe/ });

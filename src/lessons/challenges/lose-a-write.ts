@@ -14,6 +14,10 @@ const ATTACK = [
   'wait until {op(4).ended} within 10s',
 ];
 
+/** A learner may try one rule after another. Only one that has been off since the write can be named as the cause. */
+const offSinceWrite = (rule: string): string =>
+  `ruleOff('${rule}') && last('command/given', e => e.command.type == 'mutate').t <= ops().find(o => o.key == 'joe').started`;
+
 export const loseAWrite = defineScene({
   format: 'loom/1',
   id: 'lose-a-write',
@@ -37,15 +41,15 @@ export const loseAWrite = defineScene({
     solved: 'You lost a confirmed write.',
     because: [
       {
-        when: "ruleOff('M01') && !broken('quorum-durability')",
+        when: offSinceWrite('M01'),
         text: 'A store voted for a candidate whose log lacked joe, and a new leader’s log replaces everyone else’s. With the rule on, stores that have joe refuse that vote, and every majority includes one of them.',
       },
       {
-        when: "ruleOff('M10') && broken('quorum-durability') && !broken('persist-before-reply')",
+        when: offSinceWrite('M10'),
         text: 'The leader confirmed joe before a majority had it, so the stores without joe could elect a leader on their own. With the rule on, every majority of voters includes a store that has the write.',
       },
       {
-        when: "ruleOff('M06') && broken('persist-before-reply')",
+        when: offSinceWrite('M06'),
         text: 'A store acknowledged joe before it was on its disk, so fewer stores had it than the leader had counted. With the rule on, a power cut cannot undo an acknowledgment.',
       },
       {
