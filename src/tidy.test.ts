@@ -311,6 +311,14 @@ describe('texts', () => {
     expect([...floors].filter((floor) => !sources.includes(`${floor}/README.md`))).toEqual([]);
   });
 
+  test('only floors have a README, and it lists no files', () => {
+    // The first release's README sent authors of demos to e2e/demos, so a pointer to the manual stays there.
+    const allowed = /^(src(\/[^/]+)?|e2e(\/demos)?|\.ci)\/README\.md$/;
+    const fileRow = /^\| \[?`[^`]+\.(tsx?|mjs|css)`/m;
+    const readmes = everything.filter((path) => path.endsWith('README.md') && !isTestData(path));
+    expect(readmes.filter((path) => !allowed.test(path) || fileRow.test(read(path)))).toEqual([]);
+  });
+
   test('every source file opens with a comment', () => {
     const code = sources.filter((path) => isCode(path) && !isTest(path) && !isTestData(path));
     expect(code.filter((path) => !/^(#!.*\n)?\/[/*]/.test(read(path)))).toEqual([]);
