@@ -210,6 +210,8 @@ test('an async commit is decided by all its locks, and whoever recovers it only 
   expect([...said, ...later].join('\n')).not.toMatch(OF_TWO_PHASES);
   expect(later.join('\n')).not.toMatch(/(c2|Both clients) moves? |A writer has to wait/);
   expect(later.at(-1)).toContain('c2 checked every key of A and found them all locked');
+  const [txn] = bankOf(lab.world, lab.world.at, KEYS).transfers;
+  expect(meetingWords(txn!)[0]?.at).toBeGreaterThan(txn!.keys[0]!.expiresAt!);
   const lines = linesOf(records);
   expect(lines).toContain('committed bob: every key of A was locked');
   expect(lines).not.toContain('the primary of A is committed');

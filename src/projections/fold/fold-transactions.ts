@@ -54,7 +54,8 @@ function meet(world: World, at: Micros, client: NodeId, event: Met): void {
   const before = holder.met[place];
   if (before === undefined)
     holder.met = [...holder.met, { client, op, key, at, status }].slice(-MEETINGS_KEPT);
-  else if (status !== null) holder.met = holder.met.with(place, { ...before, status });
+  else if (status !== null && status !== before.status)
+    holder.met = holder.met.with(place, { ...before, status, at });
 }
 
 function begin(world: World, at: Micros, client: NodeId, event: Begun): void {

@@ -7,7 +7,7 @@ import { versionsOfKey } from '../facts/key-home.ts';
 import { ignoresLocks, skipsPrimary } from '../facts/read-at.ts';
 import { isTorn, keysEnded, lockedKeys } from '../facts/transaction.ts';
 import { moveOf, onlyReads } from '../facts/transfer.ts';
-import { shown } from '../state/format.ts';
+import { capital, shown } from '../state/format.ts';
 import type { LockMeeting, Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { keysAre, letterOf, nounsOf, stateFor, transferInFocus } from './account-words.ts';
@@ -81,7 +81,7 @@ function liveReason(world: World, bank: Bank, txn: Transaction): string | null {
     case 'done':
       return txn.commitTs === null
         ? null
-        : `${name} read as of timestamp ${start}. Its change takes effect at ${tsWord(world, txn.commitTs)}, so earlier reads still see the old values.`;
+        : `${capital(nouns.txn)} ${name} read as of timestamp ${start}. Its change takes effect at ${tsWord(world, txn.commitTs)}, so earlier reads still see the old values.`;
     case 'undetermined':
       return `The answer was lost. Only ${primary} knows: if it is committed, so is the ${nouns.txn}.`;
     case 'deadlocked':

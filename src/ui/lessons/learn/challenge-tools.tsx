@@ -209,7 +209,11 @@ function BankTools({ allow }: { allow: readonly string[] }) {
         allow.includes('kill') &&
         allow.includes('move') &&
         pinsNow().length > 1 && (
-          <Button icon="kill" onClick={() => offerKillSteps(first.client)}>
+          <Button
+            icon="kill"
+            className="challenge-wide"
+            onClick={() => offerKillSteps(first.client)}
+          >
             Kill {first.client} at a step
           </Button>
         )}

@@ -1,4 +1,4 @@
-// The log of the Region that holds all accounts: what each entry does, and which stores have it.
+// The log of the Region that holds all these keys: what each entry does, and which stores have it.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { entryState, lastIndexOf, newestEntry } from '../../../projections/facts/entry.ts';
@@ -63,7 +63,7 @@ export function BankLog({ box }: { box: Box }) {
   return (
     <section className="bank-log" aria-label={`Log of Region ${region}`} style={placeOf(box)}>
       <p className="bank-region">
-        <strong>Region {region}</strong> holds all accounts
+        <strong>Region {region}</strong> holds all these keys
       </p>
       <table>
         <thead>
