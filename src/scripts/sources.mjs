@@ -7,7 +7,8 @@ import { root } from './house.mjs';
 const ingredients = ['package-lock.json', 'public', 'src', 'vite.config.ts'];
 
 /** Tests, expected answers and READMEs do not end up in a build, except the manual's. @param {string} path */
-const matters = (path) => !/\.test\.tsx?$|(?<!^src\/manual\/)README\.md$|(^|\/)testdata\//.test(path);
+const matters = (path) =>
+  !/\.test\.tsx?$|(?<!^src\/manual\/)README\.md$|(^|\/)testdata\//.test(path);
 
 /** @returns {string} 16 hexadecimal digits */
 export const fingerprint = () => digestOf(ingredients.flatMap(filesUnder).filter(matters));
