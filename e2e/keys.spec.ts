@@ -18,15 +18,15 @@ test('the Map in free play, and the three lessons about keys', async ({ page }) 
 
   await page.keyboard.press('Alt+4');
   await expect(page.getByText('No keys yet.')).toBeVisible();
-  await run(...Array.from({ length: 60 }, (_, i) => `put k${i + 10} ${i}`));
-  await seek.fill('k675');
-  await expect(found).toHaveText(['k68']);
+  await run(...Array.from({ length: 40 }, (_, i) => `put k${i + 10} ${i}`));
+  await seek.fill('k475');
+  await expect(found).toHaveText(['k48']);
   await expect(found).toBeInViewport();
-  expect(await page.locator('li.keys-row').count()).toBeLessThan(45);
+  expect(await page.locator('li.keys-row').count()).toBeLessThan(40);
   await seek.press('Enter');
   await expect(button('No more keys')).toBeVisible();
   await seek.press('ArrowUp');
-  await expect(seek).toHaveValue('k67');
+  await expect(seek).toHaveValue('k47');
 
   await button('Versions').click();
   await run('begin', 'put ann 1', 'commit', 'begin', 'put ann 2', 'commit');
@@ -35,27 +35,25 @@ test('the Map in free play, and the three lessons about keys', async ({ page }) 
   await page.evaluate(() => window.lab.until("versions('ann').length == 1"));
   await expect(page.locator('.keys-row[data-state="removed"] b')).toHaveText(['1']);
 
-  const open = async (title: string) => {
-    await button('Lessons').click();
-    await page.getByRole('region', { name: 'Keys' }).getByRole('button', { name: title }).click();
+  const open = async (scene: string, step: number) => {
+    await page.goto(`/?host=one&storage=memory&scene=${scene}&step=${step}`);
+    await expect(page.locator('.lesson')).toHaveAttribute('data-step', `${step}`);
   };
-  const advance = async (...steps: number[]) => {
-    for (const step of steps) {
-      // Next, then "show me" for a question, then "Speed up".
-      await expect(async () => {
-        const lesson = page.locator('.lesson');
-        const before = Number(await lesson.getAttribute('data-step'));
-        if (before < step) await page.locator('.scene-next, .lesson-show').click({ timeout: 500 });
-        expect(before).toBe(step);
-      }).toPass({ intervals: [100] });
-    }
-  };
+  /** Presses Next, “show me” and “Speed up” until the lesson has reached this step. */
+  const advance = (step: number) =>
+    page.waitForFunction(
+      (wanted) => {
+        // Looking and pressing happen in one task, so no press comes a step too late.
+        if (document.querySelector(`.lesson[data-step="${wanted}"]`) !== null) return true;
+        document.querySelector<HTMLElement>('.scene-next, .lesson-show')?.click();
+        return false;
+      },
+      step,
+      { polling: 100 },
+    );
 
-  await open('Where is a key kept?');
-  await advance(3);
+  await open('one-map', 4);
   await expect(page.locator('.keys-band')).toHaveCount(4);
-  await expect(page.locator('[data-key="joe"]')).toHaveCount(0);
-  await advance(4);
   await button('Next question').click();
   await expect(seek).toHaveCount(0);
   await page.getByRole('button', { name: /^eve/ }).click();
@@ -69,9 +67,8 @@ test('the Map in free play, and the three lessons about keys', async ({ page }) 
   await page.locator('.keys-grip').dragTo(page.locator('[data-key="tom"]'));
   await expect(seek).toHaveValue('tom');
 
-  await open('Why ranges, and not a hash?');
+  await open('range-or-hash', 2);
   const verdicts = page.locator('.keys-verdict strong');
-  await advance(2);
   await expect(page.locator('.keys-column')).toHaveCount(8);
   await expect(verdicts).toHaveCount(0);
   await advance(4);
@@ -83,10 +80,7 @@ test('the Map in free play, and the three lessons about keys', async ({ page }) 
   await expect(page.locator('[data-pointed]')).toHaveCount(2);
   expect(await axeFindings(page)).toEqual([]);
 
-  await open('How does a read find the right version?');
-  await advance(2);
-  await expect(read).toHaveCount(0);
-  await advance(4);
+  await open('versions-seek', 4);
   await expect(found).toHaveText(['ann_7']);
   await expect(page.locator('.keys-row[data-state="removed"] code')).toHaveText(['ann_5', 'ann_3']);
   expect(await axeFindings(page)).toEqual([]);

@@ -64,6 +64,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await expect(page.getByText('Time is paused until you answer.')).toBeVisible();
   await page.getByRole('button', { name: 'Lessons' }).click();
   await page.getByRole('button', { name: /^Class links/ }).click();
+  await page.getByRole('combobox', { name: /^Lesson/ }).selectOption('elect');
   await expect(page.getByLabel('Begins')).toContainText('question 2: S1 ');
 
   await page.goto('/');

@@ -16,7 +16,7 @@ export const oneMap = defineScene({
       id: 'empty',
       until: PD_IS_READY,
       title: 'TiKV is one big map.',
-      say: 'It maps keys to values, and both are just bytes. This map is still empty. Next, a client writes tom, ann, eve and eight more keys, in no particular order.',
+      say: 'TiKV maps keys to values, and both are just bytes. This map is still empty. Next, a client writes tom, ann, eve and eight more keys, in no particular order.',
     },
     {
       id: 'writes',
@@ -25,12 +25,12 @@ export const oneMap = defineScene({
       within: '5s',
       expect: ['ops().every(o => o.ok)'],
       title: 'The map keeps its keys sorted.',
-      say: 'It compares them byte by byte. A real map is too big for one computer, so TiKV cuts it into ranges called Regions. Let’s cut this one at eve, joe and pam.',
+      say: 'Keys are compared byte by byte. A real map is too big for one computer, so TiKV cuts it into ranges called Regions. Let’s cut this one at eve, joe and pam.',
     },
     {
       ...FOUR_REGIONS,
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
-      say: 'It is still one map, now in four Regions. Region {{$before}} ends at joe, and Region {{$after}} starts there.',
+      say: 'The map now has four Regions. Region {{$before}} ends at joe, and Region {{$after}} starts there.',
     },
     {
       id: 'border',

@@ -45,11 +45,13 @@ type Measures = ReturnType<typeof measuresOf>;
 
 /** Rows shrink until the map fits. One that is too long for that scrolls. */
 function measuresOf({ width, height, wall }: PictureProps, map: OrderedMap) {
-  const size = width >= 820 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
+  const size = width >= 900 ? 'wide' : width >= 560 ? 'medium' : 'narrow';
   const narrow = size === 'narrow';
   const margin = { wide: 32, medium: 16, narrow: wall ? 0 : 8 }[size];
   const left = margin + { wide: 228, medium: 176, narrow: 124 }[size];
-  const rowWidth = Math.min(narrow ? 200 : 300, (width - left) * (narrow ? 0.48 : 0.44));
+  // What the rows leave is for the Regions and, in a wide picture, the stores.
+  const rest = { wide: 404, medium: 230, narrow: 136 }[size];
+  const rowWidth = Math.max(96, Math.min(narrow ? 200 : 300, width - left - rest));
   const head = narrow ? 0 : height >= 700 ? 124 : 76;
   const [pad, gap] = narrow || height < 700 ? [2, 4] : [4, 10];
   const lines = map.regions.reduce((sum, { entries }) => sum + entries.length, 1);
@@ -90,7 +92,7 @@ export function MapView(props: PictureProps) {
   const reach = tip === walk?.start ? (walk?.visited.length ?? 0) : 0;
   const sight = useSight(
     props.height,
-    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(reach, 4) + 2) * pitch],
+    tip === undefined ? null : [tip.y - pitch, tip.y + (Math.min(reach, 4) + 2.5) * pitch],
     `${cursor?.space} ${cursor?.count} ${cursor?.key}`,
   );
   const visited = new Set(walk?.visited);

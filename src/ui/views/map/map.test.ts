@@ -126,6 +126,14 @@ describe('versions', () => {
     }
   });
 
+  test('a get in a transaction is drawn at that transaction’s start', async () => {
+    const lab = await startInMemory();
+    await run(lab, 'begin', 'put ann 1', 'commit', 'begin', 'get ann', 'commit');
+    await run(lab, 'begin', 'put ann 2', 'commit');
+    const reading = must(newestRead(lab.world), 'a read');
+    expect(landingOf(lab.world, reading).sentence).toMatch(/returns 1\.$/);
+  });
+
   test('a delete goes with all that it hides, and a long value is remembered', async () => {
     const lab = await startInMemory();
     await run(

@@ -85,11 +85,12 @@ export const hasBar = ({ kind }: VersionRow): boolean => kind === 'value' || kin
 
 /** The newest read of a transactional key by any client, if its timestamp is known. */
 export function newestRead(world: World): (Reading & { readonly op: number }) | null {
-  for (const { op, client, request, startedAt } of endedOperations(world).toReversed()) {
+  for (const { op, client, request, endedAt } of endedOperations(world).toReversed()) {
     if (request.type !== 'read' && request.type !== 'txn-get') continue;
     const key = request.type === 'read' ? request.keys[0] : request.key;
-    const txn = world.transactions.list.findLast(
-      (each) => each.client === client && (each.endedAt ?? Infinity) > startedAt,
+    const at = endedAt ?? 0;
+    const txn = world.transactions.list.find(
+      (each) => each.client === client && each.begunAt <= at && at <= (each.endedAt ?? Infinity),
     );
     const ts = (request.type === 'read' ? request.at : null) ?? txn?.startTs;
     if (key !== undefined && ts !== undefined)

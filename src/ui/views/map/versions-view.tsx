@@ -291,6 +291,7 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
   const stays = stayWords(row, safePoint);
   const bar = at.size !== 'narrow' && hasBar(row);
   const [from, to] = [at.x(row.from), row.to === null ? at.axisTo : at.x(row.to) - 3];
+  const word = row.removed ? 'removed' : row.value;
   const noteFrom = Math.max(to, readAt === null ? 0 : at.x(readAt) + 20) + 10;
   const noteRoom = bar ? at.axisTo + at.margin - noteFrom : 0;
   return (
@@ -313,9 +314,7 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
             style={{ left: from, width: Math.max(3, to - from) }}
             aria-hidden="true"
           >
-            {to - from > (row.removed ? 62 : 28) &&
-              readAt === null &&
-              (row.removed ? 'removed' : row.value)}
+            {readAt === null && to - from > Math.min(62, 12 + 8 * word.length) && word}
           </span>
           {readAt !== null && row.kind === 'value' && (
             <b className="keys-chip" style={{ left: at.x(readAt) }} aria-hidden="true">
