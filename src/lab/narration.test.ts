@@ -85,3 +85,13 @@ test('a refusal of PD is told with its reason', async () => {
   await lab.run('store delete s3');
   expect(told(lab).what).toMatch(/^PD refused\. S3 .{20,}/);
 });
+
+test('a paused leader that was replaced long ago does not decide who the voters are', async () => {
+  const lab = await ready();
+  const old = leaderOf(lab.world, 1)?.store ?? '';
+  await runAll(lab, ['join s4', `pause ${old}`, 'wait 20s']);
+  expect(lab.world.regions[1]?.region.peers.map(({ storeId }) => storeId)).toContain(4);
+  const { store } = leaderOf(lab.world, 1) ?? {};
+  await lab.run(`kill ${store}`);
+  expect(told(lab).what).toBe('Region 1 has no replica to spare.');
+});

@@ -58,11 +58,12 @@ export function candidatesOf(world: World, region: RegionId): Replica[] {
     .toSorted((a, b) => (b.campaign?.term ?? 0) - (a.campaign?.term ?? 0));
 }
 
-/** Who votes in a Region: as its leader has applied it, else as its newest description says. */
+/** Who votes in a Region: as its leader has applied it, unless that leader is out of date. Else as its newest description says. */
 export function membersIn(world: StableWorld, region: RegionId): Membership {
   const leader = leaderOf(world, region);
-  if (leader !== null && votersIn(leader.members).length > 0) return leader.members;
   const known = world.regions[region]?.region;
+  const isBehind = (leader?.described?.epoch.confVer ?? Infinity) < (known?.epoch.confVer ?? 0);
+  if (leader !== null && !isBehind && votersIn(leader.members).length > 0) return leader.members;
   return known === undefined ? noMembers() : membersOf(known);
 }
 

@@ -68,8 +68,9 @@ export function costWords(world: StableWorld, loss: Loss, store: NodeId): Cost {
       'The leader still reaches a majority.',
     ),
   ].filter((each) => each !== null);
+  const isSafe = world.broken.length === 0 && world.nodes[store]?.diskFault.type !== 'lying';
   const note = isHarmful
-    ? `No committed write would be lost. ${undo} ${name} would bring the majority back.`
+    ? `${isSafe ? 'No committed write would be lost. ' : ''}${undo} ${name} would bring the majority back.`
     : null;
   return { ...names, result: resultWords(costs), isHarmful, points, note };
 }

@@ -25,7 +25,7 @@ function fitted(text: string, size: number, room: number): string {
 /** The place of the nth entry, from the card's corner. */
 export function entryPlace(card: Box, n: number): Box {
   const [left, pad] = isRow(card)
-    ? [Math.min(104, card.width * (card.width < 300 ? 0.26 : 0.3)), 4]
+    ? [Math.min(104, card.width * 0.3), 4]
     : card.height < 120
       ? [12, 12]
       : [16, 16];
@@ -110,8 +110,11 @@ export function SideStoreCard({ card, box, onChoose }: CardProps<SideStore>) {
 }
 
 function Entry({ entry, place }: { readonly entry: EntryBox; readonly place: Box }) {
-  const { index, has, top, bottom, isWrite } = entry;
+  const { index, has, isWrite } = entry;
   const { x, y, width, height } = place;
+  // In a narrow box, `S3 elected` takes both lines.
+  const wraps = entry.bottom === 'no data' && textWidth(entry.top, 12) > width - 2;
+  const [top = '', bottom = entry.bottom] = wraps ? entry.top.split(' ') : [entry.top];
   const middle = { x: width / 2, y: height / 2 };
   const isLow = height < 44;
   return (
