@@ -229,12 +229,12 @@ function storeView(world: World, id: NodeId): Value {
   if (node === null) return null;
   const replicas = Object.values(world.replicas[id] ?? {});
   const pd = world.pd.stores[parseNodeId(id)?.number ?? 0];
-  return {
-    ...node,
+  // A referee asks after every input, and spreading an object into a larger one is many times slower.
+  return Object.assign(node, {
     leads: replicas.filter((replica) => replica.role === 'leader').map((replica) => replica.region),
     regions: replicas.map((replica) => replica.region),
     pd: pd?.state ?? null,
-  };
+  });
 }
 
 function peerView(world: World, store: NodeId, region: number): Value {
@@ -287,17 +287,15 @@ function clientView(world: World, id: NodeId): Value {
   const client = world.clients[id];
   if (client === undefined) return null;
   const node = nodeView(world, id) as { readonly [field: string]: Value };
-  const all = [...client.ended, ...client.open];
-  return {
-    ...node,
+  return Object.assign(node, {
     trap: client.trap,
     open: client.open.map(operationView),
-    last: operationView(all.at(-1) ?? null),
+    last: operationView(client.open.at(-1) ?? client.ended.at(-1) ?? null),
     cached: Object.values(client.cache).map((cached) => ({
       region: cached.region.id,
       leader: cached.leader,
     })),
-  };
+  });
 }
 
 function opOf(world: World, number: CallArgument | undefined): Operation | null {

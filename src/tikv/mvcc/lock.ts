@@ -59,25 +59,30 @@ export interface LockInfo {
   readonly secondaries: readonly Bytes[];
 }
 
-const NOTHING_ELSE = {
-  shortValue: null,
-  forUpdateTs: 0,
-  txnSize: 0,
-  minCommitTs: 0,
-  useAsyncCommit: false,
-  useOnePc: false,
-  secondaries: [],
-  rollbackTs: [],
-  lastChange: null,
-  txnSource: 0,
-  isLockedWithConflict: false,
-  generation: 0,
-} as const;
-
 export function newLock(
   fields: Pick<Lock, 'type' | 'primary' | 'startTs' | 'ttl'> & Partial<Lock>,
 ): Lock {
-  return { ...NOTHING_ELSE, ...fields };
+  const { type, primary, startTs, ttl } = fields;
+  // One literal with every field: spreading defaults first made decoding a lock several times slower.
+  return {
+    shortValue: null,
+    forUpdateTs: 0,
+    txnSize: 0,
+    minCommitTs: 0,
+    useAsyncCommit: false,
+    useOnePc: false,
+    secondaries: [],
+    rollbackTs: [],
+    lastChange: null,
+    txnSource: 0,
+    isLockedWithConflict: false,
+    generation: 0,
+    type,
+    primary,
+    startTs,
+    ttl,
+    ...(fields as Partial<Lock>),
+  };
 }
 
 export const isPessimisticTxn = (lock: Lock): boolean => lock.forUpdateTs !== 0;
