@@ -9,7 +9,7 @@ import type { Move } from './moves.ts';
 import { lettersOf } from './plan.ts';
 import type { Profile, TxnPlan } from './plan.ts';
 import { locksUpTo, settleLock } from './settle.ts';
-import { KEYS } from './state.ts';
+import { KEYS, oncePerPart } from './state.ts';
 import type { History, State } from './state.ts';
 
 const ALL_KEYS = lettersOf(KEYS);
@@ -26,14 +26,16 @@ interface Stored {
   readonly writes: readonly WriteAt[];
 }
 
-function storedIn(state: State): Stored[] {
-  const reader = new MvccReader(state.engine);
+const storedIn = (state: State): readonly Stored[] => decoded(state.engine);
+
+const decoded = oncePerPart((engine: State['engine']): readonly Stored[] => {
+  const reader = new MvccReader(engine);
   return ALL_KEYS.map((key) => ({
     key,
     lock: reader.loadStoredLock(key),
     writes: [...reader.writes(key)],
   }));
-}
+});
 
 /** The state with its history brought up to date. */
 export function remember(state: State): State {

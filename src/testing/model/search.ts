@@ -45,7 +45,8 @@ export function search(profile: Profile, statesMax = Number.POSITIVE_INFINITY): 
       }
       for (const move of moves) {
         count.steps++;
-        const state = remember(after(visited.state, profile, move));
+        const moved = after(visited.state, profile, move);
+        const state = moved.engine === visited.state.engine ? moved : remember(moved);
         const key = keyOfState(state);
         if (seen.has(key) && state.mismatch === null) continue;
         const breach = breachOf(visited.state, state, { profile, move });

@@ -136,12 +136,28 @@ export function ask(
   return { state: { ...state, engine, maxTs: result.maxTs }, response: result.response };
 }
 
+/** A state shares most of its parts with the one before it, so what follows from a part is worked out once. */
+export function oncePerPart<Part extends object, T>(derive: (part: Part) => T): (part: Part) => T {
+  const known = new WeakMap<Part, T>();
+  return (part) => {
+    const value = known.get(part) ?? derive(part);
+    known.set(part, value);
+    return value;
+  };
+}
+
 /** The name of a state, short and practically never shared. */
 export function keyOfState(state: State): string {
   const { engine, naive, maxTs, tso, clients, gc, history } = state;
-  const stored = [engine.entries('default'), engine.entries('lock'), engine.entries('write')];
-  return fingerprint(JSON.stringify([stored, maxTs, tso, clients, gc, history, naive]));
+  const parts = [keyOfEngine(engine), keyOfPart(history), ...clients.map(keyOfPart)];
+  return fingerprint(JSON.stringify([parts, maxTs, tso, gc, naive]));
 }
+
+const keyOfPart = oncePerPart((part: object) => fingerprint(JSON.stringify(part)));
+
+const keyOfEngine = oncePerPart((engine: KvEngine) =>
+  keyOfPart([engine.entries('default'), engine.entries('lock'), engine.entries('write')]),
+);
 
 function fingerprint(text: string): string {
   let a = 0x811c9dc5;
