@@ -26,9 +26,8 @@ async function enter(page: Page, line: string): Promise<void> {
 }
 
 test('what may come next, taken by keyboard', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
-  await page.evaluate(() => window.lab.stop());
   await openConsole(page);
   await page.keyboard.type('kil');
   await expect(
@@ -171,7 +170,7 @@ test('help groups the words, and its lines can be clicked', async ({ page }) => 
 
 test('on a phone it stands in the sheet of the client', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   await page.getByRole('button', { name: 'Client', exact: true }).click();
   await page.getByRole('button', { name: 'Type a command' }).click();
   await enter(page, 'help put');

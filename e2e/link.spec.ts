@@ -3,11 +3,12 @@
 import { expect, test, type Page } from './support/test.ts';
 import { readLink, writeLink } from '../src/lab/recording/moment-link.ts';
 import { Journal } from '../src/sim/journal.ts';
+import type { JournalRecord } from '../src/sim/record.ts';
 import { resum } from '../src/testing/fixtures/resum-link.ts';
 import { closeClipboard } from './support/gestures.ts';
 import {
   frames,
-  openLoom,
+  openStopped,
   openStopped,
   run,
   waitForNotice,
@@ -18,7 +19,6 @@ import { shoot } from './support/shots.ts';
 
 /** A link to a moment after a write and a kill, with the hash there. */
 async function makeMoment(page: Page): Promise<{ link: string; hash: string; now: number }> {
-  await page.evaluate(() => window.lab.stop());
   await page.evaluate(() => window.lab.until("leader('r1') != null"));
   await run(page, 'put ann 43');
   await page.evaluate(() => window.lab.until('op(1).ended'));
@@ -44,7 +44,7 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
   page,
   browser,
 }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   const { link, hash, now } = await makeMoment(page);
 
   const other = await (await browser.newContext()).newPage();
@@ -83,7 +83,8 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   await page.evaluate(() => window.lab.run('wait 2s'));
   await run(page, 'restart s2');
   await page.evaluate(() => window.lab.run('wait 1s'));
-  const records = (await page.evaluate(() => window.lab.events())).records;
+  const events = await page.evaluate(async () => JSON.stringify(await window.lab.events()));
+  const { records } = JSON.parse(events) as { records: JournalRecord[] };
   const upTo = (count: number) => {
     const journal = new Journal();
     for (const { at, id, cause, event } of records.slice(0, count))
@@ -133,7 +134,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
 });
 
 test('damaged, cut short, older: what is so is said, and nothing is touched', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   const { link } = await makeMoment(page);
   const before = await place(page);
   const bad: [string, RegExp][] = [
@@ -162,7 +163,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
 });
 
 test('a link whose history is another one here says so', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   const { link } = await makeMoment(page);
   const read = readLink(link);
   if (!read.ok) throw new Error(read.reason);

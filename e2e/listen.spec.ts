@@ -21,12 +21,7 @@ async function listen(page: Page): Promise<() => Promise<string[]>> {
 test('an election is heard: the time-out, the question, the votes, the leader', async ({
   page,
 }) => {
-  await page.goto('/?seed=7&storage=memory');
-  // At once: the election comes before all tools are there.
-  await page.waitForFunction(
-    () =>
-      window.lab?.status().phase.name === 'running' && window.lab.stop().then(() => true as const),
-  );
+  await openStopped(page, '?seed=7&storage=memory');
   const status = page.getByRole('status', { name: 'Latest events' });
   await expect(status).toHaveAttribute('aria-live', 'polite');
   const heard = await listen(page);
@@ -106,8 +101,10 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
 
 test('a long log keeps few rows in the page', async ({ page }) => {
   await openStopped(page, '?seed=7&storage=memory');
-  for (let i = 0; i < 40; i++) await page.evaluate((key) => window.lab.run(`put k${key} 1`), i);
-  await page.evaluate(() => window.lab.run('wait 8s'));
+  await page.evaluate(async () => {
+    for (let key = 0; key < 40; key++) await window.lab.run(`put k${key} 1`);
+    await window.lab.run('wait 8s');
+  });
   await page.keyboard.press('l');
   const log = page.getByRole('grid', { name: /^Events, oldest first/ });
   await expect(log).toBeVisible();

@@ -4,7 +4,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import {
   complete,
-  openLoom,
+  openStopped,
   openStopped,
   run,
   waitForPhase,
@@ -17,11 +17,7 @@ test.use(SMALL_WINDOW);
 
 /** A stopped cluster at its opening instant: the same on every page. */
 async function stoppedAtOpening(page: Page): Promise<void> {
-  await openLoom(page, '?seed=31');
-  await page.evaluate(async () => {
-    await window.lab.stop();
-    await window.lab.clusters.startOver();
-  });
+  await openStopped(page, '?seed=31');
 }
 
 /** What a person types, with what they wait for. */
@@ -70,7 +66,10 @@ test('the opening stands shortly before the first election', async ({ page }) =>
 test('a write is read back, and every record of it can be looked up', async ({ page }) => {
   await stoppedAtOpening(page);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
-  const { first, next } = await page.evaluate(() => window.lab.events(0));
+  const { first, next } = await page.evaluate(async () => ({
+    ...(await window.lab.events(0)),
+    records: [],
+  }));
   expect(first).toBe(0);
   const newest = await page.evaluate((n) => window.lab.events(n), next - 5);
   expect(newest.records.map(({ n }) => n)).toEqual([5, 4, 3, 2, 1].map((back) => next - back));

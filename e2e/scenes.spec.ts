@@ -270,7 +270,7 @@ test('a scene made to freeze the page ends with a sentence, or is closed while i
 });
 
 test('a link to a scene that does not exist says which there are', async ({ page }) => {
-  await openLoom(page, '?scene=no-such-scene&host=one');
+  await openStopped(page, '?scene=no-such-scene&host=one');
   await expect(page.locator('.notice')).toContainText('elect, lose-the-leader');
 });
 

@@ -1,7 +1,7 @@
 // A phone: watch, choose and kill by touch, read what happened. Everything that is touched is large enough.
 
 import { devices, expect, test } from './support/test.ts';
-import { openLoom, openStopped } from './support/live-page.ts';
+import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 
@@ -9,10 +9,9 @@ const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
 test.use(pixel);
 
 test('watch, kill by touch, read on', async ({ page }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   const elected = await page.evaluate(() => window.lab.until('leader() != null', { within: '5s' }));
   expect(elected).toMatchObject({ met: true });
-  await page.evaluate(() => window.lab.stop());
   expect(await scrolls(page)).toBe(false);
   await expect.poll(() => smallTexts(page)).toEqual([]);
   expect(await textsInTheWay(page)).toEqual([]);
@@ -88,9 +87,8 @@ test('the timeline is scrubbed by a finger', async ({ page }) => {
 test('a tool is picked up, touches a store and is put down; the squares cut; a long press opens a menu', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7&host=one');
+  await openStopped(page, '?seed=7&host=one');
   await page.evaluate(() => window.lab.until('leader() != null', { within: '5s' }));
-  await page.evaluate(() => window.lab.stop());
   const strip = page.getByTestId('broken');
   await page.getByRole('button', { name: 'Faults' }).tap();
   await page.getByRole('button', { name: 'Kill', exact: true }).tap();

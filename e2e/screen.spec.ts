@@ -110,7 +110,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
 test('a new cluster of five stores stands beside its logs, and the old one can be opened again', async ({
   page,
 }) => {
-  await openLoom(page, '?seed=7');
+  await openStopped(page, '?seed=7');
   await page.getByRole('button', { name: /Cluster 1/ }).click();
   await page.getByRole('menuitem', { name: 'New cluster' }).click();
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
@@ -138,7 +138,7 @@ test('a new cluster of five stores stands beside its logs, and the old one can b
 });
 
 test('starting over can be undone', async ({ page }) => {
-  await openLoom(page, '?seed=7');
+  await openStopped(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   const before = await page.evaluate(() => window.lab.now());
   await page.getByRole('button', { name: /Cluster 1/ }).click();

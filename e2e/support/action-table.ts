@@ -45,9 +45,11 @@ export async function doEach(page: Page, actions: readonly Action[]): Promise<vo
       const act = action[way];
       if (act !== undefined)
         await test.step(`${action.name}: ${way}`, async () => {
-          const again = await page.evaluate((text) => window.lab.import(text), start);
+          const again = await page.evaluate(
+            (text) => window.lab.import(text).finally(window.lab.stop),
+            start,
+          );
           expect(again).toMatchObject({ ok: true });
-          await page.evaluate(() => window.lab.stop());
           await does(page, action, act, way);
         });
     }
@@ -60,7 +62,7 @@ async function does(page: Page, action: Action, act: Act, way: string): Promise<
   const here = (line: string) => line.replace('MESSAGE', message);
   for (const line of row?.before ?? []) await run(page, here(line));
   const before = (await commands(page)).length;
-  const { next } = await page.evaluate(() => window.lab.events());
+  const next = await page.evaluate(async () => (await window.lab.events()).next);
 
   await act(page, message);
   const what = `${action.name}: ${way}`;
@@ -71,11 +73,14 @@ async function does(page: Page, action: Action, act: Act, way: string): Promise<
   if (action.event !== undefined) {
     const [node = '', n] = message.split('#');
     const sent = action.event['sent'] === 'MESSAGE' ? { sent: { node, n: Number(n) } } : {};
-    const { records } = await page.evaluate((since) => window.lab.events(since), next);
-    expect(
-      records.map(({ event }) => event),
-      what,
-    ).toContainEqual(expect.objectContaining({ ...action.event, ...sent }));
+    const events = await page.evaluate(
+      async ({ since, type }) => {
+        const { records } = await window.lab.events(since);
+        return records.map(({ event }) => event).filter((event) => event.type === type);
+      },
+      { since: next, type: action.event.type },
+    );
+    expect(events, what).toContainEqual(expect.objectContaining({ ...action.event, ...sent }));
   }
   if (action.look !== undefined) await expect(action.look(page, message), what).toBeVisible();
   await shootThemes(page, `${action.name.replaceAll(/\W+/g, '-')}-${way}`);

@@ -13,8 +13,9 @@ export async function commands(page: Page): Promise<readonly Command[]> {
 
 /** What was recorded since there were `before` commands, as lines. */
 export async function linesSince(page: Page, before: number): Promise<string[]> {
-  await expect.poll(async () => (await commands(page)).length).toBeGreaterThan(before);
-  return (await commands(page)).slice(before).map(printCommand);
+  let all: readonly Command[] = [];
+  await expect.poll(async () => (all = await commands(page)).length).toBeGreaterThan(before);
+  return all.slice(before).map(printCommand);
 }
 
 /** Opens the list of messages and gives the id of a heartbeat; time goes on until there is one. */
