@@ -9,16 +9,25 @@ import { axeFindings, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringStory().records, at: 13_705_000 };
 
-const STATES: readonly { readonly name: string; readonly open: (page: Page) => Promise<void> }[] = [
-  { name: 'at rest', open: async () => {} },
+interface State {
+  readonly name: string;
+  readonly open: (page: Page) => Promise<void>;
+  /** A selector for what differs from the screen at rest. The default is the dialog. */
+  readonly part?: string;
+}
+
+const STATES: readonly State[] = [
+  { name: 'at rest', open: async () => {}, part: 'html' },
   {
     name: 'a store inspected',
+    part: '.right-panel, .card[data-node=s3]',
     open: async (page) => {
       await page.getByRole('button', { name: /^S3, follower/ }).click();
     },
   },
   {
     name: 'an entry inspected',
+    part: '.right-panel, .logs',
     open: async (page) => {
       await page.locator('[data-log=s2] [data-state=disk]').click();
     },
@@ -32,6 +41,7 @@ const STATES: readonly { readonly name: string; readonly open: (page: Page) => P
   },
   {
     name: 'a search in the manual',
+    part: '[role=dialog] :is([role=combobox], [role=listbox])',
     open: async (page) => {
       await page.getByRole('button', { name: 'Help' }).click();
       await page.getByRole('combobox', { name: 'Search the manual' }).fill('iframe');
@@ -78,6 +88,7 @@ const STATES: readonly { readonly name: string; readonly open: (page: Page) => P
   },
   {
     name: 'the console',
+    part: '.console-place',
     open: async (page) => {
       await page.keyboard.press('/');
       await page.getByRole('textbox', { name: 'Command' }).waitFor();
@@ -87,9 +98,9 @@ const STATES: readonly { readonly name: string; readonly open: (page: Page) => P
 
 test('axe: whatever opens', async ({ page }) => {
   await showStaticPage(page, still);
-  for (const { name, open } of STATES) {
+  for (const { name, open, part = '[role=dialog]' } of STATES) {
     await open(page);
-    expect.soft(await axeFindings(page), name).toEqual([]);
+    expect.soft(await axeFindings(page, page.locator(part)), name).toEqual([]);
     await page.keyboard.press('Escape');
     // The first Esc only ends the search.
     if (name === 'a search in the manual') await page.keyboard.press('Escape');
@@ -112,13 +123,13 @@ test('axe: menu, settings of a link, messages, strip', async ({ page }) => {
   await expect(page.getByRole('list', { name: 'Choose a message' })).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
   await press(page, 'Escape k');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.locator('[data-testid=broken], .acting, .ring'))).toEqual([]);
   await press(page, 'Escape');
   await card(page, 's1').click({ button: 'right' });
   await expect(page.getByRole('menu', { name: 'Store 1' })).toBeVisible();
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.getByRole('menu'))).toEqual([]);
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: /^Set S/ }).click();
   await expect(page.getByRole('slider', { name: 'Latency' })).toBeVisible();
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.getByRole('dialog'))).toEqual([]);
 });

@@ -121,7 +121,7 @@ test('beside a command stands what it caused first, and no more; in another hist
     /S1 was lost: S1 is down/,
   ]);
   await shootThemes(page, 'console-caused');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.locator('.console-place'))).toEqual([]);
   expect(await smallTexts(page)).toEqual([]);
   // Operation 1 of another history is another one.
   const before = await answers(page).innerText();
@@ -159,13 +159,13 @@ test('help groups the words, and its lines can be clicked', async ({ page }) => 
   await expect(answers(page)).toContainText('With --oneway');
   await enter(page, 'help');
   await shootThemes(page, 'console-help');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.locator('.console-place'))).toEqual([]);
   expect(await smallTexts(page)).toEqual([]);
   expect(await scrolls(page)).toBe(false);
   await command(page).fill('get ann --');
   await expect(offered(page).getByRole('option').first()).toBeVisible();
   await shoot(page, 'console-options');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.locator('.console-editor, .cm-tooltip'))).toEqual([]);
 });
 
 test('on a phone it stands in the sheet of the client', async ({ page }) => {
@@ -195,7 +195,7 @@ test('why is asked of the selected thing by key, by button and in the console, a
   await expect(inspector).toContainText(/S1 .* leader of term \d+ since .* needed 2 of 3/);
   await expect(chain).toContainText('You set the election timers');
   await shoot(page, 'why');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, inspector)).toEqual([]);
 
   await chain.getByRole('button', { name: /The last heartbeat/ }).click();
   await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();

@@ -6,14 +6,7 @@ import { Journal } from '../src/sim/journal.ts';
 import type { JournalRecord } from '../src/sim/record.ts';
 import { resum } from '../src/testing/fixtures/resum-link.ts';
 import { closeClipboard } from './support/gestures.ts';
-import {
-  frames,
-  openStopped,
-  openStopped,
-  run,
-  waitForNotice,
-  waitForPhase,
-} from './support/live-page.ts';
+import { frames, openStopped, run, waitForNotice, waitForPhase } from './support/live-page.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
@@ -158,7 +151,7 @@ test('damaged, cut short, older: what is so is said, and nothing is touched', as
   await waitForNotice(page, 'link-refused');
   await page.evaluate(() => window.lab.stop());
   expect((await place(page)).clusters).toEqual(before.clusters);
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.locator('.notices'))).toEqual([]);
   expect(await scrolls(page)).toBe(false);
 });
 
@@ -201,7 +194,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
   await page.keyboard.press('c');
   const dialog = page.getByRole('dialog', { name: /^Link to \d/ });
   await expect(dialog.getByRole('textbox', { name: 'The link' })).toHaveValue(/#m=1\./);
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, dialog)).toEqual([]);
   await shoot(page, 'link-share');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

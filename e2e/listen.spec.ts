@@ -89,7 +89,7 @@ test('looking back is heard, and the log is read row by row', async ({ page }) =
   await page.keyboard.press('Home');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('region', { name: 'Looking back' })).toBeVisible();
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, page.getByRole('region', { name: 'Event log' }))).toEqual([]);
 
   // Filters: a node by the head of its column, words.
   await page.getByRole('button', { name: 'Only S1' }).click();

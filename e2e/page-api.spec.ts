@@ -2,14 +2,7 @@
 // that bad input at any of its doors is refused in words and changes nothing.
 
 import { expect, test, type Page } from './support/test.ts';
-import {
-  complete,
-  openStopped,
-  openStopped,
-  run,
-  waitForPhase,
-  SMALL_WINDOW,
-} from './support/live-page.ts';
+import { complete, openStopped, run, waitForPhase, SMALL_WINDOW } from './support/live-page.ts';
 import { eventfulRecording, inNode } from './support/recordings.ts';
 import type { Recording } from '../src/sim/recording.ts';
 

@@ -1,6 +1,8 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
+// Playwright's own compiler needs 20 seconds for the engine in a fresh clone. This one needs two.
+import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
 const SLOW = '*.slow.spec.ts';
@@ -47,6 +49,8 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
+        // V8's last tier of compilation costs more than it gains in a page that lives for seconds.
+        '--js-flags=--max-opt=2',
       ],
     },
   },

@@ -42,7 +42,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await chip.click();
   const list = page.getByRole('dialog', { name: 'Watched rules' });
   await expect(list.locator('.rule').first()).toContainText('inv:R8');
-  expect(await axeFindings(page)).toEqual([]);
+  expect(await axeFindings(page, list)).toEqual([]);
   await page.keyboard.press('Escape');
 
   // The recording is run again, and judged again.

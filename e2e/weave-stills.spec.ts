@@ -39,7 +39,7 @@ for (const title of ['weave', '300 Regions'] as const)
     expect(await axeFindings(page)).toEqual([]);
     await page.locator('[data-cell]').first().dispatchEvent('click');
     await page.getByRole('region', { name: 'Inspector' }).waitFor();
-    expect(await axeFindings(page)).toEqual([]);
+    expect(await axeFindings(page, page.locator('.right-panel'))).toEqual([]);
   });
 
 test('every replica has its name, and the arrows lead from one to the next', async ({ page }) => {

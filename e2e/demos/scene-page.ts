@@ -1,13 +1,12 @@
 // The fixture of the demos: a page on which a scene is played. See README.md.
 
 import { readFileSync } from 'node:fs';
-import { expect, test as base, type Locator, type Page } from 'playwright/test';
 import { must } from '../../src/base/assert.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
 import { inLanguage } from '../../src/lab/scene-format.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
-import '../support/live-page.ts';
 import { shoot, takesShots } from '../support/shots.ts';
+import { test as base, expect, type Locator, type Page } from '../support/test.ts';
 
 const GOLDEN = new URL('../../src/lessons/scenes/golden.json', import.meta.url);
 
@@ -26,7 +25,7 @@ export class ScenePage {
   /** Opens the page at the scene, by its link; it is played up to this step. */
   async open(id: string, step = 1): Promise<void> {
     this.#id = id;
-    await this.page.goto(`/?scene=${id}&step=${step}`);
+    await this.page.goto(`/?scene=${id}&step=${step}&host=one&storage=memory`);
     await this.#stands();
     // As fast as it goes: what is seen on the way is for people.
     await this.page.evaluate(async () => {

@@ -66,7 +66,7 @@ async function does(page: Page, action: Action, act: Act, way: string): Promise<
 
   await act(page, message);
   const what = `${action.name}: ${way}`;
-  expect(await linesSince(page, before), what).toEqual(lines.map(here));
+  expect(await linesSince(page, before, lines.length), what).toEqual(lines.map(here));
   await expect(page.getByTestId('console-line'), what).toContainText(here(lines[0] ?? ''));
   if (action.wait !== undefined) await run(page, `wait ${action.wait}`);
 

@@ -11,10 +11,12 @@ export async function commands(page: Page): Promise<readonly Command[]> {
   );
 }
 
-/** What was recorded since there were `before` commands, as lines. */
-export async function linesSince(page: Page, before: number): Promise<string[]> {
+/** What was recorded since there were `before` commands, as lines. Waits until there are at least `count`. */
+export async function linesSince(page: Page, before: number, count = 1): Promise<string[]> {
   let all: readonly Command[] = [];
-  await expect.poll(async () => (all = await commands(page)).length).toBeGreaterThan(before);
+  await expect
+    .poll(async () => (all = await commands(page)).length)
+    .toBeGreaterThanOrEqual(before + count);
   return all.slice(before).map(printCommand);
 }
 

@@ -1,8 +1,10 @@
 // The screen as tests see it: still pictures made from records, the real thing through `window.lab`, and what must hold of
 // every picture.
 
-import { AxeBuilder } from '@axe-core/playwright';
-import { expect, type Page } from 'playwright/test';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type Axe from 'axe-core';
+import { expect, type Locator, type Page } from 'playwright/test';
 import type { JournalRecord } from '../../src/sim/record.ts';
 import { frames } from './live-page.ts';
 import { shootThemes } from './shots.ts';
@@ -102,35 +104,40 @@ export const scrolls = (page: Page): Promise<boolean> =>
     return scrollWidth > clientWidth || scrollHeight > clientHeight;
   });
 
-/** These two look at every element, and what they find would not count. */
-const NEVER_SERIOUS = { region: { enabled: false }, 'aria-allowed-role': { enabled: false } };
+const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
-/** Serious and critical findings of axe in both themes, with the elements that are meant. */
-export async function axeFindings(page: Page): Promise<string[]> {
-  const first = await findings(page, { rules: NEVER_SERIOUS });
-  // Another theme is other colors, and nothing else.
-  await changeTheme(page);
-  const second = await findings(page, { runOnly: ['color-contrast', 'link-in-text-block'] });
-  await changeTheme(page);
-  return [...first, ...second.map((finding) => `in the other theme, ${finding}`)];
+/**
+ * Serious and critical findings of axe in both themes, each with its element. A whole screen takes about a processor second,
+ * so one test scans each screen, and the others scan only the `part` that they opened.
+ */
+export async function axeFindings(page: Page, part = page.locator('html')): Promise<string[]> {
+  if (!(await page.evaluate(() => 'axe' in window)))
+    await page.evaluate(`${readFileSync(AXE, 'utf8')};undefined`);
+  await part.first().waitFor();
+  return scan(part);
 }
 
-async function findings(page: Page, options: object): Promise<string[]> {
-  // In legacy mode axe reports from the page itself; otherwise it carries megabytes about what is well into a second page.
-  // Its source is read once a page.
-  const loaded = await page.evaluate(() => 'axe' in window);
-  const { violations } = await new AxeBuilder({ page, ...(loaded && { axeSource: ';' }) })
-    .setLegacyMode()
-    .options({ resultTypes: ['violations'], ...options })
-    .analyze();
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`));
-}
-
-const changeTheme = (page: Page): Promise<unknown> =>
-  page.evaluate(() => {
+const scan = (part: Locator): Promise<string[]> =>
+  part.evaluateAll(async (elements) => {
+    const { axe } = window as unknown as { axe: typeof Axe };
+    const findings = async (options: Axe.RunOptions) => {
+      // A color that is still in transition is not the one that people read.
+      for (const animation of document.getAnimations()) animation.finish();
+      const { violations } = await axe.run(elements, { resultTypes: ['violations'], ...options });
+      return violations
+        .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+        .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html.slice(0, 160)}`));
+    };
     const { dataset } = document.documentElement;
-    dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark';
-    return Promise.allSettled(document.getAnimations().map(({ finished }) => finished));
+    const changeTheme = () => (dataset['theme'] = dataset['theme'] === 'dark' ? 'light' : 'dark');
+    // These two rules look at every element, and never find anything serious.
+    const first = await findings({
+      rules: { region: { enabled: false }, 'aria-allowed-role': { enabled: false } },
+    });
+    // The other theme differs only in its colors.
+    changeTheme();
+    const second = await findings({ runOnly: ['color-contrast', 'link-in-text-block'] });
+    changeTheme();
+    for (const animation of document.getAnimations()) animation.finish();
+    return [...first, ...second.map((finding) => `in the other theme, ${finding}`)];
   });

@@ -8,6 +8,7 @@ import {
   type CDPSession,
   type Page,
 } from 'playwright/test';
+import { drawFewerFrames } from './fewer-frames.ts';
 import { BLANK } from './live-page.ts';
 
 export { devices, expect, type Frame, type Locator, type Page } from 'playwright/test';
@@ -24,6 +25,7 @@ interface Tab {
 }
 
 async function openTab(context: BrowserContext): Promise<Tab> {
+  await context.addInitScript(drawFewerFrames);
   const page = await context.newPage();
   await page.goto(BLANK);
   const tab = { context, page, devtools: await context.newCDPSession(page), reusable: true };

@@ -1,7 +1,7 @@
 // The static server behind `loom serve`, `npm start`, films and the Playwright fixture.
 
 import { once } from 'node:events';
-import { createServer } from 'node:http';
+import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import compression from '@polka/compression';
@@ -24,7 +24,7 @@ export interface Served extends Addresses {
 export async function serveFolder(folder: string, port = 0, host = '127.0.0.1'): Promise<Served> {
   const compress = compression();
   // `dev` looks at the disk for each request, so a new build or an added lesson needs no restart.
-  const files = sirv(folder, { dev: true, etag: true });
+  const files = sirv(folder, { dev: true, etag: true, setHeaders: keepHashedFiles });
   const server = createServer((request, response) => {
     // The page needs no ranges, and sirv throws on one that ends before it starts.
     delete request.headers.range;
@@ -37,6 +37,12 @@ export async function serveFolder(folder: string, port = 0, host = '127.0.0.1'):
     ...{ local, network, port: bound.port, address: local[0] ?? network[0] ?? '' },
     close: () => server.close().closeAllConnections(),
   };
+}
+
+/** The build names these files by their content, so a browser never needs to ask for them again. */
+function keepHashedFiles(response: ServerResponse, path: string): void {
+  if (/^\/assets\/[^/]+-[\w-]{8}\.(?:js|css|woff2)$/.test(path))
+    response.setHeader('Cache-Control', 'public, max-age=31536000, immutable');
 }
 
 function addressesOf(host: string, { address, port }: AddressInfo): Addresses {

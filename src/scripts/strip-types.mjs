@@ -14,9 +14,12 @@ if (isMainThread) {
   if (!noDeprecation) process.noDeprecation = false;
 }
 
+/** Playwright compiles these itself, so that it can report their line numbers. */
+const PAGE_TESTS = new URL('../../e2e/', import.meta.url).href;
+
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, next) {
-  if (!url.endsWith('.ts')) return next(url, context);
+  if (!url.endsWith('.ts') || url.startsWith(PAGE_TESTS)) return next(url, context);
   const { transformWithOxc } = await import('vite');
   const path = fileURLToPath(url);
   const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path);

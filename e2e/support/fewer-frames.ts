@@ -1,0 +1,59 @@
+// Drawing 60 frames a second without a graphics card takes a whole core while time runs, and a tenth of one while it is stopped.
+
+/**
+ * Runs in the page, and gives it about 14 frames a second, as a slow machine would. The cluster moves just as fast, because
+ * its pace follows the clock. Frames come without delay when a test is probably waiting for them: after input, after news
+ * from a stopped cluster, and at full speed.
+ */
+export function drawFewerFrames(): void {
+  const PAUSE_MS = 55;
+  const EAGER_FRAMES = 2;
+  const request = requestAnimationFrame;
+  const waiting = new Map<number, FrameRequestCallback>();
+  let lastId = 0;
+  let eager = 0;
+  let requested = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+
+  const frame = (now: number) => {
+    requested = false;
+    eager = Math.max(0, eager - 1);
+    for (const id of Array.from(waiting.keys())) {
+      const callback = waiting.get(id);
+      waiting.delete(id);
+      try {
+        callback?.(now);
+      } catch (error) {
+        reportError(error);
+      }
+    }
+  };
+  const requestNow = () => {
+    clearTimeout(timer);
+    timer = undefined;
+    if (!requested) request(frame);
+    requested = true;
+  };
+  const hurry = () => {
+    eager = EAGER_FRAMES;
+    requestNow();
+  };
+
+  window.requestAnimationFrame = (callback) => {
+    waiting.set((lastId += 1), callback);
+    const status = window.lab?.status();
+    if (eager > 0 || (status?.playing && status.speed === 'max')) requestNow();
+    else if (!requested) timer ??= setTimeout(requestNow, PAUSE_MS);
+    return lastId;
+  };
+  window.cancelAnimationFrame = (id) => void waiting.delete(id);
+
+  for (const type of ['keydown', 'pointerdown', 'pointermove', 'click', 'resize'])
+    addEventListener(type, hurry, { capture: true });
+  window.Worker = class extends Worker {
+    constructor(...args: ConstructorParameters<typeof Worker>) {
+      super(...args);
+      this.addEventListener('message', () => window.lab?.status().playing || hurry());
+    }
+  };
+}
