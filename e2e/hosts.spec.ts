@@ -4,7 +4,7 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
-import { openLoom, SMALL_WINDOW } from './support/live-page.ts';
+import { openLoom, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {
   countOf,
   eventfulRecording,
@@ -86,6 +86,7 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
     for (const { query, is } of HOSTS) {
       const { host, storage } = await openLoom(page, query);
       expect([host, storage.kind]).toEqual(is);
+      await skipPainting(page);
       const rng = newRng(seed, `paces${query}`);
       for (const [name, recorded] of Object.entries(recordings)) {
         expect(await followed(page, recorded, rng), `${is.join(', ')}: ${name}`).toBe(

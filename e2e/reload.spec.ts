@@ -2,7 +2,8 @@
 // kills and restarts. And each time the exported recording, run again in Node, ends with the disks that IndexedDB holds.
 // LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many.
 
-import { expect, test, type Page } from './support/test.ts';
+// These tests count frames to pick their moments, so they need the browser's own frame rate.
+import { expect, test, type Page } from 'playwright/test';
 import { equalPlain } from '../src/base/plain.ts';
 import { below, between, newRng, pick } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';
@@ -14,6 +15,7 @@ import {
   openStopped,
   reload,
   run,
+  skipPainting,
   waitForNotice,
   SMALL_WINDOW,
 } from './support/live-page.ts';
@@ -28,8 +30,9 @@ const KILLS = countOf('LOOM_KILLS', 4);
 test.describe.configure({ timeout: 180_000 + 30_000 * Math.max(RELOADS, TERMINATIONS, KILLS) });
 
 /** A client that writes without pause, and notes what was acknowledged where a reload does not reach. */
-function startLoad(page: Page): Promise<void> {
-  return page.evaluate(async () => {
+async function startLoad(page: Page): Promise<void> {
+  await skipPainting(page);
+  await page.evaluate(async () => {
     const acknowledged = JSON.parse(localStorage.getItem('acknowledged') ?? '[]') as number[];
     let { next: since } = await window.lab.events(0);
     let written = Number(localStorage.getItem('written') ?? 0);

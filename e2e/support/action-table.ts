@@ -45,10 +45,11 @@ export async function doEach(page: Page, actions: readonly Action[]): Promise<vo
       const act = action[way];
       if (act !== undefined)
         await test.step(`${action.name}: ${way}`, async () => {
-          const again = await page.evaluate(
-            (text) => window.lab.import(text).finally(window.lab.stop),
-            start,
-          );
+          const again = await page.evaluate(async (text) => {
+            const answer = await window.lab.import(text);
+            await window.lab.stop();
+            return answer;
+          }, start);
           expect(again).toMatchObject({ ok: true });
           await does(page, action, act, way);
         });

@@ -8,6 +8,10 @@ import type { DiskImage } from '../../src/tikv/node/node.ts';
 /** For tests of threads and disks: the smallest picture leaves the processor to them. */
 export const SMALL_WINDOW = { viewport: { width: 360, height: 560 } };
 
+/** For the same tests: the browser skips layout and painting until the page is loaded again. The views still run. */
+export const skipPainting = (page: Page): Promise<void> =>
+  page.evaluate(() => document.body.style.setProperty('content-visibility', 'hidden'));
+
 /** Opens the page and waits until it shows `phase`. */
 export async function openLoom(page: Page, query = '', phase = 'running'): Promise<SessionState> {
   await page.goto(`/${query}`);

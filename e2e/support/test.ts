@@ -75,10 +75,9 @@ async function prepareTab(
 
 export const test = base.extend<{ tab: Tab }, { tabs: Map<string, Tab> }>({
   tabs: [
-    async ({ browser: _ }, give) => {
-      const tabs = new Map<string, Tab>();
-      await give(tabs);
-      for (const { context } of tabs.values()) await context.close();
+    async ({ browser }, give) => {
+      await give(new Map());
+      for (const context of browser.contexts()) await context.close();
     },
     { scope: 'worker' },
   ],
