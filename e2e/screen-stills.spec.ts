@@ -20,7 +20,7 @@ test('the picture shows what the journal says', async ({ page }) => {
   await expect(page.getByText('vote request, term 7').first()).toBeVisible();
   await expect(page.getByText('will be lost: S1 is down').first()).toBeVisible();
   await expect(page.getByText('arrives in 30', { exact: false }).first()).toBeVisible();
-  await expect(page.getByRole('listitem').filter({ hasText: 'You killed S1' })).toBeVisible();
+  await expect(page.locator('li.event-row').filter({ hasText: 'You killed S1' })).toBeVisible();
   await expect(page.locator('[data-log=s2] [data-state=disk]')).toHaveCount(1);
 });
 
