@@ -20,7 +20,9 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   // The next leader commits its first entry alone. A put could break a second rule, depending on when time was stopped.
   await run(page, 'kill leader');
   const banner = page.locator('[data-mutation="mut:M10"]');
-  await expect(banner).toContainText('You broke M10 on every node.');
+  await expect(banner).toContainText(
+    'You broke a rule on every node. A leader commits entries that only it has.',
+  );
   await expect(chip).toHaveAttribute('data-broken', '0');
   await page.evaluate(() => window.lab.play('max'));
   await page.waitForFunction(() => window.lab.status().violations.length > 0);

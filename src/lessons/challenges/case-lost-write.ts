@@ -17,7 +17,7 @@ export const caseLostWrite = defineScene({
       do: ['put ann 100'],
       until: "leader('r1') == 's1' && op(1).ended && quiet()",
       within: '10s',
-      say: 'A cluster like any other, it seems. But its stores do not follow one of the rules. Watch closely.',
+      say: 'This looks like an ordinary cluster, but its stores are breaking one of the rules. Watch closely.',
     },
     {
       id: 'confirmed',
@@ -27,24 +27,24 @@ export const caseLostWrite = defineScene({
       bind: { $joe: "peer('s1').lastIndex" },
       expect: ['op(2).ok'],
       highlight: ['store:s1', 'store:s2'],
-      say: 'S3 is down, and the disk of S2 is very slow today. c1 writes joe, and gets its yes at once.',
+      say: 'S3 is down, and S2’s disk is very slow today. c1 writes joe and gets a confirmation at once.',
     },
     {
       id: 'dark',
       do: ['destroy s1', 'kill s2', 'disk s2 ok'],
       until: '100ms',
       highlight: ['store:s1'],
-      say: 'A moment later the power fails everywhere, and the disk of S1 is ruined.',
+      say: 'A moment later the power fails everywhere, and S1’s disk is destroyed.',
     },
     {
       id: 'who',
       ask: {
-        question: 'S2 and S3 start again, and joe is gone. Which rule did they not follow?',
+        question: 'S2 and S3 start again, and joe is gone. Which rule did they break?',
         options: [
           {
             id: 'vote',
             text: 'Never vote for an older log',
-            why: 'Neither S2 nor S3 had joe on its disk, so no log was older than the other. The mistake was made before.',
+            why: 'Neither S2 nor S3 had joe on its disk, so no log was older than the other. The mistake came earlier.',
           },
           { id: 'disk', text: 'Write to disk before you answer' },
           {

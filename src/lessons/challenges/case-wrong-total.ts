@@ -22,12 +22,12 @@ export const caseWrongTotal = defineScene({
       within: '20s',
       expect: ['op(5).ok && op(6).ok', "seen('client/lock-met', e => e.node == 'c2')"],
       highlight: ['client:c1', 'client:c2'],
-      say: 'c1 moves 30 from ann to bob, and c2 moves 50, at the same moment. Both hear that it worked.',
+      say: 'c1 moves 30 from ann to bob, and c2 moves 50, at the same moment. Both transfers succeed.',
     },
     {
       id: 'who',
       ask: {
-        question: '80 were moved, but ann has more than 20 left. What went wrong?',
+        question: 'They moved 80 in total, but ann has more than 20 left. What went wrong?',
         options: [
           {
             id: 'locks',
@@ -38,7 +38,7 @@ export const caseWrongTotal = defineScene({
           {
             id: 'primary',
             text: 'bob was committed without ann',
-            why: 'In both transfers ann and bob changed together. But one of them worked with an old number.',
+            why: 'In both transfers ann and bob changed together. But one of them used an old balance.',
           },
         ],
         answer: "versions('ann').length >= 3 ? 'stale' : 'primary'",
@@ -50,7 +50,7 @@ export const caseWrongTotal = defineScene({
       expect: ["versions('ann').at(0).value == '50'"],
       highlight: ['client:c2'],
       title: 'One transfer was forgotten.',
-      say: 'Both read ann = 100. The second one wrote its own result over that of the first, as if the first had never been.',
+      say: 'Both read ann = 100. The second overwrote the result of the first, as if the first had never happened.',
     },
   ],
 });

@@ -29,7 +29,7 @@ export const forceSnapshot = defineScene({
       'The store needed entries that the leader had already removed from its log. The leader could no longer send them one by one, so it sent a copy of all the data instead.',
     goals: [
       { text: 'A leader sends a snapshot', when: "seen('raft/snapshot-sent')" },
-      { text: 'A store takes it over', when: "seen('raft/snapshot-restored')" },
+      { text: 'A store installs it', when: "seen('raft/snapshot-restored')" },
     ],
     allow: ['kill', 'restart', 'cut', 'put'],
     budget: { actions: 12 },

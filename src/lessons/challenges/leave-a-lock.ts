@@ -18,10 +18,10 @@ export const leaveALock = defineScene({
     because: [
       {
         when: "seen('client/lock-settled', e => e.node == 'c2' && e.status == 'committed')",
-        text: 'The lock named its primary, and c2 found out that the transfer was already committed. So c2 finished the transfer. Nobody needs the dead client: the stores hold everything that decides.',
+        text: 'The lock named its primary, and c2 found out that the transfer was already committed. So c2 finished the transfer. The dead client is not needed: the stores have everything that determines the outcome.',
       },
       {
-        text: 'The lock had expired, and the transfer had never reached its commit point. So c2 rolled the transfer back. Nobody needs the dead client: the stores hold everything that decides.',
+        text: 'The lock had expired, and the transfer had never reached its commit point. So c2 rolled the transfer back. The dead client is not needed: the stores have everything that determines the outcome.',
       },
     ],
     goals: [

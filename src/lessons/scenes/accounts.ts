@@ -24,7 +24,7 @@ export const TWO_REGIONS: StepSource = {
   do: ['begin as setup', 'put ann 100', 'put bob 100', 'commit'],
   until: "txn('setup').phase == 'done' && locks().length == 0 && quiet()",
   within: '15s',
-  say: 'ann and bob have 100 each. Together that is 200, and no transfer may change it.',
+  say: 'ann and bob have 100 each. The total is 200, and no transfer may change it.',
 };
 
 export const SPLIT: StepSource = {

@@ -28,7 +28,7 @@ export const disruptive = defineScene({
       within: '5s',
       expect: ["leader('r1') == $leader"],
       highlight: ['store:s3', 'timer:s3'],
-      say: 'S3 is cut off. It hears no leader, so it raises its term and asks for votes. Its requests reach no one.',
+      say: 'S3 is cut off. It hears nothing from the leader, so it raises its term and asks for votes. Its requests reach no one.',
     },
     {
       id: 'racing',
@@ -63,7 +63,7 @@ export const disruptive = defineScene({
       expect: ['$now >= $high', "peer('s3').lastIndex < peer($leader).lastIndex"],
       highlight: ['store:{{$leader}}', 'store:s3'],
       title: '{{$leader}} steps down.',
-      say: 'The network is whole again. {{$leader}} learns of a term higher than its own, so it must step down, although nothing was wrong with it.',
+      say: 'The network heals. {{$leader}} learns of a term higher than its own, so it must step down, although nothing was wrong with it.',
     },
     {
       id: 'voting',

@@ -20,7 +20,7 @@ export const elect = defineScene({
     {
       id: 'silence',
       ask: {
-        question: 'Nobody hears a leader. Which store acts first?',
+        question: 'No store hears from a leader. Which store acts first?',
         options: [
           { id: 's1', text: 'S1', note: 'It waits 1.2 s' },
           { id: 's2', text: 'S2', note: 'It waits 1.6 s' },

@@ -9,7 +9,7 @@ const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from ==
 export const figure8 = defineScene({
   format: 'loom/1',
   id: 'figure-8',
-  title: 'Can a write on most disks still disappear?',
+  title: 'Can a write that a majority has still disappear?',
   minutes: 6,
   seed: 10,
   cluster: {
@@ -60,7 +60,7 @@ export const figure8 = defineScene({
       until: "count('raftstore/store-started', e => e.node == 's1') == 2",
       within: '5s',
       highlight: ['store:s1', 'log:s1'],
-      say: 'S5 loses power with that entry on its disk. S1 comes back, and the network is whole again.',
+      say: 'S5 loses power with that entry on its disk. S1 comes back, and the network heals.',
     },
     {
       id: 'leads-again',
@@ -82,7 +82,7 @@ export const figure8 = defineScene({
         "['s1', 's2', 's3', 's4'].every(s => peer(s).persisted >= $x && entry(s, 'r1', $x).term == $first)",
       ],
       highlight: ['entry:{{$x}}'],
-      say: 'Entry {{$x}} is on four of five disks, and S1 knows of three. S1 still does not commit it, because it counts disks only for entries of its own term {{$third}}.',
+      say: 'Entry {{$x}} is on four of five disks, and S1 knows that three have it. S1 still does not commit it, because it counts disks only for entries of its own term {{$third}}.',
     },
     {
       id: 'why',
@@ -100,7 +100,7 @@ export const figure8 = defineScene({
       id: 'erased',
       ask: {
         question:
-          'Entry {{$x}} is on four of five disks, but S5 has another one there. Can S5 still become the leader?',
+          'Entry {{$x}} is on four of five disks, but S5 has a different entry at that index. Can S5 still become the leader?',
         options: [
           {
             id: 'no',

@@ -72,7 +72,7 @@ export const hotRegion = defineScene({
         "$to == 's4'",
       ],
       highlight: ['pd', 'store:{{$from}}', 'store:{{$to}}'],
-      say: '{{$from}} takes {{$before}} bytes a second and {{$to}} none. Even with Region {{$hot}}, {{$to}} would take less than {{$from}} does now, so PD orders the move.',
+      say: '{{$from}} handles {{$before}} bytes a second and {{$to}} none. Even with Region {{$hot}}, {{$to}} would handle less than {{$from}} does now, so PD orders the move.',
     },
     {
       id: 'moved',
@@ -93,7 +93,7 @@ export const hotRegion = defineScene({
       ask: {
         question: 'PD has moved Region {{$hot}} to {{$to}}. Is the Region less busy now?',
         options: [
-          { id: 'same', text: 'No', note: 'It is only on another store' },
+          { id: 'same', text: 'No', note: 'It has only moved to another store' },
           {
             id: 'less',
             text: 'Yes',
@@ -114,7 +114,7 @@ export const hotRegion = defineScene({
       expect: ['$rest * 4 < $before', '$still > $rate', 'ops().every(o => !o.ended || o.ok)'],
       highlight: ['store:{{$from}}', 'store:{{$led}}'],
       title: 'No.',
-      say: '{{$from}} now takes {{$rest}} bytes a second and Region {{$hot}} {{$still}}: the load is as high as before, only on another store. It is still one Region with one leader.',
+      say: '{{$from}} now handles {{$rest}} bytes a second and Region {{$hot}} {{$still}}: the load is as high as before, only on another store. It is still one Region with one leader.',
     },
   ],
 });

@@ -99,7 +99,7 @@ export const lease = defineScene({
       within: '20s',
       expect: ["op(5).value == '2'", "!op(3).ok || op(3).value == '2'"],
       highlight: ['client:c1'],
-      say: 'The network is whole again. c1 finds {{$new}} and reads 2. Leases have a known gap, in TiKV too: a late message from an abandoned leadership transfer can elect another store during one.',
+      say: 'The network heals. c1 finds {{$new}} and reads 2. Leases have a known gap, in TiKV too: a late message from an abandoned leadership transfer can elect another store during one.',
     },
   ],
 });

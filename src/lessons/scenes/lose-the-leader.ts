@@ -26,7 +26,7 @@ export const loseTheLeader = defineScene({
       bind: { $entry: "region('r1').commit" },
       expect: ['op(1).ok', "key('ann').value == '100'"],
       highlight: ['client:c1', 'entry:{{$entry}}'],
-      say: 'A client writes ann = 100. The write is on a majority of disks, so the leader says yes. From now on the cluster must not lose it.',
+      say: 'A client writes ann = 100. The write is on a majority of disks, so the leader confirms it. From now on the cluster must not lose it.',
     },
     {
       id: 'killed',
@@ -56,7 +56,7 @@ export const loseTheLeader = defineScene({
           {
             id: 'no',
             text: 'No',
-            note: 'Only {{$leader}} was the leader',
+            note: '{{$leader}} was the only leader',
             why: 'They elect another one. For that they need two of three votes, and they have them.',
           },
         ],
@@ -85,7 +85,7 @@ export const loseTheLeader = defineScene({
           },
         ],
         answer: "op(2).value == '100' ? 'yes' : 'no'",
-        rule: 'What was acknowledged is on a majority of disks, and every new leader has it.',
+        rule: 'An acknowledged write is on a majority of disks, and every new leader has it.',
       },
       until: 'op(2).ended',
       within: '10s',

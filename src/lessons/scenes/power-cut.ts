@@ -29,7 +29,7 @@ export const powerCut = defineScene({
       bind: { $new: 'peer($leader).lastIndex' },
       expect: ["messages().some(m => m.kind == 'append')"],
       highlight: ['entry:{{$leader}}/{{$new}}', 'store:{{$leader}}'],
-      say: 'Now c1 writes bob. {{$leader}} has entry {{$new}} in memory and already sends it, while its own disk is still writing.',
+      say: 'Now c1 writes bob. {{$leader}} has entry {{$new}} in memory and is already sending it, while its own disk is still writing.',
     },
     {
       id: 'dark',

@@ -28,7 +28,7 @@ export const preVote = defineScene({
       within: '5s',
       expect: ["peer('s3').term == $term"],
       highlight: ['store:s3'],
-      say: 'S3 is cut off and hears no leader. It asks whether it could win an election, and stays in term {{$term}} while it asks.',
+      say: 'S3 is cut off and hears nothing from the leader. It asks whether it could win an election, and stays in term {{$term}} while it asks.',
     },
     {
       id: 'asking',
@@ -46,7 +46,7 @@ export const preVote = defineScene({
       within: '10s',
       expect: ["leader('r1') == $leader", "region('r1').term == $term"],
       highlight: ['store:s3', 'log:s3'],
-      say: 'The network is whole again. {{$leader}} is still in the same term as S3, so S3 simply follows it and gets what it missed.',
+      say: 'The network heals. {{$leader}} is still in the same term as S3, so S3 simply follows it and gets what it missed.',
     },
     {
       id: 'nothing',

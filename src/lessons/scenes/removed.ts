@@ -57,7 +57,7 @@ export const removed = defineScene({
         '$now > $epoch',
       ],
       highlight: ['store:s3'],
-      say: 'S3 is no longer a member: the Region’s conf_ver went from {{$epoch}} to {{$now}}. S3 cannot know that. It hears no leader and asks for votes, but no store hears it.',
+      say: 'S3 is no longer a member: the Region’s conf_ver went from {{$epoch}} to {{$now}}. S3 cannot know that. It hears nothing from the leader and asks for votes, but its requests reach no one.',
     },
     {
       id: 'asks',
@@ -74,7 +74,7 @@ export const removed = defineScene({
           { id: 'told', text: 'The news that it was removed' },
         ],
         answer: "$why == 'told' ? 'told' : 'votes'",
-        rule: 'Every message names the epoch that its sender knows.',
+        rule: 'Every message carries its sender’s epoch.',
       },
       do: ['heal'],
       until: "seen('raftstore/peer-destroyed', e => e.node == 's3')",
@@ -83,7 +83,7 @@ export const removed = defineScene({
       expect: ["$why == 'told'"],
       highlight: ['store:s3'],
       title: 'The news that it was removed.',
-      say: 'The network is whole again. S3 still asks for votes, with its old epoch. Instead of a vote it gets a tombstone message: it was removed. So S3 deletes its replica.',
+      say: 'The network heals. S3 still asks for votes, with its old epoch. Instead of a vote it gets a tombstone message: it was removed. So S3 deletes its replica.',
     },
     {
       id: 'undisturbed',

@@ -16,7 +16,7 @@ export const splitVote = defineScene({
       until: '300ms',
       expect: ["leader('r1') == null"],
       highlight: ['timer:s1', 'timer:s2', 'timer:s3'],
-      say: 'There is no leader, and all three stores wait equally long. That is rare in practice; here we set the timers that way.',
+      say: 'There is no leader, and all three stores have the same timeout. That is rare in practice; here we set the timers that way.',
     },
     {
       id: 'all-ask',
@@ -58,7 +58,7 @@ export const splitVote = defineScene({
             id: 's3',
             text: 'S3',
             note: 'It has the highest number',
-            why: 'Numbers do not count, only votes. With one vote each, there is no leader in this term.',
+            why: 'Only votes count, not store numbers. With one vote each, there is no leader in this term.',
           },
         ],
         answer: "leader('r1') == null ? 'nobody' : leaders('r1').length > 1 ? 'all' : 's3'",
@@ -87,7 +87,7 @@ export const splitVote = defineScene({
       ask: {
         question: 'What keeps this from going on forever?',
         options: [
-          { id: 'chance', text: 'Chance', note: 'Their next waits differ' },
+          { id: 'chance', text: 'Chance', note: 'Their next timeouts differ' },
           {
             id: 'never',
             text: 'Nothing',
@@ -104,7 +104,7 @@ export const splitVote = defineScene({
       expect: ["region('r1').term == $next", "leaders('r1').length == 1"],
       highlight: ['store:{{$leader}}'],
       title: 'Chance does.',
-      say: 'Each store drew a new random timeout. {{$leader}} asked while the others still waited, and is the leader in term {{$next}}.',
+      say: 'Each store drew a new random timeout. {{$leader}} asked while the others were still waiting, and is the leader in term {{$next}}.',
     },
   ],
 });

@@ -108,7 +108,7 @@ export const threeZones = defineScene({
       expect: ['op(2).ok', '$near >= 40 && $near < 80'],
       highlight: ['link:s1-s3', 'store:s1'],
       title: 'About {{$near}} ms.',
-      say: 'A write is committed {{$near}} ms after S1 took it: 20 ms to zone z2, a disk write, 20 ms back. S1 and S3 are a majority, so S1 does not wait for S5.',
+      say: 'A write is committed {{$near}} ms after S1 receives it: 20 ms to zone z2, a disk write, 20 ms back. S1 and S3 are a majority, so S1 does not wait for S5.',
     },
     {
       id: 'zone-lost',

@@ -34,7 +34,7 @@ export const twoOfThreeLost = defineScene({
     {
       id: 'steps-down',
       ask: {
-        question: 'Only S1 is left. It has all the data. May it serve it?',
+        question: 'Only S1 is left. It has all the data. Can it serve reads?',
         options: [
           {
             id: 'yes',

@@ -6,7 +6,7 @@ import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 export const txnAsync = defineScene({
   format: 'loom/1',
   id: 'txn-async',
-  title: 'Can a transfer count before it is committed?',
+  title: 'Can a transfer be final before its commit record exists?',
   minutes: 5,
   seed: 3,
   ...BANK,
@@ -46,7 +46,7 @@ export const txnAsync = defineScene({
           { id: 'finished', text: 'It is finished', note: 'All keys are locked' },
         ],
         answer: "versions('ann').at(0).value == '60' ? 'finished' : 'undone'",
-        rule: 'With async commit a transaction counts once all its keys are locked.',
+        rule: 'With async commit, a transaction is committed once all its keys are locked.',
       },
       do: ['c2: begin as C', 'c2: get ann', 'c2: get bob'],
       until: "lock('ann') == null && lock('bob') == null",

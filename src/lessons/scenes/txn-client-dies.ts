@@ -50,7 +50,7 @@ export const txnClientDies = defineScene({
       expect: ["['ann', 'bob'].every(k => versions(k).at(0).value == '100')"],
       highlight: ['client:c2', 'key:ann'],
       title: 'It is undone.',
-      say: 'c2 asked ann: not committed, and the lock has expired. So c2 removed both locks, and all 200 are still there.',
+      say: 'c2 asked ann: not committed, and the lock has expired. So c2 removed both locks, and the total is still 200.',
     },
     {
       id: 'dies-later',
@@ -64,13 +64,13 @@ export const txnClientDies = defineScene({
     {
       id: 'finished',
       ask: {
-        question: 'And now? c2 reads bob again.',
+        question: 'c2 reads bob again. What happens this time?',
         options: [
           {
             id: 'undone',
             text: 'The transfer is undone',
             note: 'Its client is dead',
-            why: 'Too late for that: ann is committed, and another client may have read her 70 already.',
+            why: 'Too late for that: ann is committed, and another client may already have read her new balance.',
           },
           { id: 'finished', text: 'c2 finishes it', note: 'ann is committed' },
         ],

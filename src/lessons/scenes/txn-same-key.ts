@@ -38,7 +38,7 @@ export const txnSameKey = defineScene({
             id: 'lost',
             text: 'ann has 70',
             note: 'One withdrawal is forgotten',
-            why: 'That would be a lost update: 60 were taken, and only 30 are missing. The store notices that ann changed after B began.',
+            why: 'That would be a lost update: the clients took 60, but the balance fell by only 30. The store notices that ann changed after B began.',
             world: {
               name: 'ann keeps 70',
               script: [

@@ -25,7 +25,7 @@ export const txnSkew = defineScene({
       do: ['begin as setup', 'put amy on', 'put ben on', 'commit'],
       until: "txn('setup').phase == 'done' && quiet()",
       within: '15s',
-      say: 'Amy and Ben are doctors, and both are on duty. The rule of the hospital: at least one of them stays.',
+      say: 'Amy and Ben are doctors, and both are on duty. The hospital’s rule is that at least one of them must stay.',
     },
     {
       id: 'both-look',
@@ -34,7 +34,7 @@ export const txnSkew = defineScene({
       within: '5s',
       expect: ["op(7).value == 'on' && op(9).value == 'on'"],
       highlight: ['client:c1', 'client:c2'],
-      say: 'Both want to go home. Each looks first: the other one is on duty, so it is fine to leave.',
+      say: 'Both want to go home. Each checks first: the other one is on duty, so it is fine to leave.',
     },
     {
       id: 'nobody',
@@ -51,14 +51,14 @@ export const txnSkew = defineScene({
         ],
         answer:
           "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'",
-        rule: 'Only writes to the same key conflict. What was merely read may change.',
+        rule: 'Only writes to the same key conflict. A key that was only read can still change.',
       },
       do: ['c1: put amy off', 'c1: commit', 'c2: put ben off', 'c2: commit'],
       until: "txn('A').phase == 'done' && txn('B').phase == 'done'",
       within: '10s',
       highlight: ['key:amy', 'key:ben'],
       title: 'Nobody.',
-      say: 'Each transaction was right by itself. This is called write skew, and TiKV’s isolation allows it.',
+      say: 'Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
     },
     {
       id: 'again',
@@ -97,7 +97,7 @@ export const txnSkew = defineScene({
       ],
       highlight: ['key:amy', 'key:ben'],
       title: 'One of them.',
-      say: 'The locks make the two transactions meet. One of them fails, so one doctor stays on duty.',
+      say: 'The locks make the two transactions conflict. One of them fails, so one doctor stays on duty.',
     },
   ],
 });

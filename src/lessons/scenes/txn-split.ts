@@ -19,7 +19,7 @@ export const txnSplit = defineScene({
       until: "txn('A').phase == 'committing'",
       within: '10s',
       highlight: ['lock:ann', 'txn:A'],
-      say: 'Both accounts are locked, and the commit of ann is on its way. We hold it on the wire.',
+      say: 'Both accounts are locked, and the commit request for ann is on its way. We hold it on the wire.',
     },
     {
       id: 'split',
@@ -44,7 +44,7 @@ export const txnSplit = defineScene({
           { id: 'again', text: 'c1 asks again', note: 'At the new Region' },
         ],
         answer: "txn('A').committed ? 'again' : 'fails'",
-        rule: 'A store refuses what is meant for an older version of its Region, and says which Regions there are now.',
+        rule: 'A store rejects a request for an older version of its Region, and replies with the current Regions.',
       },
       do: ['release all'],
       until: 'op(5).ended',
@@ -52,7 +52,7 @@ export const txnSplit = defineScene({
       expect: ["seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')"],
       highlight: ['client:c1', 'key:ann'],
       title: 'c1 asks again.',
-      say: 'The store refuses the old address and sends the new Regions along. c1 sends the commit there, and the transfer is done.',
+      say: 'The store rejects the old address and replies with the new Regions. c1 sends the commit there, and the transfer is done.',
     },
   ],
 });

@@ -22,7 +22,7 @@ export const txnTwoKeys = defineScene({
           {
             id: 'writes',
             text: 'Take 30 from ann',
-            note: 'Then give them to bob',
+            note: 'Then give it to bob',
             why: 'A crash in between would lose 30. So c1 first locks both accounts, and the new values wait behind the locks.',
           },
         ],

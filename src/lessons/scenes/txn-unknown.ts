@@ -25,7 +25,7 @@ export const txnUnknown = defineScene({
       within: '10s',
       bind: { $home: 'region($left).leader' },
       highlight: ['client:c1', 'store:{{$home}}'],
-      say: 'Both accounts are locked, and c1 sends the commit of ann to {{$home}}. Next, the way back from {{$home}} to c1 will break.',
+      say: 'Both accounts are locked, and c1 asks {{$home}} to commit ann. Next, the link from {{$home}} back to c1 will fail.',
     },
     {
       id: 'silence',
@@ -62,7 +62,7 @@ export const txnUnknown = defineScene({
       within: '15s',
       expect: ["op(7).value == '70'", "op(8).value == '130'"],
       highlight: ['client:c2', 'key:ann'],
-      say: 'But the cluster knows. c2 reads ann and finds 70: the transfer has happened. To find out, read.',
+      say: 'But the cluster knows. c2 reads ann and finds 70: the transfer went through. A read is the only way to find out.',
     },
   ],
 });

@@ -40,7 +40,7 @@ export const whoCanWin = defineScene({
           },
         ],
         answer: "op(3).ok ? 'yes' : 'no'",
-        rule: 'A write is done when the leader that took it knows that a majority has it on disk.',
+        rule: 'A write is done when the leader that accepted it knows that a majority has it on disk.',
       },
       do: ['put joe 30'],
       until: "op(3).ended && peer('s2').applied == region('r1').commit",
@@ -98,7 +98,7 @@ export const whoCanWin = defineScene({
             id: 'neither',
             text: 'Neither',
             note: 'Two stores are not enough',
-            why: 'Two of three votes are enough, and S2 gets them: its own, and that of S3.',
+            why: 'Two of three votes are enough, and S2 gets them: its own and S3’s.',
             world: {
               name: 'neither wins',
               script: [
@@ -144,7 +144,7 @@ export const whoCanWin = defineScene({
           },
         ],
         answer: "peer('s3').applied == peer('s2').applied ? 'gets-it' : 'stays'",
-        rule: 'The leader makes every follower’s log equal to its own.',
+        rule: 'The leader makes every follower’s log match its own.',
       },
       until: "quiet() && peer('s3').applied == peer('s2').applied",
       within: '6s',

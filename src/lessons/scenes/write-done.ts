@@ -24,7 +24,7 @@ export const writeDone = defineScene({
       do: ['link s1 s3 900ms'],
       until: '200ms',
       highlight: ['link:s1-s3'],
-      say: 'The way from S1 to S3 has become very slow. Everything that S1 sends arrives there almost a second late.',
+      say: 'The link from S1 to S3 has become very slow. Everything that S1 sends arrives there almost a second late.',
     },
     {
       id: 'answered',
@@ -47,7 +47,7 @@ export const writeDone = defineScene({
         ],
         answer:
           "['none', 'one', 'two', 'three'].at(stores().filter(s => peer(s.id).persisted >= region('r1').commit).length)",
-        rule: 'A write is done when the leader that took it knows that a majority has it on disk.',
+        rule: 'A write is done when the leader that accepted it knows that a majority has it on disk.',
       },
       do: ['put joe 30'],
       until: 'op(3).ended',
@@ -62,7 +62,7 @@ export const writeDone = defineScene({
       id: 'safe',
       ask: {
         question:
-          'S1 dies right now, and its link to S3 with it. S3 does not have joe. Can joe get lost?',
+          'S1 dies right now, and its messages to S3 are lost. S3 does not have joe. Can joe get lost?',
         options: [
           { id: 'no', text: 'No' },
           {

@@ -3,22 +3,19 @@
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { fault, mending } from '../words/event-line.ts';
 import { strong } from '../words/line.ts';
-import { brokenName } from '../words/mutation-words.ts';
+import { brokenWords } from '../words/mutation-words.ts';
 import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
+
+/** What the nodes do now. A line has no final period. */
+const consequence = (rule: string): string => `. ${brokenWords(rule)}`.replace(/\. ?$/, '');
 
 export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
     line: ({ rule, on }) =>
       on
-        ? fault([], strong(`You broke the rule ${brokenName(rule)}`), ' on every node')
-        : mending(
-            'start',
-            [],
-            strong(`You restored the rule ${brokenName(rule)}`),
-            ' on every node',
-          ),
-    mark: ({ rule, on }) =>
-      on ? breaks(`break ${brokenName(rule)}`) : mends(`mend ${brokenName(rule)}`),
+        ? fault([], strong('You broke a rule'), ` on every node${consequence(rule)}`)
+        : mending('start', [], strong('You restored a rule'), ' on every node'),
+    mark: ({ on }) => (on ? breaks('break a rule') : mends('restore a rule')),
     back: ({ type, rule, on }) => [{ type, rule, on: !on }],
   },
   'config-set': {

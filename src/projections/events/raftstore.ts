@@ -65,14 +65,27 @@ export const raftstore = {
   },
 } satisfies LinesTable<'raftstore'>;
 
+const CHANGES: Readonly<Record<string, string>> = {
+  '+': 'becomes a voter',
+  '~': 'becomes a learner',
+  '-': 'leaves',
+};
+
+/** The journal writes a membership change in signs, such as `+s4 ~s1`. */
+const changeWords = (detail: string): string =>
+  detail.replace(
+    /([-+~])s(\d+)( ?)/g,
+    (_, sign: string, store: string, more: string) => `S${store} ${CHANGES[sign]}${more && ', '}`,
+  );
+
 const PROPOSED: Readonly<Record<string, (detail: string) => string>> = {
-  'change-peer': (detail) => `the membership change ${detail}`,
+  'change-peer': (detail) => `a membership change (${changeWords(detail)})`,
   'compact-log': () => 'to compact the log',
   'batch-split': () => 'to split the Region',
 };
 
 const ORDERS = {
-  'change-peer': (detail: string) => `to change the members: ${detail}`,
+  'change-peer': (detail: string) => `to change the members: ${changeWords(detail)}`,
   'transfer-leader': (store: string) => `to transfer leadership to ${nodeName(store)}`,
   split: () => 'to split the Region',
 } as const;

@@ -257,10 +257,10 @@ function orderLabel({ order }: PdOrder): string {
   return assertNever(order);
 }
 
-const CHANGE_SIGNS = { AddNode: '+', RemoveNode: '-', AddLearnerNode: '~' } as const;
+const ROLES = { AddNode: 'as voter', RemoveNode: 'out', AddLearnerNode: 'as learner' } as const;
 
 const changeWords = (changes: readonly OrderedChange[]): string =>
-  changes.map(({ type, peer }) => `${CHANGE_SIGNS[type]}S${peer.storeId}`).join(' ');
+  changes.map(({ type, peer }) => `S${peer.storeId} ${ROLES[type]}`).join(', ');
 
 function pdLabel(call: PdCall): string {
   if (call.type === 'get-region')

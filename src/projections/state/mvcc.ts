@@ -249,10 +249,10 @@ export function placeOf({ given }: Transactions, ts: PlainTs): number | null {
   return at.n + Math.min(beyond, 1000) / (Math.min(beyond, 1000) + 1);
 }
 
-/** This timestamp's position among those PD has issued; `12+` means between the 12th and the 13th. Null if unknown. */
+/** This timestamp's position among those PD has issued; `12½` means between the 12th and the 13th. Null if unknown. */
 export function ordinalOf({ given }: Transactions, ts: PlainTs): string | null {
   if (ts === 'max') return 'the newest';
   const at = given[countWhile(given, ({ timestamp }) => timestamp <= ts) - 1];
   if (at === undefined) return null;
-  return at.timestamp === ts ? `${at.n}` : `${at.n}+`;
+  return at.timestamp === ts ? `${at.n}` : `${at.n}½`;
 }

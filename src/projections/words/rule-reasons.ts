@@ -2,7 +2,7 @@
 
 export const REASONS: Readonly<Record<string, string>> = {
   'raft/vote-stickiness':
-    'Otherwise one store with a bad link could unseat a leader that works for all others.',
+    'Otherwise one store with a bad link could unseat a leader that all others can reach.',
   'raft/vote-once': 'With two votes from one store, two candidates could both have a majority.',
   'raft/vote-log':
     'Every majority includes a store that has all committed entries, so a candidate that lacks one cannot win.',
@@ -11,23 +11,25 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raft/campaign-voter': 'A learner’s copy may be incomplete.',
   'raft/campaign-pending-conf': 'Otherwise it would ask the wrong stores for their votes.',
   'raft/append-term': 'A newer leader may already have replaced these entries.',
-  'raft/append-match': 'Equal at one entry means equal in all before it, so a log has no holes.',
+  'raft/append-match':
+    'Two logs that match at one entry match at all earlier ones, so a log has no holes.',
   'raft/append-truncate': 'An old message that arrives late must not delete newer entries.',
-  'raft/append-commit-bound': 'What lies beyond may come from an old leader and be replaced.',
-  'raft/heartbeat-commit-bound': 'It could take an entry of an old leader for the committed one.',
+  'raft/append-commit-bound': 'Later entries may come from an old leader and be replaced.',
+  'raft/heartbeat-commit-bound': 'It could mistake an old leader’s entry for the committed one.',
   'raft/commit-current-term':
-    'A store without an old entry can still be elected and replace it, on however many disks it is.',
+    'A store without an old entry can still be elected and replace it, however many disks have it.',
   'raft/leader-counts-persisted': 'After a power cut, a copy that was counted would be gone.',
   'raft/persist-before-send': 'A power cut would make the store forget what others rely on.',
   'raft/persist-vote': 'After a power cut it could vote a second time in the same term.',
   'raft/persist-term': 'After a power cut it could act in a term that it had already left.',
   'raft/must-sync': 'Data that is only in a cache is lost with the power.',
   'raft/read-index-own-term': 'Until then it cannot know which entries are committed.',
-  'raft/read-index-quorum': 'A newer leader may have taken writes that this one does not know.',
+  'raft/read-index-quorum': 'A newer leader may have accepted writes that this one has not seen.',
   'raft/conf-change-pending':
     'Two changes at once could leave two majorities without a common store.',
   'raft/conf-change-joint': 'The old and the new members still decide together.',
-  'raft/conf-one-voter': 'Changed at once, old and new members could elect a leader each.',
+  'raft/conf-one-voter':
+    'If the members changed in one step, the old and the new ones could each elect a leader.',
   'raft/snapshot-newer': 'An older one would undo what the store has already applied.',
   'raft/snapshot-member': 'It may have been removed while the snapshot was on its way.',
   'raft/transfer-caught-up':
@@ -51,7 +53,7 @@ export const REASONS: Readonly<Record<string, string>> = {
     'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
-  'pd/heartbeat-fresh': 'A leader that was cut off may still report what is long over.',
+  'pd/heartbeat-fresh': 'A leader that was cut off may still report an outdated state.',
   'client/certain-outcome':
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo only some of its writes.',
   'client/options-in-transactions':
@@ -63,11 +65,11 @@ export const REASONS: Readonly<Record<string, string>> = {
   'mvcc/lock-blocks-read': 'The reader would see only half of the transaction.',
   'txn/write-conflict': 'It would undo a change that it has never seen.',
   'txn/self-rolled-back': 'Others have already been told that it failed.',
-  'txn/lock-expired': 'A client that died would block the key for ever.',
+  'txn/lock-expired': 'A client that died would block the key forever.',
   'txn/own-lock-stands': 'Without the lock, another transaction may have changed the key.',
   'txn/rollback-protected': 'The transaction would be rolled back and committed at once.',
   'txn/push-min-commit-ts': 'So a reader need not wait for a slow writer.',
-  'txn/rollback-leaves-mark': 'A message may arrive long after it was given up.',
+  'txn/rollback-leaves-mark': 'A message may arrive long after its sender gave up on it.',
   'txn/min-commit-ts-above-reads':
     'A commit below an earlier read would change what that read returned.',
   'txn/safe-point-behind-readers': 'It would delete versions that a transaction still reads.',

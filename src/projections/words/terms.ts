@@ -15,7 +15,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'There are several, so that the data survives when one fails.',
   ),
   leader: term(
-    'The one replica of a Region that takes reads and writes.',
+    'The one replica of a Region that handles reads and writes.',
     'If several did, they could accept two writes that contradict each other.',
   ),
   follower: term(
@@ -24,7 +24,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   candidate: term(
     'A store that asks the others to vote for it.',
-    'It has heard no leader for a while, and without a leader nobody can write.',
+    'It has not heard from a leader for a while, and without a leader nobody can write.',
   ),
   learner: term(
     'A replica that gets all data but has no vote yet.',
@@ -36,63 +36,63 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   region: term(
     'A range of neighboring keys, with its own replicas and its own leader.',
-    'So many stores can share the data and the work.',
+    'Regions let many stores share the data and the work.',
   ),
   term: term(
     'The number of an election. Each new one is higher; TiKV starts counting at 5.',
     'It tells old leaders from new ones: the higher number wins.',
   ),
   vote: term(
-    'A store’s yes to a candidate. It has one in each term.',
-    'Only one candidate can get a majority of them, so there are never two new leaders.',
+    'A store’s support for a candidate. Each store has one vote per term.',
+    'Only one candidate can get a majority, so a term never has two leaders.',
   ),
   'pre-vote': term(
     'A store asks whether it could win before it starts an election.',
     'A store with a bad link would otherwise disturb a leader that works well.',
   ),
   heartbeat: term(
-    'A short message by which the leader says: I am still here.',
-    'As long as they arrive, nobody else asks for votes.',
+    'A short message that tells the followers that the leader is still there.',
+    'As long as heartbeats arrive, no other store asks for votes.',
   ),
   'election timeout': term(
     'How long a store waits for its leader before it asks for votes.',
-    'It is different on each store, so they seldom ask at the same time.',
+    'It is random, so two stores rarely ask at the same time.',
   ),
   majority: term(
     'More than half of the replicas: two of three, three of five.',
     'Any two majorities share a store, so a decision is never forgotten.',
   ),
   quorum: term(
-    'As many replicas as a decision needs: a majority.',
-    'Any two of them share a store, so a decision is never forgotten.',
+    'The replicas that must agree on a decision: a majority.',
+    'Any two quorums share a store, so a decision is never forgotten.',
   ),
   log: term(
-    'The list of all writes, in the order in which the leader took them.',
-    'Stores that carry out the same list have the same data.',
+    'The list of all writes, in the order in which the leader accepted them.',
+    'Stores that apply the same log have the same data.',
   ),
   entry: term(
-    'One line of the log: a write, or a change of the Region itself.',
-    'Its number says which came first, on every store alike.',
+    'One line of the log: a write, or a change to the Region itself.',
+    'Its index gives it the same position on every store.',
   ),
   'no-op': term(
     'An empty entry, the first one of each new leader.',
     'A leader may count copies only of its own entries. This one commits the older ones with it.',
   ),
   committed: term(
-    'Final. A log entry is, once its leader knows that a majority has it; a transaction, once its primary is.',
+    'Final. An entry is committed once its leader knows that a majority has it, and a transaction once its primary is committed.',
     'No failure can undo it, so the client can be told that it is done.',
   ),
   'commit index': term(
     'The number of the newest entry that is final.',
-    'Stores may carry out entries up to there, and no further.',
+    'Stores may apply entries up to that point, and no further.',
   ),
   applied: term(
-    'Carried out: the entry’s write is in the store’s data.',
+    'Executed: the entry’s write is now in the store’s data.',
     'Before that, it is only in the log, and a read would miss it.',
   ),
   snapshot: term(
-    'A copy of all data of a Region, sent at once.',
-    'A store that was away for long needs entries that the others have already deleted.',
+    'A complete copy of a Region’s data.',
+    'A store that was away for a long time needs entries that the others have already deleted.',
   ),
   lease: term(
     'A short time in which a leader may answer reads alone.',
@@ -108,7 +108,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   next: term(
     'The entry that the leader sends to this follower next.',
-    'Each follower can be at another place in the log.',
+    'Each follower can be at a different place in the log.',
   ),
   probe: term(
     'The leader looks for the last entry that a follower has in common with it.',
@@ -120,7 +120,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   'outcome unknown': term(
     'The client cannot know whether its write happened: the answer was lost.',
-    'To say “failed” would be a guess. The write may still be carried out.',
+    'Reporting a failure would be a guess, because the write may still take effect.',
   ),
   gc: term(
     'Garbage collection removes old versions that no read can see anymore.',
@@ -143,11 +143,11 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'It spreads keys evenly, but loses their order.',
   ),
   epoch: term(
-    'Two numbers that count the splits and the changes of members of a Region.',
-    'With them a store notices that a client knows an old state.',
+    'Two numbers that count a Region’s splits and membership changes.',
+    'They let a store notice that a client’s information is out of date.',
   ),
   'joint consensus': term(
-    'During a change of members, the old and the new ones decide together.',
+    'During a membership change, both the old and the new members must agree.',
     'Otherwise both groups could elect a leader of their own.',
   ),
   conf: term(
@@ -156,7 +156,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   split: term(
     'One Region becomes two, at a key in its middle.',
-    'Small Regions can be moved to stores with room. No data is copied for it.',
+    'Small Regions are easy to move to other stores. The split itself copies no data.',
   ),
   pd: term(
     'The placement driver. It knows where each Region is and gives out timestamps.',
@@ -164,14 +164,14 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   operator: term(
     'An order from PD: move a replica, change the leader, split a Region.',
-    'So load and data spread evenly, and lost replicas are replaced.',
+    'Operators spread load and data evenly, and replace lost replicas.',
   ),
   client: term(
     'A program that reads and writes data.',
     'It remembers which store leads each Region, and asks PD when that has changed.',
   ),
   transaction: term(
-    'Several writes that happen all together or not at all.',
+    'Several writes that either all happen or all fail.',
     'Money that leaves one account must arrive in the other.',
   ),
   timestamp: term(
@@ -183,16 +183,16 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'It sees the data as it was then, however long it runs.',
   ),
   'commit timestamp': term(
-    'The moment from which others see what the transaction wrote.',
+    'The moment when the transaction’s writes become visible.',
     'It is taken only when all keys are locked, so that no read can miss it.',
   ),
   version: term(
-    'One value of a key, with the timestamp from which it counts.',
+    'One value of a key, with the timestamp at which it takes effect.',
     'Old ones are kept, so readers need not wait for writers.',
   ),
   mvcc: term(
     'Multi-version concurrency control: each key keeps several versions.',
-    'Readers see one moment of all data, while others write.',
+    'Readers get a consistent view of all data while others write.',
   ),
   lock: term(
     'A mark on a key: a transaction is about to change it.',
@@ -203,36 +203,36 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'With every key locked, the commit cannot fail halfway.',
   ),
   commit: term(
-    'The decision that a write or a transaction counts.',
+    'The decision that makes a write or a transaction final.',
     'From here on it can no longer be lost or undone.',
   ),
   push: term(
-    'A reader marks a running transaction’s primary: it may only commit after this read.',
+    'A reader marks a running transaction’s primary: it can commit only after this read.',
     'So the reader can take the old value, and does not have to wait.',
   ),
   primary: term(
-    'The one key whose commit decides for the whole transaction.',
+    'The one key whose commit decides the whole transaction.',
     'If the client dies, everybody asks this key and gets the same answer.',
   ),
   rollback: term(
-    'The transaction is given up: its locks go, and no value changes.',
-    'Its mark stays, so that a late message cannot bring it back.',
+    'The transaction is aborted: its locks are removed, and no value changes.',
+    'A rollback record stays behind, so that a late message cannot revive it.',
   ),
   'write conflict': term(
     'Another transaction has changed the key since this one began.',
-    'To go on would undo a change that it has never seen. So it starts again.',
+    'Committing would overwrite a change that it never saw, so it has to start over.',
   ),
   deadlock: term(
     'Two transactions wait for each other’s locks.',
-    'Neither would ever go on, so one of them is given up.',
+    'Neither can proceed, so one is aborted.',
   ),
   'safe point': term(
     'A timestamp. Versions that were replaced before it may be deleted.',
     'It stays behind the oldest reader, so nobody misses a version.',
   ),
   'async commit': term(
-    'A commit that counts as soon as all keys are locked.',
-    'The client waits for one round trip fewer.',
+    'A commit that is final as soon as all keys are locked.',
+    'It saves the client one round trip.',
   ),
 };
 

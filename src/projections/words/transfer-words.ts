@@ -82,8 +82,8 @@ export function stepUnder(
       if (!keys.includes(primary)) return `its lock will say: ask ${shown(primary)}`;
       if (txn?.path === 'async') return `the lock on ${shown(primary)} lists all the other keys`;
       return keys.length === 1
-        ? 'this key decides for all of them'
-        : `${shown(primary)} is the primary: it decides for all`;
+        ? 'this key decides the outcome'
+        : `${shown(primary)} is the primary: it decides the outcome`;
     case 'commit':
       return txn?.path === '1pc'
         ? 'in one request, with a timestamp that the store picks'

@@ -24,7 +24,7 @@ export function txnNextWords(world: World, txn: Transaction): string | null {
         : 'It locks all its keys before it commits any of them.';
     case 'locked':
       if (txn.path !== '2pc') return 'It is committed as soon as all its prewrites are stored.';
-      return 'Nothing is committed yet. It gets the timestamp of its commit from PD.';
+      return 'Nothing is committed yet. It gets its commit timestamp from PD.';
     case 'committing':
       return `${name} is committed when a majority of stores has the commit of ${first}.`;
     case 'waiting':

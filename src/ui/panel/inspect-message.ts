@@ -105,7 +105,7 @@ const MEANS: Readonly<Record<string, string>> = {
   version: 'Grows with every split or merge of the Region.',
   start_ts: 'The transaction reads the data as of this timestamp.',
   commit_ts: 'Reads from this timestamp on see the writes.',
-  primary: 'The key that decides for the whole transaction: it commits when this key does.',
+  primary: 'The key that decides the whole transaction: it commits when this key does.',
   key: 'The key.',
   value: 'The value.',
   store_id: 'The store of that peer.',

@@ -152,7 +152,7 @@ function InHand({ tool }: { tool: Tool }) {
       <Button
         look="small"
         icon="lock"
-        hint="Use this tool on several targets. Shift and a click do the same"
+        hint="Use this tool on several targets. Shift-click does the same"
         shortcut="Q"
         aria-pressed={kept}
         onClick={() => setViewer({ toolKept: !kept })}

@@ -52,7 +52,8 @@ export const TOOLS: readonly ToolKind[] = [
     word: 'Cut',
     icon: 'cut',
     key: 'X',
-    means: 'Cut a link in both directions, or a store off from all others. Use it again to repair',
+    means:
+      'Cut a link in both directions, or cut a store off from all others. Use it again to undo',
     on: ['store', 'link'],
   },
   {

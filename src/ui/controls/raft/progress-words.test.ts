@@ -17,16 +17,16 @@ const line: PeerProgress = {
 
 describe('what a leader knows of a follower', () => {
   test.each([
-    [{}, /^Replicate.* 1 /, '1/4'],
-    [{ paused: true, inflight: 4 }, /^Replicate.* full/, '4/4'],
-    [{ state: 'probe', paused: true }, /^Probe, ./, 'Probe'],
-    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, /^Snapshot.* 40$/, '40'],
+    [{}, /^Replicate.* 1 /, 'sending'],
+    [{ paused: true, inflight: 4 }, /^Replicate.* full/, 'waiting'],
+    [{ state: 'probe', paused: true }, /^Probe, ./, 'probing'],
+    [{ state: 'snapshot', paused: true, pendingSnapshot: 40 }, /^Snapshot.* 40$/, 'snapshot'],
   ] as const)('%j: its state, and the number that matters there', (change, full, short) => {
     const known = { ...line, ...change };
     const world = newWorld();
     expect(progressWords(known)).toMatch(full);
-    expect(shortProgress(world, known)).toContain(short);
-    expect(shortProgress(world, known).length).toBeLessThan(10);
+    expect(shortProgress(known)).toContain(short);
+    expect(shortProgress(known).length).toBeLessThan(10);
     expect(progressCells(world, known)[0]?.toLowerCase()).toContain(known.state);
   });
 });

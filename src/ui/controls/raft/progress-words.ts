@@ -8,21 +8,19 @@ import { capital, commas } from '../../../projections/state/format.ts';
 const inWindow = (world: World, { inflight }: PeerProgress): string =>
   `${inflight}/${world.settings['raftstore.raft-max-inflight-msgs']}`;
 
-/** `Replicate, 2 in flight` · `Probe, waits` · `Snapshot to 40` */
+/** `Replicate, 2 in flight` · `Probe, waiting` · `Snapshot to 40` */
 export const progressWords = ({ state, paused, inflight, pendingSnapshot }: PeerProgress): string =>
   ({
     replicate: `Replicate, ${paused ? 'window full' : `${inflight} in flight`}`,
-    probe: `Probe${paused ? ', waits' : ''}`,
+    probe: `Probe${paused ? ', waiting' : ''}`,
     snapshot: `Snapshot to ${commas(pendingSnapshot)}`,
   })[state];
 
-/** `Repl 2/4` · `Probe ‖` · `Snap 40` */
-export const shortProgress = (world: World, line: PeerProgress): string =>
-  ({
-    replicate: `Repl ${inWindow(world, line)}`,
-    probe: `Probe${line.paused ? ' ‖' : ''}`,
-    snapshot: `Snap ${commas(line.pendingSnapshot)}`,
-  })[line.state];
+/** One plain word for what the leader is doing for this follower. */
+export function shortProgress({ state, paused, inflight }: PeerProgress): string {
+  if (state !== 'replicate') return state === 'probe' ? 'probing' : 'snapshot';
+  return paused ? 'waiting' : inflight > 0 ? 'sending' : 'idle';
+}
 
 /** Each part with its name, for the table of a leader. */
 export const progressCells = (world: World, line: PeerProgress): string[] => [

@@ -5,7 +5,7 @@ import { Button } from '../../kit/button.tsx';
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { capital, clock } from '../../../projections/state/format.ts';
-import { brokenName, brokenWords } from '../../../projections/words/mutation-words.ts';
+import { brokenWords } from '../../../projections/words/mutation-words.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useModel, useSession, useSessionState } from '../../session/live.ts';
@@ -38,7 +38,7 @@ function BrokenOnPurpose({ rule }: { rule: string }) {
     <div className="rule-banner rule-banner-purpose" data-mutation={rule}>
       <Icon name="close" />
       <p>
-        <strong>You broke {brokenName(rule)} on every node.</strong> {brokenWords(rule)}
+        <strong>You broke a rule on every node.</strong> {brokenWords(rule)}
       </p>
       <Button look="small" onClick={() => void act(session, { type: 'mutate', rule, on: false })}>
         Restore the rule

@@ -90,7 +90,7 @@ function logRow({ world, replica, leader, leads, from, to }: RowInput) {
     note: noteOf(replica, alive, progress && leader ? { stale, leader, progress } : null),
     /** Where its log begins, and how far it has come; `short` has room for a few letters only. */
     facts: factsOf(replica, alive),
-    short: alive && progress && !stale ? shortProgress(world, progress) : null,
+    short: alive && progress && !stale ? shortProgress(progress) : null,
   };
 }
 
@@ -131,5 +131,5 @@ function noteOf(replica: Replica, alive: boolean, known: Known | null): string[]
     ];
   }
   if (replica.role !== 'leader') return [];
-  return [`commits what ${neededWords(majoritiesOf(replica.members))}`, 'disks hold'];
+  return [`commits once ${neededWords(majoritiesOf(replica.members))}`, 'disks have an entry'];
 }

@@ -47,7 +47,7 @@ export function Transport({ short }: { short: boolean }) {
         look="bare"
         icon="step"
         iconSize={18}
-        hint="One event forward"
+        hint="Go forward one event"
         shortcut="."
         onClick={() => (isPast ? source.lookBack.step(1) : void session.step())}
       />
