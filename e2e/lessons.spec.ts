@@ -94,6 +94,12 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.getByRole('button', { name: 'Cut' }).click();
   await page.locator('.card-ring [data-message]').first().click({ force: true });
   await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  // Only the actions of the current history count, and the script cannot be changed.
+  await page.keyboard.press('Control+z');
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  await page.getByRole('button', { name: 'Redo' }).click();
+  await expect(page.getByText('1 of 4 actions')).toBeVisible();
+  expect(await page.evaluate(() => window.lab.run('back to 0s'))).toMatchObject({ ok: false });
   await page.getByRole('button', { name: 'Start again' }).click();
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
   await page.getByRole('button', { name: 'Freeze' }).click();

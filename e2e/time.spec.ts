@@ -22,7 +22,7 @@ async function story(page: Page): Promise<number> {
   return page.evaluate(() => window.lab.now());
 }
 
-test('dragging the timeline shows any past instant as it was; nothing acts there; End leads back', async ({
+test('dragging the timeline shows any past instant as it was, and End leads back', async ({
   page,
 }) => {
   const now = await story(page);
@@ -44,13 +44,6 @@ test('dragging the timeline shows any past instant as it was; nothing acts there
   await expect(banner).toContainText('the cluster is at');
   await shoot(page, 'time-past');
   expect(await axeFindings(page)).toEqual([]);
-
-  // Whatever acts is refused with the reason: keys, and the guide's own suggestions.
-  await page.keyboard.press('k');
-  await expect(line(page)).toContainText('read-only');
-  await page.locator('.try-button').first().click();
-  await expect(line(page)).toContainText('read-only');
-  expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 
   await page.keyboard.press('End');
   await expect(banner).toBeHidden();
@@ -153,7 +146,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await expect(line(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
-test('a fault is taken back by key and by press; each is an ordinary command', async ({ page }) => {
+test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
   await story(page);
   await page.keyboard.press('3');
   await page.keyboard.press('r');
@@ -162,20 +155,15 @@ test('a fault is taken back by key and by press; each is an ordinary command', a
   await expect(line(page)).toContainText('isolate s3');
   await expect(page.getByRole('group', { name: 'Undo' })).toContainText('You cut S3 off');
   await page.keyboard.press('Control+z');
-  await expect(line(page)).toContainText('heal s3');
+  await expect(page.getByTestId('history-note')).toContainText('Undone: isolate s3');
   await expect(page.getByRole('group', { name: 'Undo' })).toBeHidden();
   await page.keyboard.press('f');
-  await page.getByRole('button', { name: 'Undo', exact: false }).first().click();
-  await expect(line(page)).toContainText('resume s3');
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await expect(page.getByTestId('history-note')).toContainText('Undone: pause s3');
   const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as {
     commands: { command: { type: string } }[];
   };
-  expect(recording.commands.slice(-4).map(({ command }) => command.type)).toEqual([
-    'isolate',
-    'heal',
-    'pause',
-    'resume',
-  ]);
+  expect(recording.commands.at(-1)?.command.type).toBe('restart');
 });
 
 test('speed and standing time survive a reload', async ({ page }) => {

@@ -6,7 +6,6 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
-import type { JournalRecord } from '../sim/record.ts';
 import { rebase } from '../sim/rebase.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
@@ -25,13 +24,12 @@ import {
   type RecordingFile,
 } from '../lab/recording/recording-format.ts';
 import { RULES } from '../lab/verbs/raft-looks.ts';
-import { Judged } from './judged.ts';
-import { OperationLog } from './operations.ts';
+import { RunReaders } from './run-readers.ts';
+import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
-import { EffectPrinter } from './effect-printer.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--save FILE] [--quiet]
@@ -118,22 +116,6 @@ const showReplayed = (done: Micros, of: Micros): void =>
     () => `Replaying: ${Math.floor((100 * done) / of)}% (${clock(done)} of ${clock(of)} s)`,
   );
 
-const operations = new OperationLog();
-
-/** Passes each new record to the lab, the printed events, the judges and the trace. */
-function reader(lab: Lab, judged: Judged, trace: number | null, telling: EffectPrinter | null) {
-  return (records: readonly JournalRecord[]): void => {
-    for (const record of records) {
-      telling?.take(lab, record);
-      lab.take([record]);
-      operations.take(lab, record);
-    }
-    judged.take(records);
-    if (trace === null || records.length === 0) return;
-    writeSync(trace, `${records.map((record) => canonicalJson(record)).join('\n')}\n`);
-  };
-}
-
 function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
   const broken = [...new Set([...(cluster.broken ?? []), ...plan.broken])];
   const changed = {
@@ -146,22 +128,16 @@ function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
   return changed;
 }
 
-type Running = {
-  lab: Lab;
-  /** Null with `--quiet`. */
-  telling: EffectPrinter | null;
-  onRecords: (records: readonly JournalRecord[]) => void;
-};
-
-async function runScript(script: Script, plan: Plan, running: Running): Promise<void> {
-  const { lab, telling } = running;
+async function runScript(script: Script, plan: Plan, running: RunReaders): Promise<void> {
+  const { lab } = running;
   let line = 0;
-  const onRecords: Running['onRecords'] = (records) => {
+  const onRecords: RunReaders['onRecords'] = (records) => {
     running.onRecords(records);
     progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
   };
   const cluster = changedCluster(script.cluster, plan);
   const seed = plan.seed ?? script.seed;
+  lab.histories = historiesInMemory(lab, { onRecords, onReset: () => running.reset() });
   lab.attach(await Conductor.start({ seed, cluster, hosts: memoryHosts(), onRecords }));
   for (const { number, text } of script.lines) {
     line = number;
@@ -177,6 +153,7 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
         `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
       );
     }
+    const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && answer.look?.type === 'why') {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
@@ -198,7 +175,7 @@ async function runScript(script: Script, plan: Plan, running: Running): Promise<
 async function runRecording(
   { recording, hash }: RecordingFile,
   plan: Plan,
-  { lab, onRecords }: Running,
+  { lab, onRecords }: RunReaders,
 ): Promise<readonly string[]> {
   const cluster = changedCluster(recording.cluster, plan);
   const changed = { ...recording, cluster, seed: plan.seed ?? recording.seed };
@@ -222,7 +199,7 @@ async function runRecording(
 }
 
 /** Whether nothing was broken. */
-function printResult(lab: Lab, judged: Judged): boolean {
+function printResult({ lab, judged, operations }: RunReaders): boolean {
   const { world, conductor } = lab;
   say('');
   for (const line of operations.lines(lab)) say(line);
@@ -273,9 +250,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (place !== null) showReplayed(place.done, place.of);
   };
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
-  const judged = new Judged();
-  const telling = plan.quiet === true ? null : new EffectPrinter();
-  const running = { lab, telling, onRecords: reader(lab, judged, trace, telling) };
+  const running = new RunReaders(lab, { trace, quiet: plan.quiet === true });
   try {
     let notices: readonly string[] = [];
     if (link !== null) {
@@ -290,8 +265,8 @@ export async function runFile(args: readonly string[]): Promise<void> {
       await runScript(read.script, plan, running);
     }
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
-    if (plan.history !== undefined) writeOut(plan.history, judged.history());
-    const isFine = printResult(lab, judged);
+    if (plan.history !== undefined) writeOut(plan.history, running.judged.history());
+    const isFine = printResult(running);
     const { edition } = lab.conductor.recording();
     const lacks = editionWords(edition);
     if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);

@@ -4,26 +4,29 @@ import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import { historiesInMemory } from './histories-in-memory.ts';
 import { Lab } from './lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
   readonly cluster?: Partial<ClusterConfig>;
-  /** Hears of every record after the lab has. */
+  /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
 export async function startInMemory({ seed = 1, cluster, onRecords }: InMemory = {}): Promise<Lab> {
   const lab = new Lab({ loom: 'memory', build: '' });
+  const take = (records: readonly JournalRecord[]): void => {
+    lab.take(records);
+    onRecords?.(records);
+  };
+  lab.histories = historiesInMemory(lab, { onRecords: take });
   lab.attach(
     await Conductor.start({
       seed,
       cluster: { stores: 3, clients: 1, settings: {}, ...cluster },
       hosts: memoryHosts(),
-      onRecords: (records) => {
-        lab.take(records);
-        onRecords?.(records);
-      },
+      onRecords: take,
     }),
   );
   return lab;

@@ -29,6 +29,7 @@ import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
 import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
+import { NOTHING_TO_UNDO } from './histories/history.ts';
 import { Gate } from './recording/gate.ts';
 import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
 import { JournalTail } from './conditions/journal-tail.ts';
@@ -42,11 +43,11 @@ import type {
 } from './verbs/answers.ts';
 import { writeLink, type LinkMade } from './recording/moment-link.ts';
 import { printCommand } from './commands/print-command.ts';
-import { writeRecording } from './recording/recording-format.ts';
+import { writeRecording, type Read } from './recording/recording-format.ts';
 import { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { helpText } from './console/all.ts';
-import type { Action } from './verbs/verb.ts';
+import type { Action, HistoryRequest } from './verbs/verb.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
 
 export interface LabOptions {
@@ -76,11 +77,13 @@ export class Lab {
   readonly version: LabVersion;
   readonly world: World = newWorld();
   readonly journal = new JournalTail();
+  /** Carries out the console lines about histories. Null if the cluster has only one. */
+  histories: { run(request: HistoryRequest): Promise<Read<{ text: string }>> } | null = null;
   readonly #options: LabOptions;
   readonly #vocabulary: Vocabulary;
   /** What is remembered under a name, beside what the vocabulary knows. */
   readonly #bound: Record<string, () => Value> = {};
-  readonly #gate = new Gate();
+  #gate = new Gate();
   #referee: Referee | null = null;
   #conductor: Conductor | null = null;
   /** The call that is being served; the next one waits for it. */
@@ -104,6 +107,14 @@ export class Lab {
       this.journal.take(record);
       this.#referee?.take(record);
     }
+  }
+
+  /** Forgets every record, so that the lab can take another history. Conditions that wait end. */
+  reset(): void {
+    this.cancel();
+    Object.assign(this.world, newWorld());
+    this.journal.clear();
+    this.#gate = new Gate();
   }
 
   /** For a lab that has taken nothing yet: the history begins with these disks. */
@@ -234,6 +245,11 @@ export class Lab {
       }
       case 'undo':
         return this.#undo();
+      case 'histories': {
+        const done = await this.histories?.run(action.request);
+        if (done?.ok === true) return { ok: true, kind: 'text', text: done.text, at: this.now() };
+        return this.#refuse(done?.reason ?? 'This cluster has only one history.');
+      }
       case 'wait':
         if (this.conductor.now + action.for > TIME_MAX)
           return this.#refuse(
@@ -262,7 +278,7 @@ export class Lab {
   /** Gives what leads back from the newest fault, one command after the other. */
   async #undo(): Promise<RunAnswer> {
     const step = newestUndo(this.world);
-    if (step === null) return this.#refuse('There is nothing to undo.');
+    if (step === null) return this.#refuse(NOTHING_TO_UNDO);
     if (step.why !== null) return this.#refuse(step.why);
     const back = step.back.slice(step.done);
     for (const command of back) {

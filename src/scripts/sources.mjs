@@ -27,7 +27,7 @@ const CHECKPOINTED = [
 const ASSEMBLING = [
   'src/lab/lab.ts',
   'src/browser/storage/checkpoints.ts',
-  'src/browser/worker/running-cluster.ts',
+  'src/browser/worker/readers.ts',
 ];
 
 /** The sources that decide what a checkpoint holds and means. @returns {string[]} */

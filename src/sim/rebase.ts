@@ -54,8 +54,19 @@ export async function rebase(
   edit: Edit | null = null,
   options: Partial<Omit<ReplayOptions, 'until'>> = {},
 ): Promise<Rebased> {
-  const { hosts = memoryHosts({ images: recording.base ?? [] }), onProgress } = options;
+  const { hosts = memoryHosts({ images: recording.base ?? [] }) } = options;
   const conductor = await Conductor.start({ ...options, hosts, ...planOf(recording) });
+  return rebaseOn(conductor, recording, edit, options);
+}
+
+/** The same on a conductor that has already run a part of the recording before the edit. */
+export async function rebaseOn(
+  conductor: Conductor,
+  recording: Recording,
+  edit: Edit | null,
+  { onProgress }: Pick<ReplayOptions, 'onProgress'>,
+): Promise<Rebased> {
+  const before = conductor.commands.length;
   const commands = edited(recording.commands, edit);
   const dropped: Dropped[] = [];
   let fits = true;
@@ -64,6 +75,7 @@ export async function rebase(
     if (!arriveAt(conductor, place)) fits = false;
   };
   for (const [done, { index, at, after, command }] of commands.entries()) {
+    if (done < before) continue;
     await goTo({ at, after }, done);
     const given = await conductor.give(command);
     if (!given.ok) dropped.push({ index, at, command, reason: given.reason });

@@ -107,19 +107,39 @@ export interface Cut {
  */
 export async function replayTo(
   recording: Recording,
-  { at, records }: Cut,
+  cut: Cut,
   options: Omit<ReplayOptions, 'until'>,
 ): Promise<Conductor> {
-  const last = records === null ? at + 1 : at;
-  const before = recording.commands.filter((timed) => timed.at < last);
-  const history = { ...recording, commands: before, end: null };
-  const conductor = await replay(history, { ...options, until: startOf(last) });
+  const conductor = await Conductor.start({ ...options, ...planOf(recording) });
+  await replayOnTo(conductor, recording, cut, options);
+  return conductor;
+}
+
+/** The same on a conductor that has already replayed a part of what comes before that instant. */
+export async function replayOnTo(
+  conductor: Conductor,
+  recording: Recording,
+  { at, records }: Cut,
+  options: Pick<ReplayOptions, 'onProgress'>,
+): Promise<void> {
+  await replayBefore(conductor, recording, records === null ? at + 1 : at, options);
   if (records !== null) {
     const then = recording.commands.filter((timed) => timed.at === at);
     while (conductor.records < records && (await oneMore(conductor, then, at)));
   }
   conductor.moveTo(at);
-  return conductor;
+}
+
+/** Replays every input and command before an instant. */
+export function replayBefore(
+  conductor: Conductor,
+  recording: Recording,
+  instant: Micros,
+  options: Pick<ReplayOptions, 'onProgress'>,
+): Promise<void> {
+  const commands = recording.commands.filter(({ at }) => at < instant);
+  const before = { ...recording, commands, end: null };
+  return replayOn(conductor, before, { ...options, until: startOf(instant) });
 }
 
 /** Runs this instant's next command or input, whichever comes first. False if none is left. */

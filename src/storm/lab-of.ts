@@ -4,6 +4,7 @@ import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Lab } from '../lab/lab.ts';
 
 /** `watch` hears of every record after the lab has. */
@@ -13,15 +14,17 @@ export async function labOf(
   watch: (records: readonly JournalRecord[]) => void = () => undefined,
 ): Promise<Lab> {
   const lab = new Lab({ loom: 'test', build: 'test', paced: true });
+  const onRecords = (records: readonly JournalRecord[]): void => {
+    lab.take(records);
+    watch(records);
+  };
+  lab.histories = historiesInMemory(lab, { onRecords });
   lab.attach(
     await Conductor.start({
       seed,
       cluster: { stores: 3, clients: 2, settings: {}, ...cluster },
       hosts: memoryHosts(),
-      onRecords: (records) => {
-        lab.take(records);
-        watch(records);
-      },
+      onRecords,
     }),
   );
   return lab;

@@ -14,7 +14,7 @@ import { showNote } from './session/page-notes.ts';
 import { persistOnUse } from './session/persistence.ts';
 import { followPublicAddress } from './session/public-address.ts';
 import { PageOverlays } from './shell/page-overlays.tsx';
-import { guardPast } from './session/past-guard.ts';
+import { actingInPast } from './session/act-in-past.ts';
 import { keepPage } from './session/offline.ts';
 import { endWhenCached } from './session/page-cache.ts';
 import { keepClock, keepView } from './session/page-memory.ts';
@@ -62,7 +62,7 @@ async function start(root: HTMLElement): Promise<void> {
     const session = await openPage();
     keepClock(session);
     const source = new WorldSource(session);
-    const live = { session: guardPast(persistOnUse(session), source), source };
+    const live = { session: actingInPast(persistOnUse(session), source), source };
     keepView(session);
     keepPins(session);
     drawHome(session, source);

@@ -4,6 +4,7 @@
 import './tokens.css';
 import './base.css';
 import './shell/clusters/clusters.css';
+import './controls/histories/histories.css';
 import './controls/console/client.css';
 import './controls/console/console.css';
 import './controls/console/why.css';

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
-import { PageJournal, RECORDS_KEPT } from './page-journal.ts';
+import { RECORDS_KEPT } from '../protocol/session-types.ts';
+import { PageJournal } from './page-journal.ts';
 
 const records = (from: number, count: number): JournalRecord[] =>
   Array.from({ length: count }, (_, i) => ({

@@ -5,9 +5,7 @@ import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { RecordListener } from '../protocol/session-types.ts';
-
-export const RECORDS_KEPT = 200_000;
+import { RECORDS_KEPT, type RecordListener } from '../protocol/session-types.ts';
 
 export class PageJournal {
   readonly #listeners = new Set<RecordListener>();
@@ -30,6 +28,18 @@ export class PageJournal {
     this.#records = [];
     this.#reached = begin?.at ?? 0;
     for (const listener of this.#listeners) listener.reset(this.#world());
+  }
+
+  /** Keeps the first `shared` records, if the new history goes on directly after them. */
+  rewind(begin: World, shared: number): void {
+    const first = this.#records[0]?.n ?? Infinity;
+    const goesOn = begin.records === shared && first < shared;
+    this.#records = goesOn ? this.#records.slice(0, shared - first) : [];
+    if (!goesOn) this.#begin = begin;
+    this.#reached = begin.at;
+    for (const listener of this.#listeners)
+      if (listener.rewind === undefined) listener.reset(keepWorld(begin));
+      else listener.rewind(keepWorld(begin), shared);
   }
 
   /** A listener changes its world. */

@@ -42,6 +42,7 @@ export function newPageLab(
         return create({ name: `${name}, afresh`, stores, clients, seed, settings });
       },
     },
+    histories: session.histories,
     async play(speed) {
       if (speed !== undefined) session.setSpeed(microsOf(speed));
       session.play();

@@ -47,7 +47,20 @@ export class PageSession implements Session {
 
   constructor(caller: Caller<ConductorCalls>) {
     this.#caller = caller;
-    this.clusters = caller.call;
+    const { call } = caller;
+    this.clusters = call;
+    this.histories = {
+      list: call['histories.list'],
+      actAt: call['histories.actAt'],
+      backTo: call['histories.backTo'],
+      open: call['histories.open'],
+      adopt: call['histories.adopt'],
+      undo: call['histories.undo'],
+      rename: call['histories.rename'],
+      remove: call['histories.remove'],
+      export: call['histories.export'],
+      link: call['histories.link'],
+    };
   }
 
   /** From now on the news come from here. */
@@ -102,7 +115,9 @@ export class PageSession implements Session {
       case 'reset':
         this.#rushes = false;
         this.#clock.stand();
-        return this.#journal.reset(news.begin);
+        return news.shared === undefined || news.begin === null
+          ? this.#journal.reset(news.begin)
+          : this.#journal.rewind(news.begin, news.shared);
       case 'records': {
         const batch = 'words' in news.batch ? unpackRecords(news.batch) : news.batch;
         this.#drawn = this.#drawn && batch.length === 0 && !this.#rushes;
@@ -235,6 +250,7 @@ export class PageSession implements Session {
     return answer;
   };
   readonly clusters: Clusters;
+  readonly histories: Session['histories'];
   readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
   readonly openLink: Session['openLink'] = async (link) => {
     const { playing } = this.#own;

@@ -76,6 +76,8 @@ export function newSceneSession(
       await session.stand();
       return call.import(run, 'end');
     },
+    /** What has happened so far is the same in every history of this cluster. */
+    fence: call.fence,
     /** Stops time, and says where. */
     async standing(): Promise<Standing> {
       await session.stand();

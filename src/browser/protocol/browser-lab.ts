@@ -2,7 +2,7 @@
 
 import type { ImportAnswer, PageLab } from '../../lab/client/page-api.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import type { Clusters, Done, SessionState } from './session-types.ts';
+import type { ClusterHistoryCalls, Clusters, Done, SessionState } from './session-types.ts';
 
 export interface NodePlace {
   readonly node: NodeId;
@@ -21,6 +21,8 @@ export interface BrowserLab extends PageLab {
     /** If the cluster cannot be opened, goes on with an empty one of the same shape. The stored one stays. */
     freshStart(): Promise<Done>;
   };
+  /** The histories of the open cluster. */
+  readonly histories: ClusterHistoryCalls;
   /** Lets time run. `speed` is virtual milliseconds per second. */
   play(speed?: number | 'max'): Promise<void>;
   /** Stops time. From then on, nothing happens between awaited calls. */

@@ -16,7 +16,14 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Stretch } from './pace.ts';
 import type { Answers } from './rpc.ts';
-import type { ClusterPlan, Clusters, Done, Given, SessionState } from './session-types.ts';
+import type {
+  ClusterHistoryCalls,
+  ClusterPlan,
+  Clusters,
+  Done,
+  Given,
+  SessionState,
+} from './session-types.ts';
 
 /** What the conductor's side knows of `SessionState`; the page adds what is its own. */
 export type EngineState = Pick<
@@ -30,6 +37,7 @@ export type EngineState = Pick<
   | 'linking'
   | 'violations'
   | 'edition'
+  | 'histories'
 >;
 
 export const STARTING: EngineState = {
@@ -42,6 +50,7 @@ export const STARTING: EngineState = {
   linking: null,
   violations: [],
   edition: NEWEST_EDITION,
+  histories: [],
 };
 
 export interface OpenRequest {
@@ -64,11 +73,17 @@ export interface PumpAnswer {
   readonly ended: boolean;
 }
 
+/** Clusters have calls of the same names, so these get a prefix. */
+export type HistoryCalls = {
+  readonly [Name in keyof ClusterHistoryCalls as `histories.${Name}`]: ClusterHistoryCalls[Name];
+};
+
 /**
  * The calls that the conductor's thread answers: those of the lab (lab/client/page-api.ts), those on clusters (session-types.ts),
  * and what only the page asks.
  */
-export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'client'>, Clusters {
+export interface ConductorCalls
+  extends Omit<PageLab, 'version' | 'import' | 'client'>, Clusters, HistoryCalls {
   /**
    * The first call. Opens the last cluster, or creates the first one. `linked` means that the URL's link was opened,
    * and time is stopped at its moment.
@@ -103,6 +118,8 @@ export interface ConductorCalls extends Omit<PageLab, 'version' | 'import' | 'cl
   cancel(): void;
   /** Opens a new cluster: at the recording's end, or at its beginning, to be watched. */
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
+  /** No history of this cluster may differ before the present moment, at which a challenge begins. */
+  fence(): void;
   nodes(): readonly NodePlace[];
   /** Ends a node's worker without notice. False if the node has no worker. */
   terminate(node: NodeId): boolean;
@@ -121,15 +138,21 @@ export function answersOfEnded(reason: string) {
     ...{ give: refused, ask: refused, evaluate: refused, import: refused, openLink: refused },
     ...{ create: refused, open: refused, rename: refused, remove: refused },
     ...{ undoRemove: refused, forgetDeleted: refused, startOver: refused, undoStartOver: refused },
-    ...{ history: refused, removeHistory: refused },
+    ...{ history: refused, removeHistory: refused, fence: undefined },
+    'histories.list': [],
+    'histories.actAt': { answer: { ...refused, from: null, to: null, at: 0 }, switched: null },
+    'histories.link': { ...refused, recording: null },
+    ...{ 'histories.backTo': refused, 'histories.open': refused, 'histories.adopt': refused },
+    ...{ 'histories.undo': refused, 'histories.rename': refused, 'histories.remove': refused },
+    'histories.export': refused,
   } satisfies Answers<ConductorCalls>;
 }
 
 /** Between threads, a batch is packed (packed-records.ts). */
 export type News<Batch = readonly JournalRecord[]> =
   | { readonly news: 'state'; readonly state: EngineState }
-  /** Another history begins: with its first record, or with this world and what came after it. */
-  | { readonly news: 'reset'; readonly begin: World | null }
+  /** Another history begins: with its first record, or with this world and what came after it. `shared` is set if it belongs to the same cluster, and counts the records that it has in common with the last one. */
+  | { readonly news: 'reset'; readonly begin: World | null; readonly shared?: number }
   | {
       readonly news: 'records';
       readonly batch: Batch;

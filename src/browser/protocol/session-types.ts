@@ -3,7 +3,10 @@
 
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { UntilAnswer } from '../../lab/verbs/answers.ts';
+import type { GivenAt, Switched } from '../../lab/histories/histories.ts';
+import type { History } from '../../lab/histories/history.ts';
+import type { NumberedHistory } from '../../lab/histories/shelf.ts';
+import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Linking } from '../../lab/lab.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
@@ -118,6 +121,8 @@ export interface SessionState {
   readonly violations: readonly Objection[];
   /** The edition of the engine that this history began with. */
   readonly edition: number;
+  /** The histories of the open cluster, with the live one. */
+  readonly histories: readonly History[];
 }
 
 /** A judge's objection, with the records that prove it, the breaking one first, as far as they are kept. */
@@ -133,6 +138,12 @@ export interface RecordListener {
    * world before that batch, the listener's own; null: nothing has happened yet.
    */
   reset(begin: World | null): void;
+  /**
+   * The cluster goes on in another of its histories, which has the first `shared` records in common with the last one.
+   * `begin` is the world before the next batch. `kept` has already lost the records that no longer apply. A listener
+   * without this method is reset instead.
+   */
+  rewind?(begin: World, shared: number): void;
   /** The next records, and the instant that the engine has now reached; `batch` may be empty. */
   records(batch: readonly JournalRecord[], reached: Micros): void;
 }
@@ -158,16 +169,43 @@ export interface ClusterRow extends ClusterInfo {
   /** How many stores have a disk now, whereas `stores` is what it began with; null if it is only in memory. */
   readonly storesNow: number | null;
   readonly open: 'here' | 'elsewhere' | 'no';
-  readonly histories: readonly KeptHistory[];
+  /** All but the one that it runs. */
+  readonly histories: readonly NumberedHistory[];
 }
 
-/** A history that its cluster no longer runs. `kept` is since when, in milliseconds since 1970. */
-export type KeptHistory = { readonly key: string; readonly kept: number } &
-  /** `original`: the file or link that the cluster was opened from, which replays differently here. */
-  (
-    | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
-    | { readonly kind: 'unreadable'; readonly problem: string }
-  );
+/** What you do at a past moment: a command, or a console line. */
+export type Act = { readonly command: Command } | { readonly line: string };
+
+export interface Acted {
+  /** Null if the line moves time. It has not run yet, so run it in the new history. */
+  readonly answer: RunAnswer | null;
+  /** Null if no history began, because the act was refused or only asked something. */
+  readonly switched: Switched | null;
+}
+
+/** The histories of the open cluster, by their numbers. A refusal changes nothing. */
+export interface ClusterHistoryCalls {
+  list(): Promise<readonly History[]>;
+  /** Starts a new history with this act. */
+  actAt(cut: Cut, act: Act): Promise<Acted>;
+  /** Starts a new history at a past moment. */
+  backTo(cut: Cut): Promise<Read<Switched>>;
+  /** Returns to a history, and goes on at its end. */
+  open(number: number): Promise<Read<Switched>>;
+  /** Starts a new history with a recording of the same cluster, and goes on at its end. */
+  adopt(recording: unknown, name: string): Promise<Read<Switched>>;
+  /** Replays the history without a command, by default the newest. */
+  undo(which?: GivenAt | null): Promise<Read<Switched>>;
+  rename(number: number, name: string): Promise<Done>;
+  remove(number: number): Promise<Done>;
+  /** Its recording as JSON text. */
+  export(number: number): Promise<Read<{ readonly text: string }>>;
+  /** A link to its end. */
+  link(number: number): Promise<LinkMade>;
+}
+
+/** The page keeps at least this many of the newest records. */
+export const RECORDS_KEPT = 200_000;
 
 /** The key of a cluster's `original` history. */
 export const ORIGINAL = 'original';
@@ -250,6 +288,7 @@ export interface Session {
   skipRerun(): void;
 
   readonly clusters: Clusters;
+  readonly histories: ClusterHistoryCalls;
   /** A link to this moment, or to a past one, as the fragment of an address; or why there can be none. */
   link(past?: Cut | null): Promise<LinkMade>;
   /** Opens a cluster of its own at the moment that a link leads to, and stops there. A refusal is a notice as well. */

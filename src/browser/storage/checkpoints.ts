@@ -55,50 +55,73 @@ const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPD
     fresh.createObjectStore(STORE);
   });
 
-export interface CheckpointOptions {
-  readonly engine: string;
+export interface Timing {
   /** Records up to the newest one that there is, and the most between two. */
   readonly last: number;
   readonly every: number;
   readonly wallMs: () => number;
-  /** Resolves once the disks hold everything that is due. */
-  readonly fillDisks: () => Promise<void>;
 }
 
-export class Checkpoints {
-  readonly #home: Home;
-  readonly #followers: JournalReaders;
+/** Decides when the next checkpoint is due. */
+export class CheckpointSchedule {
   /** Records up to the last one, taken or tried. */
   #last: number;
-  readonly #options: CheckpointOptions;
+  readonly #timing: Timing;
   /** When the time that the last one took is a small share of the time since. */
   #cheapAtMs = 0;
 
-  constructor(home: Home, followers: JournalReaders, options: CheckpointOptions) {
-    this.#home = home;
-    this.#followers = followers;
-    this.#last = options.last;
-    this.#options = options;
+  constructor(timing: Timing) {
+    this.#last = timing.last;
+    this.#timing = timing;
   }
 
-  /** Takes a checkpoint if one is due, and otherwise returns null. Call it between two windows. */
-  note(conductor: Conductor, rushes = false): Promise<void> | null {
-    const { every, wallMs } = this.#options;
+  /** Calls `take` if one is due, and otherwise returns null. Call it between two windows. */
+  note(
+    conductor: Conductor,
+    take: (conductor: Conductor) => Promise<void>,
+    rushes = false,
+  ): Promise<void> | null {
+    const { every, wallMs } = this.#timing;
     const since = conductor.records - this.#last;
     if (since < (rushes ? every * RARER : every / OFTENER)) return null;
     const began = wallMs();
     if (since < every && began < this.#cheapAtMs) return null;
     this.#last = conductor.records;
-    return (
-      this.#take(conductor)
-        // A storage that is full, or a node that died just now, is reported by the next write that fails.
-        .catch(() => undefined)
-        .finally(() => {
-          const ended = wallMs();
-          this.#cheapAtMs = ended + (ended - began) / SHARE;
-        })
-    );
+    return take(conductor).finally(() => {
+      const ended = wallMs();
+      this.#cheapAtMs = ended + (ended - began) / SHARE;
+    });
   }
+}
+
+export interface CheckpointOptions extends Timing {
+  readonly engine: string;
+  /** Resolves once the disks hold everything that is due. */
+  readonly fillDisks: () => Promise<void>;
+  readonly onTaken: (at: Micros, checkpoint: Checkpoint) => void;
+}
+
+export class Checkpoints {
+  readonly #home: Home;
+  readonly #followers: JournalReaders;
+  readonly #options: CheckpointOptions;
+  readonly #schedule: CheckpointSchedule;
+
+  constructor(home: Home, followers: JournalReaders, options: CheckpointOptions) {
+    this.#home = home;
+    this.#followers = followers;
+    this.#options = options;
+    this.#schedule = new CheckpointSchedule(options);
+  }
+
+  /** Takes a checkpoint if one is due, and otherwise returns null. Call it between two windows. */
+  note(conductor: Conductor, rushes = false): Promise<void> | null {
+    return this.#schedule.note(conductor, this.#try, rushes);
+  }
+
+  /** A storage that is full, or a node that died just now, is reported by the next write that fails. */
+  readonly #try = (conductor: Conductor): Promise<void> =>
+    this.#take(conductor).catch(() => undefined);
 
   async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
     const { id, generation } = this.#home.entry;
@@ -128,6 +151,7 @@ export class Checkpoints {
         disks,
         followers: this.#followers.save(),
       };
+      this.#options.onTaken(conductor.now, checkpoint);
       const transaction = database.transaction(STORE, 'readwrite', { durability: 'relaxed' });
       const place: Place = [conductor.now, conductor.records];
       unwrap(transaction.store).put(checkpoint, [...place]);

@@ -34,6 +34,13 @@ export const freshPlan = ({ seed, stores, clients, settings }: ClusterEntry): Pl
   cluster: { stores, clients, settings },
 });
 
+/** The cluster in a generation that it has never had. */
+export const nextOf = (entry: ClusterEntry): ClusterEntry => ({
+  ...entry,
+  generation: entry.last + 1,
+  last: entry.last + 1,
+});
+
 export function infoOf(entry: ClusterEntry): ClusterInfo {
   const { id, name, created, seed, stores, clients, settings, aside } = entry;
   return { id, name, created, seed, stores, clients, settings, canUndo: aside !== null };

@@ -1,6 +1,7 @@
 // Opens, creates, deletes and restarts this page's clusters, and handles what can go wrong. It runs in the conductor's
 // thread, one call at a time. (determinism.md#reloads, #one-owner)
 
+import { must } from '../../base/assert.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
@@ -10,28 +11,27 @@ import {
   freshPlan,
   infoOf,
   newId,
+  nextOf,
   openWholeList,
   type ClusterEntry,
   type ClusterList,
   type Home,
-  storesWithDisks,
 } from '../storage/cluster-list.ts';
+import { ClusterHistories } from './cluster-histories.ts';
+import { listClusters } from './cluster-rows.ts';
+import { cannotReplay, openElsewhere, refusalOf } from './switch-refusals.ts';
+import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
-import { memoryShelf, storedShelf } from './kept-histories.ts';
+import { memoryShelves, removeKept, storedShelf, textOf } from './kept-histories.ts';
 import { RerunEnded, type RunningCluster } from './running-cluster.ts';
 import { startFromRecording, startNew, whole } from './live-cluster.ts';
 import { claim, type Locks, type Release } from '../storage/locks.ts';
 import type { OpenRequest } from '../protocol/protocol.ts';
 import type { SessionDb } from '../storage/session-db.ts';
-import {
-  type ClusterPlan,
-  type ClusterRow,
-  type Clusters,
-  type Done,
-} from '../protocol/session-types.ts';
+import { type ClusterPlan, type Clusters, type Done } from '../protocol/session-types.ts';
 import { startRecording, type Opened } from './start-recording.ts';
 import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
-import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
 const lockName = (id: string): string => `loom/${id}`;
 const DONE: Done = { ok: true };
@@ -53,6 +53,7 @@ export class ClusterSwitcher {
   /** The cluster that this page is about, open or not. */
   #entry: ClusterEntry | null = null;
   #held: Held | null = null;
+  #histories: { readonly id: string; readonly of: ClusterHistories } | null = null;
   /** Opens again what was open before the last change. */
   #back = (): Promise<void> => this.#openRecent();
   /** The cluster that is made if there is none. */
@@ -169,17 +170,20 @@ export class ClusterSwitcher {
   }
 
   async #open(entry: ClusterEntry): Promise<void> {
-    const next = { ...entry, generation: entry.last + 1, last: entry.last + 1 };
+    const next = nextOf(entry);
     try {
-      await this.#hold(entry, (home) =>
-        this.#cluster.reopen(entry, home, {
+      await this.#hold(entry, async (home) => {
+        const anew = {
           prepare: async () => {
             await retireGenerations(home.session, entry);
             return { ...home, entry: next };
           },
           flip: () => this.#flip(home, next),
-        }),
-      );
+        };
+        const move = { shelf: this.#shelf(entry.id), generation: next.generation };
+        if (!(await finishMove(this.#cluster, move, anew)))
+          await this.#cluster.reopen(entry, home, anew);
+      });
     } catch (error) {
       // You chose another cluster meanwhile, which is opened next.
       if (!(error instanceof RerunEnded)) throw error;
@@ -229,7 +233,7 @@ export class ClusterSwitcher {
   #inMemory(reason: string): void {
     this.#list?.close();
     this.#list = null;
-    this.#shelf = memoryShelf();
+    this.#shelf = memoryShelves();
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one' });
   }
 
@@ -248,18 +252,12 @@ export class ClusterSwitcher {
     // One that failed here is still ours.
     const isElsewhere = (id: string) =>
       held.has(lockName(id)) && !(this.#held !== null && this.#entry?.id === id);
-    const row = async (entry: ClusterEntry): Promise<ClusterRow> => ({
-      ...infoOf(entry),
-      bytes: this.#list === null ? null : await sizeUnder(`loom/${entry.id}/`),
-      storesNow: this.#list === null ? null : await storesWithDisks(entry),
-      open: this.#isHere(entry.id) ? 'here' : isElsewhere(entry.id) ? 'elsewhere' : 'no',
-      histories: await this.#shelf.list(entry.id),
-    });
     const entries = (await this.#list?.all()) ?? (this.#entry === null ? [] : [this.#entry]);
-    const clusters: ClusterRow[] = [];
-    for (const entry of entries) clusters.push(await row(entry));
-    const estimate = await estimateOf();
-    return { clusters, usage: estimate.usage ?? null, quota: estimate.quota ?? null };
+    return listClusters(entries, {
+      isStored: this.#list !== null,
+      shelf: this.#shelf,
+      open: (id) => (this.#isHere(id) ? 'here' : isElsewhere(id) ? 'elsewhere' : 'no'),
+    });
   }
 
   #isHere(id: string): boolean {
@@ -380,15 +378,16 @@ export class ClusterSwitcher {
   async startOver(): Promise<Done> {
     const entry = this.#entry;
     if (entry === null) return refuse('No cluster is open.');
-    const number = entry.last + 1;
-    const next = { ...entry, generation: number, last: number, aside: entry.generation };
+    const next = { ...nextOf(entry), aside: entry.generation };
+    await this.#storeHistory();
     if (this.#list === null) {
       await this.#leave();
-      await this.#beginNew(entry);
+      await this.#beginNew(nextOf(entry));
       return DONE;
     }
     const begin = () =>
       this.#hold(entry, async (home) => {
+        await cancelMove(this.#shelf(entry.id), next.generation);
         await retireGenerations(home.session, entry);
         const empty = { ...home, entry: next };
         await this.#cluster.run((around) =>
@@ -403,6 +402,7 @@ export class ClusterSwitcher {
     if (entry === null || entry.aside === null) return refuse('There is nothing to undo.');
     if (this.#cluster.state.phase.name === 'elsewhere') return refuse(openElsewhere(entry));
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
+    await this.#storeHistory();
     await this.#keep(back);
     await this.#leave();
     await this.#open(back);
@@ -416,7 +416,7 @@ export class ClusterSwitcher {
     const entry = await this.#newEntry({ ...cluster, seed, name });
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {
-      const place = { cluster: this.#cluster, shelf: this.#shelf, id: entry.id, home };
+      const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
       const differs = await startRecording(opened, from, place);
       if (differs !== null) found.differs = differs;
     };
@@ -436,35 +436,36 @@ export class ClusterSwitcher {
     return done.ok ? done : refuse(`This version of Loom cannot replay it. ${done.reason}`);
   }
 
-  async history(id: string, key: string): ReturnType<Clusters['history']> {
-    const text = await this.#shelf.text(id, key);
-    return text === null ? refuse('This history is gone.') : { ok: true, text };
+  history(id: string, key: string): ReturnType<Clusters['history']> {
+    return textOf(this.#shelf(id), key);
   }
 
   async removeHistory(id: string, key: string): Promise<Done> {
-    await this.#shelf.remove(id, key);
-    return DONE;
+    const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
+    return entry ? removeKept(this.#shelf(id), key, entry) : DONE;
+  }
+
+  /** The histories of the cluster that runs here, or null if none does. */
+  get histories(): ClusterHistories | null {
+    const id = this.#entry?.id;
+    if (id === undefined || this.#cluster.running === null) return null;
+    if (this.#histories?.id === id) return this.#histories.of;
+    const of = new ClusterHistories(this.#cluster, {
+      shelf: this.#shelf(id),
+      entry: () => must(this.#entry, 'an open cluster'),
+      session: () => this.#held?.session ?? null,
+      keep: (entry) => this.#keep(entry),
+    });
+    this.#histories = { id, of };
+    return of;
+  }
+
+  /** If this fails, the row is brought up to date when its generation is retired. */
+  async #storeHistory(): Promise<void> {
+    await this.histories?.store().catch(() => undefined);
   }
 
   dump(): Promise<string> {
     return dumpUnder(this.#entry === null ? 'loom/' : `loom/${this.#entry.id}/`);
   }
-}
-
-const openElsewhere = ({ name }: ClusterEntry): string =>
-  `${name} is open in another tab. Close it there first.`;
-
-const cannotReplay = (error: unknown): string =>
-  `Loom cannot replay this recording: ${reasonOf(error)}. It was edited, or made by another version of Loom.`;
-
-/** What a person can do something about; null: a bug of ours. */
-function refusalOf(error: unknown): string | null {
-  if (error instanceof ReplayRefused || error instanceof RerunEnded) return error.message;
-  return isQuotaExceeded(error) ? "The browser's storage is full. Delete a cluster first." : null;
-}
-
-async function estimateOf(): Promise<StorageEstimate> {
-  // Insecure origins have no storage manager.
-  const storage = navigator.storage as StorageManager | undefined;
-  return storage === undefined ? {} : storage.estimate().catch(() => ({}));
 }

@@ -3,20 +3,23 @@
 
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import { ask } from '../../lab/client/ask.ts';
-import { readRecording } from '../../lab/recording/recording-format.ts';
+import { readRecording, refuse } from '../../lab/recording/recording-format.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import { assert } from '../../base/assert.ts';
+import { equalPlain } from '../../base/plain.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { CHECKPOINT_EVERY } from '../storage/checkpoints.ts';
 import { packRecords } from '../../sim/packed-records.ts';
+import type { ClusterHistories } from './cluster-histories.ts';
+import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
 import { LogRefused } from '../storage/disk-log.ts';
 import { goLive, RunningCluster, type Running } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { NodeId } from '../../tikv/ids.ts';
-import { browserLocks } from '../storage/locks.ts';
+import { browserLocks, type Locks } from '../storage/locks.ts';
 import type { Stretch } from '../protocol/pace.ts';
 import {
   answersOfEnded,
@@ -37,6 +40,7 @@ export interface ServiceOptions {
   readonly engine: string;
   /** Makes a worker for a node; null: this thread cannot. */
   readonly spawn: (() => NodeThread) | null;
+  readonly locks?: Locks;
 }
 
 const NOT_RUNNING = 'No cluster is running on this page.';
@@ -62,8 +66,7 @@ class ConductorService {
   /** The calls whose answers tell what has happened in the cluster. */
   readonly #lab = this.#labCalls();
 
-  constructor(port: Port, { loom, build, engine, spawn }: ServiceOptions) {
-    const locks = browserLocks();
+  constructor(port: Port, { loom, build, engine, spawn, locks = browserLocks() }: ServiceOptions) {
     this.#spawn = spawn;
     this.#cluster = new RunningCluster({
       post: (news) =>
@@ -78,6 +81,9 @@ class ConductorService {
       checkpointEvery: CHECKPOINT_EVERY,
     });
     this.#switcher = new ClusterSwitcher(this.#cluster, locks);
+    this.#cluster.historyLines = {
+      run: (request) => this.#onHistories((of) => of.run(request), refuse(NOT_RUNNING)),
+    };
   }
 
   /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
@@ -131,6 +137,8 @@ class ConductorService {
       history: (id, key) => this.#inTurn(() => switcher.history(id, key)),
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
+      ...historyCalls(NO_CLUSTER, (work, otherwise) => this.#onHistories(work, otherwise)),
+      fence: () => switcher.histories?.fence(),
       nodes: () => this.#nodes(),
       terminate: (node) => this.#terminate(node),
     };
@@ -176,13 +184,44 @@ class ConductorService {
 
   /** One after the other; a bug that comes up is the page's phase. */
   async #inTurn<T>(work: () => Promise<T> | T): Promise<T> {
-    const turn = this.#turn.then(work);
+    const turn = this.#turn.then(work).then(async (result) => {
+      await this.#showHistories();
+      return result;
+    });
     this.#turn = turn.catch(() => undefined);
     try {
       return await turn;
     } catch (error) {
       throw this.#failed(error);
     }
+  }
+
+  async #showHistories(): Promise<void> {
+    const histories = (await this.#switcher.histories?.list().catch(() => null)) ?? [];
+    if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
+  }
+
+  /** Frames move no time meanwhile. The answer does not wait for a new history's disks, but the next call does. */
+  #onHistories<T>(work: (histories: ClusterHistories) => Promise<T>, otherwise: T): Promise<T> {
+    const turn = this.#turn.then(async () => {
+      const { histories } = this.#switcher;
+      this.#waiting += 1;
+      try {
+        return histories === null ? otherwise : await work(histories);
+      } catch (error) {
+        if (error instanceof LogRefused) return otherwise;
+        throw this.#failed(error);
+      } finally {
+        this.#waiting -= 1;
+      }
+    });
+    this.#turn = turn.catch(() => undefined);
+    // A failure is shown as the page's phase.
+    this.#inTurn(async () => {
+      await this.#showHistories();
+      await this.#switcher.histories?.settled();
+    }).catch(() => undefined);
+    return turn;
   }
 
   /** Another cluster: nobody waits any longer for a history that is run again. */

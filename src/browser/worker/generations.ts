@@ -8,16 +8,16 @@ import {
   writeRecording,
   type Read,
 } from '../../lab/recording/recording-format.ts';
+import { putRecording, type KeptHistory, type WithShelf } from '../../lab/histories/shelf.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { ClusterEntry, Home } from '../storage/cluster-list.ts';
-import { storedShelf } from './kept-histories.ts';
+import { rowsOn, storedShelf } from './kept-histories.ts';
 import {
   deleteSession,
   SessionDb,
   sessionName,
   type StoredSession,
 } from '../storage/session-db.ts';
-import type { KeptHistory } from '../protocol/session-types.ts';
 import { databasesUnder, deleteUnder, dumpUnder } from '../storage/stored-rows.ts';
 import { DamagedData, unlessDamaged } from '../protocol/stored.ts';
 
@@ -26,7 +26,7 @@ export async function openSession(cluster: string): Promise<SessionDb> {
   const session = await unlessDamaged(SessionDb.open(cluster));
   if (session !== null) return session;
   const history = unreadable(`session-${Date.now()}`, 'The database of its recordings is damaged.');
-  await storedShelf.put(cluster, history, await dumpUnder(sessionName(cluster)));
+  await keep(storedShelf(cluster), history, await dumpUnder(sessionName(cluster)));
   await deleteSession(cluster);
   return SessionDb.open(cluster);
 }
@@ -62,6 +62,9 @@ export const summaryOf = (
   { commands, end }: Recording,
 ): KeptHistory => ({ key, kind, kept: Date.now(), commands: commands.length, until: end?.at ?? 0 });
 
+export const keep = (shelf: WithShelf, history: KeptHistory, text: string): Promise<void> =>
+  shelf('write', (open) => open.put(history, text));
+
 const unreadable = (key: string, problem: string): KeptHistory => ({
   key,
   kind: 'unreadable',
@@ -74,6 +77,12 @@ const prefixesOf = ({ id, generation }: Home['entry']): string[] => [
   `loom/${id}/${generation}/`,
   `loom/${id}/${generation}.`,
 ];
+
+/** Deletes everything of a generation. */
+export async function dropGeneration({ entry, session }: Home): Promise<void> {
+  await clearGeneration(entry);
+  await session.forget(entry.generation);
+}
 
 /** Deletes a generation's disks, log and checkpoints. */
 export async function clearGeneration(entry: Home['entry']): Promise<void> {
@@ -89,27 +98,33 @@ export async function retireGenerations(session: SessionDb, entry: ClusterEntry)
   for (let generation = 1; generation <= last + 1; generation++) {
     if (generation === entry.generation || generation === aside) continue;
     if (generation <= last) await keepHistory({ entry: { id, generation }, session });
-    await clearGeneration({ id, generation });
-    await session.forget(generation);
+    await dropGeneration({ entry: { id, generation }, session });
   }
 }
 
 async function keepHistory(home: Home): Promise<void> {
   const { id, generation } = home.entry;
   const key = `generation-${generation}`;
+  const shelf = storedShelf(id);
   const read = await readStored(home).catch((error: unknown) => {
     if (!(error instanceof DamagedData)) throw error;
     return refuse(error.what);
   });
   if (read.ok) {
     const recording = recordingOf(read.stored);
+    const row = (await rowsOn(shelf)).find((each) => each.generation === generation);
+    if (row !== undefined && row.kind !== 'unreadable') {
+      const isBehind = row.commands < recording.commands.length || row.until < read.stored.clock.at;
+      if (isBehind) await shelf('write', (open) => putRecording(open, row, recording, null));
+      return;
+    }
     // Without commands or disks to begin with, starting over gives the same history again.
     if (recording.commands.length === 0 && recording.base === undefined) return;
-    return storedShelf.put(id, summaryOf(key, 'earlier', recording), writeRecording(recording));
+    return keep(shelf, summaryOf(key, 'earlier', recording), writeRecording(recording));
   }
   const prefixes = prefixesOf(home.entry);
   const isRetired = (await databasesUnder(...prefixes)).length === 0;
   if (isRetired && !(await home.session.has(generation))) return;
   const dump = await dumpUnder(home.session.name, ...prefixes);
-  return storedShelf.put(id, unreadable(key, read.reason), dump);
+  return keep(shelf, unreadable(key, read.reason), dump);
 }

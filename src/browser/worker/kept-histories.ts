@@ -1,77 +1,88 @@
-// Histories that a cluster no longer runs. Each is kept as the text of a file until its owner deletes it or the cluster:
-// a recording if it can be read, and a dump of its databases if it cannot.
+// A cluster's shelf of histories in IndexedDB. Each stays until its owner deletes it or the cluster. Its text is a
+// recording, the commands that it adds to another history, or a dump of its databases if they cannot be read.
 
-import type { IDBPDatabase } from 'idb';
-import type { KeptHistory } from '../protocol/session-types.ts';
-import { openWithFormat, unlessDamaged } from '../protocol/stored.ts';
-
-export interface HistoryShelf {
-  /** Adds a history, or replaces the one with the same key. */
-  put(cluster: string, history: KeptHistory, text: string): Promise<void>;
-  /** Oldest first. */
-  list(cluster: string): Promise<KeptHistory[]>;
-  text(cluster: string, key: string): Promise<string | null>;
-  remove(cluster: string, key: string): Promise<void>;
-}
+import {
+  memoryShelf,
+  numberedRows,
+  recordingOn,
+  removeFrom,
+  type KeptHistory,
+  type NumberedHistory,
+  type Shelf,
+  type WithShelf,
+} from '../../lab/histories/shelf.ts';
+import { IS_LIVE } from '../../lab/histories/histories.ts';
+import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
+import { openWithFormat } from '../protocol/stored.ts';
 
 /** Texts have a store of their own, so that listing does not read them. */
 const STORES = ['histories', 'texts'] as const;
 
-/** Null if the cluster has kept nothing yet and `create` is false. */
-async function withShelf<T>(
-  cluster: string,
-  create: boolean,
-  work: (database: IDBPDatabase) => Promise<T>,
-): Promise<T | null> {
-  const database = await openWithFormat(`loom/${cluster}/kept`, STORES, create);
-  return database === null ? null : work(database).finally(() => database.close());
-}
-
-export const storedShelf: HistoryShelf = {
-  async put(cluster, history, text) {
-    await withShelf(cluster, true, (database) => {
-      const change = database.transaction(STORES, 'readwrite');
-      return Promise.all([
-        change.objectStore('histories').put(history, history.key),
-        change.objectStore('texts').put(text, history.key),
-        change.done,
-      ]);
+export const storedShelf =
+  (cluster: string): WithShelf =>
+  async (mode, work) => {
+    const database = await openWithFormat(`loom/${cluster}/kept`, STORES, mode === 'write');
+    if (database === null) return memoryShelf()(mode, work);
+    const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
+    const [rows, texts] = [change.objectStore('histories'), change.objectStore('texts')];
+    const shelf: Shelf = {
+      rows: () => rows.getAll() as Promise<KeptHistory[]>,
+      async text(key) {
+        const text: unknown = await texts.get(key);
+        return typeof text === 'string' ? text : null;
+      },
+      async put(row, text) {
+        await Promise.all([rows.put?.(row, row.key), text && texts.put?.(text, row.key)]);
+      },
+      async delete(key) {
+        await Promise.all([rows.delete?.(key), texts.delete?.(key)]);
+      },
+    };
+    const working = work(shelf).catch((error: unknown) => {
+      // Half of a change must not be committed. A transaction that failed by itself has already ended.
+      if (change.error === null) change.abort();
+      throw error;
     });
-  },
-  async list(cluster) {
-    const read = withShelf(cluster, false, (database) => database.getAll('histories'));
-    // One damaged shelf must not hide the list of all clusters.
-    const rows = (await unlessDamaged(read).catch(() => null)) ?? [];
-    return (rows as KeptHistory[]).toSorted((a, b) => a.kept - b.kept);
-  },
-  async text(cluster, key) {
-    const text: unknown = await withShelf(cluster, false, (database) => database.get('texts', key));
-    return typeof text === 'string' ? text : null;
-  },
-  async remove(cluster, key) {
-    await withShelf(cluster, false, (database) => {
-      const change = database.transaction(STORES, 'readwrite');
-      return Promise.all([
-        ...STORES.map((store) => change.objectStore(store).delete(key)),
-        change.done,
-      ]);
-    });
-  },
-};
+    const [result] = await Promise.all([working, change.done]).finally(() => database.close());
+    return result;
+  };
 
-/** For a page that stores nothing. Such a page has one cluster at a time, which keeps at most its original. */
-export function memoryShelf(): HistoryShelf {
-  let kept: { cluster: string; history: KeptHistory; text: string } | null = null;
-  const of = (cluster: string, key = kept?.history.key) =>
-    kept?.cluster === cluster && kept.history.key === key ? kept : null;
-  return {
-    async put(cluster, history, text) {
-      kept = { cluster, history, text };
-    },
-    list: async (cluster) => (kept !== null && of(cluster) !== null ? [kept.history] : []),
-    text: async (cluster, key) => of(cluster, key)?.text ?? null,
-    async remove(cluster, key) {
-      if (of(cluster, key) !== null) kept = null;
-    },
+/** For a page that stores nothing. Such a page has one cluster at a time. */
+export function memoryShelves(): (cluster: string) => WithShelf {
+  const shelves = new Map<string, WithShelf>();
+  return (cluster) => {
+    const shelf = shelves.get(cluster) ?? memoryShelf();
+    shelves.set(cluster, shelf);
+    // The cluster before stays, because it comes back if this one fails to open.
+    for (const old of [...shelves.keys()].slice(0, -2)) shelves.delete(old);
+    return shelf;
   };
 }
+
+/** A damaged shelf counts as empty, so that it keeps nobody from a cluster. */
+export const rowsOn = (shelf: WithShelf): Promise<NumberedHistory[]> =>
+  shelf('read', numberedRows).catch(() => []);
+
+/** A history as the text of a file: its whole recording, or a dump if it is unreadable. */
+export const textOf = (shelf: WithShelf, key: string): Promise<Read<{ readonly text: string }>> =>
+  shelf('read', async (open) => {
+    const row = (await open.rows()).find((each) => each.key === key);
+    const text = await open.text(key);
+    if (row === undefined || text === null) return refuse('This history is gone.');
+    const read = row.kind === 'earlier' ? await recordingOn(open, key) : null;
+    return { ok: true, text: read?.ok === true ? writeRecording(read.recording, row.hash) : text };
+  });
+
+/** Deletes a history, unless the cluster runs it or is about to. */
+export const removeKept = (
+  shelf: WithShelf,
+  key: string,
+  { generation, last }: ClusterEntry,
+): Promise<Read<unknown>> =>
+  shelf('write', async (open) => {
+    const its = (await open.rows()).find((row) => row.key === key)?.generation;
+    if (its === generation || its === last + 1) return refuse(IS_LIVE);
+    await removeFrom(open, key);
+    return { ok: true };
+  });

@@ -12,6 +12,7 @@ import type { Home } from '../storage/cluster-list.ts';
 import { redoLog } from '../storage/disk-log.ts';
 import { startFromDisks } from './from-disks.ts';
 import { deleteDisk, diskName, IdbDisk } from '../storage/idb-disk.ts';
+import { Savepoints } from './savepoints.ts';
 import {
   disksOf,
   startAgain,
@@ -47,6 +48,7 @@ function surroundings(records: JournalRecord[] = []): Surroundings {
     onBase: () => undefined,
     followers: { save: () => null, load: () => undefined },
     checkpointEvery: 300,
+    savepoints: new Savepoints(),
     room: () => null,
     onProgress: () => Promise.resolve(),
     onDeath: () => undefined,

@@ -6,7 +6,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import type { Hosts } from '../../sim/host.ts';
-import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { rebase, type Rebased } from '../../sim/rebase.ts';
 import {
@@ -19,7 +19,12 @@ import {
 import { replayOn } from '../../sim/replay.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
-import { Checkpoints, type Checkpoint, type JournalReaders } from '../storage/checkpoints.ts';
+import {
+  Checkpoints,
+  CheckpointSchedule,
+  type Checkpoint,
+  type JournalReaders,
+} from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
 import { DiskLog } from '../storage/disk-log.ts';
@@ -29,6 +34,7 @@ import type { Locks } from '../storage/locks.ts';
 import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
+import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
 
 /** What a cluster needs of the thread that it runs in. */
@@ -51,6 +57,7 @@ export interface Surroundings {
   /** Those who hear of the records, for checkpoints; and the records between two of them. */
   readonly followers: JournalReaders;
   readonly checkpointEvery: number;
+  readonly savepoints: Savepoints;
   /** A recording is being run again: `done` of `of`. */
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
@@ -88,6 +95,19 @@ export interface LiveCluster {
   stop(): Promise<void>;
 }
 
+/** `last` counts the records up to the newest checkpoint. Each one that is taken also becomes a savepoint. */
+function checkpointsOf(
+  home: Home,
+  { followers, checkpointEvery: every, wallMs, engine, savepoints }: Surroundings,
+  { log, last }: { readonly log: DiskLog; readonly last: number },
+): Checkpoints {
+  return new Checkpoints(home, followers, {
+    ...{ last, every, wallMs, engine },
+    fillDisks: () => log.fillDisks(),
+    onTaken: (at, checkpoint) => savepoints.add(at, checkpoint),
+  });
+}
+
 type Live = ReturnType<typeof live>;
 
 /** The parts that every way of starting a stored cluster shares. */
@@ -99,7 +119,7 @@ function live(
   records = 0,
 ) {
   const { entry, session } = home;
-  const { followers, checkpointEvery: every, wallMs, engine } = surroundings;
+  const { wallMs } = surroundings;
   const commands = [...stored];
   let opening = true;
   let again = stored.length > 0;
@@ -121,9 +141,7 @@ function live(
   const { mayGather } = surroundings;
   const mayPart = surroundings.spawn !== null;
   const placement = new HostPlacement({ hosts, log, mayGather, mayPart, wallMs });
-  const fillDisks = () => log.fillDisks();
-  const timing = { last: records, every, wallMs };
-  const checkpoints = new Checkpoints(home, followers, { ...timing, engine, fillDisks });
+  const checkpoints = checkpointsOf(home, surroundings, { log, last: records });
   const ahead = new WriteAhead({
     session,
     generation: entry.generation,
@@ -214,7 +232,8 @@ export async function startAtBeginning(
   if (home === null) {
     const { onRecords } = surroundings;
     const hosts = memoryHosts({ images: base ?? [] });
-    return inMemory(await Conductor.start({ ...plan, hosts, onRecords }));
+    const betweenWindows = savingFrom(hosts, surroundings);
+    return inMemory(await Conductor.start({ ...plan, hosts, onRecords, betweenWindows }));
   }
   const { id, generation } = home.entry;
   for (const [node, image] of base ?? []) await fillDisk(diskName(id, generation, node), image);
@@ -241,7 +260,17 @@ export async function startNew(
   return cluster;
 }
 
-const inMemory = (conductor: Conductor): LiveCluster => ({
+/**
+ * Takes savepoints of a conductor that runs in memory. Unless `soon` is set, it first runs as far as two checkpoints may
+ * be apart, so that a short replay does not wait for any.
+ */
+export function savingFrom(hosts: MemoryHosts, surroundings: Surroundings, soon = true) {
+  const { savepoints, followers, checkpointEvery: every, wallMs } = surroundings;
+  const last = (savepoints.newest?.records ?? 0) + (soon ? 0 : every);
+  return savepoints.takeFrom(hosts, followers, new CheckpointSchedule({ last, every, wallMs }));
+}
+
+export const inMemory = (conductor: Conductor): LiveCluster => ({
   conductor,
   hosts: null,
   noteClock: () => undefined,
@@ -308,26 +337,46 @@ export async function startFromRecording(
   surroundings: Surroundings,
   onRun: (rebased: Rebased) => void = () => undefined,
 ): Promise<LiveCluster> {
-  const plan = planOf(recording);
-  const { base } = plan;
+  const { base } = recording;
   const memory = memoryHosts({ images: base ?? [] });
   if (base !== undefined) surroundings.onBase(base);
   const { onRecords } = surroundings;
   const of = recording.end?.at ?? 0;
   const onProgress = ({ at }: { at: Micros }): Promise<void> =>
     surroundings.onProgress('opened', Math.min(at, of), of);
-  const rebased = await rebase(recording, null, { hosts: memory, onRecords, onProgress });
+  const rebased = await rebase(recording, null, {
+    hosts: memory,
+    onRecords,
+    onProgress,
+    betweenWindows: savingFrom(memory, surroundings),
+  });
   onRun(rebased);
   const { conductor } = rebased;
-  const { commands } = rebased.recording;
   if (home === null) return inMemory(conductor);
+  return storeAndGoOn(home, { conductor, hosts: memory }, surroundings);
+}
+
+/** Stores the recording and disks of a cluster that ran in memory, and goes on over those databases. */
+export async function storeAndGoOn(
+  home: Home,
+  { conductor, hosts: memory }: { readonly conductor: Conductor; readonly hosts: MemoryHosts },
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const plan = planOf(conductor.recording());
+  const commands = [...conductor.commands];
   const { id, generation } = home.entry;
   const head = { format: RECORDING_FORMAT, ...plan } as const;
   await home.session.begin(generation, { recording: head, build: surroundings.build });
   await home.session.command(generation, 0, commands);
+  await home.session.clock(generation, conductor.stand);
   const lives = new Map(conductor.generations());
-  for (const [node, image] of memory.images())
-    await fillDisk(diskName(id, generation, node, lives.get(node)), image);
+  const filled = await Promise.allSettled(
+    memory
+      .images()
+      .map(([node, image]) => fillDisk(diskName(id, generation, node, lives.get(node)), image)),
+  );
+  // Every database is closed by now, so that a failed start can delete them.
+  for (const disk of filled) if (disk.status === 'rejected') throw disk.reason;
   const saved = await conductor.save();
   const parts = live(home, surroundings, commands);
   parts.goOn(commands);
@@ -381,7 +430,10 @@ export async function startAgain(
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
   return starting(parts, async () => {
-    const options = { ...recording, ...parts.options, hosts: memory };
+    let saving: ReturnType<typeof savingFrom> | null = savingFrom(memory, surroundings);
+    const betweenWindows = (conductor: Conductor) =>
+      (saving ?? parts.options.betweenWindows)(conductor);
+    const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
     const conductor = await (checkpoint === null
       ? Conductor.start(options)
       : resume(checkpoint, { recording, options, followers: surroundings.followers }));
@@ -389,6 +441,7 @@ export async function startAgain(
     const onProgress = (done: { at: Micros }): Promise<void> =>
       surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
     await replayOn(conductor, recording, { until, onProgress });
+    saving = null;
     conductor.moveTo(at);
     parts.goOn(conductor.recording().commands);
     const destroyed = storesToSpare(disks, memory.images());

@@ -44,14 +44,14 @@ export class Outbox {
     return this.#rushes;
   }
 
-  /** Another history begins, or goes on from this world; what was not posted yet belongs to the last one. */
-  reset(begin: World | null = null): void {
+  /** Another history begins, or goes on from this world; what was not posted yet belongs to the last one. See News for `shared`. */
+  reset(begin: World | null = null, shared?: number): void {
     this.#batch = [];
     this.#reached = null;
     this.#rushes = false;
     this.told = null;
     this.#waiting.clear();
-    this.#post({ news: 'reset', begin });
+    this.#post({ news: 'reset', begin, ...(shared !== undefined && { shared }) });
   }
 
   /** The page has taken in so many more records. */

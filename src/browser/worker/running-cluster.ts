@@ -6,7 +6,7 @@ import { divergenceOf } from '../../lab/recording/divergence.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { checkpointBefore, type JournalReaders } from '../storage/checkpoints.ts';
+import { checkpointBefore } from '../storage/checkpoints.ts';
 import { freshPlan, type ClusterEntry, type Home } from '../storage/cluster-list.ts';
 import { LogRefused, redoLog } from '../storage/disk-log.ts';
 import { startFromDisks, withoutRecording } from './from-disks.ts';
@@ -22,7 +22,7 @@ import {
   type LiveCluster,
   type Surroundings,
 } from './live-cluster.ts';
-import { Judging } from './judging.ts';
+import type { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
 import { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
 import { Outbox } from './outbox.ts';
@@ -32,13 +32,18 @@ import type { WatchedCondition } from './watched-condition.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import type { NewHistory, Notice } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
-import { Activity } from './activity.ts';
+import type { Activity } from './activity.ts';
+import { Readers, type Known } from './readers.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { Savepoints } from './savepoints.ts';
 
 export interface Running {
   readonly lab: Lab;
-  readonly live: LiveCluster;
+  /** It is replaced when a history that began in memory gets its disks. */
+  live: LiveCluster;
   readonly underWay: Activity;
   readonly judging: Judging;
+  readonly savepoints: Savepoints;
   /** The recording that is followed. */
   playback: Playback | null;
   /** What frames move time towards. */
@@ -69,13 +74,6 @@ export interface NextGeneration {
   readonly flip: () => Promise<void>;
 }
 
-/** What everybody who follows the journal here knows, in a checkpoint. */
-interface Known {
-  readonly lab: ReturnType<Lab['save']>;
-  readonly underWay: Micros;
-  readonly judging: ReturnType<Judging['save']>;
-}
-
 /** You canceled a replay. */
 export class RerunEnded extends Error {
   override readonly name = 'RerunEnded';
@@ -103,6 +101,8 @@ export class RunningCluster {
   /** Nodes may run together in this thread when time flies. */
   mayGather = true;
   running: Running | null = null;
+  /** Carries out console lines about histories, for every lab of this thread. */
+  historyLines: Lab['histories'] = null;
   #state = STARTING;
   #notices = 0;
   #rerunEnds: RerunEnded | null = null;
@@ -167,6 +167,45 @@ export class RunningCluster {
     start: (surroundings: Surroundings) => Promise<LiveCluster>,
     follow: (live: LiveCluster) => Playback | null = () => null,
   ): Promise<void> {
+    const readers = this.newReaders(new Savepoints());
+    this.outbox.reset();
+    this.#showHistory(readers);
+    const live = await start(this.surroundings(readers));
+    readers.lab.attach(live.conductor);
+    this.#goOn(readers, live, follow(live));
+  }
+
+  /** Goes on in a rehearsed history. Returns what now runs; the caller stops what ran before. */
+  enter({ readers, shared, handOver }: Rehearsal, live: LiveCluster): Running {
+    this.running?.lab.cancel();
+    this.running?.shown?.end();
+    this.running = null;
+    const { begin, records } = handOver(this.surroundings(readers).onRecords);
+    this.outbox.reset(begin, shared);
+    this.outbox.take(records);
+    const running = this.#goOn(readers, live, null);
+    this.#showHistory(readers);
+    return running;
+  }
+
+  #showHistory({ judging: { violations } }: Readers): void {
+    if (this.#state.violations.length + violations.length > 0) this.set({ violations });
+    // Such a notice is about the history that is on the screen.
+    for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
+  }
+
+  #goOn(readers: Readers, live: LiveCluster, playback: Playback | null): Running {
+    const { lab, underWay, judging, savepoints } = readers;
+    const running = { lab, underWay, judging, savepoints, live, playback, shown: null };
+    this.running = running;
+    if (playback === null) goLive(running);
+    this.outbox.flush(live.conductor.now);
+    this.set({ phase: { name: 'running' }, edition: live.conductor.recording().edition });
+    return running;
+  }
+
+  /** A lab and judges that have seen nothing yet. */
+  newReaders(savepoints: Savepoints): Readers {
     const { loom, build } = this.#options;
     const toldSeldom = this.#seldom();
     const onLinking = async (linking: Linking | null): Promise<void> => {
@@ -174,24 +213,26 @@ export class RunningCluster {
       return this.set({ linking });
     };
     const lab = new Lab({ loom, build, onLinking, paced: true });
-    const underWay = new Activity();
-    const judging = new Judging();
-    this.outbox.reset();
-    if (this.#state.violations.length > 0) this.set({ violations: [] });
-    // Such a notice is about the history that is on the screen.
-    for (const notice of this.#state.notices) if ('divergence' in notice) this.dismiss(notice.id);
-    const live = await start(this.#surroundings({ lab, underWay, judging }));
-    lab.attach(live.conductor);
-    this.running = { lab, live, underWay, judging, playback: follow(live), shown: null };
-    if (this.running.playback === null) goLive(this.running);
-    this.outbox.flush(live.conductor.now);
-    this.set({ phase: { name: 'running' }, edition: live.conductor.recording().edition });
+    lab.histories = this.historyLines;
+    return new Readers(lab, savepoints);
   }
 
-  #surroundings(hearers: Pick<Running, 'lab' | 'underWay' | 'judging'>): Surroundings {
-    const { lab, underWay, judging } = hearers;
+  /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if you cancel it. */
+  progress(quietMs = 0) {
+    const toldSeldom = this.#seldom(quietMs);
+    return async (done: Micros, of: Micros, whose: 'own' | 'opened' = 'opened'): Promise<void> => {
+      await this.outbox.room();
+      await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
+      const ended = this.#rerunEnds;
+      this.#rerunEnds = null;
+      if (ended !== null) throw ended;
+    };
+  }
+
+  surroundings(readers: Readers): Surroundings {
+    const { lab, judging, savepoints } = readers;
     const { locks, build, engine, wallMs, checkpointEvery } = this.#options;
-    const toldSeldom = this.#seldom();
+    const progress = this.progress();
     return {
       locks,
       build,
@@ -199,11 +240,11 @@ export class RunningCluster {
       wallMs,
       spawn: this.spawn,
       mayGather: this.mayGather,
+      savepoints,
       onRecords: (records) => {
-        lab.take(records);
-        for (const record of records) underWay.add(record);
+        const violates = readers.take(records);
         this.outbox.take(records);
-        if (judging.take(records, () => lab.journal.since(0))) this.#judged(hearers);
+        if (violates) this.#judged(readers);
       },
       room: () => this.outbox.room(),
       rushes: () => this.outbox.rushes,
@@ -211,15 +252,17 @@ export class RunningCluster {
         lab.begin(base);
         this.outbox.reset(lab.world);
       },
-      followers: this.#followers(hearers),
-      checkpointEvery,
-      onProgress: async (whose, done, of) => {
-        await this.outbox.room();
-        await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
-        const ended = this.#rerunEnds;
-        this.#rerunEnds = null;
-        if (ended !== null) throw ended;
+      followers: {
+        save: () => readers.save(),
+        // The page gets its initial world from the lab.
+        load: (known: Known) => {
+          readers.load(known);
+          this.outbox.reset(lab.world);
+          this.set({ violations: judging.violations });
+        },
       },
+      checkpointEvery,
+      onProgress: (whose, done, of) => progress(done, of, whose),
       onDeath: (node, reason, storageFull) => this.#died(node, reason, storageFull),
       onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
       onStuck: (error) => this.#stuck(error),
@@ -231,30 +274,10 @@ export class RunningCluster {
     };
   }
 
-  /** The page gets its initial world from the lab. */
-  #followers({
-    lab,
-    underWay,
-    judging,
-  }: Pick<Running, 'lab' | 'underWay' | 'judging'>): JournalReaders<Known> {
-    return {
-      save: () => {
-        return { lab: lab.save(), underWay: underWay.save(), judging: judging.save() };
-      },
-      load: (known) => {
-        lab.load(known.lab);
-        underWay.load(known.underWay);
-        judging.load(known.judging);
-        this.outbox.reset(lab.world);
-        this.set({ violations: judging.violations });
-      },
-    };
-  }
-
   /** Long work tells how far it has come, now and then; calls of the page are answered meanwhile. */
-  #seldom(): (tell: () => void) => Promise<void> {
+  #seldom(quietMs = 0): (tell: () => void) => Promise<void> {
     const { wallMs } = this.#options;
-    let toldMs = wallMs();
+    let toldMs = wallMs() + quietMs;
     return async (tell) => {
       if (wallMs() - toldMs < PROGRESS_EVERY_MS) return;
       tell();
@@ -305,7 +328,11 @@ export class RunningCluster {
     await this.#ending;
     const { running } = this;
     this.running = null;
-    if (running === null) return;
+    if (running !== null) await this.stop(running);
+  }
+
+  /** Stops a cluster that the page no longer shows. */
+  async stop(running: Running): Promise<void> {
     running.lab.cancel();
     running.shown?.end();
     running.live.leave();

@@ -7,8 +7,8 @@ import { writeRecording, type RecordingFile } from '../../lab/recording/recordin
 import type { Fitted } from '../../sim/rebase.ts';
 import { planOf } from '../../sim/recording.ts';
 import type { Home } from '../storage/cluster-list.ts';
-import { summaryOf } from './generations.ts';
-import type { HistoryShelf } from './kept-histories.ts';
+import { keep, summaryOf } from './generations.ts';
+import type { WithShelf } from '../../lab/histories/shelf.ts';
 import { startAtBeginning, startFromRecording } from './live-cluster.ts';
 import { Playback } from './playback.ts';
 import type { RunningCluster } from './running-cluster.ts';
@@ -19,7 +19,7 @@ export type Opened = RecordingFile & { readonly build?: string };
 
 interface Place {
   readonly cluster: RunningCluster;
-  readonly shelf: HistoryShelf;
+  readonly shelf: WithShelf;
   readonly id: string;
   /** Null if nothing is stored. */
   readonly home: Home | null;
@@ -57,7 +57,7 @@ async function compare(
 ): Promise<Divergence | null> {
   const divergence = divergenceOf(fitted, hash);
   if (divergence === null) return null;
-  await shelf.put(id, summaryOf(ORIGINAL, 'original', recording), writeRecording(recording, hash));
+  await keep(shelf, summaryOf(ORIGINAL, 'original', recording), writeRecording(recording, hash));
   cluster.notice({
     kind: build === undefined ? 'recording-differs' : 'link-differs',
     otherBuild: build !== cluster.running?.lab.version.build,

@@ -2,7 +2,7 @@
 
 import { BUDGET } from '../../base/expression-interpreter.ts';
 import { LONGEST as CONDITION_MAX } from '../../base/expression-parser.ts';
-import { RECORDS_KEPT } from '../../browser/page/page-journal.ts';
+import { RECORDS_KEPT } from '../../browser/protocol/session-types.ts';
 import { SCAN_LIMIT_MAX } from '../../lab/commands/clients.ts';
 import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
 import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
@@ -44,6 +44,8 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Virtual time': `${TIME_MAX / 86_400_000_000} days`,
     Seed: countText(SEED_MAX),
     'All recorded commands of a cluster, as JSON': characters(ROOM),
+    'Histories of a cluster, including undone ones': countText(input.HISTORIES_MAX),
+    'The name of a history. Longer ones are cut': characters(input.HISTORY_NAME_MAX),
   },
   'Commands and conditions': {
     'A key, as in TiKV': `${countText(input.KEY_BYTES_MAX)} bytes`,

@@ -35,10 +35,10 @@ export interface Matches {
 }
 
 export class JournalTail {
-  readonly #newest: JournalRecord[] = [];
+  #newest: JournalRecord[] = [];
   readonly #byType = new Map<string, OfType>();
   /** By the place of the predicate in its expression, then by type. */
-  readonly #scans = new WeakMap<object, Map<string, Scan>>();
+  #scans = new WeakMap<object, Map<string, Scan>>();
   #total = 0;
   #keptByType = 0;
 
@@ -52,6 +52,29 @@ export class JournalTail {
   load({ total, totals }: ReturnType<JournalTail['save']>): void {
     this.#total = total;
     for (const [type, ofType] of totals) this.#byType.set(type, { total: ofType, kept: [] });
+  }
+
+  /** After `load`, takes over what another tail of the same journal still keeps of the records before. */
+  recall(other: JournalTail): void {
+    const before = (records: readonly JournalRecord[]): JournalRecord[] =>
+      records.slice(
+        0,
+        countWhile(records, ({ n }) => n < this.#total),
+      );
+    this.#newest = before(other.#newest);
+    for (const [type, { total }] of this.#byType) {
+      const kept = before(other.ofType(type));
+      this.#byType.set(type, { total, kept });
+      this.#keptByType += kept.length;
+    }
+  }
+
+  clear(): void {
+    this.#newest = [];
+    this.#byType.clear();
+    this.#scans = new WeakMap();
+    this.#total = 0;
+    this.#keptByType = 0;
   }
 
   take(record: JournalRecord): void {

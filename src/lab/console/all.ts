@@ -8,6 +8,7 @@ import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
 import { NODE_VERBS } from '../commands/nodes.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
+import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { NO_MERGE } from '../verbs/pd-operators.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
@@ -25,6 +26,7 @@ const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
   Network: NETWORK_VERBS,
   'Messages in flight': MESSAGE_VERBS,
   Time: TIME_VERBS,
+  Histories: HISTORY_VERBS,
   Help: [HELP, ...WHY_VERBS],
 };
 

@@ -15,3 +15,8 @@ export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null 
   bytes > max
     ? `This file is larger than ${max / MIB} MiB, the most that Loom reads. Check that it is the right file.`
     : null;
+
+/** Histories of one cluster, including the live one and those that were undone. */
+export const HISTORIES_MAX = 200;
+/** Characters in the name of a history. */
+export const HISTORY_NAME_MAX = 80;

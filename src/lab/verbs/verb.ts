@@ -26,6 +26,13 @@ export type Pace =
   | { readonly type: 'stop' }
   | { readonly type: 'speed'; readonly speed: Micros | 'max' };
 
+/** What a console line asks of a cluster's histories. */
+export type HistoryRequest =
+  | { readonly type: 'list' }
+  | { readonly type: 'back'; readonly at: Micros }
+  | { readonly type: 'open' | 'delete'; readonly number: number }
+  | { readonly type: 'name'; readonly number: number; readonly name: string };
+
 /** What a line asks for. */
 export type Action =
   /** `note` goes into the answer, not into the recording. */
@@ -41,6 +48,7 @@ export type Action =
   | { readonly type: 'step' }
   /** The commands that take the newest fault back. */
   | { readonly type: 'undo' }
+  | { readonly type: 'histories'; readonly request: HistoryRequest }
   | { readonly type: 'help'; readonly word: string | null }
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }

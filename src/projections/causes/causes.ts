@@ -26,6 +26,14 @@ export class RecordNumbers {
       ).length;
   }
 
+  /** Another history goes on after the first `count` records. */
+  forgetFrom(count: number): void {
+    for (const [node, known] of this.#numbers) {
+      known.n.length = countWhile(known.n, (n) => n < count);
+      if (known.n.length === 0) this.#numbers.delete(node);
+    }
+  }
+
   /** Null: it has never come, or is forgotten. */
   of({ node, n }: RecordId): number | null {
     const known = this.#numbers.get(node);

@@ -47,6 +47,31 @@ export function listRecord(list: EventList, world: World, record: JournalRecord)
   if (told !== null) add(list, record, told);
 }
 
+/**
+ * The list for another history that goes on from `world`, and shares the first `shared` records with this one. `kept`
+ * are the newest of those records.
+ */
+export function rewoundList(
+  list: EventList,
+  world: World,
+  { shared, kept }: { readonly shared: number; readonly kept: readonly JournalRecord[] },
+): EventList {
+  const lines = list.lines.filter(({ n }) => n < shared);
+  const rewound = { ...newEventList(), lines, dropped: list.dropped };
+  const last = lines.at(-1);
+  if (last?.glyph === 'heartbeats') {
+    lines.pop();
+    for (const record of kept.slice(Math.max(0, last.n - (kept[0]?.n ?? 0))))
+      if (isBeat(record)) listBeat(rewound, world, record);
+  }
+  // Heartbeats that are overdue by now have their line.
+  for (const store of storesOf(world))
+    for (const replica of Object.values(world.replicas[store] ?? {}))
+      if ((heartbeatDue(world, replica) ?? Infinity) < world.at)
+        rewound.overdue[`${store} ${replica.region}`] = replica.heardAt ?? 0;
+  return rewound;
+}
+
 function push(list: EventList, line: Line): void {
   list.lines.push(line);
   // Cut in pieces: taking one from the front each time would move all the others.

@@ -24,6 +24,13 @@ export class Past {
     this.#keyframes = begin === null ? [] : [keepWorld(begin)];
   }
 
+  /** Another history goes on from `begin`. `records` are those that are still kept, and lead up to it. */
+  rewind(begin: World, records: Kept): void {
+    const before = records.length === 0 ? 0 : begin.records;
+    this.#keyframes = this.#keyframes.filter((keyframe) => keyframe.records < before);
+    this.#keyframes.push(keepWorld(begin));
+  }
+
   /** Call after records were folded into the newest world: now and then it is kept. */
   note(world: World): void {
     if (world.records >= (this.#keyframes.at(-1)?.records ?? 0) + SPACING)

@@ -9,9 +9,10 @@ import { medians, percentile, type Figure } from './figures.ts';
 import { busyStory } from '../fixtures/weave-stories.ts';
 
 const PORT = 4197;
+export const PAGE_ADDRESS = `http://127.0.0.1:${PORT}/`;
 
 /** @throws Error where there is no Chromium, or no page to serve. */
-async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
+export async function inBrowser<T>(work: (browser: Browser) => Promise<T>): Promise<T> {
   const found = await findChromium();
   if (found === null) throw new Error('Chromium was not found.');
   const server = await serve();
@@ -44,7 +45,7 @@ async function serve(): Promise<ChildProcess> {
 export const measurePage = (rounds: number): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const page = await browser.newPage();
-    await page.goto(`http://127.0.0.1:${PORT}/`);
+    await page.goto(PAGE_ADDRESS);
     await page.waitForFunction(() => 'lab' in window, undefined, { polling: 50 });
     const name = `five stores in Chromium ${browser.version()} on IndexedDB`;
     return medians(rounds, async () => {
@@ -107,7 +108,7 @@ export const measureReload = (rounds: number): Promise<Figure[]> =>
         page.waitForFunction(() => window.lab?.status().phase.name === 'running', undefined, {
           polling: 20,
         });
-      await page.goto(`http://127.0.0.1:${PORT}/`);
+      await page.goto(PAGE_ADDRESS);
       await goes();
       await page.evaluate(async (line) => {
         await window.lab.clusters.create({ stores: 3, clients: 1, seed: 7, settings: {} });

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
 import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
+import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureWeave } from './bench-page.ts';
@@ -23,6 +24,8 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   weave: measureWeave,
   regions: measureRegions,
   past: measurePast,
+  histories: measureHistories,
+  forks: measureHistoriesInPage,
 };
 
 const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
@@ -38,6 +41,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
   regions    idle Regions, asleep and awake
   past       one step back in a ten-minute session
+  histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node
+  forks      the same actions in Chromium on IndexedDB
 
   --rounds N    measure N times and report the median (5)
   --json FILE   write the figures to FILE

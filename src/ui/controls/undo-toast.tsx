@@ -1,19 +1,23 @@
-// The toast: what was just broken or thrown away, with its undo. Ctrl Z is the same without looking.
+// The toast: what was just broken or thrown away, with its Undo. Ctrl Z does the same, and without a toast undoes your
+// newest command.
 
 import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { Button } from '../kit/button.tsx';
+import type { GivenAt } from '../../lab/histories/histories.ts';
+import { NOTHING_TO_UNDO } from '../../lab/histories/history.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CloseButton } from '../kit/close-button.tsx';
 import { undoStartOver } from '../session/say-done.ts';
 import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
-import { doneWords, runLine } from '../session/tools.ts';
+import { noteDone } from '../session/history-note.ts';
+import { doneWords } from '../session/tools.ts';
 
 interface Toast {
   readonly words: string;
-  /** Null: the newest fault, by the lab's own `undo`. */
-  readonly undo: (() => Promise<void>) | null;
+  /** What Undo does, or the command that it takes out of the history. */
+  readonly undo: (() => Promise<void>) | GivenAt;
 }
 
 const useToast = create<{ toast: Toast | null }>()(() => ({ toast: null }));
@@ -25,10 +29,14 @@ const SHOWN_MS = 9000;
 
 function newest(world: World) {
   const step = newestUndo(world);
-  if (step === null || step.why !== null || step.done > 0) return null;
+  if (step === null || step.done > 0) return null;
   // The bank's panel shows this one and takes it back. A toast would cover the transfer.
   if (step.command.type === 'kill-at') return null;
-  return { n: step.n, words: doneWords(step.command) };
+  return {
+    n: step.n,
+    words: doneWords(step.command),
+    undo: { at: step.at, command: step.command },
+  };
 }
 
 export function UndoToast() {
@@ -57,9 +65,11 @@ export function UndoToast() {
 /** Each fault is offered once, from the moment on that the cluster runs before us. */
 function useFaults(): void {
   const { phase, cluster } = useSessionState();
+  const { source } = useLive();
   const step = useLiveModel(newest);
+  const history = useLiveModel(() => source.history, [source]);
   const seen = useRef<{ cluster: string; n: number } | null>(null);
-  const id = phase.name === 'running' ? (cluster?.id ?? null) : null;
+  const id = phase.name === 'running' && cluster !== null ? `${cluster.id} ${history}` : null;
   useEffect(() => {
     if (id === null) {
       seen.current = null;
@@ -68,18 +78,18 @@ function useFaults(): void {
     const n = step?.n ?? -1;
     const before = seen.current;
     seen.current = { cluster: id, n: Math.max(n, before?.cluster === id ? before.n : -1) };
-    if (before?.cluster === id && step !== null && n > before.n)
-      offerUndo({ words: step.words, undo: null });
-    else if (useToast.getState().toast?.undo === null) closeToast();
+    if (before?.cluster === id && step !== null && n > before.n) offerUndo(step);
+    else if (typeof useToast.getState().toast?.undo === 'object') closeToast();
   }, [id, step]);
 }
 
-/** What the toast offers, else the newest fault, else the start over. */
-export async function undoNewest({ session, source }: Live): Promise<void> {
-  const { toast } = useToast.getState();
+/** Undoes what the toast offers, else the newest command, else the start over. */
+export async function undoNewest({ session }: Live): Promise<void> {
+  const undo = useToast.getState().toast?.undo ?? null;
   closeToast();
-  if (toast?.undo) return toast.undo();
-  if (newestUndo(source.live) === null && session.state().cluster?.canUndo === true)
+  if (typeof undo === 'function') return undo();
+  const done = await session.histories.undo(undo);
+  if (!done.ok && done.reason === NOTHING_TO_UNDO && session.state().cluster?.canUndo === true)
     return undoStartOver(session);
-  await runLine(session, 'undo');
+  return noteDone('undone', done);
 }

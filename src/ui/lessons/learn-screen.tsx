@@ -14,6 +14,7 @@ import { isChallengeOpen, useInScene, useScene, type SceneState } from '../sessi
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
 import { useLive, useModel } from '../session/live.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
+import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
 import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
@@ -104,8 +105,10 @@ export function SceneColumn() {
 const PlainPicture = () => (useSides() ? <SidesStage /> : <CardStage />);
 
 function PlainBar() {
+  const { phone } = useScreenKind();
   return (
     <LearnBar>
+      <HistoriesMenu short={phone} />
       <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
         Lessons
       </Button>

@@ -12,7 +12,7 @@ import type { SceneRun, StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import { challengeRefusal, watchChallenge } from './referee-store.ts';
 import { startFrames } from '../session/frame-loop.ts';
 import type { Live } from '../session/live.ts';
-import { guardPast } from '../session/past-guard.ts';
+import { actingInPast } from '../session/act-in-past.ts';
 import { reportFailure, setViewer } from '../session/viewer-store.ts';
 import { WorldSource } from '../session/world-source.ts';
 import { stepsAt, type Place } from './scene-places.ts';
@@ -120,6 +120,7 @@ export async function openHandIn(scene: Scene, handIn: HandIn): Promise<void> {
 async function leaveHome(): Promise<void> {
   const on = await openSceneSession();
   const source = new WorldSource(on.session);
+  on.session.onRecords({ reset: () => undefined, rewind: touch, records: () => undefined });
   away = true;
   stopHome();
   must(home, 'the visitor’s cluster').session.setVisible(false);
@@ -156,8 +157,27 @@ function liveOf({ on, source }: Playing): Live {
       if (answer.ok && answer.kind === 'command') touch();
       return answer;
     },
+    histories: {
+      ...session.histories,
+      actAt: async (cut, act) => {
+        const reason = 'command' in act ? challengeRefusal(act.command, cut.records) : null;
+        if (reason !== null)
+          return { answer: { ok: false, reason, from: null, to: null, at: 0 }, switched: null };
+        await finishStep(on);
+        return session.histories.actAt(cut, act);
+      },
+      undo: (which) => finishStep(on).then(() => session.histories.undo(which)),
+    },
   };
-  return { session: guardPast(watched, source), source };
+  return { session: actingInPast(watched, source), source };
+}
+
+/** A step that is running would fail if its history were left. */
+async function finishStep(on: SceneSession): Promise<void> {
+  if (useScene.getState().phase !== 'running') return;
+  on.pace = 'fast';
+  await on.hurry();
+  await turn;
 }
 
 function touch(): void {
@@ -200,7 +220,8 @@ async function stand(
   failure: StepFailed | null,
 ): Promise<void> {
   now.left = await now.on.standing();
-  const { script } = now.run.scene;
+  const { script, challenge } = now.run.scene;
+  if (challenge !== null) await now.on.fence();
   // What was just answered is read first; then Next leads to the next question.
   const isRead = (steps.at(-1)?.answer ?? null) === null || now.steppedBack;
   setScene({

@@ -7,7 +7,6 @@ import { Past, recordsUntil } from '../../projections/fold/past.ts';
 import type { Line } from '../../projections/words/line.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { setViewer } from './viewer-store.ts';
 
 /** What is drawn while you view the past. */
 export interface Looking {
@@ -57,6 +56,12 @@ export class LookBack {
   /** Another history begins: with its first record, or with this world. */
   reset(begin: World | null): void {
     this.#past.reset(begin);
+    this.backToNow();
+  }
+
+  /** Another history of the same cluster goes on from this world. */
+  rewind(begin: World): void {
+    this.#past.rewind(begin, this.#session.kept());
     this.backToNow();
   }
 
@@ -133,7 +138,6 @@ export class LookBack {
   }
 
   #want(place: Place): void {
-    if (this.looking === null) setViewer({ tool: null });
     this.#wanted = place;
     this.#wallMs = null;
   }

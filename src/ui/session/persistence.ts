@@ -35,5 +35,9 @@ export function persistOnUse(session: Session): Session {
     ...session,
     give: (command) => session.give(command).finally(used),
     run: (line) => session.run(line).finally(used),
+    histories: {
+      ...session.histories,
+      actAt: (cut, act) => session.histories.actAt(cut, act).finally(used),
+    },
   };
 }

@@ -6,14 +6,14 @@
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { RecordNumbers, type EventIndex } from '../../projections/causes/causes.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
-import { listRecord, newEventList } from '../../projections/events/event-list.ts';
+import { listRecord, newEventList, rewoundList } from '../../projections/events/event-list.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';
 import type { Line } from '../../projections/words/line.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { resetChronicle } from './chronicle-store.ts';
 import { LookBack, type Looking } from './look-back.ts';
-import { reportFailure, setViewer } from './viewer-store.ts';
+import { reportFailure, setViewer, useViewer } from './viewer-store.ts';
 
 type Subscribe = (listener: () => void) => () => void;
 
@@ -70,8 +70,26 @@ export class WorldSource {
         this.version++;
         this.liveVersion++;
       },
+      rewind: (begin, shared) => this.#rewind(begin, shared),
       records: (batch, reached) => this.#take(batch, reached),
     });
+  }
+
+  #rewind(begin: World, shared: number): void {
+    const kept = this.#session.kept();
+    this.live = begin;
+    this.#list = rewoundList(this.#list, begin, { shared, kept });
+    this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
+    this.history = ++histories;
+    this.lookBack.rewind(begin);
+    // Stores and keys are the same in every history. Whatever has a number may be something else now.
+    const isSame = ['node', 'link', 'key', 'dying'].includes(
+      useViewer.getState().selection?.type ?? '',
+    );
+    setViewer({ opened: null, said: null, ...(!isSame && { selection: null }) });
+    resetChronicle();
+    this.version++;
+    this.liveVersion++;
   }
 
   #take(batch: readonly JournalRecord[], reached: Micros): void {

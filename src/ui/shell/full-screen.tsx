@@ -74,10 +74,12 @@ function DeskScreen(kind: ScreenKind) {
         <RuleBanners />
         <Stage headline={!railOpen && !scene} phone={false} />
         <Notices />
+        <div className="past-place">
+          <PastBanner short={false} />
+        </div>
         <BrokenStrip always={!bank} />
         <div className="acting">
           <ToolsBar />
-          <PastBanner short={false} />
           {visitorActs && <UndoToast />}
         </div>
         <ConsoleLine />

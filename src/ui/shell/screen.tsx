@@ -13,6 +13,7 @@ import { useViewer } from '../session/viewer-store.ts';
 import { useTalk } from '../player/talk.ts';
 import { useInScene, useScene } from '../session/scene-store.ts';
 import { useEditor } from '../lessons/teach/editor-store.ts';
+import { HistoryToast } from '../controls/histories/history-toast.tsx';
 import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
 import './controls.css';
@@ -47,6 +48,7 @@ export function Screen() {
         <Frame {...kind} />
       </Suspense>
       <ShareDialog />
+      <HistoryToast />
       <Spoken />
       <Suspense>
         <HelpDialog />

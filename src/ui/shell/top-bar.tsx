@@ -4,6 +4,7 @@ import { isKeyPicture } from '../../lab/scene-format.ts';
 import { Button } from '../kit/button.tsx';
 import { Logo } from '../kit/icon.tsx';
 import { ClusterMenu } from './clusters/cluster-menu.tsx';
+import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { RulesChip } from '../controls/raft/rules-chip.tsx';
 import { useInScene } from '../session/scene-store.ts';
 import { mapViewNow, useManyRegions, useView } from '../session/use-view.ts';
@@ -23,6 +24,7 @@ export function TopBar({ phone }: { phone: boolean }) {
         <h1 className="top-name">Loom</h1>
         <span className="top-line" aria-hidden="true" />
         {!scene && <ClusterMenu />}
+        <HistoriesMenu short={phone} />
         <Button
           look={phone ? 'bare' : 'plain'}
           icon="book"

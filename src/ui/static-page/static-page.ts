@@ -29,7 +29,7 @@ const QUIET: SessionState = {
   storage: { kind: 'indexeddb' },
   host: 'workers',
   ...{ playing: false, speed: 40_000, autoPace: true, behind: 1 },
-  ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION },
+  ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION, histories: [] },
 };
 
 export function staticSession({ records, at, state, runs = false }: StaticPage): Session {

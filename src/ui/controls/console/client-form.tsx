@@ -97,7 +97,7 @@ function RequestForm({ stacked, draft }: RequestFormProps) {
       return event.currentTarget.querySelector<HTMLElement>('input:placeholder-shown')?.focus();
     if (client === next) await act(session, { type: 'join', node: client, labels: [] });
     if (verb === 'put') setWords((old) => ({ ...old, value: nextValue(old['value'] ?? '') }));
-    const opened = verb === 'move' ? accountsToOpen(source.live, client, words) : [];
+    const opened = verb === 'move' ? accountsToOpen(source.world, client, words) : [];
     for (const each of [...openingLines(opened), line])
       if (!(await runLine(session, `${by(client)}${each}`)).answer.ok) return undefined;
     if (opened.length > 0) {

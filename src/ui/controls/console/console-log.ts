@@ -39,9 +39,9 @@ export function openEntry(line: string, history: number): number {
   return id;
 }
 
-export function closeEntry(id: number, answer: RunAnswer, words: string): void {
+export function closeEntry(id: number, end: Pick<LogEntry, 'answer' | 'words' | 'history'>): void {
   useLog.setState(({ entries }) => ({
-    entries: entries.map((entry) => (entry.id === id ? { ...entry, answer, words } : entry)),
+    entries: entries.map((entry) => (entry.id === id ? { ...entry, ...end } : entry)),
   }));
 }
 

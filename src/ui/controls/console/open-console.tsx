@@ -18,7 +18,8 @@ import { ConsoleOutput } from './console-output.tsx';
 async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
   const entry = openEntry(line.trim(), source.history);
   const { said, answer } = await runLine(session, line);
-  closeEntry(entry, answer, said.answer);
+  // The line may have started a history, to which its answer belongs.
+  closeEntry(entry, { answer, words: said.answer, history: source.history });
   return answer;
 }
 

@@ -3,7 +3,6 @@
 import { regionNow } from '../../session/use-view.ts';
 import { mendAll } from '../../../projections/facts/broken.ts';
 import type { Live } from '../../session/live.ts';
-import { refusesTools } from '../../session/past-guard.ts';
 import { select, setViewer, showStatus, useViewer } from '../../session/viewer-store.ts';
 import { act } from '../../session/tools.ts';
 import { closeMessages } from './message-list.tsx';
@@ -34,7 +33,6 @@ function showMessages({ session }: Live): void {
 /** The whole story by one key: see stop-start.ts. */
 function stopStart(live: Live): void {
   const { session, source } = live;
-  if (refusesTools(source)) return;
   const { world } = source;
   const { selection } = useViewer.getState();
   const chosen = selection?.type === 'node' ? selection.node : null;

@@ -4,7 +4,6 @@
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Live } from '../../session/live.ts';
-import { refusesTools } from '../../session/past-guard.ts';
 import { actAll } from '../../session/tools.ts';
 import {
   select,
@@ -20,7 +19,6 @@ export const EMPTY_HAND = { tool: null, toolKept: false, toolEnd: null } as cons
 
 /** A tool key or button: acts on the chosen thing at once, else picks the tool up, or puts it down again. */
 export function takeTool({ session, source }: Live, tool: Tool): void {
-  if (refusesTools(source)) return;
   const { selection, tool: inHand } = useViewer.getState();
   if (inHand === tool) return setViewer(EMPTY_HAND);
   const chosen: Target | null =

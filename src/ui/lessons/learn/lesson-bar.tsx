@@ -1,6 +1,8 @@
 // The bar above a lesson.
 
 import { COURSE } from '../../../lessons/catalogue.ts';
+import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
 import { closeScene } from '../../player/scene-player.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { setViewer } from '../../session/viewer-store.ts';
@@ -12,6 +14,7 @@ export function LessonBar() {
   const group = COURSE.find(({ lessons, more }) =>
     [...lessons, ...more].some(({ id }) => id === scene?.id),
   );
+  const { phone } = useScreenKind();
   const fromTable = useHandIns(({ runs }) => runs.length > 0);
   const isHandIn = useScene((state) => state.handIn !== null) && fromTable;
   return (
@@ -24,6 +27,8 @@ export function LessonBar() {
       group={scene?.challenge ? 'Challenges' : group?.title}
       title={scene?.title ?? ''}
       share
-    />
+    >
+      <HistoriesMenu short={phone} />
+    </LearnBar>
   );
 }

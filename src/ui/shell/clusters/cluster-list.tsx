@@ -8,10 +8,10 @@ import { Window } from '../../kit/window.tsx';
 import { useModel, useSession, useSessionState } from '../../session/live.ts';
 import { storeCount } from '../../session/readings.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
-import { KeptHistories } from './kept-histories.tsx';
+import { HistoryRows } from '../../controls/histories/history-rows.tsx';
 import { say } from '../../session/say-done.ts';
 import { bytesWords } from './size-words.ts';
-import { RowActions } from './row-actions.tsx';
+import { RowActions } from '../../kit/row-actions.tsx';
 import './clusters.css';
 
 /** Nobody answers: there is nothing to offer. */
@@ -55,7 +55,14 @@ export function ClusterRows({ onOpened }: { onOpened: () => void }) {
         {listed.clusters.map((row) => (
           <li key={row.id}>
             <Row row={row} onChanged={refresh} onOpened={onOpened} />
-            <KeptHistories row={row} onChanged={refresh} onOpened={onOpened} />
+            <div className="cluster-histories">
+              <HistoryRows
+                cluster={row}
+                histories={row.histories.map((history) => ({ ...history, live: false }))}
+                onChanged={refresh}
+                onOpened={onOpened}
+              />
+            </div>
           </li>
         ))}
       </ul>

@@ -48,7 +48,7 @@ async function cleanUp({ session, source }: Live, client: NodeId): Promise<strin
     return answer.ok ? null : answer.reason;
   };
   const quiet = 'wait until {quiet()}';
-  if (!isAlive(source.live, client)) {
+  if (!isAlive(source.world, client)) {
     const problem = await run(`restart ${client}`);
     if (problem !== null) return problem;
   }

@@ -19,7 +19,7 @@ export async function startTransfer(
   client: NodeId,
   keys = pinsNow(),
 ): Promise<void> {
-  const way = wayOf(bankOf(source.live, source.liveAt(), keys));
+  const way = wayOf(bankOf(source.world, source.shownAt(), keys));
   if (way !== null)
     await runLine(session, `${by(client)}move ${AMOUNT} ${wordOf(way.from)} ${wordOf(way.to)}`);
 }

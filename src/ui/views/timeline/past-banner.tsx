@@ -1,4 +1,4 @@
-// Says that the picture shows the past, and leads back. It replaces the tools, which work only in the present.
+// Says that the picture shows the past, and leads back.
 
 import { useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
@@ -27,7 +27,7 @@ function Banner({ short }: { short: boolean }) {
         {short ? ', now is ' : '; the cluster is at '}
         <span ref={live} className="past-clock" data-testid="live-at" />
         {!short && (playing ? ' and running.' : ' and stopped.')}
-        {!short && <span className="past-later"> The past is read-only.</span>}
+        {!short && <span className="past-later"> Acting here starts a new history.</span>}
       </p>
       {!short && (
         <>

@@ -1,7 +1,7 @@
 // Deleting takes two clicks: the trash button first replaces a row's buttons with Cancel and Delete.
 
 import { useState, type ReactNode } from 'react';
-import { Button } from '../../kit/button.tsx';
+import { Button } from './button.tsx';
 
 interface Props {
   /** The trash button's accessible name. */

@@ -1,0 +1,220 @@
+// The histories of the open cluster. A new one is shown as soon as its commands are stored, while it still runs in
+// memory. Time then stands still until it has disks of its own. (architecture.md#changing-history)
+
+import { must } from '../../base/assert.ts';
+import { readLine } from '../../lab/console/console.ts';
+import { partingOf, type Destination } from '../../lab/histories/destination.ts';
+import { Histories, shortLine, type Draft, type Switched } from '../../lab/histories/histories.ts';
+import type { WithShelf } from '../../lab/histories/shelf.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
+import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { clock } from '../../projections/state/format.ts';
+import { rebase } from '../../sim/rebase.ts';
+import { ReplayRefused, type Cut } from '../../sim/replay.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { RECORDS_KEPT, type Act, type Acted } from '../protocol/session-types.ts';
+import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
+import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
+import type { SessionDb } from '../storage/session-db.ts';
+import { dropGeneration } from './generations.ts';
+import { inMemory, storeAndGoOn, whole } from './live-cluster.ts';
+import { rehearse, type Rehearsal } from './rehearsal.ts';
+import { RerunEnded, type Running, type RunningCluster } from './running-cluster.ts';
+
+/** Where the open cluster keeps its histories and disks. */
+interface Keeping {
+  readonly shelf: WithShelf;
+  entry(): ClusterEntry;
+  /** Null if nothing is stored. */
+  session(): SessionDb | null;
+  /** Stores and shows the cluster's row. */
+  keep(entry: ClusterEntry): Promise<void>;
+}
+
+type Rehearsed = Draft & { readonly lab: Lab };
+
+/** These lines run after the new history is shown, so that the page can follow them and you can cancel them. */
+const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'step']);
+
+export class ClusterHistories extends Histories<Rehearsed> {
+  readonly #cluster: RunningCluster;
+  readonly #moves: Moves;
+
+  constructor(cluster: RunningCluster, keeping: Keeping) {
+    const moves = new Moves(cluster, keeping);
+    super({
+      shelf: keeping.shelf,
+      generations: () => {
+        const { generation, last } = moves.entering ?? keeping.entry();
+        return { live: generation, next: last + 1 };
+      },
+      conductor: () => must(cluster.running, 'a running cluster').lab.conductor,
+      date: Date.now,
+      draft: (destination) => moves.draft(destination),
+    });
+    this.#cluster = cluster;
+    this.#moves = moves;
+  }
+
+  /** Resolves once the live history has its disks. Rejects, once, if they cannot be written. */
+  settled(): Promise<void> {
+    const { settling } = this.#moves;
+    this.#moves.settling = Promise.resolve();
+    return settling;
+  }
+
+  /** From now on no history of this cluster may differ before the present moment. A challenge begins here. */
+  fence(): void {
+    this.#moves.fence = this.#cluster.running?.lab.conductor.stand.at ?? null;
+    this.#moves.fenced = this.#cluster.running?.lab.conductor.commands.length ?? 0;
+  }
+
+  /** Acts at a past moment. That starts a new history, unless the act is refused or only asks something. */
+  async actAt(cut: Cut, act: Act): Promise<Acted> {
+    const made = await this.draftAt(cut);
+    const refused = ({ reason }: { readonly reason: string }): Acted => ({
+      answer: { ok: false, reason, from: null, to: null, at: cut.at / 1000 },
+      switched: null,
+    });
+    if (!made.ok) return refused(made);
+    const { lab, conductor } = made.draft;
+    const before = conductor.commands.length;
+    const fenced = this.#moves.fenceProblem(conductor.now, before);
+    conductor.goLive();
+    const answer = await answerOf(lab, act);
+    const given = conductor.commands.slice(before).at(-1)?.command;
+    if (answer !== null && (!answer.ok || given === undefined)) return { answer, switched: null };
+    if (fenced !== null) return refused(fenced);
+    const facts = { from: cut.at, ...(given && { line: shortLine(given) }) };
+    const switched: Read<Switched> = await this.branch(made.draft, facts);
+    return switched.ok ? { answer, switched } : refused(switched);
+  }
+
+  /** A history's recording as the text of a file. */
+  async export(number: number): Promise<Read<{ readonly text: string }>> {
+    const read = await this.recording(number);
+    return read.ok ? { ok: true, text: writeRecording(read.recording, read.hash) } : read;
+  }
+
+  /** A link to the end of a history. */
+  async link(number: number): Promise<LinkMade> {
+    const read = await this.recording(number);
+    if (!read.ok) return { ...read, recording: null };
+    const { recording } = read;
+    const hash = read.hash ?? (await rebase(recording)).hash;
+    return writeLink({ recording, hash, build: this.#cluster.running?.lab.version.build ?? '' });
+  }
+}
+
+async function answerOf(lab: Lab, act: Act): Promise<RunAnswer | null> {
+  if ('command' in act) return lab.give(act.command);
+  const read = readLine(act.line, lab.names());
+  if (read.ok && MOVES_TIME.has(read.action.type)) return null;
+  return lab.run(act.line);
+}
+
+/** The replay of a rehearsal shows its progress only once it has taken this long. */
+const QUIET_MS = 400;
+
+/** Takes the cluster from one history to another. */
+class Moves {
+  settling: Promise<void> = Promise.resolve();
+  /** While a new history settles, it already counts as running in its generation. */
+  entering: ClusterEntry | null = null;
+  /** The instant at which a challenge begins, and the commands of its script. */
+  fence: Micros | null = null;
+  fenced = 0;
+  readonly #cluster: RunningCluster;
+  readonly #keeping: Keeping;
+
+  constructor(cluster: RunningCluster, keeping: Keeping) {
+    this.#cluster = cluster;
+    this.#keeping = keeping;
+  }
+
+  /** Why no history may part at this instant, after this many commands. Null if one may. */
+  fenceProblem(at: Micros, commands: number): ReturnType<typeof refuse> | null {
+    if (this.fence === null) return null;
+    if (at < this.fence || commands < this.fenced)
+      return refuse(
+        `The challenge begins at ${clock(this.fence)} s. You can change only what comes after that.`,
+      );
+    // The page's referee judges the new history from its first record, so the page must still have that.
+    return (this.#cluster.running?.lab.conductor.records ?? 0) > RECORDS_KEPT
+      ? refuse('This attempt has run too long to change its past. Start the challenge again.')
+      : null;
+  }
+
+  async draft(destination: Destination): Promise<Read<{ readonly draft: Rehearsed }>> {
+    const cluster = this.#cluster;
+    const old = must(cluster.running, 'a running cluster');
+    const parting = partingOf(old.lab.conductor.recording(), destination) ?? 0;
+    try {
+      const rehearsal = await rehearse(cluster, old, destination, cluster.progress(QUIET_MS));
+      const { conductor, dropped, readers } = rehearsal;
+      const kept = destination.without ?? conductor.commands.length;
+      const fenced = this.fenceProblem(parting, kept);
+      const enter: Draft['enter'] = async (store) => fenced ?? this.#enter(old, rehearsal, store);
+      return { ok: true, draft: { conductor, dropped, lab: readers.lab, enter } };
+    } catch (error) {
+      if (error instanceof ReplayRefused || error instanceof RerunEnded)
+        return refuse(error.message);
+      throw error;
+    } finally {
+      if (cluster.state.phase.name === 'rerunning') cluster.set({ phase: { name: 'running' } });
+    }
+  }
+
+  #enter<T>(old: Running, rehearsal: Rehearsal, store: () => Promise<Read<T>>): Promise<Read<T>> {
+    const cluster = this.#cluster;
+    return old.lab.serve(async () => {
+      if (cluster.running !== old) return refuse('This cluster is no longer open here.');
+      // The page keeps the records that both histories share, so it must have them all.
+      cluster.outbox.flush(old.lab.conductor.now);
+      await cluster.told();
+      const stored = await store().catch(storageRefusal);
+      if (!stored.ok) return stored;
+      if (cluster.running !== old) return refuse('This cluster is no longer open here.');
+      const running = cluster.enter(rehearsal, inMemory(rehearsal.conductor));
+      this.entering = nextOf(this.#keeping.entry());
+      this.settling = running.lab
+        .serve(() => this.#settle(old, running, rehearsal))
+        .finally(() => (this.entering = null));
+      // Whoever waits for `settled` reports a failure.
+      this.settling.catch(() => undefined);
+      return stored;
+    });
+  }
+
+  async #settle(old: Running, running: Running, rehearsal: Rehearsal): Promise<void> {
+    const cluster = this.#cluster;
+    // The answer goes out before the disks take the thread.
+    await new Promise((later) => setTimeout(later));
+    await cluster.stop(old);
+    const [entry, session] = [this.#keeping.entry(), this.#keeping.session()];
+    if (session === null) return this.#keeping.keep(nextOf(entry));
+    const home = { entry: nextOf(entry), session };
+    await dropGeneration(home);
+    const starting = storeAndGoOn(home, rehearsal, cluster.surroundings(rehearsal.readers));
+    const live = await whole(starting, async () => {
+      if (cluster.running === running) await this.#keeping.keep(home.entry);
+    });
+    // Another tab has taken the cluster, and finishes the move from the stored commands.
+    if (cluster.running !== running) return live.stop();
+    running.live = live;
+    running.lab.attach(live.conductor);
+    live.conductor.goLive();
+    // If the old disks cannot be deleted now, they go when the cluster next starts over.
+    await dropGeneration({ entry, session }).catch(() => undefined);
+  }
+}
+
+function storageRefusal(error: unknown): ReturnType<typeof refuse> {
+  if (isQuotaExceeded(error))
+    return refuse('The browser’s storage is full. Delete a history or a cluster first.');
+  if (error instanceof DamagedData)
+    return refuse(`Loom cannot store this cluster’s histories. ${error.what}`);
+  throw error;
+}

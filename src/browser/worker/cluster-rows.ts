@@ -1,0 +1,38 @@
+// The list of this browser's clusters as the page shows it, with their sizes and histories.
+
+import type { WithShelf } from '../../lab/histories/shelf.ts';
+import type { ClusterRow, Clusters } from '../protocol/session-types.ts';
+import { infoOf, storesWithDisks, type ClusterEntry } from '../storage/cluster-list.ts';
+import { sizeUnder } from '../storage/stored-rows.ts';
+import { rowsOn } from './kept-histories.ts';
+
+interface Listing {
+  readonly isStored: boolean;
+  readonly shelf: (id: string) => WithShelf;
+  readonly open: (id: string) => ClusterRow['open'];
+}
+
+export async function listClusters(
+  entries: readonly ClusterEntry[],
+  { isStored, shelf, open }: Listing,
+): ReturnType<Clusters['list']> {
+  const clusters: ClusterRow[] = [];
+  for (const entry of entries) {
+    const histories = await rowsOn(shelf(entry.id));
+    clusters.push({
+      ...infoOf(entry),
+      bytes: isStored ? await sizeUnder(`loom/${entry.id}/`) : null,
+      storesNow: isStored ? await storesWithDisks(entry) : null,
+      open: open(entry.id),
+      histories: histories.filter(({ generation }) => generation !== entry.generation),
+    });
+  }
+  const estimate = await estimateOf();
+  return { clusters, usage: estimate.usage ?? null, quota: estimate.quota ?? null };
+}
+
+async function estimateOf(): Promise<StorageEstimate> {
+  // Insecure origins have no storage manager.
+  const storage = navigator.storage as StorageManager | undefined;
+  return storage === undefined ? {} : storage.estimate().catch(() => ({}));
+}

@@ -1,0 +1,68 @@
+// Savepoints are checkpoints of the live history that stay in memory, so that going back replays only a short stretch.
+// Other histories have none, and cost no more memory than their commands.
+
+import { clonePlain } from '../../base/plain.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import type { MemoryHosts } from '../../sim/memory-hosts.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Checkpoint, CheckpointSchedule, JournalReaders } from '../storage/checkpoints.ts';
+
+export interface Savepoint extends Omit<Checkpoint, 'engine'> {
+  readonly at: Micros;
+}
+
+/** Past either limit, savepoints move farther apart. Disk rows stand for the size of a savepoint. */
+const MOST = 48;
+const ROWS_MAX = 400_000;
+
+const rowsOf = ({ disks }: Savepoint): number =>
+  disks.flatMap(([, image]) => Object.values(image)).reduce((sum, rows) => sum + rows.length, 0);
+
+export class Savepoints {
+  /** Oldest first. Nothing in them is ever changed, so histories can share them. */
+  readonly #points: Savepoint[];
+
+  constructor(points: Savepoint[] = []) {
+    this.#points = points;
+  }
+
+  get newest(): Savepoint | null {
+    return this.#points.at(-1) ?? null;
+  }
+
+  /** Those that also belong to a history that parts from this one at an instant. */
+  before(instant: Micros): Savepoints {
+    return new Savepoints(this.#points.filter(({ at }) => at < instant));
+  }
+
+  /** Keeps a checkpoint. Its conductor and followers may still belong to the running cluster. */
+  add(at: Micros, { records, commands, disks, conductor, followers }: Omit<Savepoint, 'at'>): void {
+    const points = this.#points;
+    if (records <= (this.newest?.records ?? -1)) return;
+    const copies = { conductor: clonePlain(conductor), followers: structuredClone(followers) };
+    points.push({ at, records, commands, disks, ...copies });
+    const isFull = (): boolean =>
+      points.length > MOST || points.reduce((sum, point) => sum + rowsOf(point), 0) > ROWS_MAX;
+    while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
+  }
+
+  /** The savepoint whose neighbors are closest to each other. The first and the last stay. */
+  #leastNeeded(): number {
+    const records = this.#points.map((point) => point.records);
+    const gaps = records.slice(2).map((after, i) => after - (records[i] ?? 0));
+    return gaps.indexOf(Math.min(...gaps)) + 1;
+  }
+
+  /** Returns the `betweenWindows` of a conductor whose disks are in memory. */
+  takeFrom(hosts: MemoryHosts, followers: JournalReaders, schedule: CheckpointSchedule) {
+    const take = async (conductor: Conductor): Promise<void> =>
+      this.add(conductor.now, {
+        records: conductor.records,
+        commands: conductor.commands.length,
+        conductor: await conductor.save(),
+        disks: hosts.images(),
+        followers: followers.save(),
+      });
+    return (conductor: Conductor): Promise<void> | null => schedule.note(conductor, take);
+  }
+}

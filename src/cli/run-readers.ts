@@ -1,0 +1,44 @@
+// Everything that reads the journal of `loom run`: the lab, the printed events, the judges and the trace.
+
+import { writeSync } from 'node:fs';
+import type { Lab } from '../lab/lab.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { EffectPrinter } from './effect-printer.ts';
+import { Judged } from './judged.ts';
+import { OperationLog } from './operations.ts';
+
+export class RunReaders {
+  readonly lab: Lab;
+  judged = new Judged();
+  operations = new OperationLog();
+  /** Null with `--quiet`. */
+  telling: EffectPrinter | null;
+  /** The descriptor of the trace's file. */
+  readonly #trace: number | null;
+
+  constructor(lab: Lab, options: { readonly trace: number | null; readonly quiet: boolean }) {
+    this.lab = lab;
+    this.telling = options.quiet ? null : new EffectPrinter();
+    this.#trace = options.trace;
+  }
+
+  /** The script has changed to another history. A trace may be a pipe, so it goes on with that history's first record. */
+  reset(): void {
+    this.judged = new Judged();
+    this.operations = new OperationLog();
+    this.telling &&= new EffectPrinter();
+  }
+
+  readonly onRecords = (records: readonly JournalRecord[]): void => {
+    const { lab } = this;
+    for (const record of records) {
+      this.telling?.take(lab, record);
+      lab.take([record]);
+      this.operations.take(lab, record);
+    }
+    this.judged.take(records);
+    if (this.#trace === null || records.length === 0) return;
+    writeSync(this.#trace, `${records.map((record) => canonicalJson(record)).join('\n')}\n`);
+  };
+}

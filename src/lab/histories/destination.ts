@@ -1,0 +1,56 @@
+// The moment at which a cluster is to go on, and how to run there from the point that it shares with the live history.
+
+import { equalPlain } from '../../base/plain.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { rebaseOn, type Dropped } from '../../sim/rebase.ts';
+import { planOf, type Recording } from '../../sim/recording.ts';
+import { ReplayRefused, replayOnTo, type Cut, type ReplayOptions } from '../../sim/replay.ts';
+import type { Micros } from '../../tikv/ids.ts';
+
+/** The recording's end, a past moment of it, or its end without the command at an index. */
+export interface Destination {
+  readonly recording: Recording;
+  readonly cut?: Cut;
+  readonly without?: number;
+}
+
+/** How many commands two recordings have in common; null if they begin with different clusters. */
+export function sharedCommands(a: Recording, b: Recording): number | null {
+  if (!equalPlain(planOf(a), planOf(b))) return null;
+  const differs = a.commands.findIndex((timed, i) => !equalPlain(timed, b.commands[i]));
+  return differs < 0 ? a.commands.length : differs;
+}
+
+/** Everything before this instant is the same on the way to the destination as in `live`. Null if nothing is. */
+export function partingOf(
+  live: Recording,
+  { recording, cut, without }: Destination,
+): Micros | null {
+  const shared = sharedCommands(live, recording);
+  if (shared === null) return null;
+  const next = Math.min(shared, without ?? shared);
+  const atOf = ({ commands, end }: Recording): Micros => (commands[next] ?? end)?.at ?? 0;
+  return Math.min(atOf(live), atOf(recording), cut?.at ?? Infinity);
+}
+
+/**
+ * Runs a conductor that is on the way there to the destination. Returns the commands that no longer apply.
+ * @throws ReplayRefused if the recording does not replay as it was recorded.
+ */
+export async function runTo(
+  conductor: Conductor,
+  { recording, cut, without }: Destination,
+  progress: Pick<ReplayOptions, 'onProgress'> = {},
+): Promise<readonly Dropped[]> {
+  if (cut !== undefined) {
+    await replayOnTo(conductor, recording, cut, progress);
+    return [];
+  }
+  const edit = without === undefined ? null : ({ type: 'remove', index: without } as const);
+  const { fits, dropped } = await rebaseOn(conductor, recording, edit, progress);
+  if (edit === null && (!fits || dropped.length > 0))
+    throw new ReplayRefused(
+      'This history does not replay as it was recorded. Save it as a file and open that.',
+    );
+  return dropped;
+}

@@ -1,0 +1,328 @@
+// The histories of one cluster. One is live, and the others wait on its shelf. Every change of history has three steps:
+// run to the new moment aside, store both histories in one transaction, and only then go on in the new one. A failure
+// in the first two steps changes nothing. (histories.md)
+
+import { must } from '../../base/assert.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { clock } from '../../projections/state/format.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import type { Dropped } from '../../sim/rebase.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import type { Cut } from '../../sim/replay.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { printCommand } from '../commands/print-command.ts';
+import { droppedWords } from '../recording/divergence.ts';
+import { HISTORIES_MAX, HISTORY_NAME_MAX } from '../recording/limits.ts';
+import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
+import type { HistoryRequest } from '../verbs/verb.ts';
+import { partingOf, sharedCommands, type Destination } from './destination.ts';
+import {
+  begunWords,
+  historiesText,
+  historyName,
+  NOTHING_TO_UNDO,
+  type History,
+} from './history.ts';
+import {
+  fixNumbers,
+  nextNumber,
+  numberedRows,
+  putRecording,
+  recordingOn,
+  removeFrom,
+  type NumberedHistory,
+  type Shelf,
+  type WithShelf,
+} from './shelf.ts';
+
+/** A cluster at a destination, which nobody has seen yet. */
+export interface Draft {
+  readonly conductor: Conductor;
+  readonly dropped: readonly Dropped[];
+  /** Makes it the live history, once `store` has succeeded. The old one stands still from the call on. */
+  enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
+}
+
+/** Where a cluster runs. */
+export interface HistoryHost<D extends Draft = Draft> {
+  readonly shelf: WithShelf;
+  conductor(): Conductor;
+  /** The generation that the live history runs in, and the one that the next will. */
+  generations(): { readonly live: number; readonly next: number };
+  /** Milliseconds since 1970. */
+  date(): number;
+  draft(destination: Destination): Promise<Read<{ readonly draft: D }>>;
+}
+
+/** The cluster goes on in `history`. `dropped` describes the later commands that an undo left out. */
+export interface Switched {
+  readonly history: History;
+  readonly left: History;
+  readonly dropped: readonly string[];
+}
+
+/** A command of the live history. */
+export type GivenAt = Pick<TimedCommand, 'at' | 'command'>;
+
+/** Decides, from the row of the live history and all rows, what the two rows are after a switch. */
+type Rows = (
+  live: NumberedHistory,
+  rows: readonly NumberedHistory[],
+) => Read<{ readonly left: NumberedHistory; readonly entered: NumberedHistory }>;
+
+/** Loom records these by itself. */
+const NOT_GIVEN: ReadonlySet<Command['type']> = new Set(['upgrade', 'power-cut', 'crash']);
+const FULL = `This cluster has reached the limit of ${HISTORIES_MAX} histories. Delete one that you no longer need.`;
+
+const missing = (number: number) =>
+  refuse(`There is no history ${number}. List them with: histories`);
+
+export class Histories<D extends Draft = Draft> {
+  readonly #host: HistoryHost<D>;
+
+  constructor(host: HistoryHost<D>) {
+    this.#host = host;
+  }
+
+  /** All histories, with the live one, in the order of their numbers. */
+  async list(): Promise<History[]> {
+    const rows = await this.#host.shelf('read', numberedRows);
+    const live = this.#liveRow(rows);
+    const others = rows.filter(({ key }) => key !== live.key);
+    return [...others, live]
+      .map((row) => ({ ...row, live: row === live }))
+      .toSorted((a, b) => a.number - b.number);
+  }
+
+  /** The live history has no stored row until it is named or left. */
+  #liveRow(rows: readonly NumberedHistory[]): NumberedHistory {
+    const host = this.#host;
+    const { live: generation } = host.generations();
+    const { commands, now: until } = host.conductor();
+    const { hash: _outdated, ...row } = rows.find((each) => each.generation === generation) ?? {
+      key: `root-${generation}-${nextNumber(rows)}`,
+      ...{ kept: host.date(), number: nextNumber(rows), generation, hash: '' },
+    };
+    return { ...row, kind: 'earlier', commands: commands.length, until };
+  }
+
+  #storeLive(shelf: Shelf, row: NumberedHistory): Promise<NumberedHistory> {
+    const conductor = this.#host.conductor();
+    return putRecording(shelf, row, conductor.recording(), conductor.hash());
+  }
+
+  /** Brings the live history's row up to date, if it has one. Call it before the cluster starts over. */
+  async store(): Promise<void> {
+    const { live } = this.#host.generations();
+    const rows = await this.#host.shelf('read', numberedRows);
+    const row = rows.find(({ generation }) => generation === live);
+    if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
+  }
+
+  /** Runs aside to a past moment of the live history. */
+  async draftAt(cut: Cut): Promise<Read<{ readonly draft: D }>> {
+    const conductor = this.#host.conductor();
+    const begins = conductor.recording().cluster.begins ?? 0;
+    if (!Number.isSafeInteger(cut.at) || cut.at < begins || cut.at > conductor.now)
+      return refuse(
+        `This history runs from ${clock(begins)} s to ${clock(conductor.now)} s. Choose a time in between.`,
+      );
+    return this.#host.draft({ recording: conductor.recording(), cut });
+  }
+
+  /** Goes on in a draft, as a new history. */
+  branch(
+    draft: D,
+    facts: Pick<NumberedHistory, 'name' | 'line'> & { readonly from: Micros },
+  ): Promise<Read<Switched>> {
+    return this.#enter(draft, (live, rows) => this.#withChild(live, rows, draft, facts));
+  }
+
+  #withChild(
+    live: NumberedHistory,
+    rows: readonly NumberedHistory[],
+    { conductor }: Draft,
+    facts: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
+  ): ReturnType<Rows> {
+    const all = [...rows.filter(({ key }) => key !== live.key), live];
+    if (all.length >= HISTORIES_MAX) return refuse(FULL);
+    const host = this.#host;
+    const commands = sharedCommands(host.conductor().recording(), conductor.recording());
+    const number = nextNumber(all);
+    const entered = {
+      ...{ key: `branch-${host.generations().next}-${number}`, kept: host.date(), number },
+      ...({ kind: 'earlier', commands: 0, until: 0, ...facts } as const),
+      ...(commands !== null && { parent: { key: live.key, commands } }),
+    };
+    return { ok: true, left: live, entered };
+  }
+
+  #enter(draft: D, decide: Rows): Promise<Read<Switched>> {
+    const store = async (shelf: Shelf): Promise<Read<Switched>> => {
+      const rows = await fixNumbers(shelf);
+      const decided = decide(this.#liveRow(rows), rows);
+      if (!decided.ok) return decided;
+      const left = await this.#storeLive(shelf, decided.left);
+      const { conductor, dropped } = draft;
+      const row = { ...decided.entered, generation: this.#host.generations().next };
+      const history = await putRecording(shelf, row, conductor.recording(), conductor.hash());
+      return {
+        ok: true,
+        history: { ...history, live: true },
+        left: { ...left, live: false },
+        dropped: droppedWords(dropped),
+      };
+    };
+    return draft.enter(() => this.#host.shelf('write', store));
+  }
+
+  /** Begins a new history at a past moment. */
+  async backTo(cut: Cut): Promise<Read<Switched>> {
+    const made = await this.draftAt(cut);
+    return made.ok ? this.branch(made.draft, { from: cut.at }) : made;
+  }
+
+  /** Begins a new history with this recording, and goes on at its end. */
+  async adopt(given: unknown, name: string): Promise<Read<Switched>> {
+    const read = readRecording(given);
+    if (!read.ok) return read;
+    const { recording } = read;
+    const live = this.#host.conductor().recording();
+    const from = partingOf(live, { recording });
+    if (from === null)
+      return refuse('This recording begins with another seed or cluster. Open it on its own.');
+    const made = await this.#host.draft({ recording });
+    return made.ok ? this.branch(made.draft, { from, ...named(name) }) : made;
+  }
+
+  /** Returns to a history, and goes on at its end. */
+  async open(number: number): Promise<Read<Switched>> {
+    const found = (await this.list()).find((history) => history.number === number);
+    if (found === undefined) return missing(number);
+    if (found.live) return { ok: true, history: found, left: found, dropped: [] };
+    if (found.kind === 'original')
+      return refuse('This recording replays differently here. Open it as a cluster of its own.');
+    const read = await this.recording(number);
+    const made = read.ok ? await this.#host.draft({ recording: read.recording }) : read;
+    if (!made.ok) return made;
+    return this.#enter(made.draft, (live, rows) => {
+      // Another tab may have deleted it, or its parent, meanwhile.
+      const row = rows.find(({ key }) => key === found.key);
+      if (row === undefined) return missing(number);
+      const { undone: _no, ...entered } = row;
+      return { ok: true, left: live, entered };
+    });
+  }
+
+  /**
+   * Replays the live history up to now without one command, by default the newest. The result keeps the number and name
+   * of the live history, and the one with the command is kept as undone.
+   */
+  async undo(which: GivenAt | null = null): Promise<Read<Switched>> {
+    const recording = this.#host.conductor().recording();
+    const without = recording.commands.findLastIndex(({ at, command }) =>
+      which === null
+        ? !NOT_GIVEN.has(command.type)
+        : at === which.at && equalPlain(command, which.command),
+    );
+    if (without < 0) return refuse(NOTHING_TO_UNDO);
+    const { at, command } = must(recording.commands[without], 'the command to undo');
+    const made = await this.#host.draft({ recording, without });
+    if (!made.ok) return made;
+    return this.#enter(made.draft, (live, rows) => {
+      const { number, name, from, line, ...rest } = live;
+      const undone = shortLine(command);
+      const identity = {
+        ...named(name ?? ''),
+        ...(from !== undefined && { from }),
+        ...(line !== undefined && line !== undone && { line }),
+      };
+      const child = this.#withChild(live, rows, made.draft, identity);
+      if (!child.ok) return child;
+      const left = { ...rest, number: child.entered.number, from: at, line: undone, undone };
+      return { ok: true, left, entered: { ...child.entered, number } };
+    });
+  }
+
+  /** An empty name gives the history its number back. */
+  rename(number: number, name: string): Promise<Read<unknown>> {
+    return this.#host.shelf('write', async (shelf) => {
+      const rows = await fixNumbers(shelf);
+      const live = this.#liveRow(rows);
+      const found = [live, ...rows].find((row) => row.number === number);
+      if (found === undefined) return missing(number);
+      const { name: _old, undone: _no, ...row } = found;
+      if (found === live) await this.#storeLive(shelf, { ...row, ...named(name) });
+      else await shelf.put({ ...row, ...named(name) });
+      return { ok: true };
+    });
+  }
+
+  remove(number: number): Promise<Read<unknown>> {
+    return this.#host.shelf('write', async (shelf) => {
+      const rows = await fixNumbers(shelf);
+      const live = this.#liveRow(rows);
+      if (live.number === number) return refuse(IS_LIVE);
+      const found = rows.find((row) => row.number === number);
+      if (found === undefined) return missing(number);
+      // Without a stored row, the live history could lose its number.
+      if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(shelf, live);
+      await removeFrom(shelf, found.key);
+      return { ok: true };
+    });
+  }
+
+  /** A history's whole recording, with its hash if that is known. */
+  async recording(
+    number: number,
+  ): Promise<Read<{ readonly recording: Recording; readonly hash: string | null }>> {
+    const found = (await this.list()).find((history) => history.number === number);
+    if (found === undefined) return missing(number);
+    const conductor = this.#host.conductor();
+    if (found.live) return { ok: true, recording: conductor.recording(), hash: conductor.hash() };
+    if (found.kind === 'unreadable') return refuse(`This history is damaged. ${found.problem}`);
+    const read = await this.#host.shelf('read', (shelf) => recordingOn(shelf, found.key));
+    return read.ok
+      ? { ok: true, recording: read.recording, hash: found.hash ?? null }
+      : refuse(`This history is damaged. ${read.reason}`);
+  }
+
+  /** Carries out a console line, and says what happened. */
+  async run(request: HistoryRequest): Promise<Read<{ readonly text: string }>> {
+    switch (request.type) {
+      case 'list':
+        return { ok: true, text: historiesText(await this.list()) };
+      case 'back':
+        return said(await this.backTo({ at: request.at, records: null }), ({ history, left }) =>
+          begunWords(history, left),
+        );
+      case 'open':
+        return said(
+          await this.open(request.number),
+          ({ history }) =>
+            `You are in ${historyName(history)}, at ${clock(this.#host.conductor().now)} s.`,
+        );
+      case 'name':
+        return said(await this.rename(request.number, request.name), () => 'Renamed.');
+      case 'delete':
+        return said(await this.remove(request.number), () => `Deleted history ${request.number}.`);
+    }
+  }
+}
+
+export const IS_LIVE = 'You are in this history. Switch to another one before you delete it.';
+
+const LINE_MAX = 60;
+
+/** A command's line, short enough for a list. */
+export function shortLine(command: Command): string {
+  const line = printCommand(command);
+  return line.length <= LINE_MAX ? line : `${line.slice(0, LINE_MAX - 1)}…`;
+}
+
+const named = (name: string): { name?: string } =>
+  name.trim() === '' ? {} : { name: name.trim().slice(0, HISTORY_NAME_MAX) };
+
+const said = <T>(done: Read<T>, words: (value: T) => string): Read<{ readonly text: string }> =>
+  done.ok ? { ok: true, text: words(done) } : done;

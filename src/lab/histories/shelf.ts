@@ -1,0 +1,160 @@
+// The histories of a cluster, as they are stored: a row and a text for each. A history that branches from another stores
+// only its own commands, and says how many of its parent's come first. (file-formats.md#stored-histories)
+
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
+
+interface Listed {
+  readonly key: string;
+  /** When it was first stored, in milliseconds since 1970. */
+  readonly kept: number;
+  /** What people call it by. A row has none until the shelf is next changed. */
+  readonly number?: number;
+  readonly name?: string;
+  /** The generation of disks in which it runs, or last ran. */
+  readonly generation?: number;
+  /** It begins with this many commands of another history. */
+  readonly parent?: { readonly key: string; readonly commands: number };
+  /** The instant at which it branched off, and the line of the command that began it. */
+  readonly from?: Micros;
+  readonly line?: string;
+  /** Undo left it behind. This is the line of the command that was undone. */
+  readonly undone?: string;
+  /** The journal's hash at its end. */
+  readonly hash?: string;
+}
+
+/** `original` is the file or link that the cluster was opened from, if that replays differently here. */
+export type KeptHistory = Listed &
+  (
+    | { readonly kind: 'earlier' | 'original'; readonly commands: number; readonly until: Micros }
+    | { readonly kind: 'unreadable'; readonly problem: string }
+  );
+
+export type NumberedHistory = KeptHistory & { readonly number: number };
+
+/** One cluster's shelf, during one transaction. */
+export interface Shelf {
+  rows(): Promise<readonly KeptHistory[]>;
+  text(key: string): Promise<string | null>;
+  /** Without a text, the old one stays. */
+  put(row: KeptHistory, text?: string): Promise<void>;
+  delete(key: string): Promise<void>;
+}
+
+/** Runs `work` as one transaction. It must wait for nothing but the shelf. */
+export type WithShelf = <T>(
+  mode: 'read' | 'write',
+  work: (shelf: Shelf) => Promise<T>,
+) => Promise<T>;
+
+export function memoryShelf(): WithShelf {
+  const rows = new Map<string, KeptHistory>();
+  const texts = new Map<string, string>();
+  const shelf: Shelf = {
+    rows: async () => [...rows.values()],
+    text: async (key) => texts.get(key) ?? null,
+    async put(row, text) {
+      rows.set(row.key, row);
+      if (text !== undefined) texts.set(row.key, text);
+    },
+    async delete(key) {
+      rows.delete(key);
+      texts.delete(key);
+    },
+  };
+  return (_mode, work) => work(shelf);
+}
+
+export const nextNumber = (rows: readonly KeptHistory[]): number =>
+  Math.max(0, ...rows.map(({ number }) => number ?? 0)) + 1;
+
+/** All rows in the order of their numbers. Those that have none get the next ones, oldest first. */
+export async function numberedRows(shelf: Shelf): Promise<NumberedHistory[]> {
+  const rows = (await shelf.rows()).toSorted((a, b) => a.kept - b.kept);
+  let next = nextNumber(rows);
+  return rows
+    .map((row) => ({ ...row, number: row.number ?? next++ }))
+    .toSorted((a, b) => a.number - b.number);
+}
+
+/** The same, and stores the numbers, so that they survive the change that follows. */
+export async function fixNumbers(shelf: Shelf): Promise<NumberedHistory[]> {
+  const missing = (await shelf.rows()).filter(({ number }) => number === undefined);
+  const rows = await numberedRows(shelf);
+  for (const row of rows) if (missing.some(({ key }) => key === row.key)) await shelf.put(row);
+  return rows;
+}
+
+/** Stores a history as far as `recording` goes. */
+export async function putRecording(
+  shelf: Shelf,
+  { hash: _outdated, ...row }: NumberedHistory,
+  recording: Recording,
+  hash: string | null,
+): Promise<NumberedHistory> {
+  const { commands, end } = recording;
+  const own =
+    row.parent === undefined ? recording : { commands: commands.slice(row.parent.commands), end };
+  const stored = {
+    ...row,
+    ...({ kind: 'earlier', commands: commands.length, until: end?.at ?? 0 } as const),
+    ...(hash !== null && { hash }),
+  };
+  await shelf.put(stored, JSON.stringify(own));
+  return stored;
+}
+
+type Own = { readonly commands: readonly TimedCommand[] };
+
+async function ownOf(shelf: Shelf, key: string): Promise<Own | null> {
+  try {
+    const own = JSON.parse((await shelf.text(key)) ?? '') as Partial<Own> | null;
+    return Array.isArray(own?.commands) ? (own as Own) : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Puts a parent's commands, and whatever else it stores, under those of its child. */
+const joined = (parent: Own, shared: number, child: Own): Own => ({
+  ...parent,
+  ...child,
+  commands: [...parent.commands.slice(0, Math.max(0, shared)), ...child.commands],
+});
+
+/** The history's whole recording, checked like one from outside. */
+export async function recordingOn(
+  shelf: Shelf,
+  key: string,
+): Promise<Read<{ readonly recording: Recording }>> {
+  const rows = new Map((await shelf.rows()).map((row) => [row.key, row]));
+  let parent = rows.get(key)?.parent;
+  let whole = await ownOf(shelf, key);
+  while (parent !== undefined && whole !== null) {
+    const row = rows.get(parent.key);
+    // Damaged rows must not lead in a circle.
+    rows.delete(parent.key);
+    const own = row === undefined ? null : await ownOf(shelf, row.key);
+    const above = row?.parent?.commands ?? 0;
+    whole = own === null ? null : joined(own, parent.commands - above, whole);
+    parent = row?.parent && { key: row.parent.key, commands: Math.min(above, parent.commands) };
+  }
+  return whole === null ? refuse('Its stored commands cannot be read.') : readRecording(whole);
+}
+
+/** Deletes a history. Those that branch from it first take over the commands that they share with it. */
+export async function removeFrom(shelf: Shelf, key: string): Promise<void> {
+  const rows = await fixNumbers(shelf);
+  const above = rows.find((row) => row.key === key)?.parent;
+  const gone = await ownOf(shelf, key);
+  for (const { parent, ...child } of rows) {
+    const own = parent?.key === key ? await ownOf(shelf, child.key) : null;
+    if (parent === undefined || own === null || gone === null) continue;
+    const text = JSON.stringify(joined(gone, parent.commands - (above?.commands ?? 0), own));
+    const next = above && { key: above.key, commands: Math.min(above.commands, parent.commands) };
+    await shelf.put({ ...child, ...(next && { parent: next }) }, text);
+  }
+  await shelf.delete(key);
+}

@@ -1,0 +1,105 @@
+// What acting in the past costs after ten busy minutes: the time until the new history is shown, and the memory of ten
+// histories. Node runs the page's session and conductor in memory; Chromium runs the real page on IndexedDB.
+
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { assert } from '../../base/assert.ts';
+import { below, newRng } from '../../base/rng.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { fakePage, type FakePage } from '../harness/fake-page.ts';
+import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
+import { percentile, timed, type Figure } from './figures.ts';
+
+const SECOND: Micros = 1_000_000;
+const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
+/** Twenty writes a second. In every minute, a store is down for ten seconds. */
+const MINUTE = ['wait 30s', 'kill s1', 'wait 10s', 'restart s1', 'wait 20s'];
+const BUSY = ['load uniform 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
+const ACT = { line: 'pause s2' };
+
+/** Latest first, so that each is a moment of the first ten minutes in the history that the one before started. */
+function moments(count: number): Micros[] {
+  const rng = newRng(5, 'forks');
+  return Array.from({ length: count }, () => below(rng, 600 * SECOND)).toSorted((a, b) => b - a);
+}
+
+const spread = (name: string, times: readonly number[]): Figure[] =>
+  [50, 95].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' }));
+
+function heapMiB(): number {
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
+  return process.memoryUsage().heapUsed / 2 ** 20;
+}
+
+async function act({ session }: FakePage, at: Micros): Promise<void> {
+  const { switched } = await session.histories.actAt({ at, records: null }, ACT);
+  assert(switched !== null, 'acting in the past starts a history');
+}
+
+export async function measureHistories(rounds: number): Promise<Figure[]> {
+  const empty = heapMiB();
+  const page = await fakePage({ memory: 'A benchmark.', first: CLUSTER });
+  for (const line of BUSY) await page.call.run(line);
+  const { records } = await page.call.state();
+  const one = heapMiB() - empty;
+  // Each of the other nine branches off in the last minute, and also runs to the end of the tenth.
+  for (let i = 1; i < 10; i++) {
+    await act(page, (600 - 6 * i) * SECOND);
+    for (const line of ['resume s2', `wait ${6 * i}s`]) await page.call.run(line);
+  }
+  const ten = heapMiB() - empty;
+  await page.session.histories.open(1);
+  const times: Awaited<ReturnType<typeof timed>>[] = [];
+  for (const at of moments(8 * rounds)) times.push(await timed(() => act(page, at)));
+  page.close();
+  return [
+    { name: 'ten busy minutes', value: records, unit: 'records' },
+    ...spread(
+      'acting in the past in Node',
+      times.map(({ wall }) => wall),
+    ),
+    ...spread(
+      'the same, on the processor',
+      times.map(({ thread }) => thread),
+    ),
+    { name: 'one history in Node', value: one, unit: 'MiB' },
+    { name: 'ten histories in Node', value: ten, unit: 'MiB' },
+  ];
+}
+
+/** Runs in the page. Returns the times until the first frame of each new history, and until it has its disks. */
+async function actInPage(plan: { lines: string[]; moments: Micros[]; act: typeof ACT }) {
+  const { lab } = window;
+  for (const line of plan.lines) await lab.run(line);
+  const [shown, stored]: [number[], number[]] = [[], []];
+  for (const at of plan.moments) {
+    const began = performance.now();
+    const { switched } = await lab.histories.actAt({ at, records: null }, plan.act);
+    if (switched === null) throw new Error('No history began.');
+    // The second frame begins once the first has been drawn.
+    await new Promise(requestAnimationFrame);
+    await new Promise(requestAnimationFrame);
+    shown.push(performance.now() - began);
+    await lab.hash();
+    stored.push(performance.now() - began);
+  }
+  return { shown, stored };
+}
+
+export const measureHistoriesInPage = (rounds: number): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    const page = await browser.newPage();
+    await page.goto(PAGE_ADDRESS);
+    await page.waitForFunction(() => 'lab' in window, undefined, { polling: 50 });
+    await page.evaluate(async (cluster) => {
+      await window.lab.clusters.create(cluster);
+      await window.lab.stop();
+    }, CLUSTER);
+    const plan = { lines: BUSY, moments: moments(8 * rounds), act: ACT };
+    const { shown, stored } = await page.evaluate(actInPage, plan);
+    return [
+      ...spread(`acting in the past in Chromium ${browser.version()}, until it is drawn`, shown),
+      ...spread('the same, until it has its disks and time goes on', stored),
+    ];
+  });

@@ -1,0 +1,21 @@
+// The histories of the open cluster, in a dialog.
+
+import { Window } from '../../kit/window.tsx';
+import { useSessionState } from '../../session/live.ts';
+import { HistoryRows } from './history-rows.tsx';
+
+export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
+  const { cluster, histories } = useSessionState();
+  if (cluster === null) return null;
+  return (
+    <Window
+      open
+      title="Histories"
+      about="Acting in the past starts a new history. Open an earlier one to continue from its end."
+      closes="Close"
+      onClose={onClose}
+    >
+      <HistoryRows cluster={cluster} histories={histories} onOpened={onClose} />
+    </Window>
+  );
+}

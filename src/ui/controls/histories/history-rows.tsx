@@ -1,0 +1,162 @@
+// The list of a cluster's histories, to open, name, share and delete them. Those that Undo left behind are folded away.
+
+import { useState, type FormEvent } from 'react';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import {
+  historyFacts,
+  historyName,
+  originWords,
+  type History,
+} from '../../../lab/histories/history.ts';
+import { HISTORY_NAME_MAX } from '../../../lab/recording/limits.ts';
+import { Button } from '../../kit/button.tsx';
+import { RowActions } from '../../kit/row-actions.tsx';
+import { noteDone } from '../../session/history-note.ts';
+import { useSession, useSessionState } from '../../session/live.ts';
+import { offerFile, saveHistory, say } from '../../session/say-done.ts';
+import { copyMoment } from '../share.tsx';
+
+interface Props {
+  readonly cluster: { readonly id: string; readonly name: string };
+  readonly histories: readonly History[];
+  readonly onChanged?: () => void;
+  readonly onOpened: () => void;
+}
+
+export function HistoryRows(props: Props) {
+  const { cluster, histories, onChanged } = props;
+  const session = useSession();
+  const undone = histories.filter((history) => history.undone !== undefined);
+  const rows = (some: readonly History[], label: string) =>
+    some.length > 0 && (
+      <ul className="history-rows" aria-label={`${label} of ${cluster.name}`}>
+        {some.map((history) => (
+          <HistoryRow key={history.key} {...props} history={history} />
+        ))}
+      </ul>
+    );
+  const removeUndone = async () => {
+    for (const { key } of undone) await session.clusters.removeHistory(cluster.id, key);
+    onChanged?.();
+  };
+  return (
+    <>
+      {rows(
+        histories.filter((history) => history.undone === undefined),
+        'Histories',
+      )}
+      {undone.length > 0 && (
+        <details className="history-undone">
+          <summary>Undone ({undone.length})</summary>
+          {rows(undone, 'Undone histories')}
+          <div className="history-actions">
+            <RowActions
+              ariaLabel="Delete all undone histories"
+              confirm="Delete them for good"
+              onDelete={removeUndone}
+            >
+              All of them
+            </RowActions>
+          </div>
+        </details>
+      )}
+    </>
+  );
+}
+
+function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history: History }) {
+  const session = useSession();
+  const state = useSessionState();
+  const isHere = state.cluster?.id === cluster.id && state.histories.length > 0;
+  const [naming, setNaming] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const { number, key, kind, live } = history;
+  const name = historyName(history);
+  const report = (done: Done): void => {
+    setProblem(done.ok ? null : done.reason);
+    onChanged?.();
+  };
+  const open = async () => {
+    // The list closes first, because it would cover the progress of a long replay.
+    onOpened();
+    const opened = isHere ? null : await session.clusters.open(cluster.id);
+    noteDone('opened', opened?.ok === false ? opened : await session.histories.open(number));
+  };
+  const replay = async () => {
+    const read = await session.clusters.history(cluster.id, key);
+    if (read.ok) onOpened();
+    const done = read.ok ? await session.importRecording(read.text) : read;
+    say(`replay the original recording of ${cluster.name}`, done, 'It runs in its own cluster.');
+  };
+  const link = async () => {
+    const made = await session.histories.link(number);
+    report(made);
+    if (made.ok) await copyMoment(made.fragment, made.at, 'note');
+  };
+  const save = async () => {
+    if (!live) return saveHistory(session, cluster.id, key);
+    return offerFile(await session.exportRecording(), `history-${key}.loom.json`);
+  };
+  const rename = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const typed = new FormData(event.currentTarget).get('name') as string;
+    setNaming(false);
+    void session.histories.rename(number, typed).then(report);
+  };
+  const button = (label: string, run: () => unknown) => (
+    <Button look="small" aria-label={`${label}: ${name}`} onClick={() => void run()}>
+      {label}
+    </Button>
+  );
+  const isOwn = kind === 'earlier';
+  return (
+    <li className="history-row" aria-current={live || undefined}>
+      <div className="history-about">
+        {naming ? (
+          <form className="history-actions" onSubmit={rename}>
+            <input
+              className="input"
+              name="name"
+              aria-label={`Name of history ${number}`}
+              defaultValue={name}
+              maxLength={HISTORY_NAME_MAX}
+              ref={selectAll}
+            />
+            <Button look="small primary" type="submit">
+              OK
+            </Button>
+          </form>
+        ) : (
+          <strong>{name}</strong>
+        )}
+        <span className="history-facts">
+          {live ? `${originWords(history)}; you are here` : historyFacts(history)}
+        </span>
+        {problem !== null && (
+          <span className="dialog-problem" role="alert">
+            {problem}
+          </span>
+        )}
+      </div>
+      <div className="history-actions">
+        <RowActions
+          ariaLabel={`Delete ${name}`}
+          confirm="Delete for good"
+          disabled={live}
+          onDelete={() => session.clusters.removeHistory(cluster.id, key).then(report)}
+        >
+          {isOwn && !live && button('Open', open)}
+          {kind === 'original' && button('Replay', replay)}
+          {isOwn && isHere && button('Rename', () => setNaming(!naming))}
+          {isOwn && isHere && button('Copy link', link)}
+          {button('Save', save)}
+        </RowActions>
+      </div>
+    </li>
+  );
+}
+
+function selectAll(input: HTMLInputElement | null): void {
+  input?.focus();
+  input?.select();
+}
