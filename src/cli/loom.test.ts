@@ -51,6 +51,21 @@ get ann
 wait until {op(2).ended} within 20s
 `;
 
+test('--without leaves a command out of a script, and saves and traces the changed run', async () => {
+  writeFileSync(file('w.loom'), SCRIPT);
+  const files = ['--save', file('w.json'), '--trace', file('w.jsonl')];
+  expect(await lab('run', file('w.loom'), '--without', '1', ...files)).toBe(0);
+  expect(out).toMatch(/^What if .*\nWithout command 1 at .* \(put ann 43\)\nFirst difference at /);
+  expect(out).toContain('ann would not exist.');
+  expect(out).toContain('operation 1: c1 read ann: not found.');
+  expect(readFileSync(file('w.jsonl'), 'utf8').match(/"command\/given"/g)).toHaveLength(2);
+  const saved = JSON.parse(readFileSync(file('w.json'), 'utf8')) as { hash: string };
+  expect(out.match(/^hash .*/gm)).toEqual([`hash ${saved.hash}`]);
+  vi.resetModules();
+  expect(await lab('run', file('w.json'), '--without', '3')).toBe(2);
+  expect(err).toMatch(/This run has 2 commands.*\n +1 .* kill s\d\n +2 .* get ann/);
+});
+
 test('a script runs; its recording and its trace are those of the run', async () => {
   writeFileSync(file('a.loom'), SCRIPT);
   expect(

@@ -6,7 +6,8 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
-import { rebase } from '../sim/rebase.ts';
+import { rebase, type Rebased } from '../sim/rebase.ts';
+import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
@@ -23,6 +24,8 @@ import {
   seedProblem,
   type RecordingFile,
 } from '../lab/recording/recording-format.ts';
+import { numberedCommands } from '../lab/what-if/change.ts';
+import { readWithout, runWithout } from './without.ts';
 import { RULES } from '../lab/verbs/raft-looks.ts';
 import { RunReaders } from './run-readers.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
@@ -32,7 +35,7 @@ import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
-                   [--seed N] [--set name=value] [--save FILE] [--quiet]
+                   [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
                 stores N, clients N, seed N and set NAME VALUE. With - the file comes from standard input.
@@ -44,6 +47,8 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   --trace FILE  writes the journal to FILE, one JSON object per line
   --seed N      uses another seed
   --set n=v     changes a setting, such as --set network.latency=40
+  --without N   leaves out the Nth command, counted from 1, and says what difference that makes
+  --commands    only lists the commands with their numbers
   --save FILE   writes a recording of this run to FILE
   --quiet       prints only the result`;
 
@@ -58,8 +63,10 @@ const OPTIONS = {
     trace: text,
     save: text,
     seed: text,
+    without: text,
   },
   quiet: { type: 'boolean' },
+  commands: { type: 'boolean' },
 } as const;
 
 type Plan = ReturnType<typeof readPlan>;
@@ -72,7 +79,8 @@ function readPlan(args: readonly string[]) {
     if (problem !== null) throw new ExitError(2, problem);
   }
   const seed = given.seed === undefined ? null : readSeed(given.seed);
-  return { ...given, settings, seed, broken: (given.break ?? []).flatMap(readRules) };
+  const without = given.without === undefined ? null : readWithout(given.without);
+  return { ...given, settings, seed, without, broken: (given.break ?? []).flatMap(readRules) };
 }
 
 function readSeed(text: string): number {
@@ -186,10 +194,15 @@ async function runRecording(
   const onProgress = ({ at }: { at: Micros }) => showReplayed(at, recording.end?.at ?? 0);
   const rebased = await rebase(changed, null, { onRecords, onProgress });
   lab.attach(rebased.conductor);
+  return fitWords({ recording, hash }, rebased);
+}
+
+function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonly string[] {
+  const changed = rebased.recording;
   // With another seed, setting or rule, another history is what was asked for.
   if (
     changed.seed !== recording.seed ||
-    canonicalJson(cluster) !== canonicalJson(recording.cluster)
+    canonicalJson(changed.cluster) !== canonicalJson(recording.cluster)
   )
     return droppedWords(rebased.dropped).map((line) => `Left out: ${line}`);
   const divergence = divergenceOf(rebased, hash);
@@ -241,10 +254,56 @@ function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
   return isMet;
 }
 
+type Source = RecordingFile | { readonly script: Script };
+
+function readSource(name: string): Source {
+  const link = linkOf(name);
+  if (link !== null) return link;
+  const text = readText(name);
+  const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text);
+  if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
+  return read;
+}
+
+/** The recording whose commands are numbered. A script has one only after it has run. */
+async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
+  if ('recording' in source) {
+    const { cluster, seed } = source.recording;
+    return { ...source.recording, cluster: changedCluster(cluster, plan), seed: plan.seed ?? seed };
+  }
+  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
+  await runScript(source.script, plan, new RunReaders(lab, { trace: null, quiet: true }));
+  return lab.conductor.recording();
+}
+
+/** Returns what there is to say about how a recording fitted. */
+async function runSource(
+  source: Source,
+  plan: Plan,
+  running: RunReaders,
+): Promise<readonly string[]> {
+  if (plan.without !== null) {
+    const { lines, yours, other } = await runWithout(
+      await recordingOf(source, plan),
+      plan.without,
+      (share) => progress.show(() => `Comparing: ${Math.floor(100 * share)}%`),
+    );
+    for (const line of lines) say(line);
+    await runRecording(other.rebased, { ...plan, quiet: true }, running);
+    return 'recording' in source ? fitWords(source, yours.rebased) : [];
+  }
+  if ('recording' in source) return runRecording(source, plan, running);
+  await runScript(source.script, plan, running);
+  return [];
+}
+
 export async function runFile(args: readonly string[]): Promise<void> {
   const plan = readPlan(args);
-  const link = linkOf(plan.name);
-  const text = link === null ? readText(plan.name) : '';
+  const source = readSource(plan.name);
+  if (plan.commands === true) {
+    for (const line of numberedCommands(await recordingOf(source, plan))) say(line);
+    return;
+  }
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (place: Linking | null) => {
     if (place !== null) showReplayed(place.done, place.of);
@@ -252,18 +311,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
   const running = new RunReaders(lab, { trace, quiet: plan.quiet === true });
   try {
-    let notices: readonly string[] = [];
-    if (link !== null) {
-      notices = await runRecording(link, plan, running);
-    } else if (/^\s*\{/.test(text)) {
-      const read = readRecording(text);
-      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
-      notices = await runRecording(read, plan, running);
-    } else {
-      const read = readScript(text);
-      if (!read.ok) throw new ExitError(2, `${plan.name}: ${read.reason}`);
-      await runScript(read.script, plan, running);
-    }
+    const notices = await runSource(source, plan, running);
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
     if (plan.history !== undefined) writeOut(plan.history, running.judged.history());
     const isFine = printResult(running);

@@ -44,11 +44,13 @@ import type {
 import { writeLink, type LinkMade } from './recording/moment-link.ts';
 import { printCommand } from './commands/print-command.ts';
 import { writeRecording, type Read } from './recording/recording-format.ts';
+import { withProgress } from './replay-progress.ts';
 import { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { helpText } from './console/all.ts';
-import type { Action, HistoryRequest } from './verbs/verb.ts';
+import type { Action, Change, HistoryRequest } from './verbs/verb.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
+import { answerWhatIf } from './what-if/what-if.ts';
 
 export interface LabOptions {
   readonly loom: string;
@@ -63,11 +65,8 @@ export interface LabOptions {
 export interface Linking {
   readonly done: Micros;
   readonly of: Micros;
-}
-
-/** You stopped waiting for a link. */
-class LinkEnded extends Error {
-  override readonly name = 'LinkEnded';
+  /** It runs for `what-if` instead. */
+  readonly comparing?: true;
 }
 
 /** How many inputs run before another call gets its turn. */
@@ -224,6 +223,8 @@ export class Lab {
       }
       case 'compare':
         return this.#compare(action.transfer);
+      case 'what-if':
+        return this.#whatIf(action.change);
       case 'pace':
         return this.#options.paced === true
           ? { ok: true, kind: 'pace', pace: action.pace, at }
@@ -269,6 +270,17 @@ export class Lab {
     if (typeof comparison === 'string') return this.#refuse(comparison);
     const look = { type: 'comparison', comparison } as const;
     return { ok: true, kind: 'text', text: comparisonText(comparison), look, at: this.now() };
+  }
+
+  async #whatIf(change: Change | null): Promise<RunAnswer> {
+    const of = this.conductor.now;
+    const answer = await withProgress(this.#watcher(), (report) =>
+      answerWhatIf(this.conductor.recording(), change, (share) =>
+        report({ done: share * of, of, comparing: true }),
+      ),
+    );
+    if (answer?.ok === true) return { ok: true, kind: 'text', text: answer.text, at: this.now() };
+    return this.#refuse(answer?.reason ?? 'You stopped waiting for the comparison.');
   }
 
   #refuse(reason: string): RunAnswer {
@@ -419,26 +431,26 @@ export class Lab {
   /** The same for a past moment. Its hash is found by running the recording again up to there, in memory. */
   async linkTo(cut: Cut): Promise<LinkMade> {
     const recording = this.conductor.recording();
-    const cancelled = this.#cancelled;
     if (cut.at > this.conductor.now) {
       const reason = `The cluster is at ${clock(this.conductor.now)} s. A link can only lead to a moment up to now.`;
       return { ok: false, reason, recording: null };
     }
-    const onProgress = async ({ at }: { at: Micros }): Promise<void> => {
-      await this.#options.onLinking?.({ done: Math.min(at, cut.at), of: cut.at });
-      if (this.#cancelled !== cancelled) throw new LinkEnded();
-    };
-    try {
-      const hosts = memoryHosts({ images: recording.base ?? [] });
-      const then = await replayTo(recording, cut, { hosts, onProgress });
-      const { build } = this.version;
-      return writeLink({ recording: then.recording(), hash: then.hash(), build });
-    } catch (error) {
-      if (!(error instanceof LinkEnded)) throw error;
+    const hosts = memoryHosts({ images: recording.base ?? [] });
+    const then = await withProgress(this.#watcher(), (report) =>
+      replayTo(recording, cut, {
+        hosts,
+        onProgress: ({ at }) => report({ done: Math.min(at, cut.at), of: cut.at }),
+      }),
+    );
+    if (then === null)
       return { ok: false, reason: 'You stopped waiting for the link.', recording: null };
-    } finally {
-      await this.#options.onLinking?.(null);
-    }
+    return writeLink({ recording: then.recording(), hash: then.hash(), build: this.version.build });
+  }
+
+  /** Watches a replay that starts now. */
+  #watcher() {
+    const cancelled = this.#cancelled;
+    return { onProgress: this.#options.onLinking, isCanceled: () => this.#cancelled !== cancelled };
   }
 
   names(): Names {

@@ -15,6 +15,7 @@ import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
 import { LOOK_VERBS } from '../verbs/transactions.ts';
 import type { Verb } from '../verbs/verb.ts';
+import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 
 const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
@@ -26,7 +27,7 @@ const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
   Network: NETWORK_VERBS,
   'Messages in flight': MESSAGE_VERBS,
   Time: TIME_VERBS,
-  Histories: HISTORY_VERBS,
+  Histories: [...HISTORY_VERBS, WHAT_IF],
   Help: [HELP, ...WHY_VERBS],
 };
 

@@ -9,6 +9,8 @@ import type { World } from '../../projections/state/world.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
+import type { Edit } from '../../sim/rebase.ts';
+import type { CommitStep } from '../../tikv/client/commit-step.ts';
 
 /** What was looked at, for callers that can show it better than as text. */
 export type Look =
@@ -33,6 +35,12 @@ export type HistoryRequest =
   | { readonly type: 'open' | 'delete'; readonly number: number }
   | { readonly type: 'name'; readonly number: number; readonly name: string };
 
+/** What `what-if` changes. `index` counts from 0. People count commands from 1. */
+export type Change =
+  | Extract<Edit, { type: 'remove' | 'move' }>
+  /** For `kill c1 at STEP`, whose moment is a step of a commit and not a time. */
+  | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };
+
 /** What a line asks for. */
 export type Action =
   /** `note` goes into the answer, not into the recording. */
@@ -53,6 +61,8 @@ export type Action =
   /** Something is looked up: that is not recorded, and changes nothing. */
   | { readonly type: 'look'; readonly tell: (asked: Asked) => string; readonly look?: Look }
   | { readonly type: 'why'; readonly subject: WhySubject }
+  /** Null asks for the list of commands. */
+  | { readonly type: 'what-if'; readonly change: Change | null }
   /** The transfer runs in separate clusters and does not affect this one. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
   /** For the page, which runs time itself. */

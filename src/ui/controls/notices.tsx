@@ -40,7 +40,11 @@ export function Notices() {
       )}
       {/* A link to a past moment says the hash there: on a long history that takes a while. */}
       {linking !== null && (
-        <Box head="Making a link. Replayed:" progress={linking} label="Progress of the link">
+        <Box
+          head={`${linking.comparing ? 'Comparing two histories' : 'Making a link'}. Replayed:`}
+          progress={linking}
+          label={`Progress of the ${linking.comparing ? 'comparison' : 'link'}`}
+        >
           <Button look="small" onClick={() => session.cancel()}>
             Cancel
           </Button>

@@ -1,0 +1,52 @@
+// The data of a history as a reader would find it, and the keys at which two histories disagree.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { versionsNow } from '../../projections/facts/key-home.ts';
+import { versionsGap } from '../../projections/facts/ordered-map.ts';
+import { settledRead } from '../../projections/facts/read-at.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+
+export interface Datum {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+  /** Of a locked key, what a reader gets once it has resolved the lock. Null if there is no value. */
+  readonly value: Bytes | null;
+  readonly locked: boolean;
+}
+
+/** One key in both histories. */
+export interface KeyPair {
+  readonly space: KeySpace;
+  readonly key: Bytes;
+  readonly yours: Datum;
+  readonly other: Datum;
+}
+
+function dataOf(world: World): Map<string, Datum> {
+  const raw = Object.values(world.regions).flatMap(({ data }) =>
+    data.map(([key, value]): Datum => ({ space: 'raw', key, value, locked: false })),
+  );
+  const txn = versionsNow(world).map((versions): Datum => {
+    const { value } = settledRead(world, versions, Number.MAX_SAFE_INTEGER);
+    return { space: 'txn', key: versions.key, value, locked: versions.lock !== null };
+  });
+  return new Map([...raw, ...txn].map((datum) => [`${datum.space} ${datum.key}`, datum]));
+}
+
+/** Worlds track only so many transactional keys. Past that limit, a key that is missing may still exist. */
+export const isPartial = (...worlds: readonly World[]): boolean =>
+  worlds.some((world) => versionsGap(world) !== null);
+
+/** Every key that can be compared, in order. */
+export function keyPairs(yourWorld: World, otherWorld: World): KeyPair[] {
+  const [yours, other] = [dataOf(yourWorld), dataOf(otherWorld)];
+  const partial = isPartial(yourWorld, otherWorld);
+  return [...new Map([...yours, ...other])]
+    .filter(([id, { space }]) => !partial || space === 'raw' || (yours.has(id) && other.has(id)))
+    .toSorted(([a], [b]) => (a < b ? -1 : 1))
+    .map(([id, { space, key }]) => {
+      const none = { space, key, value: null, locked: false };
+      return { space, key, yours: yours.get(id) ?? none, other: other.get(id) ?? none };
+    });
+}

@@ -1,0 +1,103 @@
+// Reads one history's journal, and keeps what two histories are compared by.
+
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { worldOnDisks } from '../../projections/fold/world-on-disks.ts';
+import { newWorld, type World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+
+/** An operation that a command asked for. */
+export interface Asked {
+  /** The same in both histories, unlike the operation's number, which shifts when a request is left out. */
+  readonly id: string;
+  readonly client: NodeId;
+  readonly request: ClientRequest;
+  readonly startedAt: Micros;
+  /** Null while it waits. */
+  endedAt: Micros | null;
+  /** `abandoned`: its client died first. */
+  outcome: ClientOutcome | 'abandoned' | null;
+}
+
+export interface Outcome {
+  readonly world: World;
+  readonly operations: readonly Asked[];
+  /** How many operations of workloads succeeded, and how many did not. */
+  readonly load: { readonly ok: number; readonly other: number };
+  /** The elections that were won since the histories parted. */
+  readonly elections: number;
+  /** The names of the broken rules, in the order in which they broke. */
+  readonly broken: readonly string[];
+}
+
+export const operationId = (at: Micros, command: Command): string =>
+  `${at} ${JSON.stringify(command, sortedKeys)}`;
+
+const sortedKeys = (_: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+    : value;
+
+const DEATHS: readonly string[] = ['node/killed', 'node/destroyed', 'node/panicked'];
+
+export class OutcomeReader {
+  readonly world: World;
+  readonly #fork: Micros;
+  readonly #ids: (at: Micros, command: Command) => string;
+  readonly #judges = new InvariantMonitor();
+  readonly #operations = new Map<number, Asked>();
+  readonly #seen = new Map<string, number>();
+  readonly #load = { ok: 0, other: 0 };
+  readonly #broken = new Set<string>();
+  #elections = 0;
+
+  constructor({ base }: Recording, fork: Micros, ids = operationId) {
+    this.world = base === undefined ? newWorld() : worldOnDisks(base);
+    this.#fork = fork;
+    this.#ids = ids;
+  }
+
+  take(record: JournalRecord): void {
+    foldRecord(this.world, record);
+    for (const { name } of this.#judges.observe([record])) this.#broken.add(name);
+    const { at, event } = record;
+    if (event.type === 'raft/became-leader' && at >= this.#fork) this.#elections += 1;
+    else if (event.type === 'command/given') this.#begin(at, event.command, event.op);
+    else if (event.type === 'client/op-ended') this.#end(at, event.op, event.outcome);
+    else if ('node' in event && DEATHS.includes(event.type))
+      for (const [op, { client, outcome }] of this.#operations)
+        if (client === event.node && outcome === null) this.#end(at, op, 'abandoned');
+  }
+
+  #begin(at: Micros, command: Command, op: number | null): void {
+    if (command.type !== 'request' || op === null) return;
+    const id = this.#ids(at, command);
+    const twins = this.#seen.get(id) ?? 0;
+    this.#seen.set(id, twins + 1);
+    const { client, request } = command;
+    const open = { startedAt: at, endedAt: null, outcome: null };
+    this.#operations.set(op, { id: `${id} ${twins}`, client, request, ...open });
+  }
+
+  #end(at: Micros, op: number, outcome: ClientOutcome | 'abandoned'): void {
+    const asked = this.#operations.get(op);
+    if (asked !== undefined) Object.assign(asked, { endedAt: at, outcome });
+    else if (isLoadOp(op) && outcome !== 'abandoned')
+      this.#load[outcome.status === 'ok' ? 'ok' : 'other'] += 1;
+  }
+
+  outcome(): Outcome {
+    return {
+      world: this.world,
+      operations: [...this.#operations.values()],
+      load: this.#load,
+      elections: this.#elections,
+      broken: [...this.#broken],
+    };
+  }
+}

@@ -1,0 +1,99 @@
+import { expect, test } from 'vitest';
+import { rebase } from '../../sim/rebase.ts';
+import { labOf, runAll } from '../../storm/lab-of.ts';
+import type { Lab } from '../lab.ts';
+import { whatIf } from './what-if.ts';
+
+const START = [
+  'wait 300ms',
+  'set-timer s1 1100ms s2 1900ms s3 1900ms',
+  "wait until {leader('r1') == 's1'}",
+  'wait 300ms',
+];
+
+async function after(...lines: string[]): Promise<Lab> {
+  const lab = await labOf(2);
+  await runAll(lab, [...START, ...lines]);
+  return lab;
+}
+
+async function ask(lab: Lab, line: string): Promise<string> {
+  const answer = await lab.run(line);
+  const text = answer.ok ? (answer.kind === 'text' ? answer.text : '') : answer.reason;
+  return text.replaceAll('\u00a0', ' ');
+}
+
+test('without the kill, the write is faster, nobody is elected, and the restart is left out', async () => {
+  const lab = await after(
+    'kill s1',
+    'wait 300ms',
+    'put ann 130',
+    'wait 4s',
+    'restart s1',
+    'wait 1s',
+  );
+  const hash = lab.hash();
+  const text = await ask(lab, 'what-if without 2');
+  expect(text).toMatch(/^What if you had not killed S1\?\nWithout command 2 at .* \(kill s1\)\n/);
+  expect(text).toMatch(/Left out: Command 4 at .* \(restart s1\)/);
+  expect(text).toMatch(
+    /The data would be the same\. But c1 would have waited only 0\.\d\d s to write ann = 130, not [1-3]\.\d\d s\./,
+  );
+  expect(text).toMatch(
+    /No new leader would have been elected\.\n +S1 would be the leader, not S[23]\./,
+  );
+  expect(lab.hash()).toBe(hash);
+
+  const { yours, other, fork } = await whatIf(lab.conductor.recording(), {
+    type: 'remove',
+    index: 1,
+  });
+  expect(yours.rebased.hash).toBe(hash);
+  expect(fork).toBe(lab.conductor.recording().commands[1]?.at);
+  expect(other.rebased.conductor.now).toBe(lab.conductor.now);
+  expect(await rebase(other.rebased.recording)).toMatchObject({
+    hash: other.rebased.hash,
+    fits: true,
+  });
+});
+
+test('operations are matched by their commands, although their numbers shift', async () => {
+  const lab = await after('put a 1', 'wait 1s', 'put a 2', 'wait 1s', 'get a', 'wait 1s');
+  expect(await ask(lab, 'what-if without 3')).toMatch(
+    /\na would be 1 instead of 2\.\n +c1’s request to read a would have found 1 instead of 2\./,
+  );
+  const moved = await ask(lab, 'what-if 4 at 2400ms');
+  expect(moved).toMatch(/read a \d.* earlier\?/);
+  expect(moved).toContain('But c1’s request to read a would have found 1 instead of 2.');
+  expect(await ask(lab, 'what-if without 4')).toContain('It would have made no difference.');
+});
+
+test('a client that dies one step earlier leaves the money where it was', async () => {
+  const lab = await after(
+    ...['begin', 'wait 500ms', 'put ann 100', 'put joe 30', 'commit', 'wait 1s'],
+    ...['kill c1 at before-answer', 'move 10 ann joe', 'wait 2s'],
+  );
+  const text = await ask(lab, 'what-if 6 at before-primary-commit');
+  expect(text).toContain('ann would be 100 instead of 90 and joe would be 30 instead of 40.');
+  expect(await ask(lab, 'what-if without 6')).toContain(
+    'would have succeeded instead of dying with the client',
+  );
+});
+
+test('a broken rule comes first, and no claim is made about data that replicas disagree on', async () => {
+  const lab = await after(
+    ...['mutate M01 on', 'cut s1 s3', 'put joe 30', 'wait 400ms', 'kill s1', 'wait 1050ms'],
+    ...['campaign s3', 'wait 1s', 'get joe', 'wait 2s'],
+  );
+  const text = await ask(lab, 'what-if without 2');
+  expect(text).toMatch(/\nThe rule .* would not have been broken\./);
+  expect(text).not.toContain('data would be the same');
+});
+
+test('the commands are listed with their numbers, and an impossible change is refused', async () => {
+  const lab = await after('kill s2', 'wait 1s');
+  expect(await ask(lab, 'what-if')).toMatch(/^ +1 +0\.300 +set-timer.*\n +2 +[\d.]+ +kill s2/);
+  expect(await ask(lab, 'what-if without 3')).toContain('This run has 2 commands');
+  expect(await ask(lab, 'what-if 2 at 60s')).toContain('cannot move to 60.000 s');
+  expect(await ask(lab, 'what-if 2 at before-locks')).toContain('does not kill a client');
+});

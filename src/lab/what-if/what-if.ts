@@ -1,0 +1,116 @@
+// What if: runs a recording twice up to the same instant, as it is and with one change, and compares the journals.
+
+import { clock } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { printCommand } from '../commands/print-command.ts';
+import { droppedWords } from '../recording/divergence.ts';
+import type { Read } from '../recording/recording-format.ts';
+import type { Change } from '../verbs/verb.ts';
+import {
+  changedCommand,
+  changeProblem,
+  numberedCommands,
+  changeWords,
+  edited,
+  forkOf,
+  type ChangeWords,
+} from './change.ts';
+import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
+import { verdictOf, type Verdict } from './verdict.ts';
+
+export type Side = 'yours' | 'other';
+
+export interface WhatIfOptions {
+  /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
+  readonly onProgress?: (share: number) => void | Promise<void>;
+  /** Called for every record, with the world before it. */
+  readonly onRecord?: (side: Side, record: JournalRecord, world: World) => void;
+}
+
+export interface Compared extends ChangeWords, Verdict {
+  readonly change: Change;
+  /** The instant of the first difference. */
+  readonly fork: Micros;
+  readonly end: Micros;
+  /** One sentence for each command that no longer applies. */
+  readonly dropped: readonly string[];
+}
+
+export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
+
+/** The change must be one for which `changeProblem` finds nothing. */
+export async function whatIf(
+  recording: Recording,
+  change: Change,
+  { onProgress, onRecord }: WhatIfOptions = {},
+): Promise<WhatIf> {
+  const changed = changedCommand(recording, change);
+  const changedId = operationId(changed.at, changed.command);
+  const fork = forkOf(recording, change);
+  const end = recording.end?.at ?? changed.at;
+  /** A request that was moved is still the same operation. */
+  const movedIds = (at: Micros, command: Command): string =>
+    change.type === 'move' && operationId(at, command) === operationId(change.at, changed.command)
+      ? changedId
+      : operationId(at, command);
+  const run = async (side: Side, source: Recording, edit: Edit | null) => {
+    const reader = new OutcomeReader(recording, fork, side === 'other' ? movedIds : operationId);
+    const rebased = await rebase(source, edit, {
+      onRecords: (records) => {
+        for (const record of records) {
+          onRecord?.(side, record, reader.world);
+          reader.take(record);
+        }
+      },
+      onProgress: ({ at }) => onProgress?.((side === 'yours' ? 0 : 0.5) + at / (2 * end || 1)),
+    });
+    return { ...reader.outcome(), rebased };
+  };
+  const yours = await run('yours', recording, null);
+  const other = await run('other', ...edited(recording, change));
+  return {
+    ...{ change, fork, end, yours, other },
+    ...changeWords(recording, change),
+    ...verdictOf(yours, other, change.type === 'remove' ? changedId : null),
+    dropped: droppedWords(other.rebased.dropped),
+  };
+}
+
+/** The answer of the console and the command line. */
+export function whatIfLines(recording: Recording, compared: Compared): string[] {
+  const { change, question, fork, firstDifference, dropped, sentence, more } = compared;
+  const { at, command } = changedCommand(recording, change);
+  const which = `command ${change.index + 1} at ${clock(at)} s (${printCommand(command)})`;
+  return [
+    question,
+    change.type === 'remove'
+      ? `Without ${which}`
+      : `With ${which} moved to ${change.type === 'move' ? `${clock(change.at)} s` : change.step}`,
+    `First difference at ${clock(fork)} s: ${firstDifference}`,
+    ...dropped.map((line) => `Left out: ${line}`),
+    sentence,
+    ...more.map((line) => `  ${line}`),
+  ];
+}
+
+/** Answers the console line. Without a change, it lists the commands. */
+export async function answerWhatIf(
+  recording: Recording,
+  change: Change | null,
+  onProgress: (share: number) => Promise<void>,
+): Promise<Read<{ readonly text: string }>> {
+  if (change === null)
+    return {
+      ok: true,
+      text: numberedCommands(recording).join('\n') || 'This run has no commands yet.',
+    };
+  const problem = changeProblem(recording, change);
+  if (problem !== null) return { ok: false, reason: `${problem} To list the commands: what-if` };
+  const compared = await whatIf(recording, change, { onProgress });
+  return { ok: true, text: whatIfLines(recording, compared).join('\n') };
+}
