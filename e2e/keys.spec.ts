@@ -4,7 +4,7 @@ import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('the Map in free play, and the three lessons about keys', async ({ page }) => {
+test('the Map in free play, and the lessons about keys', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
   const found = page.locator('.keys-row[data-state="found"] code');
@@ -27,6 +27,22 @@ test('the Map in free play, and the three lessons about keys', async ({ page }) 
   await expect(button('No more keys')).toBeVisible();
   await seek.press('ArrowUp');
   await expect(seek).toHaveValue('k47');
+
+  await button('Clients').click();
+  const stale = page.locator('[data-state="out of date"]');
+  const calls = page.getByRole('list', { name: 'The newest request' });
+  await page.getByRole('textbox', { name: 'Key to find' }).fill('k12');
+  await button('Split here').click();
+  await page.evaluate(() =>
+    window.lab.until("seen('raftstore/order-received', e => e.order == 'split') && quiet()"),
+  );
+  await expect(stale.first()).toBeVisible();
+  await button('k10').press('Enter');
+  await button('Read it').click();
+  await page.evaluate(() => window.lab.until("client('c1').last.type == 'get' && quiet()"));
+  await page.evaluate(() => window.lab.run('stop'));
+  await expect(calls).toContainText(/Read k10.*rejects it: wrong epoch.*Read k10.*Answer: 0/);
+  expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
 
   await button('Versions').click();
   await run('begin', 'put ann 1', 'commit', 'begin', 'put ann 2', 'commit');

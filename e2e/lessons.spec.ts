@@ -75,7 +75,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await page.getByRole('button', { name: 'It never gets joe' }).click();
   await expect(page.getByRole('button', { name: 'Next lesson' })).toBeVisible();
   await page.getByRole('button', { name: 'Lessons' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('of 28 questions');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('of 29 questions');
   await expect(page.getByRole('button', { name: /^Hand-ins/ })).toBeInViewport();
 });
 

@@ -49,8 +49,16 @@ export const SCENE_FORMAT = 'loom/1';
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
-/** Pictures of the keys themselves: the ordered map, the versions in it, and the same keys placed by range and by hash. */
-export const KEY_PICTURES = ['map', 'versions', 'range-or-hash'] as const;
+/** Pictures that follow keys instead of the messages between stores. (writing-lessons.md#pictures-of-keys) */
+export const KEY_PICTURES = [
+  'map',
+  'versions',
+  'range-or-hash',
+  'client-map',
+  'splits',
+  'reads',
+  'locks',
+] as const;
 
 export type KeyPicture = (typeof KEY_PICTURES)[number];
 

@@ -46,6 +46,10 @@ import { writeDone } from './scenes/write-done.ts';
 import { oneMap } from './scenes/one-map.ts';
 import { rangeOrHash } from './scenes/range-or-hash.ts';
 import { versionsSeek } from './scenes/versions-seek.ts';
+import { clientMap } from './scenes/client-map.ts';
+import { followerRead } from './scenes/follower-read.ts';
+import { newLeaderRead } from './scenes/new-leader-read.ts';
+import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
 
 export interface Group {
@@ -59,7 +63,7 @@ export interface Group {
 export const COURSE: readonly Group[] = [
   {
     title: 'Keys',
-    lessons: [oneMap, rangeOrHash, versionsSeek],
+    lessons: [oneMap, rangeOrHash, versionsSeek, clientMap],
     more: [],
   },
   {
@@ -70,7 +74,7 @@ export const COURSE: readonly Group[] = [
   {
     title: 'The log',
     lessons: [writeDone, powerCut, twoStores, figure8, awayForLong],
-    more: [],
+    more: [newLeaderRead, followerRead],
   },
   {
     title: 'Regions',
@@ -80,7 +84,7 @@ export const COURSE: readonly Group[] = [
   {
     title: 'Transactions',
     lessons: [txnTwoKeys, txnSameKey, txnReader, txnClientDies, txnTimestamps],
-    more: [txnDeadlock, txnSkew, txnAsync, txnSplit, txnUnknown],
+    more: [txnDeadlock, txnSkew, txnAsync, txnAsyncRecovery, txnSplit, txnUnknown],
   },
   {
     title: 'Disasters',

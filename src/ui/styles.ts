@@ -28,6 +28,8 @@ import './views/map/regions.css';
 import './views/map/map.css';
 import './views/map/versions.css';
 import './views/map/range-or-hash.css';
+import './views/map/client-map.css';
+import './views/map/boards.css';
 import './views/compare/compare-panel.css';
 import './views/compare/compare.css';
 import './views/weave/phone-threads.css';

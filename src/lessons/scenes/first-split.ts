@@ -12,6 +12,7 @@ export const firstSplit = defineScene({
     stores: 3,
     config: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
   },
+  picture: 'splits',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
@@ -20,7 +21,7 @@ export const firstSplit = defineScene({
       within: '10s',
       bind: { $leader: "leader('r1')" },
       highlight: ['store:{{$leader}}'],
-      say: 'One Region holds all keys: one log, one leader, three replicas. {{$leader}} is the leader.',
+      say: 'One Region covers all keys: one log, one leader, three replicas. {{$leader}} is the leader, and the Region is still empty.',
     },
     {
       id: 'fills',
@@ -35,10 +36,10 @@ export const firstSplit = defineScene({
       id: 'too-large',
       until: "seen('pd/split-ids-given')",
       within: '10s',
-      bind: { $full: "region('r1').keys" },
+      bind: { $full: "region('r1').keys", $found: "last('raftstore/split-asked').count" },
       expect: ['regions().length == 1', '$full > 24'],
-      highlight: ['pd', 'store:{{$leader}}'],
-      say: '{{$leader}} checks the size now and then, and finds {{$full}} keys. The limit is 24 here, and 384 MB in TiKV. So it splits the Region; PD only hands out the new ids.',
+      highlight: ['store:{{$leader}}'],
+      say: '{{$leader}} checks the size now and then. It found {{$found}} keys, so it chose where to cut and asked PD for new ids. The limit is 24 keys here; in TiKV it is 384 MB.',
     },
     {
       id: 'first-cut',
@@ -77,7 +78,7 @@ export const firstSplit = defineScene({
       ],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'None.',
-      say: 'Each store splits its own replica when it applies that entry, so no key is copied. The left part is the new Region {{$new}}; the right part keeps its id.',
+      say: 'Each store splits its own replica when it applies that entry, so no key is copied. The first part is the new Region {{$new}}, and the last part keeps the old id.',
     },
     {
       id: 'both-led',

@@ -12,6 +12,7 @@ export const splitUnderAWrite = defineScene({
     stores: 3,
     config: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
   },
+  picture: 'client-map',
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
@@ -21,8 +22,8 @@ export const splitUnderAWrite = defineScene({
       within: '10s',
       bind: { $version: "region('r1').version" },
       expect: ["leader('r1') == 's1'", "client('c1').cached.length == 1"],
-      highlight: ['client:c1', 'region:r1'],
-      say: 'One Region holds ann and zoe. c1 has cached that S1 is its leader and that its epoch has version {{$version}}.',
+      highlight: ['client:c1'],
+      say: 'One Region holds ann and zoe. c1 has cached its range, its leader and its epoch, which is {{$version}}. Every split raises the epoch.',
     },
     {
       id: 'on-its-way',
@@ -31,7 +32,7 @@ export const splitUnderAWrite = defineScene({
       within: '2s',
       expect: ['!op(3).ended'],
       highlight: ['link:c1-s1', 'client:c1'],
-      say: 'c1 writes ann again. The request names Region 1, version {{$version}}. We hold it on the wire.',
+      say: 'c1 writes ann again. The request names Region 1 and epoch {{$version}}. We hold it on the wire.',
     },
     {
       id: 'cut',
@@ -45,25 +46,24 @@ export const splitUnderAWrite = defineScene({
         $cut: 'now',
       },
       expect: ["key('ann').region == $new", "key('zoe').region == 1", '$now == $version + 1'],
-      highlight: ['region:r1', 'region:r{{$new}}'],
-      say: 'Meanwhile the Region is split at m on all three stores. ann now belongs to Region {{$new}}, and both Regions have version {{$now}}.',
+      say: 'Meanwhile the Region is split at m on all three stores. ann now belongs to Region {{$new}}, and both Regions have epoch {{$now}}.',
     },
     {
       id: 'refused',
       ask: {
         question:
-          'The write arrives with the old address. S1 leads both new Regions. Does it accept the write?',
+          'The write arrives with the old epoch. S1 leads both Regions. Does it accept the write?',
         options: [
           {
             id: 'yes',
             text: 'Yes',
             note: 'It is responsible either way',
-            why: 'It leads both, but each has a log of its own. With the old address the write could end up in the wrong one.',
+            why: 'It leads both, but each has a log of its own. The request names Region 1, which no longer holds ann. Only the epoch check keeps the write out of the wrong log.',
           },
-          { id: 'no', text: 'No', note: 'The address is out of date' },
+          { id: 'no', text: 'No', note: 'The epoch is out of date' },
         ],
         answer: "key('ann').value == '2' ? 'yes' : 'no'",
-        rule: 'A store rejects every request that was meant for an older version of its Region.',
+        rule: 'A store rejects every request that names an old epoch of its Region.',
       },
       do: ['release all'],
       until: "seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')",
@@ -96,7 +96,7 @@ export const splitUnderAWrite = defineScene({
       within: '5s',
       bind: { $attempts: 'op(3).attempts', $value: "key('ann').value" },
       expect: ['op(3).ok', "$value == '2'", "key('ann').region == $new"],
-      highlight: ['client:c1', 'region:r{{$new}}'],
+      highlight: ['client:c1'],
       say: 'c1 sends the same write to Region {{$new}}, and ann is {{$value}}. It took {{$attempts}} attempts, and the program that wrote ann noticed nothing.',
     },
   ],

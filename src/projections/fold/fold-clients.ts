@@ -1,14 +1,23 @@
 // Clients: caches and operations.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { SimEvent } from '../../sim/event.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import { isRead } from '../../tikv/client/wait.ts';
+import { isRead, type StoreRequest } from '../../tikv/client/wait.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
-import type { Peer } from '../../tikv/raftstore/region.ts';
-import { CALLS_KEPT, ENDED_KEPT, type ClientState, type Operation } from '../state/clients.ts';
+import { roundOf } from '../../tikv/raftstore/read-queue.ts';
+import type { RaftMessage } from '../../tikv/raftstore/message.ts';
+import { regionsOverlap, type Peer } from '../../tikv/raftstore/region.ts';
+import {
+  CALLS_KEPT,
+  ENDED_KEPT,
+  type ClientState,
+  type Operation,
+  type Try,
+} from '../state/clients.ts';
 import { unseenBy } from '../facts/unseen.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
@@ -28,7 +37,11 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
   switch (event.type) {
     case 'client/region-cached': {
       const { region, leader } = event;
-      own(world, client, 'cache')[region.id] = { region, leader: leaderNode(leader), since: at };
+      const cache = own(world, client, 'cache');
+      // The client evicts whatever the new Region overlaps, and writes no record of that.
+      for (const other of Object.values(cache))
+        if (regionsOverlap(other.region, region)) delete cache[other.region.id];
+      cache[region.id] = { region, leader: leaderNode(leader), since: at };
       return;
     }
     case 'client/region-invalidated':
@@ -69,7 +82,22 @@ function goOn(
   } else {
     const { kind, error, waitMs } = event;
     operation.waiting = { kind, error, since: at, until: at + microsOf(waitMs) };
+    if (error.type !== 'unreachable' && error.type !== 'timed-out') return;
+    const silent = operation.tries?.findLast(({ store }) => store === error.node);
+    if (silent !== undefined) noteTry(operation, silent.call, { failure: { type: error.type } });
   }
+}
+
+function noteTry(operation: Own<Operation>, call: number, news: Partial<Try>): void {
+  const { tries = [] } = operation;
+  operation.tries = tries.map((each) => (each.call === call ? { ...each, ...news } : each));
+}
+
+/** The same, for the open operation of this client that made the call. */
+function noteCall(world: World, node: NodeId, call: number, news: Partial<Try>): void {
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const operation = client && ownOperation(world, client, ({ calls }) => calls.includes(call));
+  if (operation !== undefined) noteTry(operation, call, news);
 }
 
 /** The open operation that this is true of, to be changed. */
@@ -142,11 +170,20 @@ function end(
   endWrite(world, op, { endedAt: at, outcome: outcome.status });
 }
 
-/** A call of a client is on its way, for the operation that has just chosen that store. */
+export function foldLookup(world: World, at: Micros, node: NodeId): void {
+  if (world.clients[node] === undefined) return;
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  if (client !== undefined) client.askedPdAt = at;
+}
+
+/** A message is on its way: a call for the operation that has just chosen that store, or news of such a call. */
 export function foldCall(
   world: World,
   { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
 ): void {
+  if (message.type === 'raft') return foldReadIndex(world, from, to, message);
+  if ((message.type === 'kv-response' || message.type === 'txn-response') && !message.result.ok)
+    return noteCall(world, to, message.id, { failure: message.result.error });
   if (message.type !== 'kv-request' && message.type !== 'txn-request') return;
   const client = ownEntry(world, own(world, world, 'clients'), from);
   const isCalling = (each: Operation) => each.calling && each.to === to;
@@ -155,6 +192,48 @@ export function foldCall(
   operation.calling = false;
   operation.calls = [...operation.calls, message.id].slice(-CALLS_KEPT);
   if ('read' in operation.request && isRead(message.request)) operation.readCall = message.id;
+  const { id: call, context, request } = message;
+  const tried: Try = {
+    call,
+    store: to,
+    region: context.regionId,
+    version: context.regionEpoch.version,
+    type: request.type,
+    key: firstKeyOf(request),
+    cached: operation.cached,
+    isReplicaRead: context.read === 'replica',
+  };
+  operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
+}
+
+function firstKeyOf(request: StoreRequest): Bytes {
+  if ('key' in request) return request.key;
+  if ('startKey' in request) return request.startKey;
+  const keys = 'mutations' in request ? request.mutations : 'keys' in request ? request.keys : null;
+  const first = keys?.[0] ?? ('primary' in request ? request.primary : '');
+  return typeof first === 'string' ? first : first.key;
+}
+
+/** A follower asks for read indexes in the order of its reads, and the leader's answer names the request. */
+function foldReadIndex(world: World, from: NodeId, to: NodeId, sent: RaftMessage): void {
+  const { msgType: type, entries, index } = sent.message;
+  if (type !== 'MsgReadIndex' && type !== 'MsgReadIndexResp') return;
+  const asks = type === 'MsgReadIndex';
+  const round = roundOf(entries[0]?.data ?? '');
+  const waiting = Object.values(world.clients)
+    .flatMap(({ node, open }) =>
+      open.flatMap(({ tries = [] }) => tries.map((each) => ({ node, ...each }))),
+    )
+    .filter(({ store, region }) => store === (asks ? from : to) && region === sent.regionId)
+    .filter(
+      ({ isReplicaRead, failure, readIndex }) =>
+        isReplicaRead && !failure && readIndex === undefined,
+    );
+  const read =
+    waiting.find((each) => each.round === round) ??
+    waiting.find((each) => asks && each.round === undefined);
+  if (read !== undefined)
+    noteCall(world, read.node, read.call, asks ? { round } : { readIndex: index });
 }
 
 /** A store has read for a call. */
@@ -166,12 +245,14 @@ export function foldServed(
     request: call,
     path,
     region,
+    readIndex,
   }: Extract<RaftstoreEvent, { type: 'raftstore/read-served' }>,
 ): void {
   const asked = ownEntry(world, own(world, world, 'clients'), client);
   const operation = asked && ownOperation(world, asked, ({ calls }) => calls.includes(call));
   if (operation === undefined) return;
   operation.served = { store, path };
+  noteTry(operation, call, { readIndex });
   const { request, scanned = [] } = operation;
   if ((request.type === 'scan' || request.type === 'txn-scan') && !scanned.includes(region))
     operation.scanned = [...scanned, region];

@@ -35,7 +35,7 @@ export function foldStarted(world: Own<World>, at: Micros, event: Started): void
 }
 
 /** What a client knows and does when its life begins. */
-const newClient = () => ({ cache: {}, open: [], load: null, trap: null });
+const newClient = () => ({ cache: {}, askedPdAt: null, open: [], load: null, trap: null });
 
 /** A node more, without its links. */
 function addNode(world: World, id: NodeId, at: Micros): void {

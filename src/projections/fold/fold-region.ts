@@ -95,6 +95,13 @@ export function foldReplica(
       replica.progress = replica.progress.filter(({ peer }) => members.includes(peer));
       return;
     }
+    case 'raftstore/split-asked': {
+      const known = world.regions[event.region];
+      if (known === undefined) return;
+      const splitAsked = { keys: event.keys, version: known.region.epoch.version };
+      own(world, world, 'regions')[event.region] = { ...known, splitAsked };
+      return;
+    }
     case 'raftstore/region-split': {
       const known = world.regions[event.region];
       const part = event.regions.find(({ id }) => id === event.region);

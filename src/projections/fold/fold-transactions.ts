@@ -181,8 +181,11 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       if (txn !== undefined) lockKey(txn, at, event);
       return;
     }
+    case 'txn/status-checked':
+      return noteChecked(ownTxn(world, event.startTs), [event.primary]);
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
+      noteChecked(txn, event.keys);
       // Each Region answers for its own keys, and one that is not locked settles the matter.
       if (txn !== undefined && (txn.checked ?? 'locked') === 'locked')
         txn.checked = CHECKED[event.status] ?? 'locked';
@@ -197,7 +200,8 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       const end = event.writeType === 'Rollback' ? 'rolled-back' : 'committed';
       const lockedAt = before?.lockedAt ?? null;
       const expiresAt = before?.expiresAt ?? null;
-      put(txn, { key, region, lockedAt, expiresAt, endedAt: before?.endedAt ?? at, end });
+      const kept = before?.minCommitTs !== undefined && { minCommitTs: before.minCommitTs };
+      put(txn, { key, region, lockedAt, expiresAt, endedAt: before?.endedAt ?? at, end, ...kept });
       if (end === 'rolled-back') return;
       txn.commitTs ??= Number(event.commitTs);
       if (key === txn.primary || txn.path !== '2pc') txn.committedAt ??= at;
@@ -242,6 +246,10 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
   }
 }
 
+function noteChecked(txn: Own<Transaction> | undefined, keys: readonly Bytes[]): void {
+  if (txn !== undefined) txn.checkedKeys = [...new Set([...(txn.checkedKeys ?? []), ...keys])];
+}
+
 const CHECKED: Readonly<Record<string, Transaction['checked']>> = {
   Committed: 'committed',
   RolledBack: 'missing',
@@ -255,7 +263,7 @@ function lockKey(
   const { key, region } = event;
   const expiresAt = expiryOf(event);
   const before = keyOf(txn, key);
-  const kind = event.useAsyncCommit && ({ isAsync: true } as const);
+  const kind = event.useAsyncCommit && ({ isAsync: true, minCommitTs: event.minCommitTs } as const);
   if (before !== undefined && before.lockedAt !== null) {
     // Its client keeps the lock alive, or turns a pessimistic lock into a prewrite.
     put(txn, { ...before, ...kind, expiresAt: Math.max(before.expiresAt ?? 0, expiresAt) });

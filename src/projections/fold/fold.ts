@@ -5,7 +5,7 @@ import { AssertionFailed } from '../../base/assert.ts';
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
-import { foldCall, foldClient, foldServed } from './fold-clients.ts';
+import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
 import {
   foldDestroyed,
   foldInstalled,
@@ -94,6 +94,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     notePd(world, at, event);
     foldPd(world, at, event);
     foldTimestamps(world, event);
+    if (event.type === 'pd/region-answered') foldLookup(world, at, event.to);
   },
   command(world, at, _id, { command }) {
     noteCommand(world, at, command);

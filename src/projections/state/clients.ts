@@ -7,12 +7,16 @@ import type { CallError } from '../../tikv/client/failure.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Load } from '../../tikv/client/load.ts';
 import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts';
+import type { StoreRequest } from '../../tikv/client/wait.ts';
+import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 
 export interface ClientState {
   readonly node: NodeId;
   /** Its Region cache: a guess that a store may refuse. */
   readonly cache: Readonly<Record<RegionId, CachedRegion>>;
+  /** When PD last answered one of its Region lookups, since the client started. */
+  readonly askedPdAt?: Micros | null;
   /** Operations that have not ended, oldest first. */
   readonly open: readonly Operation[];
   /** The newest that have, oldest first. */
@@ -39,6 +43,30 @@ export interface Fallback {
   readonly why: 'no-lease' | 'no-replica' | 'unavailable';
 }
 
+/** One call of an operation: where the client's cache sent it, and what became of it. */
+export interface Try {
+  readonly call: number;
+  readonly store: NodeId;
+  readonly region: RegionId;
+  /** The version of the Region's epoch that the request names. */
+  readonly version: number;
+  readonly type: StoreRequest['type'];
+  /** The first key that the request names. */
+  readonly key: Bytes;
+  /** False: the client had to ask PD for this Region. */
+  readonly cached: boolean;
+  /** Any replica may serve it. */
+  readonly isReplicaRead: boolean;
+  readonly failure?:
+    | RegionError
+    | { readonly type: 'unreachable' }
+    | { readonly type: 'timed-out' };
+  /** Of a follower read: the follower's request for a read index. */
+  readonly round?: Bytes;
+  /** The store must have applied this entry before it reads. */
+  readonly readIndex?: number;
+}
+
 export interface Operation {
   /** Its number in the recording. */
   readonly op: number;
@@ -52,6 +80,8 @@ export interface Operation {
   readonly attempts: number;
   /** The numbers of its newest calls: each is one message to a store and its answer. */
   readonly calls: readonly number[];
+  /** Its newest calls, oldest first. */
+  readonly tries?: readonly Try[];
   /** It has chosen a store, and the call is not sent yet. */
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */

@@ -1,5 +1,6 @@
 // Nodes and links, as they are at the cursor, and what is known of Regions.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { LinkQuality } from '../../sim/event.ts';
 import type { Micros, NodeId, NodeKind } from '../../tikv/ids.ts';
@@ -72,4 +73,6 @@ export interface RegionState {
   readonly data: readonly (readonly [string, string])[];
   /** Its whole history was folded; false where the recording begins with disks that already held something. */
   readonly whole: boolean;
+  /** The encoded keys at which its leader last asked to split it, and the epoch's version at that time. */
+  readonly splitAsked?: { readonly keys: readonly Bytes[]; readonly version: number };
 }

@@ -107,6 +107,8 @@ export interface Transaction {
   readonly met: readonly LockMeeting[];
   /** What a client found when it checked the other keys of this async commit; null: nobody has. */
   readonly checked: 'locked' | 'committed' | 'missing' | null;
+  /** The keys whose stores another client has asked about this transaction: the primary, then the secondaries. */
+  readonly checkedKeys?: readonly Bytes[];
   /** The step of its commit at which its client was killed on purpose; null: it was not. */
   readonly killedAt: CommitStep | null;
   readonly commitTs: number | null;
@@ -137,6 +139,8 @@ export interface TxnKey {
   readonly endedAt: Micros | null;
   /** It was prewritten for an async commit. */
   readonly isAsync?: true;
+  /** The min_commit_ts of that prewrite. */
+  readonly minCommitTs?: PlainTs;
   /** `unlocked`: a lock without a change. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
 }

@@ -36,7 +36,7 @@ export function keepView(session: Session): void {
   });
 }
 
-const KEPT_VIEWS = ['ring', 'weave', 'map', 'versions'] as const;
+const KEPT_VIEWS = ['ring', 'weave', 'map', 'versions', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {
   const kept = recall('sessionStorage', 'view');

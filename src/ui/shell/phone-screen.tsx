@@ -1,6 +1,6 @@
 // The phone: the ring above, the sentence, the timeline, and tabs whose sheets hold the rest.
 
-import { isKeyPicture } from '../../lab/scene-format.ts';
+import { isKeyPicture, type KeyPicture } from '../../lab/scene-format.ts';
 import { AccountsMenu } from '../views/bank/accounts-menu.tsx';
 import { BankCaption } from '../views/bank/bank-caption.tsx';
 import { usePinned } from '../session/pins.ts';
@@ -121,11 +121,17 @@ function Caption() {
   return pinned.length > 0 ? <BankCaption keys={pinned} /> : <ClusterCaption />;
 }
 
+const MAP_CAPTIONS: Partial<Record<KeyPicture, string>> = {
+  map: 'Tap a row to seek it.',
+  versions: 'Tap a row to seek it.',
+  'client-map': 'Tap a key, then read it or split its Region there.',
+};
+
 function ClusterCaption() {
   const { what, then } = useNarration();
   const view = useView();
   if (view === 'chronicle') return <ChronicleCaption />;
-  if (isKeyPicture(view)) return <p className="caption">Tap a row to seek it.</p>;
+  if (isKeyPicture(view)) return <p className="caption">{MAP_CAPTIONS[view]}</p>;
   if (view === 'compare')
     return <p className="caption">The same transfer, committed in three ways. Swipe to compare.</p>;
   return (

@@ -2,16 +2,22 @@
 
 import { isKeyPicture, type Scene } from '../../../lab/scene-format.ts';
 import { orderedMap, rangeWords } from '../../../projections/facts/ordered-map.ts';
-import { duration, shown } from '../../../projections/state/format.ts';
+import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { bankModel } from '../../session/bank-model.ts';
 import { afterName, footOf, wallModelOf } from '../../views/cards/wall-model.ts';
+import { clientMapOf, type Described } from '../../views/map/client-map-model.ts';
+import { locksOf } from '../../views/map/locks-model.ts';
+import { readsOf } from '../../views/map/reads-model.ts';
+import { splitsOf } from '../../views/map/splits-model.ts';
 import { versionsModel } from '../../views/map/versions-model.ts';
 import { regionShown } from '../../session/readings.ts';
 
 export function HandoutPicture({ world, scene }: { world: World; scene: Scene }) {
   const { accounts } = scene.cluster;
   if (scene.picture === 'versions') return <Versions world={world} />;
+  const boxes = BOXES[scene.picture ?? '']?.(world);
+  if (boxes !== undefined) return <Boxes boxes={boxes} />;
   if (isKeyPicture(scene.picture)) return <Keys world={world} />;
   if (accounts.length > 0) return <Accounts world={world} keys={accounts} />;
   const model = wallModelOf(scene)(world, world.at, regionShown(world, null));
@@ -55,19 +61,74 @@ function Lines({ lines }: { lines: readonly string[] }) {
   );
 }
 
-function Keys({ world }: { world: World }) {
+type Box = readonly [head: string, beside: string, lines: readonly string[]];
+
+function Boxes({ boxes }: { boxes: readonly Box[] }) {
   return (
     <ul className="paper-picture">
-      {orderedMap(world).regions.map((region) => (
-        <li key={region.id}>
-          <strong>Region {region.id}</strong> {rangeWords(region)}
-          <Lines
-            lines={region.entries.map(({ key, value }) => `${shown(key)} = ${shown(value)}`)}
-          />
+      {boxes.map(([head, beside, lines]) => (
+        <li key={head}>
+          <strong>{head}</strong> {beside}
+          <Lines lines={lines} />
         </li>
       ))}
     </ul>
   );
+}
+
+const regionLine = ({ id, range, version, leader }: Described): string =>
+  `Region ${id} ${range}, epoch ${version}${leader === null ? '' : `, ${nodeName(leader)} leads`}`;
+
+const BOXES: Readonly<Record<string, (world: World) => Box[]>> = {
+  'client-map'(world) {
+    const { client, cache, regions } = clientMapOf(world, 'c1');
+    return [
+      [`${client}’s map`, '', cache.length === 0 ? ['empty'] : cache.map(regionLine)],
+      ['The true map', '', regions.map(regionLine)],
+    ];
+  },
+  splits(world) {
+    const { regions, holders } = splitsOf(world);
+    return [
+      ...regions.map(({ id, range, count }): Box => [
+        `Region ${id}`,
+        range,
+        [plural(count, 'key')],
+      ]),
+      ...holders.map(({ name, spans }): Box => [
+        name,
+        '',
+        spans.map(({ id, state }) => `Region ${id}: ${state}`),
+      ]),
+    ];
+  },
+  reads: (world) =>
+    readsOf(world).rows.map(({ store, status, term, cells, data }) => [
+      nodeName(store),
+      `${status}, term ${term}`,
+      [
+        ...cells.map(
+          ({ index, text, state }) =>
+            `Entry ${index}: ${text === '' ? state : `${text}, ${state}`}`,
+        ),
+        `Data: ${data}`,
+      ],
+    ]),
+  locks: (world) =>
+    locksOf(world, world.at).cards.map(({ key, value, title, fields }) => [
+      shown(key),
+      value,
+      [title, ...fields.map((field) => field.join(': '))],
+    ]),
+};
+
+function Keys({ world }: { world: World }) {
+  const boxes = orderedMap(world).regions.map((region): Box => [
+    `Region ${region.id}`,
+    rangeWords(region),
+    region.entries.map(({ key, value }) => `${shown(key)} = ${shown(value)}`),
+  ]);
+  return <Boxes boxes={boxes} />;
 }
 
 function Versions({ world }: { world: World }) {

@@ -4,16 +4,29 @@ import type { KeyPicture as Name } from '../../../lab/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useInScene, useScene, type SceneState } from '../../session/scene-store.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
+import { ClientMapView } from './client-map-view.tsx';
+import { LocksView } from './locks-view.tsx';
 import { MapView } from './map-view.tsx';
 import type { PictureProps } from './picture-parts.tsx';
 import { RangeOrHashView } from './range-or-hash-view.tsx';
+import { ReadsView } from './reads-view.tsx';
+import { SplitsView } from './splits-view.tsx';
 import { VersionsView } from './versions-view.tsx';
 
-const VIEWS = { map: MapView, versions: VersionsView, 'range-or-hash': RangeOrHashView };
+const VIEWS = {
+  map: MapView,
+  versions: VersionsView,
+  'range-or-hash': RangeOrHashView,
+  'client-map': ClientMapView,
+  splits: SplitsView,
+  reads: ReadsView,
+  locks: LocksView,
+};
 
 const SWITCH = [
   ['map', 'Keys'],
   ['versions', 'Versions'],
+  ['client-map', 'Clients'],
 ] as const;
 
 /** The switch stands beside the headings where the picture is wide enough to have them, and else above it. */
@@ -48,8 +61,8 @@ export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureP
   const inScene = useInScene();
   const wall = wallFrom !== undefined;
   const tools = useViewer(({ lessonTools }) => !inScene || lessonTools) && !wall;
-  const hasSwitch = tools && name !== 'range-or-hash';
-  const above = hasSwitch && width < HEADINGS_FROM ? SWITCH_HEIGHT : 0;
+  const hasSwitch = tools && SWITCH.some(([view]) => view === name);
+  const above = hasSwitch && (width < HEADINGS_FROM || name === 'client-map') ? SWITCH_HEIGHT : 0;
   const View = VIEWS[name];
   return (
     <div

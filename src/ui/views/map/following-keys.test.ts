@@ -1,0 +1,175 @@
+// The pictures of a client's map, of splits, of reads and of locks, against real clusters.
+
+import { describe, expect, test } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import type { SceneSource } from '../../../lab/scene-format.ts';
+import { clientMap } from '../../../lessons/scenes/client-map.ts';
+import { firstSplit } from '../../../lessons/scenes/first-split.ts';
+import { followerRead } from '../../../lessons/scenes/follower-read.ts';
+import { newLeaderRead } from '../../../lessons/scenes/new-leader-read.ts';
+import { splitUnderAWrite } from '../../../lessons/scenes/split-under-a-write.ts';
+import { txnAsyncRecovery } from '../../../lessons/scenes/txn-async-recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import { readScene } from '../../../scenes/scene-reader.ts';
+import { labOf, runAll } from '../../../storm/lab-of.ts';
+import { clientMapOf } from './client-map-model.ts';
+import { locksOf } from './locks-model.ts';
+import { readsOf } from './reads-model.ts';
+import { splitsOf } from './splits-model.ts';
+
+/** The lesson's picture after each of its steps. */
+async function pictures<T>(source: SceneSource, draw: (world: World) => T) {
+  const read = readScene(source);
+  if (!read.ok) throw new Error(read.problem.message);
+  const drawn = new Map<string | null, T>();
+  let lab: Lab | null = null;
+  await playScene(read.scene, {
+    onRecord: (each) => void (lab = each),
+    told: ({ id }) => void (lab && drawn.set(id, draw(lab.world))),
+  });
+  return (step: string) => drawn.get(step) as T;
+}
+
+const ofC1 = (world: World) => clientMapOf(world, 'c1');
+const heads = ({ calls }: ReturnType<typeof ofC1>) => calls.map(({ head }) => head);
+const states = ({ cache }: ReturnType<typeof ofC1>) => cache.map(({ state }) => state);
+
+describe('a client’s map', () => {
+  test('fills from PD, goes stale, and is corrected by a store', async () => {
+    const after = await pictures(clientMap, ofC1);
+    expect(after('regions')).toMatchObject({ cache: [], calls: [], sought: null });
+    expect(after('lookup').calls.at(-1)?.detail).toBe('On the first try, after asking PD');
+    expect(after('cached').calls.at(-1)?.detail).toBe('On the first try, without asking PD');
+    expect(after('split')).toMatchObject({ calls: [], pdKnows: 'It knows all 4 Regions.' });
+    const rejected = after('rejected');
+    expect(rejected.cache.at(-1)).toMatchObject({ state: 'out of date', rows: [2, 3], version: 3 });
+    expect(rejected.sought).toMatchObject({ key: 'max', row: 2 });
+    expect(rejected.calls.map(({ row }) => row)).toEqual([3, 3]);
+    expect(rejected.calls[1]?.regions.map(({ range }) => range)).toEqual([
+      '[joe, pam)',
+      '[pam, +∞)',
+    ]);
+    expect(states(after('retried'))).toEqual(['same', 'same', 'same', 'same']);
+    expect(after('retried').calls.at(-1)?.detail).toBe('On the second try, without asking PD');
+  });
+
+  test('shows the write that a split overtakes', async () => {
+    expect(splitUnderAWrite.picture).toBe('client-map');
+    const after = await pictures(splitUnderAWrite, ofC1);
+    expect(after('cut').calls[0]?.detail).toBe('held on its way to S1: Region 1, epoch 1');
+    expect(heads(after('refused'))).toEqual(['Write ann = 2', 'S1 rejects it: wrong epoch']);
+    expect(states(after('refused'))).toEqual(['out of date']);
+    expect(states(after('told'))).toEqual(['same', 'same']);
+  });
+
+  test('follows a moved leader, a dead store, a transaction and a restart', async () => {
+    const lab = await labOf();
+    const run = async (...lines: string[]) => {
+      await runAll(lab, [...lines, 'wait until {ops().every(o => o.ended) && quiet()}']);
+      return ofC1(lab.world);
+    };
+    await run('wait 3s', 'put ann 1');
+    const moved = await run(
+      "transfer-leader {stores().find(s => s.id != leader('r1')).id}",
+      'wait 1s',
+    );
+    expect(states(moved)).toEqual(['wrong leader']);
+    expect((await run('get ann')).calls[1]?.detail).toMatch(/^S\d is the leader of Region 1$/);
+    expect(clientMapOf(lab.world, 'c2').cache).toEqual([]);
+    const [, silent] = heads(await run('kill leader', 'wait 4s', 'get ann'));
+    expect(silent).toMatch(/^S\d (does not answer|rejects it)$/);
+    const txn = await run('begin', 'put bob 1', 'commit');
+    expect(heads(txn)).toEqual(['Commit bob', 'Committed']);
+    expect(txn.sought).toMatchObject({ space: 'txn', key: 'bob' });
+    expect(await run('kill c1', 'restart c1')).toMatchObject({
+      cache: [],
+      lookup: 'c1 has not asked PD for a Region',
+    });
+  });
+
+  test('drops a cached Region that a newer one overlaps, as the client does', async () => {
+    const lab = await labOf();
+    await runAll(lab, [
+      'wait 3s',
+      'split m',
+      'wait 1s',
+      'get zoe',
+      'wait 1s',
+      'split t',
+      'wait 1s',
+    ]);
+    const { world } = lab;
+    const [{ id: left } = { id: 0 }] = ofC1(world).regions.slice(1);
+    const region = world.regions[left]?.region;
+    const event = { type: 'client/region-cached', region, leader: null };
+    lab.take([{ n: world.records, at: world.at, id: { node: 'c1', n: 1e6 }, event } as never]);
+    expect(ofC1(lab.world).cache.map(({ range }) => range)).toEqual(['[m, t)']);
+  });
+});
+
+test('the first split shows keys, size and the cut, and who knows of it', async () => {
+  expect(firstSplit.picture).toBe('splits');
+  const after = await pictures(firstSplit, splitsOf);
+  const spans = (step: string) => after(step).holders.map((each) => each.spans.length);
+  expect(after('fills')).toMatchObject({
+    limit: 24,
+    regions: [{ count: 20, parts: [{ cutAt: null }] }],
+  });
+  const parts = after('too-large').regions[0]?.parts ?? [];
+  expect(parts.map(({ cutAt, keys }) => [cutAt, keys.length])).toEqual([
+    [null, 16],
+    ['log000016', 16],
+  ]);
+  expect(after('first-cut').regions.map(({ range }) => range)).toEqual([
+    '[−∞, log000016)',
+    '[log000016, +∞)',
+  ]);
+  expect(after('first-cut').regions.map((each) => each.parts.length)).toEqual([1, 1]);
+  expect([spans('first-cut'), spans('all-cut'), spans('learned')]).toEqual([
+    [2, 1, 1, 1],
+    [2, 2, 2, 1],
+    [2, 2, 2, 2],
+  ]);
+});
+
+describe('a read', () => {
+  const data = ({ rows }: ReturnType<typeof readsOf>) => rows.map((row) => row.data);
+  const waits = ({ steps }: ReturnType<typeof readsOf>) =>
+    steps.filter(({ state }) => state === 'waiting').map(({ text }) => text);
+
+  test('at a new leader waits for the empty entry', async () => {
+    const after = await pictures(newLeaderRead, readsOf);
+    expect(data(after('two'))).toEqual(['ann = 2', 'ann = 1', 'ann = 1']);
+    expect(after('waits').rows[1]?.cells.map(({ text, state }) => `${text} ${state}`)).toEqual([
+      'ann = 1 applied',
+      'ann = 2 stored',
+      'empty stored',
+    ]);
+    expect(after('waits').rows[2]?.cells.at(-1)?.state).toBe('held');
+    expect(waits(after('waits'))).toEqual(['S2 has not yet committed any entry of its term, 7']);
+    expect(after('served').steps.at(-1)?.text).toBe('c1 gets its answer: 2');
+  });
+
+  test('at a follower waits for the read index', async () => {
+    const after = await pictures(followerRead, readsOf);
+    expect(after('asks')).toMatchObject({ readIndex: 8, head: 'c1 reads ann from S3' });
+    expect(waits(after('asks'))).toEqual([]);
+    expect(waits(after('waits'))).toEqual(['S3 has applied up to 7, and waits for entry 8']);
+    expect([data(after('waits'))[2], data(after('served'))[2]]).toEqual(['ann = 1', 'ann = 2']);
+  });
+});
+
+test('the locks of an async commit decide it, and its timestamp', async () => {
+  const after = await pictures(txnAsyncRecovery, (world) => locksOf(world, world.at));
+  const of = (step: string, field: 'state' | 'check' | 'value') =>
+    after(step).cards.map((card) => card[field]);
+  expect(of('two-locks', 'state')).toEqual(['locked', 'locked', 'no lock']);
+  expect(after('dies').cards[0]?.fields).toContainEqual(['secondaries', 'bob, eve']);
+  expect(of('dies', 'check')).toEqual([null, null, null]);
+  expect(of('checks', 'check')).toEqual(Array(3).fill('c2 found the lock'));
+  expect(after('timestamp').steps.at(-1)?.text).toBe('commit_ts = max(10½, 10½, 11½) = 11½');
+  expect(of('undone', 'state')).toEqual(Array(3).fill('rolled back'));
+  expect(of('undone', 'check').at(-1)).toBe('c2 found no lock');
+  expect(of('undone', 'value')).toEqual(['80', '110', '110']);
+});

@@ -1,0 +1,41 @@
+// One card for each key of a transaction, with its lock or its record, and below them how the transaction is decided.
+
+import { plural, shown } from '../../../projections/state/format.ts';
+import { useModel } from '../../session/live.ts';
+import { locksOf } from './locks-model.ts';
+import { Board, Progress, type PictureProps } from './picture-parts.tsx';
+
+export function LocksView(props: PictureProps) {
+  const { cards, more, head, steps, note } = useModel(locksOf);
+  return (
+    <Board {...props} name="The transaction’s locks">
+      {head === null && <p className="board-note">No transaction has locked a key yet.</p>}
+      <ul className="locks">
+        {cards.map(({ key, isPrimary, home, value, state, title, fields, check }) => (
+          <li key={key} data-key={key} data-state={state}>
+            <div className="locks-key">
+              <p>
+                <code className="ellipsis">{shown(key)}</code> <b className="ellipsis">{value}</b>
+              </p>
+              <small>{home}</small>
+            </div>
+            <div className="locks-record">
+              <p>
+                <strong>{title}</strong> {isPrimary && <mark>primary</mark>}
+              </p>
+              {fields.map(([name, text]) => (
+                <p key={name}>
+                  <span>{name}</span> <b className="ellipsis">{text}</b>
+                </p>
+              ))}
+            </div>
+            <p className="locks-check">{check}</p>
+          </li>
+        ))}
+      </ul>
+      {more > 0 && <p className="board-note">Not shown: {plural(more, 'more key')}.</p>}
+      {note !== null && <p className="board-note">{note}</p>}
+      {head !== null && <Progress head={head} steps={steps} />}
+    </Board>
+  );
+}

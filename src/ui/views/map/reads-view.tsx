@@ -1,0 +1,66 @@
+// The end of each replica's log beside the value in its data, and below them what the newest read waits for.
+
+import { nodeName } from '../../../projections/state/format.ts';
+import { useModel } from '../../session/live.ts';
+import { Board, Progress, type PictureProps } from './picture-parts.tsx';
+import { readsOf, type LogCell } from './reads-model.ts';
+
+const STATES: Readonly<Record<LogCell['state'], string>> = {
+  applied: 'applied',
+  committed: 'committed',
+  stored: 'not sure',
+  held: 'held on its way',
+  missing: 'missing',
+  trimmed: 'trimmed',
+};
+
+export function ReadsView(props: PictureProps) {
+  const { rows, head, steps, readIndex } = useModel(readsOf);
+  return (
+    <Board {...props} name="Logs, data and the read">
+      <table className="reads">
+        <thead>
+          <tr>
+            <th scope="col">Store</th>
+            {rows[0]?.cells.map(({ index }) => (
+              <th key={index} scope="col">
+                {index === readIndex && <mark>read index</mark>} entry {index}
+              </th>
+            ))}
+            <th scope="col">Its data</th>
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ store, status, term, cells, data, isAsked }) => (
+            <tr
+              key={store}
+              data-store={store}
+              data-status={status}
+              data-asked={isAsked || undefined}
+            >
+              <th scope="row">
+                <strong>{nodeName(store)}</strong> <span>{status}</span> <small>term {term}</small>
+              </th>
+              {cells.map(({ index, text, term: written, state }) => (
+                <td key={index} className="reads-entry" data-state={state}>
+                  {text !== '' && <b className="ellipsis">{text}</b>}{' '}
+                  {written !== null && <small className="reads-term">term {written}</small>}{' '}
+                  <small>{STATES[state]}</small>
+                </td>
+              ))}
+              <td className="reads-data">
+                <b>{data}</b>
+              </td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.some(({ cells }) => cells.some(({ state }) => state === 'stored')) && (
+        <p className="board-note">
+          Not sure: the store has the entry, but does not know whether it is committed.
+        </p>
+      )}
+      {head !== null && <Progress head={head} steps={steps} />}
+    </Board>
+  );
+}
