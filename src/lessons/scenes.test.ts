@@ -9,6 +9,9 @@ import { playScene } from '../scenes/play-scene.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
 import { problemWords, readScene } from '../scenes/scene-reader.ts';
 import { failureWords } from '../scenes/scene-run.ts';
+import { sayText } from '../scenes/scene-words.ts';
+import type { Lab } from '../lab/lab.ts';
+import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
 import { CHALLENGES, SCENES } from './catalogue.ts';
 
 const golden = JSON.parse(
@@ -21,11 +24,31 @@ function read(source: SceneSource): Scene {
   return answer.scene;
 }
 
+/** A question stands beside the picture before its step. The step's own texts stand beside the picture after it. */
+async function playAndRead(scene: Scene) {
+  const contradictions: string[] = [];
+  let world: Lab['world'] | null = null;
+  let done = 0;
+  const played = await playScene(scene, {
+    onRecord: (lab) => void (world = lab.world),
+    told: (step) => {
+      if (!step.ok || world === null) return;
+      const replies = scene.script[done]?.ask?.options.map(({ why }) => why) ?? [];
+      done += 1;
+      for (const text of [step.title, step.say, ...replies, scene.script[done]?.ask?.question])
+        for (const claim of falseClaims(world, sayText(text ?? '', step.bound)))
+          contradictions.push(`${step.id}: ${claim}`);
+    },
+  });
+  return { played, contradictions };
+}
+
 test.each(SCENES.map((source) => [source.id, source] as const))(
   '%s comes about, to its golden values',
   async (_, source) => {
     const scene = read(source);
-    const played = await playScene(scene);
+    const { played, contradictions } = await playAndRead(scene);
+    expect(contradictions).toEqual([]);
     const failed = played.steps.flatMap((step) => (step.ok ? [] : [failureWords(step)]));
     expect(failed).toEqual([]);
     expect(played.steps).toHaveLength(source.script.length);
@@ -64,3 +87,7 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
     }
   },
 );
+
+test('each linked term is explained in the sense that its sentence means', () => {
+  expect(SCENES.map(read).flatMap(misreadTerms)).toEqual([]);
+});

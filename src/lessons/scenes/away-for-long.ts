@@ -47,7 +47,7 @@ export const awayForLong = defineScene({
       id: 'returns',
       ask: {
         question:
-          'S3 needs the entry after {{$last}}, but no log has it anymore. What does it get?',
+          'S3 needs the entry after {{$last}}, but the leader has deleted it. What does it get?',
         options: [
           { id: 'snapshot', text: 'All the data at once', note: 'A snapshot' },
           {

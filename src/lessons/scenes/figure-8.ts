@@ -94,7 +94,7 @@ export const figure8 = defineScene({
         "['s2', 's3', 's4'].every(s => entry(s, 'r1', peer(s).lastIndex).term == $first)",
       ],
       highlight: ['entry:s5/{{$x}}'],
-      say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, the others’ is from term {{$first}}.',
+      say: 'Was that too careful? S1 dies and S5 comes back. Its last entry is from term {{$second}}, while the logs of S2, S3 and S4 end in term {{$first}}.',
     },
     {
       id: 'erased',

@@ -86,7 +86,7 @@ export const hotRegion = defineScene({
         'ops().every(o => !o.ended || o.ok)',
       ],
       highlight: ['store:{{$to}}', 'store:{{$led}}', 'region:r{{$hot}}'],
-      say: '{{$to}} has a replica now, {{$from}} has none, and {{$led}} is the leader of Region {{$hot}}. The client never had to stop.',
+      say: 'The replica of Region {{$hot}} has moved from {{$from}} to {{$to}}, and {{$led}} now leads that Region. The client never had to stop.',
     },
     {
       id: 'cooler',

@@ -90,7 +90,7 @@ export const powerCut = defineScene({
       expect: ["op(3).value == '43'", 'op(4).ok && op(4).value == null', '!op(2).ok'],
       highlight: ['client:c1', 'entry:{{$safe}}'],
       title: 'ann is there.',
-      say: 'ann is there, because it was acknowledged. bob is gone, but c1 was never told that it was written.',
+      say: 'It was acknowledged, so it was on disk. bob is gone, but c1 was never told that it was written.',
     },
   ],
 });

@@ -35,7 +35,7 @@ export const txnAsync = defineScene({
       id: 'counts',
       ask: {
         question:
-          'Nothing is committed yet, and c1 is dead. Now c2 reads ann. What becomes of the transfer?',
+          'Neither key has a commit record, and c1 is dead. Now c2 reads ann. What becomes of the transfer?',
         options: [
           {
             id: 'undone',

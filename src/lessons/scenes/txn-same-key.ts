@@ -11,7 +11,7 @@ export const txnSameKey = defineScene({
   seed: 3,
   ...BANK,
   script: [
-    TWO_REGIONS,
+    { ...TWO_REGIONS, say: 'ann and bob have 100 each.' },
     {
       id: 'both-read',
       do: ['c1: begin as A', 'c1: get ann', 'c2: begin as B', 'c2: get ann'],
@@ -74,7 +74,7 @@ export const txnSameKey = defineScene({
       within: '10s',
       expect: ['op(13).ok', "versions('ann').at(0).value == '40'"],
       highlight: ['client:c2', 'txn:C'],
-      say: 'So c2 starts over: it reads 70 and writes 40. Now both withdrawals count.',
+      say: 'So c2 starts over: it reads 70, writes 40, and pays the 30 to bob. Now ann has lost 30 twice, as she should.',
     },
   ],
 });

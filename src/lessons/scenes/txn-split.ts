@@ -44,7 +44,7 @@ export const txnSplit = defineScene({
           { id: 'again', text: 'c1 asks again', note: 'At the new Region' },
         ],
         answer: "txn('A').committed ? 'again' : 'fails'",
-        rule: 'A store rejects a request for an older version of its Region, and replies with the current Regions.',
+        rule: 'A store rejects a request that names an old epoch of its Region, and replies with the current Regions.',
       },
       do: ['release all'],
       until: 'op(5).ended',
@@ -52,7 +52,7 @@ export const txnSplit = defineScene({
       expect: ["seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')"],
       highlight: ['client:c1', 'key:ann'],
       title: 'c1 asks again.',
-      say: 'The store rejects the old address and replies with the new Regions. c1 sends the commit there, and the transfer is done.',
+      say: 'The store rejects the old address and replies with the new Regions. c1 sends the commit there, and the transfer is committed. bob’s lock is cleaned up later.',
     },
   ],
 });

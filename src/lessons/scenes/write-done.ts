@@ -85,7 +85,7 @@ export const writeDone = defineScene({
       bind: { $joe: "peer('s1').lastIndex" },
       highlight: ['store:s2'],
       title: 'No, S2 has it.',
-      say: 'S3 asked for votes first, but S2 refused. Now S2 is the leader, and S3 gets joe from it.',
+      say: 'S3 asked for votes first, but S2 refused. Now S2 is the leader, and it will send joe to S3.',
     },
   ],
 });

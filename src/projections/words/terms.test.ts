@@ -23,6 +23,27 @@ test('a sentence marks each term once, the longest first, and no everyday word',
   expect(termsOf('match 9, next 10')).toEqual(['match', 'next']);
 });
 
+test.each([
+  ['It has version 2 in its epoch.', 'version', 'epoch'],
+  ['The request names Region 1, version 1.', 'version', 'epoch'],
+  ['It is meant for an older version of its Region.', 'version', 'epoch'],
+  ['Region 1 has split. Each write added a version.', 'version', 'version'],
+  ['The Region keeps every version of ann.', 'version', 'version'],
+  ['PD answers a heartbeat with an order.', 'heartbeat', 'region heartbeat'],
+  ['S1 sends heartbeats.', 'heartbeats', 'heartbeat'],
+  ['One step makes S4 a voter.', 'voter', 'voter'],
+  ['Snapshot isolation allows it.', 'Snapshot isolation', 'snapshot isolation'],
+  ['The transaction reads from a snapshot.', 'snapshot', 'snapshot isolation'],
+  ['S1 sends a snapshot.', 'snapshot', 'snapshot'],
+  ['The network splits in two.', 'splits', undefined],
+  ['That is a split vote.', 'split', undefined],
+  ['TiKV stores the value.', 'stores', undefined],
+  ['Two stores have it.', 'stores', 'store'],
+  ['It is cheaper in terms of time.', 'terms', undefined],
+])('in “%s”, %s links to %s', (sentence, word, term) => {
+  expect(termsIn(sentence).find(({ text }) => text === word)?.term).toBe(term);
+});
+
 test('each rule says what would go wrong without it', () => {
   const bare = KNOWN_RULES.filter(
     (rule) =>

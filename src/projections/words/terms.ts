@@ -15,7 +15,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'There are several, so that the data survives when one fails.',
   ),
   leader: term(
-    'The one replica of a Region that handles reads and writes.',
+    'The one replica of a Region that handles writes, and by default reads too.',
     'If several did, they could accept two writes that contradict each other.',
   ),
   follower: term(
@@ -29,6 +29,10 @@ export const TERMS: Readonly<Record<string, Term>> = {
   learner: term(
     'A replica that gets all data but has no vote yet.',
     'While it is still empty, its vote would only make decisions slower.',
+  ),
+  voter: term(
+    'A replica that counts toward a majority, in elections and for commits.',
+    'A new replica becomes one only after it has caught up, so it slows nothing down.',
   ),
   replica: term(
     'One store’s copy of a Region.',
@@ -53,6 +57,10 @@ export const TERMS: Readonly<Record<string, Term>> = {
   heartbeat: term(
     'A short message that tells the followers that the leader is still there.',
     'As long as heartbeats arrive, no other store asks for votes.',
+  ),
+  'region heartbeat': term(
+    'A leader’s regular report to PD about its Region.',
+    'PD learns of every change from these reports, and sends its orders back in reply.',
   ),
   'election timeout': term(
     'How long a store waits for its leader before it asks for votes.',
@@ -94,13 +102,17 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'A complete copy of a Region’s data.',
     'A store that was away for a long time needs entries that the others have already deleted.',
   ),
+  'snapshot isolation': term(
+    'A transaction reads all data as it was at its start timestamp.',
+    'What it reads always fits together, even while others write.',
+  ),
   lease: term(
     'A short time in which a leader may answer reads alone.',
     'It ends before the followers’ election timeouts do. A late leadership transfer or a clock jump can still make such a read stale.',
   ),
   'read index': term(
-    'The leader asks a majority whether it still leads, then reads.',
-    'A leader that was cut off would otherwise return old data.',
+    'The leader’s commit index when a read arrives. The leader gives it out once it is sure that it still leads.',
+    'A store that has applied its log that far cannot return stale data.',
   ),
   match: term(
     'The newest entry that this follower has in common with the leader.',
@@ -143,7 +155,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'It spreads keys evenly, but loses their order.',
   ),
   epoch: term(
-    'Two numbers that count a Region’s splits and membership changes.',
+    'Two numbers of a Region: its version counts splits, and its conf_ver counts membership changes.',
     'They let a store notice that a client’s information is out of date.',
   ),
   'joint consensus': term(
@@ -155,7 +167,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'It is in the log, so that all stores agree on who may vote.',
   ),
   split: term(
-    'One Region becomes two, at a key in its middle.',
+    'One Region becomes two, at a key inside its range.',
     'Small Regions are easy to move to other stores. The split itself copies no data.',
   ),
   pd: term(
@@ -168,7 +180,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   client: term(
     'A program that reads and writes data.',
-    'It remembers which store leads each Region, and asks PD when that has changed.',
+    'It caches which store leads each Region, so it seldom has to ask PD.',
   ),
   transaction: term(
     'Several writes that either all happen or all fail.',
@@ -184,7 +196,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
   ),
   'commit timestamp': term(
     'The moment when the transaction’s writes become visible.',
-    'It is taken only when all keys are locked, so that no read can miss it.',
+    'It is fixed only when all keys are locked, so that no read can miss it.',
   ),
   version: term(
     'One value of a key, with the timestamp at which it takes effect.',
@@ -195,7 +207,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'Readers get a consistent view of all data while others write.',
   ),
   lock: term(
-    'A mark on a key: a transaction is about to change it.',
+    'A mark on a key: a transaction is about to change it, or needs it to stay as it is.',
     'It keeps others from changing the key until the transaction is decided.',
   ),
   prewrite: term(
@@ -211,7 +223,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'So the reader can take the old value, and does not have to wait.',
   ),
   primary: term(
-    'The one key whose commit decides the whole transaction.',
+    'The one key whose commit decides the whole transaction. In an async commit, its lock lists the other keys instead.',
     'If the client dies, everybody asks this key and gets the same answer.',
   ),
   rollback: term(
@@ -230,6 +242,10 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'A timestamp. Versions that were replaced before it may be deleted.',
     'It stays behind the oldest reader, so nobody misses a version.',
   ),
+  min_commit_ts: term(
+    'The earliest commit timestamp that a lock allows.',
+    'It is later than the reads that did not see the lock, so the commit cannot change their answers.',
+  ),
   'async commit': term(
     'A commit that is final as soon as all keys are locked.',
     'It saves the client one round trip.',
@@ -241,7 +257,6 @@ const ALSO: Readonly<Record<string, string>> = {
   'placement driver': 'pd',
   joint: 'joint consensus',
   unknown: 'outcome unknown',
-  voter: 'vote',
   follow: 'follower',
   repl: 'replicate',
   'pre-candidate': 'pre-vote',
@@ -283,9 +298,29 @@ export interface Piece {
   readonly term: string | null;
 }
 
-function nameOf(word: string): string {
-  const small = word.toLowerCase();
-  return ALSO[small] ?? small;
+/**
+ * Words with a second meaning. Each pattern is tried on the word's sentence, in which the word is replaced by `§`. Null is
+ * the everyday meaning, which gets no link.
+ */
+const OTHER_SENSES: Readonly<Record<string, readonly [RegExp, string | null]>> = {
+  version: [/epoch|conf_ver|§ of (?:its|the|a) Region|Region[^§]*§ \d|Region’s §/i, 'epoch'],
+  heartbeat: [/\bPD\b|§ of Region/, 'region heartbeat'],
+  snapshot: [/transaction|timestamp/i, 'snapshot isolation'],
+  split: [/(?:network|cluster|votes?) (?:is |are )?§|§ (?:votes?|brain)/i, null],
+  store: [
+    /(?:\b(?:to|can|must|we|they|it|TiKV)) § (?:the|an?|its|their|them|it|each|every|all)\b/i,
+    null,
+  ],
+  term: [/in § of|(?:long|short) §/i, null],
+};
+
+function termAt(text: string, { 0: word, 1: stem = '', index }: RegExpExecArray): string | null {
+  const small = stem.toLowerCase();
+  const name = ALSO[small] ?? small;
+  const [pattern, other = null] = OTHER_SENSES[name] ?? [];
+  const marked = `${text.slice(0, index)}§${text.slice(index + word.length)}`;
+  const sentence = marked.split(/[.?!]\s/).find((each) => each.includes('§')) ?? marked;
+  return pattern?.test(sentence) === true ? other : name;
 }
 
 /** A sentence in pieces, with each term marked where it comes first. */
@@ -294,8 +329,8 @@ export function termsIn(text: string): Piece[] {
   const seen = new Set<string>();
   let end = 0;
   for (const found of text.matchAll(IN_PROSE)) {
-    const term = nameOf(found[1] ?? '');
-    if (seen.has(term)) continue;
+    const term = termAt(text, found);
+    if (term === null || seen.has(term)) continue;
     seen.add(term);
     if (found.index > end) pieces.push({ text: text.slice(end, found.index), term: null });
     pieces.push({ text: found[0], term });
@@ -307,4 +342,4 @@ export function termsIn(text: string): Piece[] {
 
 /** The terms of a label in a picture. */
 export const termsOf = (label: string): string[] =>
-  [...label.matchAll(IN_LABELS)].map((found) => nameOf(found[1] ?? ''));
+  [...label.matchAll(IN_LABELS)].flatMap((found) => termAt(label, found) ?? []);
