@@ -66,8 +66,9 @@ export function smallTexts(page: Page): Promise<string[]> {
       if (element === null || text === '' || element.closest('.unseen, script, style') !== null)
         continue;
       if (element.getClientRects().length === 0) continue;
-      const scale = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
-      const size = Number.parseFloat(getComputedStyle(element).fontSize) * Math.abs(scale);
+      const matrix = element instanceof SVGGraphicsElement ? element.getScreenCTM() : null;
+      const scale = matrix === null ? 1 : Math.hypot(matrix.a, matrix.b);
+      const size = Number.parseFloat(getComputedStyle(element).fontSize) * scale;
       if (size < 11.99) found.push(`${text.slice(0, 40)}: ${size.toFixed(1)} px`);
     }
     return found;

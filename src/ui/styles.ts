@@ -24,6 +24,7 @@ import './views/bank/bank-threads.css';
 import './views/bank/bank.css';
 import './views/bank/bank-fits.css';
 import './views/chronicle/chronicle.css';
+import './views/spacetime/spacetime.css';
 import './views/map/regions.css';
 import './views/map/map.css';
 import './views/map/versions.css';

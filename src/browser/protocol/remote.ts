@@ -9,6 +9,7 @@ export const VIEWS = [
   'transactions',
   'bank',
   'chronicle',
+  'spacetime',
 ] as const;
 
 export type View = (typeof VIEWS)[number];

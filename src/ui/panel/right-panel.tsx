@@ -10,6 +10,7 @@ import { Icon } from '../kit/icon.tsx';
 import { useScreenKind } from '../kit/use-size.ts';
 import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
 import { ComparePanel } from '../views/compare/compare-panel.tsx';
+import { SpacetimeDetails } from '../views/spacetime/lazy.tsx';
 import { WhySection } from '../controls/console/ask-why.tsx';
 import { LinkSquares } from '../controls/faults/link-squares.tsx';
 import { useCost } from '../controls/faults/aim.ts';
@@ -69,9 +70,10 @@ export const RightPanel = memo(function RightPanel({ drawer }: { drawer: boolean
           {!messages && !weave && !bank && (!lowPanel || linking) && <LinkSquares />}
         </>
       )}
-      {selection?.type === 'event' && <WhySection selection={selection} />}
+      {!inspects && view === 'spacetime' && <SpacetimeDetails />}
+      {selection?.type === 'event' && view !== 'spacetime' && <WhySection selection={selection} />}
       {!inspects && isKeyPicture(view) && <TxnList />}
-      {(!apart || isKeyPicture(view)) && (
+      {(!apart || isKeyPicture(view) || (view === 'spacetime' && selection === null)) && (
         <EventsList key={`${bank}`} title="Events" first={bank ? OF_THE_BANK : null} />
       )}
       {/* Versions need the room. */}

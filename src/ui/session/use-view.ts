@@ -58,7 +58,7 @@ function areApart(world: World, pinned: readonly Bytes[]): boolean {
 
 /** Views that show no cluster at work: they need the whole width, and have panels of their own. */
 export const isApart = (view: StageView | null): boolean =>
-  view === 'chronicle' || view === 'compare' || isKeyPicture(view);
+  view === 'chronicle' || view === 'spacetime' || view === 'compare' || isKeyPicture(view);
 
 /** What the Map tab opens: in a lesson about keys its own picture, and else all keys. */
 export const mapViewNow = (): StageView | null =>

@@ -66,7 +66,7 @@ export interface Opened {
 export type WeaveShows = 'stores' | 'transactions';
 
 /** What the stage shows; `compare` has no tab. */
-export type StageView = 'ring' | 'weave' | 'chronicle' | 'compare' | KeyPicture;
+export type StageView = 'ring' | 'weave' | 'chronicle' | 'spacetime' | 'compare' | KeyPicture;
 
 export type Sheet = 'stage' | 'client' | 'events' | 'faults';
 

@@ -88,7 +88,8 @@ const MOVES_BY_ARROWS =
 /** True where a key belongs to the element that has the focus. */
 function isTaken(target: EventTarget | null, key: string): boolean {
   if (!(target instanceof HTMLElement) && !(target instanceof SVGElement)) return false;
-  if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]') !== null) return true;
+  if (target.closest('[role="dialog"], [role="menu"], [role="listbox"]:not(svg)') !== null)
+    return true;
   if (target.closest('input, textarea, select, [contenteditable="true"]') !== null) return true;
   // Answers are read and copied: what is typed there is meant for the line below them.
   if (target.closest('.console-out') !== null) return key !== '/';
@@ -144,6 +145,7 @@ const VIEW_KEYS: Readonly<Record<string, StageView>> = {
   Digit2: 'weave',
   Digit3: 'chronicle',
   Digit4: 'map',
+  Digit5: 'spacetime',
 };
 
 /** Alt with a number changes the view. */

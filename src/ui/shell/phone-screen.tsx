@@ -9,6 +9,7 @@ import { Icon, type IconName } from '../kit/icon.tsx';
 import { typeScale, useSize } from '../kit/use-size.ts';
 import { ChroniclePanel } from '../views/chronicle/chronicle-panel.tsx';
 import { ChronicleCaption } from '../views/chronicle/chronicle-view.tsx';
+import { SpacetimeDetails } from '../views/spacetime/lazy.tsx';
 import { ClientForm } from '../controls/console/client-form.tsx';
 import { ConsoleLine } from '../controls/console/console-line.tsx';
 import { ToolButtons } from '../controls/console/tools-bar.tsx';
@@ -23,7 +24,7 @@ import { EventLog } from '../panel/event-log.tsx';
 import { Legend } from '../panel/legend.tsx';
 import { RuleBanners } from '../controls/raft/rule-banners.tsx';
 import { isApart, mapViewNow, useView } from '../session/use-view.ts';
-import { setViewer, useViewer, type Sheet } from '../session/viewer-store.ts';
+import { setViewer, useViewer, type Sheet, type StageView } from '../session/viewer-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
@@ -48,14 +49,19 @@ const CHRONICLE: Tab = { sheet: 'stage', word: 'Chronicle', icon: 'versions' };
 
 const MAP: Tab = { sheet: 'stage', word: 'Map', icon: 'map' };
 
+const SPACETIME: Tab = { sheet: 'stage', word: 'Space-time', icon: 'zigzag' };
+
 const TABS: readonly Tab[] = [
   { sheet: 'stage', word: 'Stage', icon: 'stage' },
   CHRONICLE,
   MAP,
+  SPACETIME,
   { sheet: 'client', word: 'Client', icon: 'send' },
   { sheet: 'events', word: 'Events', icon: 'list' },
   { sheet: 'faults', word: 'Faults', icon: 'kill' },
 ];
+
+const TAB_OF: Partial<Record<StageView, Tab>> = { chronicle: CHRONICLE, spacetime: SPACETIME };
 
 export function PhoneScreen() {
   const scene = useInScene();
@@ -93,17 +99,18 @@ export function PhoneScreen() {
   );
 }
 
-/** The Chronicle and the Map are other pictures on the stage. */
+/** The Chronicle, the Map and the space-time diagram are other pictures on the stage. */
 function TabButton({ tab }: { tab: Tab }) {
   const sheet = useViewer((viewer) => viewer.sheet);
   const view = useView();
-  const own = view === 'chronicle' ? CHRONICLE : isKeyPicture(view) ? MAP : TABS[0];
+  const own = isKeyPicture(view) ? MAP : (TAB_OF[view] ?? TABS[0]);
   const { sheet: to, word, icon } = tab;
   const isOpen = to === sheet && (to !== 'stage' || tab === own);
   const open = () => {
     if (to !== 'stage') return setViewer({ sheet: to === sheet ? 'stage' : to });
     setViewer({ sheet: to, selection: null });
     if (tab === CHRONICLE) return setViewer({ view: 'chronicle' });
+    if (tab === SPACETIME) return setViewer({ view: 'spacetime' });
     if (tab === MAP) return setViewer({ view: mapViewNow() });
     // In a lesson about keys, no choice would mean the Map again.
     return isApart(view) ? setViewer({ view: mapViewNow() === null ? 'ring' : null }) : undefined;
@@ -132,6 +139,7 @@ function ClusterCaption() {
   const view = useView();
   if (view === 'chronicle') return <ChronicleCaption />;
   if (isKeyPicture(view)) return <p className="caption">{MAP_CAPTIONS[view]}</p>;
+  if (view === 'spacetime') return <SpacetimeDetails />;
   if (view === 'compare')
     return <p className="caption">The same transfer, committed in three ways. Swipe to compare.</p>;
   return (

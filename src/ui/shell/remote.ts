@@ -20,6 +20,7 @@ const WITH_TOOLS: Partial<Record<View, Partial<ViewerState>>> = {
   transactions: { view: 'weave', weaveShows: 'transactions' },
   bank: { view: null },
   chronicle: { view: 'chronicle' },
+  spacetime: { view: 'spacetime' },
 };
 
 let stopFollowing: (() => void) | null = null;

@@ -57,6 +57,11 @@ const VIEWS = [
   { view: 'weave', word: 'Weave', means: 'All Regions by store' },
   { view: 'chronicle', word: 'Chronicle', means: 'Every version of every key, and one read' },
   { view: 'map', word: 'Map', means: 'All keys in order, with their Regions and versions' },
+  {
+    view: 'spacetime',
+    word: 'Space-time',
+    means: 'Messages over time, and what had to happen first',
+  },
 ] as const;
 
 function Views() {

@@ -18,6 +18,7 @@ import { usePinned } from '../session/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
 import { CompareView } from '../views/compare/compare-view.tsx';
 import { KeyPicture } from '../views/map/key-picture.tsx';
+import { Spacetime } from '../views/spacetime/lazy.tsx';
 import { SceneMarks } from '../player/scene-marks.tsx';
 import { useToolTargets } from '../controls/faults/use-touch.ts';
 import { useModel } from '../session/live.ts';
@@ -67,6 +68,7 @@ function Shown(props: ArrangedProps) {
   const size = { width: props.width / type, height: props.height / type };
   if (isKeyPicture(view)) return <KeyPicture name={view} {...size} scale={type} />;
   if (view === 'chronicle') return <ChronicleView {...size} phone={props.phone} />;
+  if (view === 'spacetime') return <Spacetime {...size} scale={type} />;
   if (view === 'compare') return <CompareView {...size} phone={props.phone} />;
   if (pinned.length > 0) return <BankStage {...size} phone={props.phone} keys={pinned} />;
   if (view === 'weave' && props.phone) return <WeavePhone {...size} />;

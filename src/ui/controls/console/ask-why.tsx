@@ -66,6 +66,10 @@ export function askWhy(live: Live): void {
   setViewer({ panelOpen: true });
 }
 
+/** The answer about this selection, if it has been asked for. */
+export const useWhyAnswer = (selection: Selection | null): WhyAnswer | null =>
+  useAsked((asked) => (asked.about === selection ? asked.answer : null));
+
 /** The button, and the answer once it has been asked. Asking again answers for the moment that is on screen then. */
 export function WhySection({
   selection,
@@ -75,7 +79,7 @@ export function WhySection({
   label?: string;
 }) {
   const live = useLive();
-  const answer = useAsked((asked) => (asked.about === selection ? asked.answer : null));
+  const answer = useWhyAnswer(selection);
   return (
     <section className="why-section" aria-label="Why">
       <Button

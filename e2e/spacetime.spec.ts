@@ -1,0 +1,97 @@
+// The space-time view and the exports, on one page.
+
+import { openStopped } from './support/live-page.ts';
+import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { shoot, shootThemes } from './support/shots.ts';
+import { expect, test } from './support/test.ts';
+
+test('the space-time view shows what had to happen first', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const run = (...lines: string[]) =>
+    page.evaluate(async (all) => {
+      for (const line of all) await window.lab.run(line);
+    }, lines);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const picture = page.getByRole('listbox', { name: /^Messages and events/ });
+  const item = (name: string | RegExp) => picture.getByRole('option', { name });
+  const selected = picture.getByRole('option', { selected: true });
+  const from = page.getByRole('textbox', { name: 'From, in seconds' });
+  const to = page.getByRole('textbox', { name: 'To, in seconds' });
+  const panel = page.getByRole('region', { name: 'Selected event' });
+  const press = async (name: string | RegExp) => {
+    const box = (await item(name).boundingBox())!;
+    await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  };
+
+  // The leader sends an entry and is killed before it hears back. The next leader commits it.
+  await run('wait 3s', 'put a 3', "wait until {peer('s3').lastIndex == 7}", 'wait 5ms');
+  await run('kill s3', "wait until {region('r1').commit == 8}", 'wait 5ms');
+  await page.keyboard.press('Alt+5');
+  await expect(picture.getByText(/s folded/).first()).toBeVisible();
+  await expect(item(/heartbeat/)).toHaveCount(0);
+  await shoot(page, 'spacetime-plain');
+  await press(/leads term 7/);
+  await expect(panel).toContainText('You killed S3.');
+  await expect(item(/S3 to S1: entry 7$/)).not.toHaveAttribute('data-faint');
+  await expect(item(/S3: killed/)).not.toHaveAttribute('data-faint');
+  await expect(item(/S1 to S3: has 7, lost/)).toHaveAttribute('data-faint');
+  await expect(item(/8 committed/)).toHaveAttribute('data-faint');
+  await shootThemes(page, 'spacetime');
+  expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
+
+  // A step of the answer moves the playhead, and the picture holds still until the selection ends.
+  await panel
+    .getByRole('button', { name: /You killed S3/ })
+    .first()
+    .click();
+  await expect(page.locator('.st-playhead')).toHaveCount(1);
+  await expect(selected).toHaveCount(1);
+  await button('Clear the selection').click();
+  await expect(item(/leads term 7/)).toHaveCount(0);
+  await expect(item(/entry 7/).first()).toBeAttached();
+  await page.keyboard.press('End');
+
+  await expect(item(/leads term 7/)).toHaveCount(1);
+  await picture.press('Home');
+  const first = await selected.getAttribute('id');
+  await picture.press('ArrowRight');
+  await expect(selected).not.toHaveAttribute('id', first!);
+  await picture.press('Escape');
+  await expect(button('Follow')).toHaveAttribute('aria-pressed', 'true');
+
+  const box = (await picture.boundingBox())!;
+  const before = await item(/./).count();
+  await page.mouse.move(box.x + box.width * 0.6, box.y + 40);
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width * 0.8, box.y + 40, { steps: 2 });
+  await page.mouse.up();
+  await expect(button('Follow')).toHaveAttribute('aria-pressed', 'false');
+  expect(await item(/./).count()).toBeLessThan(before / 2);
+  await from.fill('5');
+  await to.fill('5.7');
+  await to.press('Enter');
+  await expect(page.getByText('Only heartbeats were sent')).toBeVisible();
+  await button('Heartbeats').click();
+  await expect(item(/heartbeat/).first()).toBeAttached();
+  await button('Heartbeats').click();
+
+  await run('restart s3', 'wait 2s', 'split m --txn', 'wait 2s', 'begin', 'put ann 1', 'put zoe 2');
+  await run('commit', 'wait 1s', 'put b 4', 'wait 1s');
+  await page.getByRole('combobox', { name: /diagram is about/ }).selectOption({ index: 1 });
+  await expect(item(/prewrite (ann|zoe)/).first()).toBeAttached();
+  await expect(item(/put b/)).toHaveCount(0);
+  await shoot(page, 'spacetime-transaction');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await shoot(page, 'spacetime-1280');
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await button('Stage').click();
+  await button('Space-time').click();
+  await button('Zoom in').click();
+  await shoot(page, 'spacetime-phone');
+  await picture.press('End');
+  await expect(panel).toBeVisible();
+  await shootThemes(page, 'spacetime-phone-why');
+  expect(await scrolls(page)).toBeFalsy();
+});

@@ -1,0 +1,148 @@
+// The controls of the space-time view: what it is about, and which range of time it shows.
+
+import { memo } from 'react';
+import type { Focus } from '../../../projections/spacetime/focus.ts';
+import { clock } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Span } from '../../../projections/why/search.ts';
+import { requestWords } from '../../../projections/words/request-words.ts';
+import { txnName } from '../../../projections/words/txn-words.ts';
+import { isLoadOp } from '../../../tikv/client/load-runner.ts';
+import { Button } from '../../kit/button.tsx';
+import { useLive, useLiveModel } from '../../session/live.ts';
+import { select, showStatus } from '../../session/viewer-store.ts';
+import { ALL, setFocus, setRange, setWish } from './spacetime-store.ts';
+
+/** The menu offers this many of the newest operations, and as many transactions. */
+const NEWEST = 20;
+
+export function focusWords(world: World, focus: Focus): string {
+  if (focus.type === 'all') return 'Everything';
+  if (focus.type === 'region') return `Region ${focus.region}`;
+  if (focus.type === 'operation') return `Operation ${focus.op}`;
+  return `Transaction ${txnName(world, focus.startTs).replace(/^transaction /, '')}`;
+}
+
+type Choices = (readonly [group: string, choices: (readonly [value: string, words: string])[]])[];
+
+function choicesOf(world: World): Choices {
+  const choice = (focus: Focus, more = '') =>
+    [JSON.stringify(focus), `${focusWords(world, focus)}${more}`] as const;
+  const operations = Object.values(world.clients)
+    .flatMap(({ open, ended }) => [...ended, ...open])
+    .filter(({ op }) => !isLoadOp(op))
+    .toSorted((a, b) => b.op - a.op)
+    .slice(0, NEWEST)
+    .map(({ op, request }) => choice({ type: 'operation', op }, `: ${requestWords(request)}`));
+  const transactions = world.transactions.list
+    .slice(-NEWEST)
+    .toReversed()
+    .map(({ startTs, client }) => choice({ type: 'transaction', startTs }, `, by ${client}`));
+  const regions = Object.keys(world.regions).map((id) =>
+    choice({ type: 'region', region: Number(id) }),
+  );
+  return [
+    ['Transactions', transactions],
+    ['Operations', operations],
+    ['Regions', regions],
+  ];
+}
+
+/** A native list, because it stays quick with hundreds of Regions. */
+export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }) {
+  const live = useLive();
+  const groups = useLiveModel(choicesOf).filter(([, choices]) => choices.length > 0);
+  const value = JSON.stringify(focus);
+  const isListed = groups.some(([, choices]) => choices.some(([each]) => each === value));
+  return (
+    <select
+      className="select"
+      aria-label="What the diagram is about"
+      value={value}
+      onChange={(event) => {
+        select(null);
+        setFocus(live, JSON.parse(event.target.value) as Focus);
+      }}
+    >
+      <option value={JSON.stringify(ALL)}>{focusWords(live.source.live, ALL)}</option>
+      {!isListed && focus.type !== 'all' && (
+        <option value={value}>{focusWords(live.source.live, focus)}</option>
+      )}
+      {groups.map(([group, choices]) => (
+        <optgroup key={group} label={group}>
+          {choices.map(([each, words]) => (
+            <option key={each} value={each}>
+              {words}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+});
+
+interface RangeProps {
+  readonly span: Span;
+  readonly follows: boolean;
+  readonly onZoom: (factor: number) => void;
+}
+
+export function RangeControls({ span, follows, onZoom }: RangeProps) {
+  const live = useLive();
+  const shift = (direction: number): void => {
+    const by = Math.min((direction * (span.to - span.from)) / 2, live.source.liveAt() - span.to);
+    setRange(live, { from: span.from + by, to: span.to + by });
+  };
+  const field = (end: keyof Span, label: string) => (
+    <input
+      // It shows each new time, and the range is held while someone types.
+      ref={(input) => {
+        if (input !== null && input !== document.activeElement) input.value = clock(span[end]);
+      }}
+      className="input"
+      inputMode="decimal"
+      aria-label={label}
+      onKeyDown={(event) => event.key === 'Enter' && take(end, event.currentTarget.value)}
+      onBlur={(event) => take(end, event.target.value)}
+    />
+  );
+  const take = (end: keyof Span, text: string): void => {
+    if (text === clock(span[end])) return;
+    if (!/^\s*\d*\.?\d+\s*$/.test(text))
+      return showStatus('range', 'Type a time in seconds, such as 3.25.', true);
+    const { from, to } = { ...span, [end]: Number(text) * 1e6 };
+    // An end that passes the other one takes it along.
+    const length = span.to - span.from;
+    const moved = end === 'from' ? { from, to: from + length } : { from: to - length, to };
+    setRange(live, from < to ? { from, to } : moved);
+  };
+  return (
+    <div
+      className="st-range"
+      role="group"
+      aria-label="Range of time"
+      onFocus={({ target }) =>
+        follows && target instanceof HTMLInputElement && setRange(live, span)
+      }
+    >
+      <Button look="small bare" icon="left" hint="Earlier" onClick={() => shift(-1)} />
+      {field('from', 'From, in seconds')}
+      {field('to', 'To, in seconds')}
+      <Button look="small bare" icon="right" hint="Later" onClick={() => shift(1)} />
+      <Button look="small bare" icon="zoom-out" hint="Zoom out" onClick={() => onZoom(2)} />
+      <Button look="small bare" icon="zoom-in" hint="Zoom in" onClick={() => onZoom(0.5)} />
+      <Button
+        look="small"
+        hint="Keep up with the playhead"
+        aria-pressed={follows}
+        onClick={() => {
+          if (follows) return setRange(live, span);
+          select(null);
+          setWish(live, { range: null, isHeld: false });
+        }}
+      >
+        Follow
+      </Button>
+    </div>
+  );
+}

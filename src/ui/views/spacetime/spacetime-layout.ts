@@ -1,0 +1,176 @@
+// Where the lines, marks and labels of a space-time diagram go, and which of them a pointer means.
+
+import { recordOf, type Item } from '../../../projections/spacetime/diagram.ts';
+import type { Excerpt } from '../../../projections/spacetime/excerpt.ts';
+import { axisOf, xAt, type Stretch } from '../../../projections/spacetime/time-axis.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { textWidth } from '../../kit/text-width.ts';
+
+/** A mark has both ends in one place, unless it is a command that crosses all lanes. */
+export interface Figure {
+  readonly item: Item;
+  /** The record that it stands for. */
+  readonly n: number;
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+  readonly end: 'arrived' | 'lost' | 'open';
+}
+
+export interface Layout {
+  readonly axis: readonly Stretch[];
+  readonly left: number;
+  readonly right: number;
+  readonly top: number;
+  readonly height: number;
+  readonly laneY: ReadonlyMap<NodeId, number>;
+  readonly figures: readonly Figure[];
+}
+
+const AXIS_HEIGHT = 22;
+const PITCH = { least: 44, most: 132 };
+/** A lost message stops this far short of its receiver's lane. */
+const SHORT_OF_LANE = 11;
+
+/** With many lanes the layout is higher than `height`, and scrolls. */
+export function layOut(
+  { items, span }: Excerpt,
+  lanes: readonly NodeId[],
+  { width, height }: { width: number; height: number },
+): Layout {
+  const [left, right] = width < 560 ? [46, width - 16] : [116, width - 32];
+  const fitting = (height - AXIS_HEIGHT - 8) / Math.max(1, lanes.length);
+  const pitch = Math.max(PITCH.least, Math.min(PITCH.most, fitting));
+  const bottom = AXIS_HEIGHT + 8 + pitch * lanes.length;
+  const laneY = new Map(
+    lanes.map((node, i) => [node, Math.round(AXIS_HEIGHT + 8 + pitch * (i + 0.5))]),
+  );
+  const axis = axisOf(items, span, left + 12, right);
+  const figures = items.map((item): Figure => {
+    const x = xAt(axis, item.at);
+    if (item.type === 'mark') {
+      const y = item.lane === null ? undefined : laneY.get(item.lane);
+      const [y1, y2] = [y ?? AXIS_HEIGHT + 4, y ?? bottom];
+      return { item, n: item.n, x1: x, y1, x2: x, y2, end: 'arrived' };
+    }
+    const [from, to] = [laneY.get(item.from)!, laneY.get(item.to)!];
+    const ended = item.end !== null && item.end.at <= span.to ? item.end : null;
+    const last = ended?.lost === true ? to - Math.sign(to - from) * SHORT_OF_LANE : to;
+    // A held message has no time of arrival, so it is drawn halfway.
+    const due = item.end?.at ?? item.due ?? 2 * span.to - item.at;
+    const yAt = (at: number): number =>
+      from + (last - from) * Math.min(1, Math.max(0, (at - item.at) / Math.max(1, due - item.at)));
+    const end = ended === null ? 'open' : ended.lost ? 'lost' : 'arrived';
+    const [x2, y2] = [xAt(axis, ended?.at ?? span.to), ended === null ? yAt(span.to) : last];
+    const n = ended === null ? item.n : recordOf(item);
+    return { item, n, x1: x, y1: yAt(span.from), x2, y2, end };
+  });
+  return { axis, left, right, top: AXIS_HEIGHT, height: bottom, laneY, figures };
+}
+
+export interface Label {
+  readonly figure: Figure;
+  readonly text: string;
+  /** The top left corner. */
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+}
+
+export const LABEL_HEIGHT = 16;
+/** A fold this wide has words, which reach this far up and down from its middle. */
+export const WORDY_FOLD = 16;
+const FOLD_WORDS_REACH = 96;
+const LONGEST_LABEL = 28;
+
+/** The lanes' heads and the marks say the term, so a vote needs only a word. */
+function shortLabel(item: Item): string {
+  if (item.type === 'message' && item.kind.includes('vote'))
+    return item.kind.endsWith('answer')
+      ? item.label.includes('granted')
+        ? 'yes'
+        : 'no'
+      : `${item.kind}?`;
+  const letters = Array.from(item.label);
+  return letters.length > LONGEST_LABEL
+    ? `${letters.slice(0, LONGEST_LABEL - 1).join('')}…`
+    : item.label;
+}
+
+function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): [number, number][] {
+  if (item.type === 'message')
+    return [0.5, 0.3, 0.7].flatMap((share): [number, number][] => {
+      const [x, y] = [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share - LABEL_HEIGHT / 2];
+      return [
+        [x + 6, y],
+        [x - 6 - width, y],
+      ];
+    });
+  const rows = item.lane === null ? [y1, y1 + LABEL_HEIGHT] : [y1 - 29, y1 + 13];
+  const columns =
+    item.lane === null ? [x1 + 4, x1 - 4 - width] : [x1 - width / 2, x1 - 6, x1 + 6 - width];
+  return columns.flatMap((x) => rows.map((y): [number, number] => [x, y]));
+}
+
+const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer'];
+
+/** Labels never overlap each other, a lane or a fold's words. The selected figure chooses first, and what finds no place has no label. */
+export function labelsOf(
+  layout: Layout,
+  figures: readonly Figure[],
+  selected: Figure | null,
+): Label[] {
+  const rank = ({ item }: Figure): number =>
+    item === selected?.item
+      ? 0
+      : item.type === 'message'
+        ? 2
+        : IMPORTANT.includes(item.shape)
+          ? 1
+          : 3;
+  const lanes = [...layout.laneY.values()];
+  const middle = (layout.top + layout.height) / 2;
+  const folds = layout.axis.filter(
+    ({ folded, left, right }) => folded && right - left >= WORDY_FOLD,
+  );
+  const labels: Label[] = [];
+  for (const figure of figures.toSorted((a, b) => rank(a) - rank(b))) {
+    const text = shortLabel(figure.item);
+    const width = textWidth(text, 12, true) + 4;
+    const place = placesFor(figure, width).find(
+      ([x, y]) =>
+        x >= layout.left &&
+        x + width <= layout.right + 16 &&
+        lanes.every((lane) => y > lane + 5 || y + LABEL_HEIGHT < lane - 5) &&
+        (Math.abs(y + LABEL_HEIGHT / 2 - middle) > FOLD_WORDS_REACH ||
+          folds.every(({ left, right }) => x > right - 6 || x + width < left + 6)) &&
+        labels.every(
+          (other) =>
+            Math.abs(other.y - y) >= LABEL_HEIGHT ||
+            x >= other.x + other.width + 4 ||
+            other.x >= x + width + 4,
+        ),
+    );
+    if (place !== undefined) labels.push({ figure, text, x: place[0], y: place[1], width });
+  }
+  return labels;
+}
+
+/** A finger is about this far off. */
+const REACH = 22;
+
+/** The nearest figure. Marks win over the lines that start at them. */
+export function figureAt({ figures }: Layout, x: number, y: number): Figure | null {
+  let best: Figure | null = null;
+  let nearest = REACH;
+  for (const figure of figures) {
+    const [dx, dy] = [figure.x2 - figure.x1, figure.y2 - figure.y1];
+    const along = ((x - figure.x1) * dx + (y - figure.y1) * dy) / (dx * dx + dy * dy || 1);
+    const share = Math.min(1, Math.max(0, along));
+    const distance = Math.hypot(figure.x1 + dx * share - x, figure.y1 + dy * share - y);
+    const weighed = dx === 0 && dy === 0 ? distance - 6 : distance;
+    if (weighed < nearest) [best, nearest] = [figure, weighed];
+  }
+  return best;
+}

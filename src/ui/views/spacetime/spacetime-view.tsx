@@ -1,0 +1,197 @@
+// The space-time view: a lane for each node, messages as slanted lines, and the causal past of whatever is selected.
+
+import { useEffect, useMemo, useSyncExternalStore } from 'react';
+import { storesOf } from '../../../projections/facts/questions.ts';
+import {
+  isItemInPast,
+  itemWords,
+  lanesOf,
+  regionsOf,
+} from '../../../projections/spacetime/diagram.ts';
+import { laneIn, rangeUpTo } from '../../../projections/spacetime/excerpt.ts';
+import { pastOf } from '../../../projections/spacetime/happens-before.ts';
+import { commas, plural } from '../../../projections/state/format.ts';
+import { askWhy, useWhyAnswer } from '../../controls/console/ask-why.tsx';
+import { Button } from '../../kit/button.tsx';
+import { useSize } from '../../kit/use-size.ts';
+import { useLive, type Live } from '../../session/live.ts';
+import { select, useViewer } from '../../session/viewer-store.ts';
+import { FocusChoice, focusWords, RangeControls } from './spacetime-controls.tsx';
+import { layOut, type Figure } from './spacetime-layout.ts';
+import { SHAPES } from './spacetime-parts.tsx';
+import { SpacetimePicture } from './spacetime-picture.tsx';
+import {
+  selectedRecord,
+  setRange,
+  setWish,
+  showing,
+  useWish,
+  type Showing,
+} from './spacetime-store.ts';
+
+/** The width that one message or mark needs on average. */
+const ITEM_WIDTH = 26;
+/** In a larger cluster, stores that take no part get no lane. */
+const ALWAYS_SHOWN = 5;
+
+const KEY = [
+  ['disk', 'on disk'],
+  ['commit', 'committed'],
+  ['timer', 'timeout'],
+  ['leader', 'elected'],
+  ['fault', 'lost or failed'],
+] as const;
+
+export function SpacetimeView({
+  width,
+  height,
+  scale,
+}: {
+  width: number;
+  height: number;
+  scale: number;
+}) {
+  const live = useLive();
+  const { source } = live;
+  useSyncExternalStore(source.subscribe, () => source.version + source.liveVersion);
+  const { focus, heartbeats, range } = useWish();
+  const room = Math.max(12, Math.round((width - 150) / ITEM_WIDTH));
+  useEffect(() => setWish(live, { room }), [live, room]);
+  const n = useViewer(({ selection }) => selectedRecord(selection));
+  useEffect(() => reveal(live, n, room), [live, n, room]);
+
+  const shown = showing(live);
+  const { span, items, omitted, diagram } = shown;
+  const zoom = (factor: number): void => {
+    const middle = instantOf(live, n) ?? (span.from + span.to) / 2;
+    const half = Math.max(1000, ((span.to - span.from) * factor) / 2);
+    setRange(live, { from: middle - half, to: middle + half });
+  };
+  const beats = diagram.heartbeatsIn(span);
+  const note =
+    omitted > 0
+      ? `The last ${items.length} of ${commas(items.length + omitted)} messages and events. Narrow the range or the subject.`
+      : n === null
+        ? `Select anything to see what had to happen first.${beats > 0 ? ` ${plural(beats, 'heartbeat')} hidden.` : ''}`
+        : 'Dark: everything that had to happen first. Faint: what did not matter.';
+  return (
+    <section
+      className="st"
+      aria-label="Space-time diagram"
+      data-narrow={width < 560 || undefined}
+      style={{ width, height, scale: `${scale}` }}
+    >
+      <header className="st-head">
+        <div className="st-title">
+          <h2 className="ellipsis">
+            {focus.type === 'all' ? 'Messages over time' : focusWords(source.live, focus)}
+          </h2>
+          <p className="ellipsis">{note}</p>
+        </div>
+        <FocusChoice focus={focus} />
+        <Button
+          look="small"
+          hint="Also draw Raft heartbeats and routine reports to PD"
+          aria-pressed={heartbeats}
+          onClick={() => setWish(live, { heartbeats: !heartbeats })}
+        >
+          Heartbeats
+        </Button>
+      </header>
+      <Drawing shown={shown} width={width} scale={scale} onZoom={zoom} />
+      <footer className="st-foot">
+        <RangeControls span={shown.range} follows={range === null} onZoom={zoom} />
+        <ul className="st-key" aria-label="Marks">
+          {KEY.map(([shape, words]) => (
+            <li key={shape}>
+              <svg viewBox="-10 -10 20 20" aria-hidden="true" data-tone={SHAPES[shape][0]}>
+                {SHAPES[shape][1]}
+              </svg>
+              {words}
+            </li>
+          ))}
+        </ul>
+      </footer>
+    </section>
+  );
+}
+
+function instantOf({ session }: Live, n: number | null): number | null {
+  const kept = session.kept();
+  return n === null ? null : (kept[n - (kept[0]?.n ?? 0)]?.at ?? null);
+}
+
+/** Brings a record into the picture that was selected elsewhere, such as in the event list. */
+function reveal(live: Live, n: number | null, room: number): void {
+  const at = instantOf(live, n);
+  if (at === null) return;
+  const { span, diagram } = showing(live);
+  if (at < span.from || at > span.to)
+    setWish(live, { range: rangeUpTo(diagram, at, room), isHeld: true });
+}
+
+interface DrawingProps {
+  readonly shown: Showing;
+  readonly width: number;
+  readonly scale: number;
+  readonly onZoom: (factor: number) => void;
+}
+
+function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
+  const live = useLive();
+  const { session, source } = live;
+  const { focus, range } = useWish();
+  const [ref, size] = useSize<HTMLDivElement>();
+  const selection = useViewer((viewer) => viewer.selection);
+  const n = selectedRecord(selection);
+  const past = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);
+  const reasons = useWhyAnswer(selection)?.chain ?? [];
+
+  const { span, items, diagram } = shown;
+  const stores = storesOf(source.world);
+  const nodes = lanesOf(items, focus.type === 'all' && stores.length <= ALWAYS_SHOWN ? stores : []);
+  const about = { span, regions: regionsOf(items) };
+  const lanes = nodes.map((node) => laneIn(diagram, source.live, node, about));
+  const layout = layOut(shown, nodes, { width, height: (size?.height ?? 0) / scale - 1 });
+  const selected =
+    layout.figures.find((figure) => figure.n === n) ??
+    layout.figures.find(
+      ({ item }) => item.n === n || (item.type === 'mark' && n !== null && item.command === n),
+    ) ??
+    null;
+  const isDark = (figure: Figure): boolean => {
+    const { item } = figure;
+    if (past === null || figure === selected || isItemInPast(past, item)) return true;
+    return item.type === 'mark' && reasons.some((step) => step.n === item.command);
+  };
+  const choose = (figure: Figure | null): void => {
+    if (figure === null) return select(null);
+    if (range === null) setWish(live, { range: shown.range, isHeld: true });
+    select({
+      type: 'event',
+      key: `${figure.n}`,
+      via: { n: figure.n, text: itemWords(figure.item) },
+    });
+    askWhy(live);
+  };
+  const now = source.shownAt();
+  return (
+    <div className="st-drawing" ref={ref}>
+      {items.length === 0 ? (
+        <p className="st-empty">
+          {diagram.heartbeatsIn(span) > 0
+            ? 'Only heartbeats were sent in this range of time.'
+            : 'Nothing was sent in this range of time.'}{' '}
+          Zoom out, write a key, or kill the leader.
+        </p>
+      ) : (
+        <SpacetimePicture
+          {...{ diagram, layout, lanes, width, selected, isDark, onZoom }}
+          playhead={source.looking !== null && now < span.to - 1 ? now : null}
+          onSelect={choose}
+          onRange={(chosen) => setRange(live, chosen)}
+        />
+      )}
+    </div>
+  );
+}
