@@ -1,5 +1,6 @@
 // The space-time view and the exports, on one page.
 
+import { readFile } from 'node:fs/promises';
 import { openStopped } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
@@ -24,6 +25,28 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
     await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
   };
 
+  const save = async (opener: string, entry: RegExp) => {
+    await button(opener).click();
+    const download = page.waitForEvent('download');
+    await page.getByRole('menuitem', { name: entry }).click();
+    return readFile(await (await download).path(), 'utf8');
+  };
+  /** An image sees nothing of the page, so it shows what the file looks like anywhere else. */
+  const savedSvg = async (name: string) => {
+    const svg = await save('More ways to share', /SVG/);
+    expect(svg).not.toMatch(/var\(--|foreignObject|class=/);
+    const image = await page.evaluateHandle(async (text) => {
+      const shown = new Image();
+      shown.src = URL.createObjectURL(new Blob([text], { type: 'image/svg+xml' }));
+      shown.style.cssText = 'position: fixed; top: 0; z-index: 999';
+      await shown.decode();
+      return document.body.appendChild(shown);
+    }, svg);
+    await shoot(page, `svg-${name}`);
+    await image.evaluate((shown) => shown.remove());
+    return svg;
+  };
+
   // The leader sends an entry and is killed before it hears back. The next leader commits it.
   await run('wait 3s', 'put a 3', "wait until {peer('s3').lastIndex == 7}", 'wait 5ms');
   await run('kill s3', "wait until {region('r1').commit == 8}", 'wait 5ms');
@@ -39,6 +62,10 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await expect(item(/8 committed/)).toHaveAttribute('data-faint');
   await shootThemes(page, 'spacetime');
   expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
+
+  expect(await savedSvg('spacetime')).toMatch(
+    /font\/woff2;base64.*opacity="0.28".*>leads term 7</s,
+  );
 
   // A step of the answer moves the playhead, and the picture holds still until the selection ends.
   await panel
@@ -68,8 +95,8 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await page.mouse.up();
   await expect(button('Follow')).toHaveAttribute('aria-pressed', 'false');
   expect(await item(/./).count()).toBeLessThan(before / 2);
-  await from.fill('5');
-  await to.fill('5.7');
+  await from.fill('3');
+  await to.fill('4.5');
   await to.press('Enter');
   await expect(page.getByText('Only heartbeats were sent')).toBeVisible();
   await button('Heartbeats').click();
@@ -82,6 +109,17 @@ test('the space-time view shows what had to happen first', async ({ page }) => {
   await expect(item(/prewrite (ann|zoe)/).first()).toBeAttached();
   await expect(item(/put b/)).toHaveCount(0);
   await shoot(page, 'spacetime-transaction');
+  const mermaid = await save('Export', /Mermaid/);
+  expect([/c1->>s\d: R\d+ prewrite zoe/.test(mermaid), mermaid.includes('put b')]).toEqual([
+    true,
+    false,
+  ]);
+  expect(await save('Export', /Perfetto/)).toMatch(/"name":"receive KvPrewrite.*\]\}\n$/s);
+  for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'ann', 4: 'zoe' })) {
+    await page.keyboard.press(`Alt+${key}`);
+    expect(await savedSvg(key)).toContain(`>${text}<`);
+  }
+  await page.keyboard.press('Alt+5');
   await page.setViewportSize({ width: 1280, height: 720 });
   await shoot(page, 'spacetime-1280');
 

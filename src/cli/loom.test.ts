@@ -66,6 +66,22 @@ test('--without leaves a command out of a script, and saves and traces the chang
   expect(err).toMatch(/This run has 2 commands.*\n +1 .* kill s\d\n +2 .* get ann/);
 });
 
+test('a run is exported for Mermaid and Perfetto', async () => {
+  writeFileSync(file('e.loom'), 'seed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n');
+  const files = ['--mermaid', file('e.mmd'), '--perfetto', file('e.json')];
+  expect(await lab('run', file('e.loom'), '--quiet', ...files, '--range', '3..5')).toBe(0);
+  const shown = /sequenceDiagram[^`]+/.exec(
+    readFileSync(new URL('../manual/exports.md', import.meta.url), 'utf8'),
+  )![0];
+  expect(readFileSync(file('e.mmd'), 'utf8').slice(0, shown.length)).toBe(shown);
+  const { traceEvents } = JSON.parse(readFileSync(file('e.json'), 'utf8'));
+  expect(out).toContain(
+    `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,
+  );
+  vi.resetModules();
+  expect(await lab('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
+});
+
 test('a script runs; its recording and its trace are those of the run', async () => {
   writeFileSync(file('a.loom'), SCRIPT);
   expect(

@@ -1,10 +1,11 @@
-// Everything that reads the journal of `loom run`: the lab, the printed events, the judges and the trace.
+// Everything that reads the journal of `loom run`: the lab, the printed events, the judges, the trace and the exports.
 
 import { writeSync } from 'node:fs';
 import type { Lab } from '../lab/lab.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { EffectPrinter } from './effect-printer.ts';
+import type { Exports } from './exports.ts';
 import { Judged } from './judged.ts';
 import { OperationLog } from './operations.ts';
 
@@ -14,19 +15,32 @@ export class RunReaders {
   operations = new OperationLog();
   /** Null with `--quiet`. */
   telling: EffectPrinter | null;
+  exports: Exports | undefined;
+  readonly #openExports: (() => Exports) | undefined;
   /** The descriptor of the trace's file. */
   readonly #trace: number | null;
 
-  constructor(lab: Lab, options: { readonly trace: number | null; readonly quiet: boolean }) {
+  constructor(
+    lab: Lab,
+    options: {
+      readonly trace: number | null;
+      readonly quiet: boolean;
+      readonly openExports?: () => Exports;
+    },
+  ) {
     this.lab = lab;
     this.telling = options.quiet ? null : new EffectPrinter();
     this.#trace = options.trace;
+    this.#openExports = options.openExports;
+    this.exports = options.openExports?.();
   }
 
   /** The script has changed to another history. A trace may be a pipe, so it goes on with that history's first record. */
   reset(): void {
     this.judged = new Judged();
     this.operations = new OperationLog();
+    this.exports?.end();
+    this.exports = this.#openExports?.();
     this.telling &&= new EffectPrinter();
   }
 
@@ -38,6 +52,7 @@ export class RunReaders {
       this.operations.take(lab, record);
     }
     this.judged.take(records);
+    this.exports?.take(records);
     if (this.#trace === null || records.length === 0) return;
     writeSync(this.#trace, `${records.map((record) => canonicalJson(record)).join('\n')}\n`);
   };

@@ -27,6 +27,7 @@ import {
 import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
 import { RULES } from '../lab/verbs/raft-looks.ts';
+import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
@@ -36,6 +37,7 @@ import { readLimited } from './read-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
+                   [--perfetto FILE] [--mermaid FILE [--range A..B]]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
                 stores N, clients N, seed N and set NAME VALUE. With - the file comes from standard input.
@@ -45,6 +47,9 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   --break RULES breaks rules on every node from the start, such as M03,raft/vote-log
   --history F   writes what the clients asked for and what they got to F, as JSON
   --trace FILE  writes the journal to FILE, one JSON object per line
+  --perfetto F  writes the journal to F as a trace for Perfetto or Chrome DevTools
+  --mermaid F   writes the messages to F as a Mermaid sequence diagram
+  --range A..B  limits that diagram to these seconds, such as 3..4.5
   --seed N      uses another seed
   --set n=v     changes a setting, such as --set network.latency=40
   --without N   leaves out the Nth command, counted from 1, and says what difference that makes
@@ -65,6 +70,7 @@ const OPTIONS = {
     seed: text,
     without: text,
   },
+  ...{ mermaid: text, range: text, perfetto: text },
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;
@@ -309,7 +315,8 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (place !== null) showReplayed(place.done, place.of);
   };
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
-  const running = new RunReaders(lab, { trace, quiet: plan.quiet === true });
+  const openExports = () => new Exports(plan, openForWriting);
+  const running = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
   try {
     const notices = await runSource(source, plan, running);
     if (plan.save !== undefined) writeOut(plan.save, `${lab.export()}\n`);
@@ -323,6 +330,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {
     progress.clear();
+    running.exports?.end();
     if (trace !== null) closeSync(trace);
   }
 }

@@ -9,6 +9,7 @@ import { chromium } from 'playwright';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
+import { check, reportChecks } from './checks.ts';
 import { examplesOf, type Example } from './manual.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-package-'));
@@ -16,19 +17,7 @@ const inFolder = (...path: string[]): string => join(folder, ...path);
 const read = (path: string): string => readFileSync(inFolder(path), 'utf8');
 const { devDependencies: pinned } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 const env = { ...process.env, npm_config_audit: 'false', npm_config_fund: 'false' };
-const count = { passed: 0, failed: 0 };
 let printed = '';
-
-async function check(name: string, work: () => unknown): Promise<void> {
-  try {
-    await work();
-    count.passed += 1;
-    console.log(`ok    ${name}`);
-  } catch (error) {
-    count.failed += 1;
-    console.log(`FAIL  ${name}\n${error instanceof Error ? error.message : String(error)}`);
-  }
-}
 
 /** Runs a shell line in the folder, and returns all that it printed. */
 function sh(line: string, exitCode = 0): string {
@@ -185,5 +174,4 @@ try {
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
-console.log(`${count.passed} passed, ${count.failed} failed`);
-process.exitCode = count.failed === 0 ? 0 : 1;
+reportChecks();

@@ -85,7 +85,8 @@ export function ticksOf(axis: readonly Stretch[], apart: number): Micros[] {
   for (const { from, to, left, right, folded } of axis) {
     if (folded || right <= left) continue;
     const least = Math.max(1000, (apart * (to - from)) / (right - left));
-    const decade = 10 ** Math.floor(Math.log10(least));
+    let decade = 1000;
+    while (decade * 10 <= least) decade *= 10;
     const step = decade * ([1, 2, 5].find((factor) => factor * decade >= least) ?? 10);
     for (let at = Math.ceil(from / step) * step; at <= to; at += step) {
       const before = ticks.at(-1);

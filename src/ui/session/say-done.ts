@@ -26,8 +26,8 @@ export async function saveHistory(session: Session, cluster: string, key: string
 }
 
 /** Lets the browser save a text as a file. */
-export function offerFile(text: string, name: string): void {
-  const address = URL.createObjectURL(new Blob([text], { type: 'application/json' }));
+export function offerFile(text: string, name: string, type = 'application/json'): void {
+  const address = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement('a');
   link.href = address;
   link.download = name;

@@ -12,6 +12,7 @@ import { setViewer } from '../session/viewer-store.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { Hint } from '../kit/hint.tsx';
 import { ShareButton } from '../controls/share.tsx';
+import { ExportMenu } from '../views/spacetime/export-menu.tsx';
 import { ThemeButton } from '../controls/theme-button.tsx';
 
 export function TopBar({ phone }: { phone: boolean }) {
@@ -38,6 +39,7 @@ export function TopBar({ phone }: { phone: boolean }) {
       <div className="top-right">
         <RulesChip short={phone || drawer} />
         {!phone && <ShareButton />}
+        {!phone && <ExportMenu brief />}
         <ThemeButton />
         <Button
           look={phone ? 'bare' : 'plain'}

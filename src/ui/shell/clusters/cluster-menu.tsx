@@ -4,9 +4,10 @@ import { useState } from 'react';
 import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { Menu, MenuItem, MenuLine } from '../../kit/menu.tsx';
+import { Menu, MenuItem, MenuLine, SubMenu } from '../../kit/menu.tsx';
 import { useModel, useSession, useSessionState } from '../../session/live.ts';
 import { storeCount } from '../../session/readings.ts';
+import { ExportItems } from '../../views/spacetime/export-menu.tsx';
 import { share } from '../../controls/share.tsx';
 import { ClusterList } from './cluster-list.tsx';
 import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
@@ -63,6 +64,9 @@ export function ClusterMenu() {
         <MenuItem icon="download" onSelect={() => void saveRecording(session)}>
           Save the recording
         </MenuItem>
+        <SubMenu icon="download" word="Export">
+          <ExportItems />
+        </SubMenu>
         <MenuItem icon="upload" onSelect={() => void openRecording(session)}>
           Open a recording
         </MenuItem>

@@ -110,7 +110,8 @@ export function RangeControls({ span, follows, onZoom }: RangeProps) {
     if (text === clock(span[end])) return;
     if (!/^\s*\d*\.?\d+\s*$/.test(text))
       return showStatus('range', 'Type a time in seconds, such as 3.25.', true);
-    const { from, to } = { ...span, [end]: Number(text) * 1e6 };
+    const at = Number(text) * 1e6;
+    const [from, to] = end === 'from' ? [at, span.to] : [span.from, at];
     // An end that passes the other one takes it along.
     const length = span.to - span.from;
     const moved = end === 'from' ? { from, to: from + length } : { from: to - length, to };

@@ -29,7 +29,7 @@ export interface Layout {
 }
 
 const AXIS_HEIGHT = 22;
-const PITCH = { least: 44, most: 132 };
+const PITCH = { least: 38, most: 132 };
 /** A lost message stops this far short of its receiver's lane. */
 const SHORT_OF_LANE = 11;
 
@@ -92,6 +92,7 @@ function shortLabel(item: Item): string {
         ? 'yes'
         : 'no'
       : `${item.kind}?`;
+  if (item.type === 'message' && item.label === 'am I still the leader?') return 'still leader?';
   const letters = Array.from(item.label);
   return letters.length > LONGEST_LABEL
     ? `${letters.slice(0, LONGEST_LABEL - 1).join('')}…`
@@ -113,7 +114,24 @@ function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): [number, nu
   return columns.flatMap((x) => rows.map((y): [number, number] => [x, y]));
 }
 
-const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer'];
+const IMPORTANT: readonly string[] = ['fault', 'leader', 'commit', 'timer', 'client'];
+
+/** Lower ranks get their labels first. */
+function rankOf(item: Item): number {
+  const what = item.type === 'mark' ? item.shape : item.kind;
+  if (IMPORTANT.includes(what)) return 1;
+  return what.startsWith('read-index') ? 4 : item.type === 'message' ? 2 : 3;
+}
+
+/** A broadcast needs one label, and the confirmations of a read need none. */
+function needsLabel(item: Item, labels: readonly Label[]): boolean {
+  if (item.type === 'message' && item.kind === 'read-index-answer') return false;
+  const sender = (each: Item) => (each.type === 'message' ? each.from : each.lane);
+  return !labels.some(
+    ({ figure: { item: other } }) =>
+      other.at === item.at && other.label === item.label && sender(other) === sender(item),
+  );
+}
 
 /** Labels never overlap each other, a lane or a fold's words. The selected figure chooses first, and what finds no place has no label. */
 export function labelsOf(
@@ -121,14 +139,7 @@ export function labelsOf(
   figures: readonly Figure[],
   selected: Figure | null,
 ): Label[] {
-  const rank = ({ item }: Figure): number =>
-    item === selected?.item
-      ? 0
-      : item.type === 'message'
-        ? 2
-        : IMPORTANT.includes(item.shape)
-          ? 1
-          : 3;
+  const rank = ({ item }: Figure): number => (item === selected?.item ? 0 : rankOf(item));
   const lanes = [...layout.laneY.values()];
   const middle = (layout.top + layout.height) / 2;
   const folds = layout.axis.filter(
@@ -136,6 +147,7 @@ export function labelsOf(
   );
   const labels: Label[] = [];
   for (const figure of figures.toSorted((a, b) => rank(a) - rank(b))) {
+    if (figure !== selected && !needsLabel(figure.item, labels)) continue;
     const text = shortLabel(figure.item);
     const width = textWidth(text, 12, true) + 4;
     const place = placesFor(figure, width).find(

@@ -79,27 +79,32 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
 
 const CROSS = <path className="st-stroke" d="M-5.5-5.5l11 11m0-11l-11 11" />;
 
-export const SHAPES: Readonly<Record<Shape, readonly [Tone | 'ink', ReactNode]>> = {
-  step: ['ink', <circle r={4.5} />],
-  timer: ['el', <path className="st-hollow" d="M-6 0a6 6 0 1 0 12 0 6 6 0 1 0-12 0M0-3.5V0h3" />],
-  election: ['el', <path d="M0-7l7 7-7 7-7-7z" />],
-  leader: ['ink', <path className="st-edged" d="M0-9l9 9-9 9-9-9z" />],
-  disk: ['re', <rect className="st-edged" x={-5} y={-5} width={10} height={10} />],
-  commit: [
-    'co',
-    <>
-      <circle className="st-edged" r={8} />
-      <path className="st-check" d="M-3.5 0l2.5 2.5 4.5-5" />
-    </>,
-  ],
-  wait: ['lo', <circle className="st-hollow" r={4.5} />],
-  fault: ['fa', CROSS],
-  repair: ['ink', <path d="M-4-6l10 6-10 6z" />],
+export const SHAPES: Readonly<Record<Shape, { tone: Tone | 'ink'; body: ReactNode }>> = {
+  step: { tone: 'ink', body: <circle r={4.5} /> },
+  timer: {
+    tone: 'el',
+    body: <path className="st-hollow" d="M-6 0a6 6 0 1 0 12 0 6 6 0 1 0-12 0M0-3.5V0h3" />,
+  },
+  election: { tone: 'el', body: <path d="M0-7l7 7-7 7-7-7z" /> },
+  leader: { tone: 'ink', body: <path className="st-edged" d="M0-9l9 9-9 9-9-9z" /> },
+  disk: { tone: 're', body: <rect className="st-edged" x={-5} y={-5} width={10} height={10} /> },
+  commit: {
+    tone: 'co',
+    body: (
+      <>
+        <circle className="st-edged" r={8} />
+        <path className="st-check" d="M-3.5 0l2.5 2.5 4.5-5" />
+      </>
+    ),
+  },
+  wait: { tone: 'lo', body: <circle className="st-hollow" r={4.5} /> },
+  fault: { tone: 'fa', body: CROSS },
+  repair: { tone: 'ink', body: <path d="M-4-6l10 6-10 6z" /> },
 };
 
 export const toneOf = (item: Item): Tone | 'ink' =>
   item.type === 'mark'
-    ? SHAPES[item.shape][0]
+    ? SHAPES[item.shape].tone
     : lookOf({ kind: item.kind, sign: null, beads: 0, doomed: null }).tone;
 
 export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure: Figure }) {
@@ -108,7 +113,7 @@ export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure:
     return item.lane === null ? (
       <path className="st-command" d={line} />
     ) : (
-      <g transform={`translate(${x1} ${y1})`}>{SHAPES[item.shape][1]}</g>
+      <g transform={`translate(${x1} ${y1})`}>{SHAPES[item.shape].body}</g>
     );
   const angle = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   return (

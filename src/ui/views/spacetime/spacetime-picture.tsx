@@ -16,7 +16,7 @@ interface PictureProps {
   readonly lanes: readonly Lane[];
   readonly width: number;
   readonly selected: Figure | null;
-  readonly isDark: (figure: Figure) => boolean;
+  readonly isSolid: (figure: Figure) => boolean;
   /** Null unless the picture goes on after the playhead. */
   readonly playhead: Micros | null;
   readonly onSelect: (figure: Figure | null) => void;
@@ -32,7 +32,7 @@ const ZOOMS: Readonly<Record<string, number>> = { '+': 0.5, '=': 0.5, '-': 2 };
 const idOf = ({ n }: Figure): string => `st-record-${n}`;
 
 export function SpacetimePicture(props: PictureProps) {
-  const { diagram, layout, lanes, width, selected, isDark, playhead, onSelect } = props;
+  const { diagram, layout, lanes, width, selected, isSolid, playhead, onSelect } = props;
   const { axis, figures, top, height, right } = layout;
   const [drag, setDrag] = useState<readonly [number, number] | null>(null);
   const isRange = drag !== null && Math.abs(drag[1] - drag[0]) >= SHORTEST_DRAG;
@@ -72,17 +72,17 @@ export function SpacetimePicture(props: PictureProps) {
     event.preventDefault();
   };
 
-  const dark = figures.filter(isDark);
+  const solid = figures.filter(isSolid);
   const option = (figure: Figure) => (
     <g
       key={figure.n}
       id={idOf(figure)}
       role="option"
       aria-selected={figure === selected}
-      aria-label={`${clock(figure.item.at)} ${itemWords(figure.item)}${isDark(figure) ? '' : ', did not have to happen first'}`}
+      aria-label={`${clock(figure.item.at)} ${itemWords(figure.item)}${isSolid(figure) ? '' : ', did not have to happen first'}`}
       className="st-figure"
       data-tone={toneOf(figure.item)}
-      data-faint={!isDark(figure) || undefined}
+      data-faint={!isSolid(figure) || undefined}
     >
       <title>{itemWords(figure.item)}</title>
       <FigureShape figure={figure} />
@@ -119,7 +119,7 @@ export function SpacetimePicture(props: PictureProps) {
             r={13}
           />
         )}
-        {labelsOf(layout, dark, selected).map(({ figure, text, x, y, width: wide }) => (
+        {labelsOf(layout, solid, selected).map(({ figure, text, x, y, width: wide }) => (
           <g key={figure.n} className="st-label" data-tone={toneOf(figure.item)}>
             <rect x={x} y={y} width={wide} height={LABEL_HEIGHT} rx={3} />
             <text x={x + 2} y={y + 12}>

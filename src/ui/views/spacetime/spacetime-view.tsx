@@ -16,6 +16,7 @@ import { Button } from '../../kit/button.tsx';
 import { useSize } from '../../kit/use-size.ts';
 import { useLive, type Live } from '../../session/live.ts';
 import { select, useViewer } from '../../session/viewer-store.ts';
+import { ExportMenu } from './export-menu.tsx';
 import { FocusChoice, focusWords, RangeControls } from './spacetime-controls.tsx';
 import { layOut, type Figure } from './spacetime-layout.ts';
 import { SHAPES } from './spacetime-parts.tsx';
@@ -73,7 +74,7 @@ export function SpacetimeView({
       ? `The last ${items.length} of ${commas(items.length + omitted)} messages and events. Narrow the range or the subject.`
       : n === null
         ? `Select anything to see what had to happen first.${beats > 0 ? ` ${plural(beats, 'heartbeat')} hidden.` : ''}`
-        : 'Dark: everything that had to happen first. Faint: what did not matter.';
+        : 'Solid: what had to happen first. Faint: what did not.';
   return (
     <section
       className="st"
@@ -97,6 +98,7 @@ export function SpacetimeView({
         >
           Heartbeats
         </Button>
+        <ExportMenu />
       </header>
       <Drawing shown={shown} width={width} scale={scale} onZoom={zoom} />
       <footer className="st-foot">
@@ -104,8 +106,8 @@ export function SpacetimeView({
         <ul className="st-key" aria-label="Marks">
           {KEY.map(([shape, words]) => (
             <li key={shape}>
-              <svg viewBox="-10 -10 20 20" aria-hidden="true" data-tone={SHAPES[shape][0]}>
-                {SHAPES[shape][1]}
+              <svg viewBox="-10 -10 20 20" aria-hidden="true" data-tone={SHAPES[shape].tone}>
+                {SHAPES[shape].body}
               </svg>
               {words}
             </li>
@@ -159,7 +161,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
       ({ item }) => item.n === n || (item.type === 'mark' && n !== null && item.command === n),
     ) ??
     null;
-  const isDark = (figure: Figure): boolean => {
+  const isSolid = (figure: Figure): boolean => {
     const { item } = figure;
     if (past === null || figure === selected || isItemInPast(past, item)) return true;
     return item.type === 'mark' && reasons.some((step) => step.n === item.command);
@@ -186,7 +188,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
         </p>
       ) : (
         <SpacetimePicture
-          {...{ diagram, layout, lanes, width, selected, isDark, onZoom }}
+          {...{ diagram, layout, lanes, width, selected, isSolid, onZoom }}
           playhead={source.looking !== null && now < span.to - 1 ? now : null}
           onSelect={choose}
           onRange={(chosen) => setRange(live, chosen)}

@@ -1,0 +1,72 @@
+// The files that `loom run` writes for other tools: a Mermaid sequence diagram and a Perfetto trace.
+
+import { closeSync, writeFileSync } from 'node:fs';
+import { Diagram } from '../projections/spacetime/diagram.ts';
+import { mermaidOf } from '../projections/spacetime/mermaid.ts';
+import { TraceWriter } from '../projections/spacetime/perfetto.ts';
+import type { Span } from '../projections/why/search.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { ExitError } from './exit-error.ts';
+
+interface Wanted {
+  readonly mermaid?: string | undefined;
+  readonly perfetto?: string | undefined;
+  readonly range?: string | undefined;
+}
+
+const SECONDS = String.raw`(\d*\.?\d+)?s?`;
+const RANGE = new RegExp(`^${SECONDS}\\.\\.${SECONDS}$`);
+
+function readRange({ range, mermaid }: Wanted): Span {
+  if (range === undefined) return { from: 0, to: Infinity };
+  if (mermaid === undefined) throw new ExitError(2, '--range needs --mermaid FILE.');
+  const match = RANGE.exec(range);
+  const [from, to] = [match?.[1] ?? 0, match?.[2] ?? Infinity].map((seconds) =>
+    Math.round(Number(seconds) * 1e6),
+  );
+  if (match === null || from! >= to!)
+    throw new ExitError(
+      2,
+      `--range must be two times in seconds, the earlier first, such as 3..4.5, not ${range}.`,
+    );
+  return { from: from!, to: to! };
+}
+
+/** `open` opens a file for writing. That happens at once, so a wrong path is reported before a long run. */
+export class Exports {
+  readonly #range: Span;
+  readonly #mermaid: { readonly file: number; readonly diagram: Diagram } | null = null;
+  readonly #perfetto: { readonly file: number; readonly trace: TraceWriter } | null = null;
+  #reached: Micros = 0;
+
+  constructor(wanted: Wanted, open: (file: string) => number) {
+    const { from, to } = (this.#range = readRange(wanted));
+    if (wanted.mermaid !== undefined) {
+      const diagram = new Diagram(({ at }) => from <= at && at <= to);
+      this.#mermaid = { file: open(wanted.mermaid), diagram };
+    }
+    if (wanted.perfetto !== undefined) {
+      const file = open(wanted.perfetto);
+      this.#perfetto = { file, trace: new TraceWriter((text) => writeFileSync(file, text)) };
+    }
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    this.#mermaid?.diagram.take(records);
+    this.#perfetto?.trace.take(records);
+    this.#reached = records.at(-1)?.at ?? this.#reached;
+  }
+
+  /** Completes the files, also after a run that failed. */
+  end(): void {
+    const [from, to] = [
+      Math.min(this.#range.from, this.#reached),
+      Math.min(this.#range.to, this.#reached),
+    ];
+    if (this.#mermaid !== null)
+      writeFileSync(this.#mermaid.file, mermaidOf(this.#mermaid.diagram, { from, to }));
+    this.#perfetto?.trace.end(this.#reached);
+    for (const open of [this.#mermaid, this.#perfetto]) if (open !== null) closeSync(open.file);
+  }
+}

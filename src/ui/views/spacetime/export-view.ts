@@ -1,0 +1,45 @@
+// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto.
+
+import { mermaidOf } from '../../../projections/spacetime/mermaid.ts';
+import { TraceWriter } from '../../../projections/spacetime/perfetto.ts';
+import { clock, commas } from '../../../projections/state/format.ts';
+import { svgOf } from '../../kit/svg-export.ts';
+import type { Live } from '../../session/live.ts';
+import { offerFile } from '../../session/say-done.ts';
+import { showStatus } from '../../session/viewer-store.ts';
+import { showing } from './spacetime-store.ts';
+
+async function saveSvg({ source }: Live): Promise<void> {
+  // A diagram with many lanes scrolls, so it is taken by itself, at its full height.
+  const part = document.querySelector('.st-picture') ?? document.querySelector('.stage');
+  if (part === null) return showStatus('export', 'No view is open.', true);
+  const at = clock(source.shownAt());
+  const name = `loom-${at}s.svg`;
+  offerFile(await svgOf(part, `Loom at ${at} s`), name, 'image/svg+xml');
+  return showStatus('export', `Saved the view as ${name}.`);
+}
+
+function saveMermaid(live: Live): void {
+  const { diagram, range, span } = showing(live);
+  offerFile(mermaidOf(diagram, range), 'loom.mmd', 'text/plain');
+  showStatus(
+    'export',
+    `Saved ${clock(span.from)} to ${clock(span.to)}\u00a0s as loom.mmd. Choose the range in Space-time.`,
+  );
+}
+
+function savePerfetto({ session, source }: Live): void {
+  const records = session.kept();
+  const parts: string[] = [];
+  const trace = new TraceWriter((text) => parts.push(text));
+  trace.take(records);
+  trace.end(Math.round(source.liveAt()));
+  offerFile(parts.join(''), 'loom-trace.json');
+  const which = `${records[0]?.n === 0 ? 'all' : 'the newest'} ${commas(records.length)} records`;
+  showStatus(
+    'export',
+    `Saved ${which} as loom-trace.json. Open it in Perfetto or Chrome DevTools.`,
+  );
+}
+
+export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto };
