@@ -27,7 +27,10 @@ const wrongOnTheWall = (page: Page): Promise<string[]> =>
     );
     const wrong = texts.flatMap((element) => {
       const words = element.textContent ?? '';
-      const drawn = element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : 1;
+      // A picture of keys is scaled as a whole.
+      const scale = Number(element.closest<HTMLElement>('.keys')?.style.scale ?? 1);
+      const drawn =
+        element instanceof SVGGraphicsElement ? (element.getScreenCTM()?.a ?? 1) : scale;
       const size = Number.parseFloat(getComputedStyle(element).fontSize) * drawn;
       const box = element.getBoundingClientRect();
       const isCut =

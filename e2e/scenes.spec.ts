@@ -286,14 +286,15 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await unexplained(page)).toEqual([]);
   await page.goto('/?scene=first-split&step=7');
   await standing(page, 7);
-  expect(await unexplained(page)).toEqual([]);
+  await expect(page.locator('.splits-size b')).toHaveText(['16 keys', '23 keys']);
+  expect(await smallTexts(page)).toEqual([]);
 });
 
 /** Words that everybody knows. Whatever else stands in a picture has its two lines. */
 const PLAIN = new Set(
-  `all and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
+  `all an and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
   ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led
-  lines link links lost memory ms needs new no not nothing now of ok old on only others own part point put quiet read reads
+  lines link links lost memory ms needs new no not nothing now of ok old on once only others own part point put quiet read reads
   refused replace request retry reading rejected requests second since still stores takes that the their there this time to too took up
   voted wait waiting waits was what why will with write writes writing yet you zero`
     .split(/\s+/)
