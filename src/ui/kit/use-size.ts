@@ -59,6 +59,8 @@ function kindNow() {
     drawer: width < 1240,
     /** More than three stores and their logs do not fit between a lesson and the right panel. */
     crowded: width < 1560,
+    /** A lesson’s words, its picture and its events fit side by side. */
+    threeColumns: width >= 1400,
     /** The guide has room beside the stage. */
     guideFits: width >= 1240,
     /** The timeline does without its axis, and the console line is hidden. */

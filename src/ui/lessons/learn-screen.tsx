@@ -2,11 +2,12 @@
 // click away.
 
 import { useMemo } from 'react';
-import type { Challenge } from '../../lab/scene-format.ts';
+import { isKeyPicture, type Challenge } from '../../lab/scene-format.ts';
 import { canDecide, isAlive, leaderOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
+import { CloseButton } from '../kit/close-button.tsx';
 import { later } from '../kit/later.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { answer } from '../player/scene-player.ts';
@@ -24,6 +25,7 @@ import { useLearnTime } from './learn/learn-time.ts';
 import { useAttempt } from '../player/referee-store.ts';
 import './learn/learn.css';
 import './learn/learn-phone.css';
+import './learn/learn-fits.css';
 
 const BrokenChip = later(() => import('./learn/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('./learn/challenge-column.tsx'), 'ChallengeColumn');
@@ -48,36 +50,61 @@ export function LearnScreen() {
   const running = useScene((state) => state.phase === 'running' && !state.touched);
   const leaderless = useModel(isLeaderless);
   useLearnTime(scene === null ? leaderless : running);
-  const { phone } = useScreenKind();
+  const { phone, drawer, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
-  const selection = useViewer((viewer) => viewer.selection);
   const challenge = useOpenChallenge();
   const world = useScene((state) => state.world !== null);
+  const keys = isKeyPicture(scene?.picture);
+  const sharesColumn = events && !threeColumns;
+  const tight = phone ? keys || timeline : drawer || low || sharesColumn || (lowPanel && timeline);
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
       data-timeline={timeline || undefined}
+      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-tight={tight || undefined}
+      data-low={low || undefined}
     >
       {scene === null ? <PlainBar /> : <LessonBar />}
       {scene === null ? <FirstVisit /> : <SceneColumn />}
       <main className="learn-picture" aria-label="Cluster">
         <Notices />
-        {challenge === null ? world && <BrokenChip /> : <RefereeChip />}
-        {scene === null ? <PlainPicture /> : <LessonPicture phone={phone} />}
-        {events && (
-          <div className="learn-events">
-            {selection === null ? <StoryList /> : <ChosenThing selection={selection} />}
+        {challenge === null ? (
+          world && <BrokenChip />
+        ) : (
+          <div className="challenge-head">
+            <RefereeChip />
+            {!phone && <Parts />}
           </div>
         )}
+        {scene === null ? <PlainPicture /> : <LessonPicture phone={phone} />}
         <div className="learn-past">
           <PastBanner short />
         </div>
-        {!phone && <Parts />}
+        {!phone && challenge === null && <Parts />}
         {challenge !== null && <ChallengeTools challenge={challenge} />}
       </main>
+      {events && <Events />}
       {phone && <Parts />}
       {timeline && <TimelineDeck phone={phone} />}
+    </div>
+  );
+}
+
+/** What happened, or the thing that was chosen, which has a close button of its own. */
+function Events() {
+  const selection = useViewer((viewer) => viewer.selection);
+  return (
+    <div className="learn-events">
+      {selection === null ? (
+        <>
+          <CloseButton closes="Close the panel" onClose={() => setViewer({ panelOpen: false })} />
+          <StoryList />
+        </>
+      ) : (
+        <ChosenThing selection={selection} />
+      )}
     </div>
   );
 }

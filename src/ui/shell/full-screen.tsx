@@ -53,6 +53,18 @@ function useDrawer({ drawer, crowded }: ScreenKind): boolean {
 const cursorStyle = (tool: Tool) =>
   ({ '--tool-cursor': iconCursor(toolKind(tool).icon) }) as CSSProperties;
 
+/** In a lesson it stands in the bar, which has room then, while the stage has no headline to spare. */
+const DrawerButton = ({ inBar }: { readonly inBar: boolean }) => (
+  <Button
+    look="small"
+    className={inBar ? '' : 'drawer-open'}
+    aria-label="Events and legend"
+    onClick={() => setViewer({ panelOpen: true })}
+  >
+    {inBar ? 'Events' : 'Events and legend'}
+  </Button>
+);
+
 function DeskScreen(kind: ScreenKind) {
   const { guideFits, low } = kind;
   const railOpen = useRail(guideFits);
@@ -68,7 +80,7 @@ function DeskScreen(kind: ScreenKind) {
       data-tool={tool ?? undefined}
       style={tool === null ? undefined : cursorStyle(tool)}
     >
-      <TopBar phone={false} />
+      <TopBar phone={false}>{scene && drawer && !panelOpen && <DrawerButton inBar />}</TopBar>
       {scene ? <SceneColumn /> : railOpen ? <Guide /> : <ClosedRail />}
       <main className="centre" aria-label="Cluster">
         <RuleBanners />
@@ -85,11 +97,7 @@ function DeskScreen(kind: ScreenKind) {
         <ConsoleLine />
       </main>
       {(!drawer || panelOpen) && <RightPanel drawer={drawer} />}
-      {drawer && !panelOpen && (
-        <Button look="small" className="drawer-open" onClick={() => setViewer({ panelOpen: true })}>
-          Events and legend
-        </Button>
-      )}
+      {!scene && drawer && !panelOpen && <DrawerButton inBar={false} />}
       <TimelineDeck phone={false} />
     </div>
   );

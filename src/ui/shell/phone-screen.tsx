@@ -26,6 +26,7 @@ import { RuleBanners } from '../controls/raft/rule-banners.tsx';
 import { isApart, mapViewNow, useView } from '../session/use-view.ts';
 import { setViewer, useViewer, type Sheet, type StageView } from '../session/viewer-store.ts';
 import { PastBanner } from '../views/timeline/past-banner.tsx';
+import { CloseTools } from '../lessons/learn/close-tools.tsx';
 import { SceneColumn } from '../lessons/learn-screen.tsx';
 import { useInScene, useVisitorActs } from '../session/scene-store.ts';
 import { TimelineDeck } from '../views/timeline/timeline-deck.tsx';
@@ -72,7 +73,7 @@ export function PhoneScreen() {
   return (
     <div className="phone">
       <div className="acting">
-        <TopBar phone />
+        <TopBar phone>{scene && <CloseTools inBar />}</TopBar>
         <PastBanner short />
       </div>
       <main className="phone-main" aria-label="Cluster">

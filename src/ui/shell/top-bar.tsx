@@ -1,5 +1,6 @@
 // The top bar: the house's name, the cluster's menu, the view, the theme, help.
 
+import type { ReactNode } from 'react';
 import { isKeyPicture } from '../../lab/scene-format.ts';
 import { Button } from '../kit/button.tsx';
 import { Logo } from '../kit/icon.tsx';
@@ -15,7 +16,7 @@ import { ShareButton } from '../controls/share.tsx';
 import { ExportMenu } from '../views/spacetime/export-menu.tsx';
 import { ThemeButton } from '../controls/theme-button.tsx';
 
-export function TopBar({ phone }: { phone: boolean }) {
+export function TopBar({ phone, children }: { phone: boolean; children?: ReactNode }) {
   const scene = useInScene();
   const { drawer } = useScreenKind();
   return (
@@ -34,6 +35,7 @@ export function TopBar({ phone }: { phone: boolean }) {
         >
           {!phone && 'Lessons'}
         </Button>
+        {children}
       </div>
       {!phone && <Views />}
       <div className="top-right">

@@ -29,7 +29,10 @@ const LOGS_BELOW = 196;
 const RULE = 190;
 /** Logs that would have less room than this are left out, and so are those that would leave the ring less. */
 const LOGS_LEAST = 60;
-const RING_LEAST = 120;
+const RING_LEAST = 170;
+/** Five of the smallest cards need this width, and the logs give way to them. */
+const RING_NARROWEST = 320;
+const LOGS_NARROWEST = 240;
 
 export function arrangeStage({ width, height, stores, headline, phone }: StageInput): StageParts {
   const top = headline ? HEADLINE : 0;
@@ -58,7 +61,8 @@ function stacked(whole: Box, stores: number): StageParts {
 }
 
 function sideBySide(whole: Box, stores: number): StageParts {
-  const width = Math.min(520, Math.max(360, Math.round(whole.width * 0.445)));
+  const wanted = Math.min(520, Math.max(360, Math.round(whole.width * 0.445)));
+  const width = Math.max(LOGS_NARROWEST, Math.min(wanted, whole.width - RING_NARROWEST - PAD - 8));
   const x = whole.width - width - PAD;
   const room = whole.height - TITLE - 8;
   const hasRule = room - (48 + stores * 46) >= RULE + 8;

@@ -18,6 +18,7 @@ import { act } from '../../session/tools.ts';
 import { backTo, openSceneNamed } from '../../player/scene-player.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { LinkNote } from '../../player/link-note.tsx';
+import { useScene } from '../../session/scene-store.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
@@ -29,6 +30,9 @@ interface Props {
   readonly scene: Scene;
   readonly challenge: Challenge;
 }
+
+/** The attempts whose time was started, by the steps that led to them. Opening all tools must not end a pause. */
+const started = new WeakSet<object>();
 
 export function ChallengeColumn({ scene, challenge }: Props) {
   const attempt = useAttempt((state) => state.attempt);
@@ -42,7 +46,11 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     session.stop();
   }, [solved, scene.id, attempt?.actions, session]);
   // Nobody has to start time: in a challenge the cluster lives.
-  useEffect(() => session.play(), [session]);
+  const steps = useScene((state) => state.steps);
+  useEffect(() => {
+    if (!started.has(steps)) session.play();
+    started.add(steps);
+  }, [session, steps]);
   const isOver = solved || failed !== null;
   useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
   return (

@@ -40,7 +40,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
           </>
         )}
       </div>
-      <div className="learn-title">
+      <div className="learn-title ellipsis">
         {group !== undefined && <span>{group} · </span>}
         {title !== undefined && <strong>{title}</strong>}
       </div>

@@ -160,9 +160,11 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: strin
         ))}
       </div>
       {asking && (
-        <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
-          I don’t know, show me
-        </button>
+        <div className="lesson-stays">
+          <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
+            I don’t know, show me
+          </button>
+        </div>
       )}
       {phase === 'running' && (
         <button
@@ -322,7 +324,7 @@ function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }
   const asked = (scene.script[steps.length]?.ask ?? null) !== null;
   const look = quiet ? 'big-button' : 'big-button big-primary';
   return (
-    <div className="lesson-turns">
+    <div className="lesson-turns lesson-stays">
       <button
         type="button"
         className="big-button"

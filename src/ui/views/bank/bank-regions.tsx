@@ -99,6 +99,12 @@ function columnOf({ keys: own }: RegionModel, keys: readonly Bytes[], layout: Ba
   return { ...box, width: Math.min(WIDEST, room) };
 }
 
+/** A narrow cell first does without its oldest entry, then without the place of the next one. */
+const entriesIn = (width: number): [from: number, to: number] => [
+  width < 220 ? 1 : 0,
+  width < 170 ? 3 : 4,
+];
+
 function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: boolean }) {
   const tool = useViewer((viewer) => viewer.tool);
   const chosen = useViewer(
@@ -129,7 +135,7 @@ function Cell({ cell, box, indexed }: { cell: ReplicaCell; box: Box; indexed: bo
         <span>term {term}</span>
       </span>
       <span className="cell-entries" aria-hidden="true">
-        {entries.map((entry) => (
+        {entries.slice(...entriesIn(box.width)).map((entry) => (
           <span key={entry.index} data-kind={entry.kind} data-state={entry.state}>
             {indexed && <small>{entry.word === null ? '' : entry.index}</small>}
             <b>{entry.word}</b>

@@ -30,7 +30,12 @@ export interface BankStageProps {
   readonly keys: readonly Bytes[];
 }
 
-export const BankStage = memo(function BankStage({ width, height, phone, keys }: BankStageProps) {
+export const BankStage = memo(function BankStage(props: BankStageProps) {
+  const { width, height, keys } = props;
+  // A scene has words of its own.
+  const scene = useInScene();
+  // They can leave the bank of a small window no more room than it has on a phone.
+  const phone = props.phone || (scene && (width < 700 || height < 400));
   const brief = keys.length > 2;
   const model = useStageModel((world, now) => bankModel(world, now, keys, brief), [keys, brief]);
   const tellers = model.tellers.length;
@@ -49,8 +54,6 @@ export const BankStage = memo(function BankStage({ width, height, phone, keys }:
   );
   const view = useView();
   const isFlat = layout.low && (layout.tellers[0]?.height ?? 0) < 60;
-  // A scene has words of its own.
-  const scene = useInScene();
   const accounts = model.accounts.map((account, i) => {
     const box = layout.accounts[i];
     return box && <AccountCard key={account.key} account={account} box={box} look={layout.look} />;

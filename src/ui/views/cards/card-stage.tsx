@@ -13,7 +13,7 @@ import { LanesView, pathOf } from '../ring/lanes-view.tsx';
 import { MessageLayer } from '../ring/message-layer.tsx';
 import { laneLength, spotOn } from '../../kit/message-path.ts';
 import { useTempo } from '../ring/tempo.ts';
-import { useInScene, useScene } from '../../session/scene-store.ts';
+import { isChallengeOpen, useInScene, useScene } from '../../session/scene-store.ts';
 import { useSessionState, useStageModel, type Make } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import {
@@ -61,12 +61,22 @@ type Cast = CardsModel & Partial<SceneCardsModel>;
 
 const listOf = (names: string): string[] => (names === '' ? [] : names.split(' '));
 
+/** For stages on which the usual cards would touch. The last three are compact cards. */
+const SMALLER = [
+  [240, 118],
+  [170, 118],
+  [170, 76],
+  [140, 76],
+  [112, 76],
+] as const;
+
 const Cards = memo(function Cards({
   width,
   height,
   ...others
 }: Props & { width: number; height: number }) {
   const { phone } = useScreenKind();
+  const inChallenge = useScene(isChallengeOpen);
   const make = useInScene() ? sceneCardsModel : cardsModel;
   const model = useStageModel<Cast>(make, [make]);
   const names = model.cards.map(({ node }) => node).join(' ');
@@ -81,15 +91,19 @@ const Cards = memo(function Cards({
         ? [240, 128]
         : [width < 900 ? 290 : 328, height < 620 ? 136 : 148];
     const side = narrow ? 12 : 40;
-    const top = phone ? 23 : Math.min(84, Math.max(60, height * 0.09));
-    const foot = phone ? 9 : Math.max(56, Math.min(height * 0.17, height - 560));
+    // A challenge has its referee above the picture, and no tags over its cards.
+    const roomy = Math.min(84, Math.max(60, height * 0.09));
+    const top = inChallenge ? (phone ? 9 : 16) : phone || (narrow && height < 520) ? 23 : roomy;
+    const least = inChallenge ? 16 : 56;
+    const foot = phone ? 9 : Math.max(least, Math.min(height * 0.17, height - 560));
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
     return layoutCards({ stores: listOf(names), clients: listOf(clients), pd }, area, {
       card,
+      smaller: SMALLER.filter(([wide]) => wide <= card[0]),
       widest: 320,
       radius: 10,
     });
-  }, [names, clients, pd, width, height, phone]);
+  }, [names, clients, pd, width, height, phone, inChallenge]);
   return (
     <CardsPicture {...others} width={width} height={height} layout={layout} make={make} lines />
   );

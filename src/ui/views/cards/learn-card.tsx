@@ -25,20 +25,25 @@ const DIAL_WIDTH = 30;
 /** Of a card on a phone: its timer has a line of its own. */
 const isNarrow = (box: Box): boolean => box.width < 260;
 
+const WIDE = { pad: 16, ring: 8, gap: 5, line: 36, word: 16 };
+const NARROW = { pad: 12, ring: 5, gap: 4, line: 30, word: 16 };
+/** Where five stores share a small stage. */
+const COMPACT = { pad: 7, ring: 3, gap: 4, line: 23, word: 13 };
+
 export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
   const { card, box, part, tag, onChoose } = props;
   const { name, word, look, writes } = card;
   const down = look === 'down' || look === 'destroyed';
-  const nameWidth = textWidth(name, 24, true);
+  const compact = box.height < 100;
+  const nameWidth = textWidth(name, compact ? 18 : 24, true);
   const narrow = isNarrow(box);
-  const pad = narrow ? 12 : 16;
-  const ring = narrow ? 5 : 8;
-  const gap = narrow ? 4 : 5;
-  const width = (box.width - 2 * pad - gap * 2) / 3;
-  const height = narrow ? (box.height < 130 ? 42 : 52) : 60;
-  const line = narrow ? 30 : 36;
+  const { pad, ring, gap, line, word: wordSize } = compact ? COMPACT : narrow ? NARROW : WIDE;
+  // The narrowest card has room for the newest two writes.
+  const room = box.width < 130 ? 2 : 3;
+  const width = (box.width - 2 * pad - gap * (room - 1)) / room;
+  const height = compact ? 38 : narrow ? (box.height < 130 ? 42 : 52) : 60;
   const free = box.width - 2 * pad - nameWidth - 7;
-  const asks = card.paused ? null : card.asks;
+  const asks = card.paused || compact ? null : card.asks;
   const asksWords = narrow || free > ASKS_WIDTH;
   const asksWidth = asks === null || narrow ? 0 : asksWords ? ASKS_WIDTH : DIAL_WIDTH;
   return (
@@ -47,6 +52,8 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
       transform={`translate(${box.x} ${box.y})`}
       aria-label={card.ariaLabel}
       data-node={card.node}
+      data-compact={compact || undefined}
+      data-narrow={box.width < 200 || undefined}
       data-part={part ?? undefined}
       {...button(() => onChoose(card.node))}
     >
@@ -74,7 +81,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
       <text className="learn-name" x={pad} y={line}>
         {name}
       </text>
-      {textWidth(word, 16, true) + asksWidth < free && (
+      {textWidth(word, wordSize, true) + asksWidth < free && (
         <text className="learn-word" x={pad + nameWidth + 7} y={line}>
           {word}
         </text>
@@ -83,7 +90,7 @@ export const LearnStoreCard = memo(function LearnStoreCard(props: Props) {
       {asks !== null && card.log === undefined && (
         <Asks {...asks} x={narrow ? pad : box.width - pad} words={asksWords} narrow={narrow} />
       )}
-      {writes.map((write, i) => (
+      {writes.slice(-room).map((write, i) => (
         <Write
           key={i}
           write={write}
@@ -166,21 +173,44 @@ function Write({ write, x, y, width, height }: WriteProps) {
       {has !== 'no' && (
         <>
           <text className="learn-key" x={middle} y={height * 0.37}>
-            {key}
+            <Fitted text={key} size={height < 50 ? 13 : 14} room={width - 2} code />
           </text>
           <text className="learn-value" x={middle} y={height * (height < 50 ? 0.84 : 0.79)}>
-            {value}
+            <Fitted text={value} size={height < 40 ? 16 : width < 60 ? 18 : 21} room={width - 2} />
           </text>
           <path className="learn-foot" d={`M0 ${height}H${width}`} />
         </>
       )}
       {has === 'no' && (
         <text className="learn-lacks" x={middle} y={height / 2 + 5}>
-          no {key}
+          <Fitted before="no " text={key} size={height < 40 ? 12 : 14} room={width} />
         </text>
       )}
     </g>
   );
+}
+
+interface FittedProps {
+  readonly before?: string;
+  readonly text: string;
+  /** Of the type that the style sheet gives it, at most. */
+  readonly size: number;
+  readonly room: number;
+  readonly code?: boolean;
+}
+
+const SMALLEST_TYPE = 12;
+
+/** A long key or value gets smaller type, and then loses its beginning, because similar keys differ at the end. */
+function Fitted({ before = '', text, size, room, code = false }: FittedProps) {
+  const widthOf = (words: string, type: number) =>
+    code ? words.length * type * 0.6 : textWidth(before + words, type, true);
+  if (widthOf(text, size) <= room) return before + text;
+  const fontSize = Math.max(SMALLEST_TYPE, Math.floor((size * room) / widthOf(text, size)));
+  let rest = text;
+  const shown = () => (rest === text ? text : `…${rest}`);
+  while (rest.length > 1 && widthOf(shown(), fontSize) > room + 2) rest = rest.slice(1);
+  return <tspan style={{ fontSize }}>{before + shown()}</tspan>;
 }
 
 interface AsksProps {

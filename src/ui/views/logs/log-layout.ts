@@ -41,6 +41,8 @@ const GAP = 2;
 const NAMES = { wide: 126, narrow: 92 };
 /** Match and next stand below a row. */
 const FOOT = 14;
+/** Beside a narrow row stand its name, its commit index and a word about its progress. */
+const THREE_LINES = 50;
 /** At least one empty column follows the newest entry; two where there is room. */
 const AHEAD = 2;
 
@@ -53,7 +55,7 @@ export function layoutLogs(input: LogLayoutInput): LogLayout {
   const headY = low ? 20 : wide ? 26 : 20;
   const commandY = wide ? headY + 17 : null;
   const top = wide ? headY + 26 : 30;
-  const room = (height - top - entry.height - FOOT) / Math.max(1, rows - 1);
+  const room = (height - top - (wide ? entry.height + FOOT : THREE_LINES)) / Math.max(1, rows - 1);
   const rowPitch = Math.max(38, Math.min(wide ? 47 : 66, Math.floor(room)));
   const nameX = wide ? 8 : 0;
   const start = NAMES[mode];

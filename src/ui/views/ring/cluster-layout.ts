@@ -51,6 +51,9 @@ const WIDEST = 242;
 /** Clients and PD stand this much higher than the first card, so that a lane can pass above it. */
 const LIFT = 14;
 
+/** Large cards that stand closer than this above each other leave no room for a sentence. */
+const LEAST_BETWEEN = 110;
+
 /** A head and up to three lines. */
 export const CENTRE_HEIGHT = 96;
 
@@ -62,24 +65,29 @@ export function layoutCluster(nodes: ClusterNodes, area: Box): ClusterLayout {
     const placed = placeAll(nodes, area, size);
     if (hasRoom(placed, area, SIZES[size].gap)) return routed(placed, size, area);
   }
-  return routed(placeAll(nodes, area, 'tiny'), 'tiny', area);
+  const tiny = placeAll(nodes, area, 'tiny');
+  // Where it is too low for clients one below the other, they stand side by side.
+  const flat = { ...tiny, ...rowOf(nodes, { ...area, y: area.y - LIFT }) };
+  return routed(!hasRoom(tiny, area, 0) && hasRoom(flat, area, 0) ? flat : tiny, 'tiny', area);
 }
 
-/** The same for large cards. Clients and PD get the largest corner cards that keep clear of them, or else a row above. */
+type Card = readonly [width: number, height: number];
+
+/** The same for large cards: the first size that leaves room between them, or else the last. */
 export function layoutCards(
   nodes: ClusterNodes,
   area: Box,
-  { card, widest, radius }: { card: readonly [number, number]; widest: number; radius: number },
+  {
+    card,
+    smaller = [],
+    widest,
+    radius,
+  }: { card: Card; smaller?: readonly Card[]; widest: number; radius: number },
 ): Omit<ClusterLayout, 'size'> {
-  const around = ringOf(nodes.stores, area, card, widest);
-  const isClear = ({ box }: Place) => around.every((store) => !overlaps(grown(box, 8), store.box));
-  const corners = (['large', 'middle', 'small', 'tiny'] as const)
-    .map((size) => cornersOf(nodes, { ...area, y: area.y + LIFT }, size))
-    .find((sides) => everyPlace({ ...sides, stores: [] }).every(isClear));
-  const { clients, pd } = corners ?? rowOf(nodes, area);
-  const row = SIZES.tiny.client[1] + 12;
-  const below = { ...area, y: area.y + row, height: area.height - row };
-  const places = corners === undefined ? ringOf(nodes.stores, below, card, widest) : around;
+  let placed = placeCards(nodes, area, card, widest);
+  for (const next of smaller)
+    if (!hasRoom(placed, area, SIZES.tiny.gap)) placed = placeCards(nodes, area, next, widest);
+  const { stores: places, clients, pd } = placed;
   const centre = places.length === 3 ? betweenThree(places) : centreFor(places, area);
   const words =
     centre === null
@@ -89,6 +97,19 @@ export function layoutCards(
     ...{ stores: places, clients, pd, centre, radius },
     lanes: routeLanes({ stores: places, all: everyPlace({ stores: places, clients, pd }), words }),
   };
+}
+
+/** Clients and PD get the largest corner cards that keep clear of the stores, or else a row above. */
+function placeCards(nodes: ClusterNodes, area: Box, card: Card, widest: number): Placed {
+  const around = ringOf(nodes.stores, area, card, widest);
+  const isClear = ({ box }: Place) => around.every((store) => !overlaps(grown(box, 8), store.box));
+  const corners = (['large', 'middle', 'small', 'tiny'] as const)
+    .map((size) => cornersOf(nodes, { ...area, y: area.y + LIFT }, size))
+    .find((sides) => everyPlace({ ...sides, stores: [] }).every(isClear));
+  if (corners !== undefined) return { ...corners, stores: around };
+  const row = SIZES.tiny.client[1] + 12;
+  const below = { ...area, y: area.y + row, height: area.height - row };
+  return { ...rowOf(nodes, area), stores: ringOf(nodes.stores, below, card, widest) };
 }
 
 /** The smallest cards, side by side. */
@@ -106,6 +127,7 @@ function betweenThree([upper, lower]: readonly Place[]): ClusterLayout['centre']
   if (upper === undefined || lower === undefined) return null;
   const bottom = upper.box.y + upper.box.height;
   const { x } = centreOf(upper.box);
+  if (lower.box.y - bottom < LEAST_BETWEEN) return null;
   return { x, y: bottom + (lower.box.y - bottom) * 0.57, width: 270 };
 }
 

@@ -30,7 +30,7 @@ export const WeaveLinks = memo(function WeaveLinks({ shape, layout }: LinksProps
           top: px(rulerY - 20),
         }}
       >
-        Links, msgs per s
+        {shape.stores.length > 4 ? 'Messages per s' : 'Per second'}
       </p>
       {shape.stores.map(({ node, name }, i) => (
         <span
