@@ -29,9 +29,8 @@ const SWITCH = [
   ['client-map', 'Clients'],
 ] as const;
 
-/** The switch stands beside the headings where the picture is wide enough to have them, and else above it. */
+/** The switch has a row of its own above the picture. */
 const SWITCH_HEIGHT = 40;
-const HEADINGS_FROM = 620;
 
 function questionOf({
   scene,
@@ -62,7 +61,7 @@ export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureP
   const wall = wallFrom !== undefined;
   const tools = useViewer(({ lessonTools }) => !inScene || lessonTools) && !wall;
   const hasSwitch = tools && SWITCH.some(([view]) => view === name);
-  const above = hasSwitch && (width < HEADINGS_FROM || name === 'client-map') ? SWITCH_HEIGHT : 0;
+  const above = hasSwitch ? SWITCH_HEIGHT : 0;
   const View = VIEWS[name];
   return (
     <div
