@@ -66,7 +66,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await expect(page.locator('.lesson-words')).toContainText('S3 did ask first.');
   await expect(page.locator('.learn-tag')).toHaveText(['next leader', 'your answer']);
   await expect(page.locator('.refusal text')).toHaveText(['S3 asks first', 'S2 says no']);
-  await page.getByRole('button', { name: /^Play the world where S3 wins/ }).click();
+  await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.getByRole('heading', { name: 'S3 wins, and joe is gone.' })).toBeVisible();
   await expect(page.locator('.learn-centre')).toContainText('It does not have joe.');
   await page.getByRole('button', { name: 'Next question' }).click();

@@ -62,7 +62,7 @@ test('notices stand beside the picture and hide none of it', async ({ page }) =>
     notices: [{ id: 1, kind: 'node-died', node: 's2', reason: 'gone' }],
   });
   await expect(page.getByText('This cluster is only in memory.')).toBeVisible();
-  await expect(page.getByText('this machine is behind: 4×')).toBeVisible();
+  await expect(page.getByText('4× slower than asked')).toBeVisible();
   await expect(page.getByRole('progressbar', { name: 'Replayed' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Restart Store 2' })).toBeVisible();
   const stage = await page.locator('.stage').boundingBox();

@@ -1,7 +1,7 @@
 // The table of `loom`'s subcommands. A new row appears in `loom --help` and works with `npm run lab --` too.
 
 import { LOOM_VERSION } from '../browser/protocol/version.ts';
-import { helpText } from '../lab/console/all.ts';
+import { helpText, verbOf } from '../lab/console/all.ts';
 import { ExitError } from './exit-error.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
 import { gradeFolder } from './grade.ts';
@@ -102,7 +102,10 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
   return runProgram(overview(table), async () => {
     if (verb === '--version' || verb === '-v') return say(LOOM_VERSION);
     if (verb !== 'help')
-      throw new ExitError(2, `\`${verb}\` is not a command.\n\n${overview(table)}`);
+      throw new ExitError(
+        2,
+        `\`${verb}\` is not a command.${verbOf(verb) === null ? '' : ' It is a console word: put it in a script for `loom run`.'}\n\n${overview(table)}`,
+      );
     const [word] = args;
     if (word === undefined) return say(`${overview(table)}\n\n${helpText(null)}`);
     // The console has a `run` too.

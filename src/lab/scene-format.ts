@@ -161,7 +161,7 @@ export interface OptionSource {
 
 /** The run again from the question on, changed so that this answer is right. Its steps take the place of the step's own. */
 export interface WorldSource {
-  /** After "Play the world where": S3 wins. */
+  /** After "See what happens if": S3 wins. */
   readonly name: Text;
   readonly script: readonly Omit<StepSource, 'ask'>[];
 }

@@ -38,6 +38,12 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   );
 });
 
+test('an election names the split vote before it', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait 3s', 'pause leader', "wait until {count('raft/became-leader') >= 2}"]);
+  expect(await ask(lab, 'why r1')).toMatch(/You paused S3[^]*S\d and S\d .* split the vote/);
+});
+
 test('a write that waits names the stores that its leader cannot reach, but not a fault that leaves a majority', async () => {
   const lab = await started();
   await runAll(lab, ['pause s2', 'put ann 2', DONE]);

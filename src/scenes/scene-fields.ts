@@ -69,7 +69,7 @@ const option: Says<OptionSource> = {
 };
 
 const world: Says<WorldSource> = {
-  name: 'follows the words “Play the world where”: `S3 wins`',
+  name: 'follows the words “See what happens if”: `S3 wins`',
   script: 'steps in place of the step’s own',
 };
 

@@ -17,7 +17,7 @@ export const loseTheLeader = defineScene({
       until: "leader('r1') != null && region('r1').commit == region('r1').lastIndex",
       bind: { $leader: "leader('r1')", $term: "region('r1').term" },
       highlight: ['store:{{$leader}}'],
-      say: 'Once more, step by step, with three empty computers. TiKV calls them stores. {{$leader}} is the leader: every read and write goes through it.',
+      say: 'Here are three empty computers. TiKV calls them stores, and keeps them in agreement with the Raft protocol. {{$leader}} is the leader: every read and write goes through it.',
     },
     {
       id: 'acknowledged',

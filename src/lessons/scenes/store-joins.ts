@@ -84,7 +84,7 @@ export const storeJoins = defineScene({
         'regions().every(r => r.leader != null)',
       ],
       highlight: ['pd'],
-      say: 'PD goes on like this, a few Regions at a time, until the stores are balanced. c1 could read and write all along.',
+      say: 'PD repeats this, a few Regions at a time, until the stores are balanced. c1 can read and write the whole time.',
     },
   ],
 });

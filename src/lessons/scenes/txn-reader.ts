@@ -42,7 +42,7 @@ export const txnReader = defineScene({
           },
         ],
         answer: "!op(7).ended ? 'waits' : op(7).value == '100' ? 'old' : 'new'",
-        rule: 'A reader at a lock asks the primary key. If that is committed, it reads the new value. If the transaction is still running, it reads the old value, and the commit must get a later timestamp.',
+        rule: 'A reader at a lock asks the primary. If that is committed, it reads the new value. If the transaction is still running, it reads the old value, and the commit must get a later timestamp.',
       },
       do: ['c2: begin as B', 'c2: get ann'],
       until: 'op(7).ended',

@@ -1,4 +1,4 @@
-// Two clients write the same keys: the second one has to start over, and no money is lost.
+// Two clients write the same key: the second one has to start over, so no update is lost.
 
 import { defineScene } from '../../lab/scene-format.ts';
 import { BANK, TWO_REGIONS } from './accounts.ts';
@@ -11,7 +11,10 @@ export const txnSameKey = defineScene({
   seed: 3,
   ...BANK,
   script: [
-    { ...TWO_REGIONS, say: 'ann and bob have 100 each.' },
+    {
+      ...TWO_REGIONS,
+      say: 'ann and bob have 100 each. This time the money goes out as cash, so the total will fall.',
+    },
     {
       id: 'both-read',
       do: ['c1: begin as A', 'c1: get ann', 'c2: begin as B', 'c2: get ann'],
@@ -19,7 +22,7 @@ export const txnSameKey = defineScene({
       within: '5s',
       expect: ["op(6).value == '100'", "op(8).value == '100'"],
       highlight: ['client:c1', 'client:c2'],
-      say: 'Two clients want to take 30 from ann. Both read 100, so both will write 70.',
+      say: 'Two clients want to withdraw 30 from ann. Both read 100, so both will write 70.',
     },
     {
       id: 'first',
@@ -54,7 +57,7 @@ export const txnSameKey = defineScene({
               ],
             },
           },
-          { id: 'refused', text: 'c2 is refused', note: 'ann changed since it read' },
+          { id: 'refused', text: 'c2 is rejected', note: 'ann changed since it read' },
         ],
         answer: "txn('B').phase == 'done' ? 'lost' : 'refused'",
         rule: 'A transaction fails if a key that it writes has changed since it began.',
@@ -64,17 +67,17 @@ export const txnSameKey = defineScene({
       within: '10s',
       expect: ['!op(12).ok', 'locks().length == 0'],
       highlight: ['client:c2', 'key:ann'],
-      title: 'c2 is refused.',
+      title: 'c2 is rejected.',
       say: 'ann changed after B began, so what B read is out of date. B leaves no trace.',
     },
     {
       id: 'again',
-      do: ['c2: move 30 ann bob'],
-      until: 'op(13).ended',
+      do: ['c2: begin as C', 'c2: get ann', 'c2: put ann 40', 'c2: commit'],
+      until: "txn('C').phase == 'done'",
       within: '10s',
-      expect: ['op(13).ok', "versions('ann').at(0).value == '40'"],
+      expect: ["op(14).value == '70'", "versions('ann').at(0).value == '40'"],
       highlight: ['client:c2', 'txn:C'],
-      say: 'So c2 starts over: it reads 70, writes 40, and pays the 30 to bob. Now ann has lost 30 twice, as she should.',
+      say: 'So c2 starts over: it reads 70 and writes 40. Now both withdrawals count: 60 left the bank, and ann has 60 less.',
     },
   ],
 });

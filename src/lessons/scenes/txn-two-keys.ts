@@ -35,7 +35,7 @@ export const txnTwoKeys = defineScene({
       expect: ["lock('ann').txn == 'A' && lock('bob').txn == 'A'"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'It locks both accounts.',
-      say: 'The new values, 70 and 130, wait behind the locks. c1 could still give up, and nothing would have happened.',
+      say: 'The new values, 70 and 130, wait behind the locks, and c1 could still give up. This is the first phase of Percolator, the commit protocol that TiKV uses.',
     },
     {
       id: 'commit-point',

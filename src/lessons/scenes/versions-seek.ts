@@ -38,7 +38,7 @@ export const versionsSeek = defineScene({
         $newer: "position(versions('ann')[1].commitTs)",
       },
       expect: ["versions('ann').length == 5", '$seen < 8 && $newer > 10'],
-      say: 'Each write added a version, and the old ones stayed. A read has a timestamp too: it sees the data as it was at that moment.',
+      say: 'Each write added a version, and the old ones stayed. This is called MVCC. A read has a timestamp too: it sees the data as it was at that moment.',
     },
     {
       id: 'read',

@@ -41,7 +41,7 @@ export const writeDone = defineScene({
           {
             id: 'three',
             text: 'Once all three have it',
-            note: 'Safe is safe',
+            note: 'The safest choice',
             why: 'Then one slow store would slow down everybody. Two copies are enough to survive the loss of any one store.',
           },
         ],

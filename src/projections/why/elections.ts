@@ -182,7 +182,12 @@ function timedOut(asked: Asked, asking: Campaign): Cause {
               ),
               ...reasons,
             ];
-      return [...lastWord, ...slowElection(asked, asking, span), ...whyFirst(asked, asking, since)];
+      return [
+        ...lastWord,
+        ...slowElection(asked, asking, span),
+        ...splitVotes(asked, asking, span),
+        ...whyFirst(asked, asking, since),
+      ];
     },
   );
 }
@@ -225,6 +230,27 @@ function slowElection(asked: Asked, asking: Campaign, span: Span): Cause[] {
   return first === undefined || first.n >= asking.n
     ? []
     : noMajority(asked, member, { from: first.at, to: asking.at });
+}
+
+/** Earlier terms of this vacancy in which several stores asked for votes. None of them won, or the vacancy would have ended. */
+function splitVotes(asked: Asked, asking: Campaign, span: Span): Cause[] {
+  const rivals = during(
+    asked,
+    'raft/became-candidate',
+    span,
+    ({ n, event }) => event.region === asking.event.region && n < asking.n,
+  );
+  return [...new Set(rivals.map(({ event }) => event.term))].flatMap((term) => {
+    const [first, ...others] = rivals.filter(({ event }) => event.term === term);
+    if (first === undefined || others.length === 0) return [];
+    const stores = nodeNames([first, ...others].map(({ id }) => id.node));
+    return [
+      chance(
+        first,
+        `By chance, ${stores} asked for votes in the same term, ${term}, and split the vote`,
+      ),
+    ];
+  });
 }
 
 /** Why this store, and not another one, was the first to ask. */

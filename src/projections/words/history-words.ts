@@ -87,7 +87,7 @@ const EXPLANATIONS: Readonly<
   'kill-client': 'Any locks that a dead client holds stay until someone else resolves them.',
   pause: 'A paused node loses nothing, but the others can’t tell it from a dead one.',
   restart: 'A restarted node knows only what is on its disk.',
-  join: 'A new store starts empty. PD decides which replicas move to it.',
+  join: 'A new store starts empty. PD moves replicas to it only if that evens out the data, which takes several Regions.',
   retire: 'A store can leave only after its replicas have moved to other stores.',
   command: null,
   write: 'A write is confirmed once a majority of the replicas have it on disk.',

@@ -53,12 +53,12 @@ const transaction = (name: string | null): string =>
   name === null ? 'its transaction' : `transaction ${name}`;
 
 const LOADS: Readonly<Record<Load['kind'], string>> = {
-  uniform: 'puts and gets on all keys alike',
-  hot: 'puts, most of them on a few keys',
-  append: 'puts, each key after the last',
+  uniform: 'reads and writes of random keys',
+  hot: 'writes, mostly to a few keys',
+  append: 'writes to increasing keys',
 };
 
-/** `puts and gets on all keys alike, 10 a second, for 5 s`. */
+/** `reads and writes of random keys, 10 a second, for 5 s`. */
 export function loadWords({ kind, rate, duration: time }: Load): string {
   return `${LOADS[kind]}, ${rate} a second${time === null ? '' : `, for ${duration(time)}`}`;
 }

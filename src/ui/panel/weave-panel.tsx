@@ -177,7 +177,7 @@ function PdPart() {
       <Table table={stores} />
       <h3 className="panel-heading">Operators</h3>
       {pd.operators.length === 0 ? (
-        <p className="panel-empty">PD has nothing to move.</p>
+        <p className="panel-empty">PD is not moving anything.</p>
       ) : (
         <ul className="weave-operators">
           {pd.operators.map((operator) => (

@@ -1,7 +1,7 @@
 // What has become of an operation so far, in a sentence.
 
 import { operation } from '../../../projections/facts/questions.ts';
-import { endedWords } from '../../../projections/words/outcome-words.ts';
+import { callErrorWords, endedWords } from '../../../projections/words/outcome-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 
@@ -13,7 +13,7 @@ export function outcomeOf(world: World, op: number | null): string | null {
   if (outcome !== null) return `${endedWords(found.client, { ...found, outcome })}.`;
   if (found.abandoned) return `${found.client} lost power, so no one is waiting for the answer.`;
   if (found.waiting !== null)
-    return `${found.client} will try again soon (backoff ${found.waiting.kind}).`;
+    return `${found.client} will try again soon, because ${callErrorWords(found.waiting.error)}.`;
   return found.to === null
     ? `${found.client} is asking PD where to send it.`
     : `${found.client} is waiting for ${nodeName(found.to)}.`;

@@ -35,7 +35,7 @@ export const LinkSquares = memo(function LinkSquares() {
   };
   return (
     <section className="links" aria-label="Links">
-      <h2 className="panel-heading">Links, messages a second</h2>
+      <h2 className="panel-heading">Messages per second on each link</h2>
       <div
         className="link-grid"
         role="grid"

@@ -274,7 +274,7 @@ function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
     >
       {primary && <Icon name="play" />}
       <span>
-        <strong>Play the world where {option.world?.name}</strong>
+        <strong>See what happens if {option.world?.name}</strong>
         {primary && (
           <small>The same run{isRule === true ? ', without this rule' : ', changed'}</small>
         )}

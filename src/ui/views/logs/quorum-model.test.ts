@@ -30,7 +30,7 @@ describe('the commit rule', () => {
     const lab = await labOf(4, { stores: 5 });
     await runAll(lab, ['put ann 1', 'wait 4s']);
     expect(quorumModel(lab.world, 1, null)?.text).toMatch(
-      /five of five disks.* knows of five, and three are a majority\./,
+      /five of five disks.* knows that it is on five disks, and three are a majority\./,
     );
   });
 

@@ -92,7 +92,7 @@ function knownWords(leader: Replica, entry: number, majorities: readonly Majorit
     return `${me} knows of at least ${neededWords(majorities)}, and that is a majority of both.`;
   const count = only.voters.filter(has).length;
   const enough = count === only.needed ? 'that is' : `${counted(only.needed)} are`;
-  return `${me} knows of ${counted(count)}, and ${enough} a majority.`;
+  return `${me} knows that it is on ${counted(count)} ${count === 1 ? 'disk' : 'disks'}, and ${enough} a majority.`;
 }
 
 function explain(

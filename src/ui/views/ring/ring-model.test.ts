@@ -74,5 +74,5 @@ test('PD’s card names the leader of the Region that the ring shows', () => {
     story.tell('pd1', { type: 'pd/region-learned', region, leader, term: 6 });
   }
   const lines = [1, 1001, 1005].map((region) => ringModel(worldOf(story), region).pd?.line);
-  expect(lines).toEqual(['leader: S3', 'leader: S1', 'leader: unknown']);
+  expect(lines).toEqual(['routes to S3', 'routes to S1', 'leader: unknown']);
 });

@@ -271,7 +271,7 @@ function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
         ? Object.keys(world.pd.regions).length === 0
           ? 'no Region yet'
           : 'leader: unknown'
-        : `leader: ${nodeName(`s${known.leader.storeId}`)}`;
+        : `routes to ${nodeName(`s${known.leader.storeId}`)}`;
   return { node: node.id, status: node.status, line, ariaLabel: `Placement driver, ${line}` };
 }
 

@@ -85,7 +85,7 @@ function SpeedSlider({ short }: { short: boolean }) {
       )}
       {playing && behind >= 1.5 && (
         <span className="behind" role="status">
-          this machine is behind: {Math.round(behind)}×
+          {Math.round(behind)}× slower than asked
         </span>
       )}
     </div>

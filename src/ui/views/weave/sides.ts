@@ -52,7 +52,7 @@ function pdDoes(world: World): string {
   const calls = flightCount(world, 'pd');
   const given = world.pd.given;
   return [
-    operators === 0 ? 'nothing to move' : plural(operators, 'operator'),
+    operators === 0 ? 'no moves under way' : plural(operators, 'operator'),
     ...(given === 0 ? [] : [`timestamp ${commas(given)}`]),
     ...(calls === 0 ? [] : [`${plural(calls, 'call')} in flight`]),
   ].join(' · ');

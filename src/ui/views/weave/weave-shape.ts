@@ -23,6 +23,9 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { StoreState } from '../../../tikv/pd/message.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
 
+/** PD calls a store that is being emptied Offline although it still runs, which misleads a newcomer. */
+const STATE_WORDS: Readonly<Record<string, string>> = { Offline: 'Retiring', Tombstone: 'Retired' };
+
 export interface RegionHead {
   readonly id: RegionId;
   readonly from: string | null;
@@ -245,7 +248,10 @@ function storeHead(world: StableWorld, node: NodeId): StoreHead {
             labels.map(({ value }) => value).join(' '),
             labels.map(({ key, value }) => `${key} ${value}`).join(', '),
           ],
-    state: store === undefined || store.state === 'Up' ? null : store.state,
+    state:
+      store === undefined || store.state === 'Up'
+        ? null
+        : (STATE_WORDS[store.state] ?? store.state),
     leads: `leader of ${commas(leads)}`,
     replicas: plural(replicas, 'replica'),
   };
