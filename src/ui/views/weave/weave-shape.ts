@@ -20,7 +20,6 @@ import { outWords, weaveSentence, wordedAlarm } from '../../../projections/words
 import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { StoreState } from '../../../tikv/pd/message.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
 
 /** PD calls a store that is being emptied Offline although it still runs, which misleads a newcomer. */
@@ -44,7 +43,7 @@ export interface StoreHead {
   /** Where PD knows that it stands: short, and in full. Null: nowhere in particular. */
   readonly place: readonly [string, string] | null;
   /** What PD calls it, where it is not simply up; its node may run all the same. */
-  readonly state: StoreState | null;
+  readonly state: string | null;
   readonly leads: string;
   readonly replicas: string;
 }
