@@ -85,14 +85,13 @@ test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
     const line = (): string => LINES[below(rng, LINES.length)] ?? '';
     const goOn = async (): Promise<void> => {
       await page.call.run(line());
-      await run(page, `wait ${200 + below(rng, 1800)}ms`);
+      await run(page, `wait ${200 + below(rng, 800)}ms`);
     };
     /** The hash that each history had while it was live. */
     const hashes = new Map<number, string>();
     const live = async () => (await page.session.histories.list()).find((each) => each.live);
     const note = async () => hashes.set((await live())?.number ?? 0, await page.call.hash());
-    // Enough records for a savepoint.
-    await run(page, 'wait 2s', 'load uniform 60/s for 2s', 'wait 2s');
+    await run(page, 'wait 1s', 'put joe 0', 'wait 1s');
     await goOn();
     for (let round = 0; round < 3; round++) {
       await note();

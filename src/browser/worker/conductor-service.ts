@@ -41,6 +41,8 @@ export interface ServiceOptions {
   /** Makes a worker for a node; null: this thread cannot. */
   readonly spawn: (() => NodeThread) | null;
   readonly locks?: Locks;
+  /** The most records between two checkpoints. */
+  readonly checkpointEvery?: number;
 }
 
 const NOT_RUNNING = 'No cluster is running on this page.';
@@ -66,7 +68,8 @@ class ConductorService {
   /** The calls whose answers tell what has happened in the cluster. */
   readonly #lab = this.#labCalls();
 
-  constructor(port: Port, { loom, build, engine, spawn, locks = browserLocks() }: ServiceOptions) {
+  constructor(port: Port, options: ServiceOptions) {
+    const { loom, build, engine, spawn, locks = browserLocks() } = options;
     this.#spawn = spawn;
     this.#cluster = new RunningCluster({
       post: (news) =>
@@ -78,7 +81,7 @@ class ConductorService {
       build,
       engine,
       wallMs: () => performance.now(),
-      checkpointEvery: CHECKPOINT_EVERY,
+      checkpointEvery: options.checkpointEvery ?? CHECKPOINT_EVERY,
     });
     this.#switcher = new ClusterSwitcher(this.#cluster, locks);
     this.#cluster.historyLines = {

@@ -38,6 +38,8 @@ async function act({ session }: FakePage, at: Micros): Promise<void> {
 }
 
 export async function measureHistories(rounds: number): Promise<Figure[]> {
+  // Node 20 has no navigator, in which the conductor looks for locks.
+  if (!('navigator' in globalThis)) Object.assign(globalThis, { navigator: {} });
   const empty = heapMiB();
   const page = await fakePage({ memory: 'A benchmark.', first: CLUSTER });
   for (const line of BUSY) await page.call.run(line);

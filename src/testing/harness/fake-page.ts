@@ -8,7 +8,7 @@ import type { FakeTab } from './fake-tabs.ts';
 
 export type FakePage = Awaited<ReturnType<typeof fakePage>>;
 
-/** Opens the last cluster, or a first one. Time moves only by calls. */
+/** Opens the last cluster, or a first one. Time moves only by calls. In a test's tab, checkpoints come often. */
 export async function fakePage(request: Partial<OpenRequest> = {}, tab?: FakeTab) {
   const { port1, port2 } = new MessageChannel();
   const inTab: Port = {
@@ -20,7 +20,7 @@ export async function fakePage(request: Partial<OpenRequest> = {}, tab?: FakeTab
     start: () => port1.start(),
   };
   const version = { loom: '0', build: '0', engine: '0' };
-  serveConductor(inTab, { ...version, spawn: null, ...(tab && { locks: tab.locks }) });
+  serveConductor(inTab, { ...version, spawn: null, ...(tab && { locks: tab.locks, checkpointEvery: 300 }) });
   const caller = connect<ConductorCalls>(port2);
   const session = new PageSession(caller);
   session.hear(port2);
