@@ -51,6 +51,7 @@ export class PageSession implements Session {
     this.clusters = call;
     this.histories = {
       list: call['histories.list'],
+      prepare: call['histories.prepare'],
       actAt: call['histories.actAt'],
       backTo: call['histories.backTo'],
       open: call['histories.open'],

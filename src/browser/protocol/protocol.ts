@@ -140,6 +140,7 @@ export function answersOfEnded(reason: string) {
     ...{ undoRemove: refused, forgetDeleted: refused, startOver: refused, undoStartOver: refused },
     ...{ history: refused, removeHistory: refused, fence: undefined },
     'histories.list': [],
+    'histories.prepare': undefined,
     'histories.actAt': { answer: { ...refused, from: null, to: null, at: 0 }, switched: null },
     'histories.link': { ...refused, recording: null },
     ...{ 'histories.backTo': refused, 'histories.open': refused, 'histories.adopt': refused },

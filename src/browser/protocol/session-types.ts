@@ -186,6 +186,8 @@ export interface Acted {
 /** The histories of the open cluster, by their numbers. A refusal changes nothing. */
 export interface ClusterHistoryCalls {
   list(): Promise<readonly History[]>;
+  /** Replays up to a past moment in advance, so that acting there is quick. It changes nothing. */
+  prepare(cut: Cut): Promise<void>;
   /** Starts a new history with this act. */
   actAt(cut: Cut, act: Act): Promise<Acted>;
   /** Starts a new history at a past moment. */

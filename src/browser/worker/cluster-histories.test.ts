@@ -98,6 +98,7 @@ test.each(Array.from({ length: RUNS }, (_, seed) => seed))(
       const kept = page.session.kept();
       const record = kept[below(rng, kept.length)] ?? expect.fail('The page has no records.');
       const cut = { at: record.at, records: record.n + 1 };
+      if (round === 1) await page.session.histories.prepare(cut);
       const acted = await page.session.histories.actAt(cut, { line: line() });
       expect(acted.switched !== null).toBe(acted.answer?.ok);
       if (acted.switched === null) ok(await page.session.histories.backTo(cut));

@@ -20,7 +20,7 @@ import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
 import { inMemory, storeAndGoOn, whole } from './live-cluster.ts';
-import { rehearse, type Rehearsal } from './rehearsal.ts';
+import { prepare, rehearse, type Rehearsal } from './rehearsal.ts';
 import { RerunEnded, type Running, type RunningCluster } from './running-cluster.ts';
 
 /** Where the open cluster keeps its histories and disks. */
@@ -90,6 +90,11 @@ export class ClusterHistories extends Histories<Rehearsed> {
     const facts = { from: cut.at, ...(given && { line: shortLine(given) }) };
     const switched: Read<Switched> = await this.branch(made.draft, facts);
     return switched.ok ? { answer, switched } : refused(switched);
+  }
+
+  /** Makes acting at this moment quick. */
+  prepare(cut: Cut): Promise<void> {
+    return prepare(this.#cluster, must(this.#cluster.running, 'a running cluster'), cut);
   }
 
   /** A history's recording as the text of a file. */

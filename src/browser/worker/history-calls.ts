@@ -12,6 +12,7 @@ export const historyCalls = (
 ): HistoryCalls => ({
   'histories.list': () => on((of) => of.list(), none['histories.list']),
   'histories.actAt': (cut, act) => on((of) => of.actAt(cut, act), none['histories.actAt']),
+  'histories.prepare': (cut) => on((of) => of.prepare(cut), undefined),
   'histories.backTo': (cut) => on((of) => of.backTo(cut), none['histories.backTo']),
   'histories.open': (number) => on((of) => of.open(number), none['histories.open']),
   'histories.adopt': (recording, name) =>

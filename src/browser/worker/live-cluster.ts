@@ -267,7 +267,10 @@ export async function startNew(
 export function savingFrom(hosts: MemoryHosts, surroundings: Surroundings, soon = true) {
   const { savepoints, followers, checkpointEvery: every, wallMs } = surroundings;
   const last = (savepoints.newest?.records ?? 0) + (soon ? 0 : every);
-  return savepoints.takeFrom(hosts, followers, new CheckpointSchedule({ last, every, wallMs }));
+  const schedule = new CheckpointSchedule({ last, every, wallMs });
+  const take = (conductor: Conductor): Promise<void> =>
+    savepoints.take(conductor, hosts, followers);
+  return (conductor: Conductor): Promise<void> | null => schedule.note(conductor, take);
 }
 
 export const inMemory = (conductor: Conductor): LiveCluster => ({

@@ -5,12 +5,12 @@ import { clonePlain } from '../../base/plain.ts';
 import { partingOf, runTo, type Destination } from '../../lab/histories/destination.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
-import { Conductor } from '../../sim/conductor.ts';
+import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { Dropped } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { planOf } from '../../sim/recording.ts';
-import { replayBefore } from '../../sim/replay.ts';
+import { planOf, type Recording } from '../../sim/recording.ts';
+import { replayBefore, type Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { savingFrom, type Surroundings } from './live-cluster.ts';
 import type { Known, Readers } from './readers.ts';
@@ -36,27 +36,68 @@ export interface Rehearsal {
   readonly handOver: (onRecords: Surroundings['onRecords']) => Stretch;
 }
 
+interface Cluster {
+  newReaders(savepoints: Savepoints): Readers;
+  surroundings(readers: Readers): Surroundings;
+}
+
+type Live = Pick<Readers, 'lab' | 'savepoints'>;
+
+/** Readers and disks as they were at the last savepoint before an instant, and a function that starts the conductor. */
+function restore(cluster: Cluster, live: Live, recording: Recording, instant: Micros) {
+  const readers = cluster.newReaders(live.savepoints.before(instant));
+  const point = readers.savepoints.newest;
+  const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
+  if (point !== null) {
+    readers.load(structuredClone(point.followers) as Known);
+    readers.lab.journal.recall(live.lab.journal);
+  } else if (recording.base !== undefined) readers.lab.begin(recording.base);
+  const start = (hooks: Pick<ConductorOptions, 'onRecords' | 'betweenWindows'>) => {
+    const options = { ...planOf(recording), hosts, ...hooks };
+    if (point === null) return Conductor.start(options);
+    const commands = recording.commands.slice(0, point.commands);
+    return Conductor.load(options, clonePlain(point.conductor), commands);
+  };
+  return { readers, hosts, start };
+}
+
+/** Records between the savepoints that `prepare` takes, and the fewest and most that it replays. */
+const NEAR_EVERY = 8000;
+const NEAR_ENOUGH = 100;
+const PREPARED_MAX = 300_000;
+
+/** Takes savepoints up to just before a past moment of the live history, so that acting there replays almost nothing. */
+export async function prepare(cluster: Cluster, live: Live, cut: Cut): Promise<void> {
+  const recording = live.lab.conductor.recording();
+  const { records, now } = live.lab.conductor;
+  const from = live.savepoints.before(cut.at).newest?.records ?? 0;
+  const far = (cut.records ?? records) - from;
+  if (cut.at > now || far < NEAR_ENOUGH || (cut.records !== null && far > PREPARED_MAX)) return;
+  const { readers, hosts, start } = restore(cluster, live, recording, cut.at);
+  const { savepoints } = readers;
+  const conductor = await start({
+    onRecords: (batch) => void readers.take(batch),
+    betweenWindows: (running) =>
+      running.records < (savepoints.newest?.records ?? 0) + NEAR_EVERY
+        ? null
+        : savepoints.take(running, hosts, readers),
+  });
+  await replayBefore(conductor, recording, cut.at, {});
+  await savepoints.take(conductor, hosts, readers);
+  live.savepoints.keepNear(savepoints);
+}
+
 /** @throws ReplayRefused, or what `onProgress` throws. */
 export async function rehearse(
-  cluster: {
-    newReaders(savepoints: Savepoints): Readers;
-    surroundings(readers: Readers): Surroundings;
-  },
-  live: Pick<Readers, 'lab' | 'savepoints'>,
+  cluster: Cluster,
+  live: Live,
   destination: Destination,
   onProgress: (done: Micros, of: Micros) => Promise<void>,
 ): Promise<Rehearsal> {
   const { recording, cut } = destination;
   const parting = partingOf(live.lab.conductor.recording(), destination);
-  const readers = cluster.newReaders(live.savepoints.before(parting ?? 0));
+  const { readers, hosts, start } = restore(cluster, live, recording, parting ?? 0);
   const { lab } = readers;
-  const point = readers.savepoints.newest;
-  const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
-  if (point !== null) {
-    readers.load(structuredClone(point.followers) as Known);
-    lab.journal.recall(live.lab.journal);
-  } else if (recording.base !== undefined) lab.begin(recording.base);
-
   const newStretch = (): Stretch => ({ begin: keepWorld(lab.world), records: [] });
   let stretches = parting === null ? [newStretch()] : [];
   let onRecords: Surroundings['onRecords'] = (records) => {
@@ -66,20 +107,10 @@ export async function rehearse(
     for (const record of records) last.records.push(record);
     if (last.records.length >= STRETCH) stretches = [last, newStretch()];
   };
-  const options = {
-    ...planOf(recording),
-    hosts,
-    onRecords: (records: readonly JournalRecord[]) => onRecords(records),
+  const conductor = await start({
+    onRecords: (records) => onRecords(records),
     betweenWindows: savingFrom(hosts, cluster.surroundings(readers), false),
-  };
-  const conductor = await (point === null
-    ? Conductor.start(options)
-    : Conductor.load(
-        options,
-        clonePlain(point.conductor),
-        recording.commands.slice(0, point.commands),
-      ));
-
+  });
   const from = conductor.now;
   const to = cut?.at ?? recording.end?.at ?? from;
   const progress = {

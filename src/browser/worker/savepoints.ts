@@ -5,7 +5,7 @@ import { clonePlain } from '../../base/plain.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import type { MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import type { Checkpoint, CheckpointSchedule, JournalReaders } from '../storage/checkpoints.ts';
+import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
 
 export interface Savepoint extends Omit<Checkpoint, 'engine'> {
   readonly at: Micros;
@@ -14,6 +14,7 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
 /** Past either limit, savepoints move farther apart. Disk rows stand for the size of a savepoint. */
 const MOST = 48;
 const ROWS_MAX = 400_000;
+const NEAR = 4;
 
 const rowsOf = ({ disks }: Savepoint): number =>
   disks.flatMap(([, image]) => Object.values(image)).reduce((sum, rows) => sum + rows.length, 0);
@@ -21,6 +22,9 @@ const rowsOf = ({ disks }: Savepoint): number =>
 export class Savepoints {
   /** Oldest first. Nothing in them is ever changed, so histories can share them. */
   readonly #points: Savepoint[];
+
+  /** A few more, just before the moment that you look at. They are not thinned out. */
+  #near: readonly Savepoint[] = [];
 
   constructor(points: Savepoint[] = []) {
     this.#points = points;
@@ -32,7 +36,13 @@ export class Savepoints {
 
   /** Those that also belong to a history that parts from this one at an instant. */
   before(instant: Micros): Savepoints {
-    return new Savepoints(this.#points.filter(({ at }) => at < instant));
+    const all = [...new Set([...this.#points, ...this.#near])].filter(({ at }) => at < instant);
+    return new Savepoints(all.toSorted((a, b) => a.records - b.records));
+  }
+
+  /** Keeps the newest savepoints of a rehearsal of this same history. */
+  keepNear(rehearsed: Savepoints): void {
+    this.#near = rehearsed.#points.slice(-NEAR);
   }
 
   /** Keeps a checkpoint. Its conductor and followers may still belong to the running cluster. */
@@ -53,16 +63,14 @@ export class Savepoints {
     return gaps.indexOf(Math.min(...gaps)) + 1;
   }
 
-  /** Returns the `betweenWindows` of a conductor whose disks are in memory. */
-  takeFrom(hosts: MemoryHosts, followers: JournalReaders, schedule: CheckpointSchedule) {
-    const take = async (conductor: Conductor): Promise<void> =>
-      this.add(conductor.now, {
-        records: conductor.records,
-        commands: conductor.commands.length,
-        conductor: await conductor.save(),
-        disks: hosts.images(),
-        followers: followers.save(),
-      });
-    return (conductor: Conductor): Promise<void> | null => schedule.note(conductor, take);
+  /** Takes a savepoint of a conductor whose disks are in memory. Call it between two windows. */
+  async take(conductor: Conductor, hosts: MemoryHosts, followers: JournalReaders): Promise<void> {
+    this.add(conductor.now, {
+      records: conductor.records,
+      commands: conductor.commands.length,
+      conductor: await conductor.save(),
+      disks: hosts.images(),
+      followers: followers.save(),
+    });
   }
 }

@@ -14,8 +14,13 @@ const SECOND: Micros = 1_000_000;
 const CLUSTER = { stores: 3, clients: 1, seed: 7, settings: {} };
 /** Twenty writes a second. In every minute, a store is down for ten seconds. */
 const MINUTE = ['wait 30s', 'kill s1', 'wait 10s', 'restart s1', 'wait 20s'];
-const BUSY = ['load uniform 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
+const BUSY = ['load hot 20/s', ...Array.from({ length: 10 }, () => MINUTE).flat()];
 const ACT = { line: 'pause s2' };
+/** The page prepares the moment that you look at. `back to` and programs act without that. */
+const WAYS = [
+  ['without a look', false],
+  ['after looking at the moment', true],
+] as const;
 
 /** Latest first, so that each is a moment of the first ten minutes in the history that the one before started. */
 function moments(count: number): Micros[] {
@@ -51,31 +56,41 @@ export async function measureHistories(rounds: number): Promise<Figure[]> {
     for (const line of ['resume s2', `wait ${6 * i}s`]) await page.call.run(line);
   }
   const ten = heapMiB() - empty;
-  await page.session.histories.open(1);
-  const times: Awaited<ReturnType<typeof timed>>[] = [];
-  for (const at of moments(8 * rounds)) times.push(await timed(() => act(page, at)));
+  const figures: Figure[] = [];
+  for (const [how, looks] of WAYS) {
+    await page.session.histories.open(1);
+    const times: Awaited<ReturnType<typeof timed>>[] = [];
+    for (const at of moments(8 * rounds)) {
+      if (looks) await page.session.histories.prepare({ at, records: null });
+      times.push(await timed(() => act(page, at)));
+    }
+    figures.push(
+      ...spread(
+        `acting in the past in Node, ${how}`,
+        times.map(({ wall }) => wall),
+      ),
+      ...spread(
+        'the same, on the processor',
+        times.map(({ thread }) => thread),
+      ),
+    );
+  }
   page.close();
   return [
     { name: 'ten busy minutes', value: records, unit: 'records' },
-    ...spread(
-      'acting in the past in Node',
-      times.map(({ wall }) => wall),
-    ),
-    ...spread(
-      'the same, on the processor',
-      times.map(({ thread }) => thread),
-    ),
+    ...figures,
     { name: 'one history in Node', value: one, unit: 'MiB' },
     { name: 'ten histories in Node', value: ten, unit: 'MiB' },
   ];
 }
 
 /** Runs in the page. Returns the times until the first frame of each new history, and until it has its disks. */
-async function actInPage(plan: { lines: string[]; moments: Micros[]; act: typeof ACT }) {
+async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof ACT }) {
   const { lab } = window;
-  for (const line of plan.lines) await lab.run(line);
+  await lab.histories.open(1);
   const [shown, stored]: [number[], number[]] = [[], []];
   for (const at of plan.moments) {
+    if (plan.looks) await lab.histories.prepare({ at, records: null });
     const began = performance.now();
     const { switched } = await lab.histories.actAt({ at, records: null }, plan.act);
     if (switched === null) throw new Error('No history began.');
@@ -98,10 +113,15 @@ export const measureHistoriesInPage = (rounds: number): Promise<Figure[]> =>
       await window.lab.clusters.create(cluster);
       await window.lab.stop();
     }, CLUSTER);
-    const plan = { lines: BUSY, moments: moments(8 * rounds), act: ACT };
-    const { shown, stored } = await page.evaluate(actInPage, plan);
-    return [
-      ...spread(`acting in the past in Chromium ${browser.version()}, until it is drawn`, shown),
-      ...spread('the same, until it has its disks and time goes on', stored),
-    ];
+    for (const line of BUSY) await page.evaluate((text) => window.lab.run(text), line);
+    const figures: Figure[] = [];
+    for (const [how, looks] of WAYS) {
+      const plan = { looks, moments: moments(8 * rounds), act: ACT };
+      const { shown, stored } = await page.evaluate(actInPage, plan);
+      figures.push(
+        ...spread(`acting in the past in Chromium, ${how}, until it is drawn`, shown),
+        ...spread('the same, until it has its disks and time goes on', stored),
+      );
+    }
+    return figures;
   });

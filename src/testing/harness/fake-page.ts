@@ -20,7 +20,11 @@ export async function fakePage(request: Partial<OpenRequest> = {}, tab?: FakeTab
     start: () => port1.start(),
   };
   const version = { loom: '0', build: '0', engine: '0' };
-  serveConductor(inTab, { ...version, spawn: null, ...(tab && { locks: tab.locks, checkpointEvery: 300 }) });
+  serveConductor(inTab, {
+    ...version,
+    spawn: null,
+    ...(tab && { locks: tab.locks, checkpointEvery: 300 }),
+  });
   const caller = connect<ConductorCalls>(port2);
   const session = new PageSession(caller);
   session.hear(port2);

@@ -8,6 +8,7 @@ import { noteSwitch } from './history-note.ts';
 import type { WorldSource } from './world-source.ts';
 
 export function actingInPast(session: Session, source: WorldSource): Session {
+  prepareWhileLooking(session, source);
   /** A second act must wait for the first, because it belongs to the history that the first one starts. */
   let turn: Promise<unknown> = Promise.resolve();
   let acts = 0;
@@ -39,6 +40,33 @@ export function actingInPast(session: Session, source: WorldSource): Session {
       return (await inPast({ line })) ?? session.run(line);
     },
   };
+}
+
+/** How long the playhead must rest before the moment is prepared. */
+const REST_MS = 120;
+
+/** People look at a moment before they act there. That time is enough to replay up to it. */
+function prepareWhileLooking(session: Session, source: WorldSource): void {
+  let seen: WorldSource['looking'] = null;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let isBusy = false;
+  const prepare = (): void => {
+    const cut = cutOf(source);
+    if (cut === null) return;
+    if (isBusy) return void (timer = setTimeout(prepare, REST_MS));
+    isBusy = true;
+    // A failure is shown as the page's phase.
+    session.histories
+      .prepare(cut)
+      .finally(() => (isBusy = false))
+      .catch(() => undefined);
+  };
+  source.subscribeStage(() => {
+    if (source.looking === seen) return;
+    seen = source.looking;
+    clearTimeout(timer);
+    if (seen?.replaying === false) timer = setTimeout(prepare, REST_MS);
+  });
 }
 
 function cutOf({ looking }: WorldSource): Cut | null {
