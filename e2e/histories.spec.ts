@@ -3,7 +3,7 @@
 import { expect, test, type Page } from './support/test.ts';
 import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
-import { shoot } from './support/shots.ts';
+import { shoot, shootThemes } from './support/shots.ts';
 
 const commands = (page: Page): Promise<string[]> =>
   page.evaluate(async () => {
@@ -70,7 +70,8 @@ test('acting in the past starts a history, and the old one is kept', async ({ pa
   await shoot(page, 'histories-phone');
   await menu.click();
   await page.getByRole('menuitem', { name: /^Name, share/ }).click();
-  await shoot(page, 'histories-phone-list');
+  await list.waitFor();
+  await shootThemes(page, 'histories-phone-list');
   await list.getByRole('button', { name: 'Delete Calm <b>' }).click();
   await list.getByRole('button', { name: 'Delete for good' }).click();
   await expect(list).not.toContainText('Calm');
