@@ -33,8 +33,7 @@ const RECORDS: Readonly<Record<string, RecordKind>> = {
     sample: 'region(1)',
     fields: {
       id: 'its number',
-      leader:
-        'the store that leads in the newest term, or null. A leader that is paused or cut off counts until it steps down or is replaced, so to wait for a new one, compare with the old one',
+      leader: 'the leader’s store, or null',
       'term commit applied lastIndex': 'the highest of each among its replicas',
       candidates: 'the stores that are campaigning',
       stores: 'the stores that have a replica',

@@ -19,7 +19,8 @@ const SAYS: Readonly<Record<string, string>> = {
   position: 'a timestamp’s number on the screen and in console lines',
   link: 'one direction of a link',
   schedulers: 'PD’s schedulers',
-  leader: 'the leader’s store, or null',
+  leader:
+    'the leader’s store, or null; a paused or cut-off leader counts until it steps down or is replaced',
   leaders: 'every store that thinks it is the leader',
   quiet: 'nothing happens except heartbeats',
   seen: 'whether it has happened',

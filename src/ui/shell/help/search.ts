@@ -67,7 +67,8 @@ function rankOf({ title }: Page, { heading, text }: Section, { words, phrase }: 
   const telling = words.length === 1 ? words : words.filter((word) => !word.test(title));
   const inHeading = telling.filter((word) => word.test(heading)).length / words.length;
   const often = Math.min(text.match(phrase)?.length ?? 0, 4);
-  return 1 + often + 5 * inHeading + (heading.match(phrase)?.[0] === heading ? 10 : 0);
+  const isHeading = [phrase, ...telling].some((each) => heading.match(each)?.[0] === heading);
+  return 1 + often + 5 * inHeading + (isHeading ? 10 : 0);
 }
 
 function excerptOf(text: string, { phrase, anyWord }: Query): string[] {
