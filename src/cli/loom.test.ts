@@ -82,6 +82,35 @@ test('a run is exported for Mermaid and Perfetto', async () => {
   expect(await lab('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
 });
 
+test('shrink keeps a condition or a violation, and says when there is nothing to keep', async () => {
+  const [script, short] = [file('long.loom'), file('short.json')];
+  const kept = ['--expect', "key('ann').value == '43'"];
+  writeFileSync(script, SCRIPT);
+  expect(await lab('shrink', script, ...kept, '--save', short)).toBe(0);
+  expect(out).toMatch(/^3 stores, 1 client, seed 7\n +[\d.]+ {2}put ann 43\n.* is true\n/);
+  const { hash } = JSON.parse(readFileSync(short, 'utf8')) as { hash: string };
+  const again = (...args: string[]) => {
+    [out, err] = ['', ''];
+    vi.resetModules();
+    return lab(...args);
+  };
+  expect(await again('run', short, ...kept)).toBe(0);
+  expect(out).toContain(`hash ${hash}`);
+  expect(await again('shrink', short)).toBe(1);
+  expect(err).toContain('No rule is broken in this run');
+  expect(await again('shrink', short, '--expect', "key('ann').value == '44'")).toBe(1);
+  expect(err).toContain('is false at the end of this run');
+  expect(await again('shrink', short, '--expect', 'nonsense(')).toBe(2);
+  expect(await again('shrink', short, ...kept, '--save', file('no/such.json'))).toBe(2);
+
+  const storm = '--seeds 1 --seconds 3 --profile elections --break M10 --save'.split(' ');
+  expect(await again('storm', ...storm, folder)).toBe(1);
+  expect(out).toMatch(/shrunk to \d commands?, in .*storm-elections-5-1\.shrunk\.json/);
+  expect(await again('shrink', file('storm-elections-5-1.json'), '--save', short)).toBe(0);
+  expect(await again('run', short)).toBe(1);
+  expect(out).toContain('inv:R8 quorum-durability was broken');
+});
+
 test('a script runs; its recording and its trace are those of the run', async () => {
   writeFileSync(file('a.loom'), SCRIPT);
   expect(

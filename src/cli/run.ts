@@ -335,7 +335,22 @@ export async function runFile(args: readonly string[]): Promise<void> {
   }
 }
 
-const writeOut = (file: string, text: string): void => {
+/** Plays a script, a recording or a link in silence, for another subcommand. */
+export async function playQuietly(name: string): Promise<Lab> {
+  const plan = readPlan(['--quiet', '--', name]);
+  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
+  const running: Running = { lab, telling: null, onRecords: (records) => lab.take(records) };
+  const link = linkOf(name);
+  const text = link === null ? readText(name) : '';
+  const read = link ?? (/^\s*\{/.test(text) ? readRecording(text) : readScript(text));
+  if ('reason' in read) throw new ExitError(2, `${name}: ${read.reason}`);
+  if ('script' in read) await runScript(read.script, plan, running);
+  else for (const notice of await runRecording(read, plan, running)) say(notice);
+  progress.clear();
+  return lab;
+}
+
+export const writeOut = (file: string, text: string): void => {
   const out = openForWriting(file);
   writeSync(out, text);
   closeSync(out);

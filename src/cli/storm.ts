@@ -2,21 +2,27 @@
 // drew, what broke, and figures at the end. The exit code is 1 if something broke.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
-import { ExitError } from './exit-error.ts';
-import { ruleIdOf } from '../sim/broken-rules.ts';
+import { plural } from '../projections/state/format.ts';
+import { RULE_NAMES, ruleIdOf } from '../sim/broken-rules.ts';
+import type { Search } from '../storm/find-story.ts';
+import type { Story } from '../storm/harm.ts';
+import { BANKS, PROFILES } from '../storm/storm-profiles.ts';
+import { profileFor, rulesToTry, whyHarmless } from '../storm/storm-rules.ts';
+import { KNOWN_CAUSES, StormCounts } from '../storm/storm-run.ts';
+import { storyText } from '../storm/story-words.ts';
+import { mixText } from '../storm/swarm-mix.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
+import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
-import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
-import { BANKS, PROFILES, STORES_IN_TURN } from '../storm/storm-profiles.ts';
-import { rulesAtWork } from '../storm/storm-rules.ts';
-import { KNOWN_CAUSES, StormCounts, type StormResult } from '../storm/storm-run.ts';
-import { drawMix, mixText, type Mix } from '../storm/swarm-mix.ts';
-import { runSwarm } from '../storm/swarm-storm.ts';
+import { mixOf, type StormJob } from './storm-jobs.ts';
+import { inOrder } from './storm-threads.ts';
 
 export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--stores N] [--clients N] [--profile NAME] [--break RULE] [--save FOLDER] [--save-all]
+           [--jobs N] [--no-shrink]
 
   --seeds N      how many storms, one for each seed (20)
   --from S       the first seed (1)
@@ -29,17 +35,9 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
-  --save-all     also writes the recordings of storms that pass`;
-
-/** 1 where nobody notices that a rule is broken. */
-async function breakEach(...which: Parameters<typeof rulesAtWork>): Promise<number> {
-  let missed = 0;
-  for await (const { line, found } of rulesAtWork(...which)) {
-    say(line);
-    if (!found) missed += 1;
-  }
-  return missed === 0 ? 0 : 1;
-}
+  --save-all     also writes the recordings of storms that pass
+  --jobs N       how many storms run at once (one for each core)
+  --no-shrink    does not shrink the storms that fail`;
 
 const KINDS = [...PROFILES, ...BANKS, 'generic', 'splits', 'each', 'swarm'] as const;
 const PROFILES_IN_TURN = PROFILES.filter((profile) => profile !== 'calm');
@@ -53,20 +51,46 @@ function ruleOf(name: string): string {
   return rule;
 }
 
-/** `given` is what the command line sets, in place of what a mix draws or a profile assumes. */
-function play(
-  seed: number,
-  profile: StormPlan['profile'] | 'swarm',
-  given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>,
-  broken: readonly string[],
-): Promise<StormResult> {
-  if (profile !== 'swarm') {
-    const usual = { seconds: 60, clients: 3, stores: inTurn(STORES_IN_TURN, seed) };
-    return runStorm({ seed, profile, broken, ...usual, ...given });
+function save(folder: string, name: string, { recording, hash }: Omit<Story, 'harm'>): string {
+  const file = join(folder, `${name}.json`);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(file, `${writeRecording(recording, hash)}\n`);
+  return file;
+}
+
+const NOT_SHRUNK =
+  '  not shrunk: only the storm itself can check this, not the judges of a recording';
+
+const lengthOf = ({ recording }: Story): string => plural(recording.commands.length, 'command');
+
+interface Way {
+  readonly threads: number;
+  readonly shrinks: boolean;
+  readonly folder: string | undefined;
+}
+
+/** Switches off each rule in turn. Returns 1 if no judge notices one of them. */
+async function breakEach(names: readonly string[], search: Search, way: Way): Promise<number> {
+  const rules = rulesToTry(names);
+  const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks: way.shrinks });
+  let missed = 0;
+  for await (const [{ rule }, found] of inOrder('rule', rules.length, jobs, way.threads)) {
+    const name = rule.replace(/^mut:/, '');
+    if (found === null) {
+      say(`${name.padEnd(31)} does no harm alone: ${whyHarmless(rule)}`);
+      continue;
+    }
+    const { first, storms, story, took } = found;
+    const outcome = first ? `seed ${first.seed}: ${first.breach}` : `not found by ${storms} storms`;
+    say(`${name.padEnd(31)} ${profileFor(rule).padEnd(10)} ${outcome}`);
+    if (first === null) missed += 1;
+    else if (story !== null) {
+      const cost = `${plural(storms, 'storm')}, ${took}`;
+      const file = way.folder && save(way.folder, `story-${name.replace('/', '-')}`, story);
+      say(`  shrunk to ${lengthOf(story)} (${cost})${file ? `; recording in ${file}` : ''}`);
+    } else if (way.shrinks) say(NOT_SHRUNK);
   }
-  const mix = { ...drawMix(seed), ...given };
-  say(`seed ${seed}: ${mixText(mix)}`);
-  return runSwarm(seed, mix, broken);
+  return missed === 0 ? 0 : 1;
 }
 
 export async function runStorms(args: string[]): Promise<number> {
@@ -80,8 +104,10 @@ export async function runStorms(args: string[]): Promise<number> {
       clients: { type: 'string' },
       profile: { type: 'string', default: 'swarm' },
       break: { type: 'string', multiple: true, default: [] },
-      save: { type: 'string', default: '.' },
+      save: { type: 'string' },
       'save-all': { type: 'boolean', default: false },
+      jobs: { type: 'string', default: `${availableParallelism()}` },
+      'no-shrink': { type: 'boolean', default: false },
     },
   });
   const [seeds, from] = [wholeNumber('seeds', options.seeds), wholeNumber('from', options.from)];
@@ -96,27 +122,38 @@ export async function runStorms(args: string[]): Promise<number> {
       2,
       `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
     );
-  if (options.break.includes('all')) return breakEach(from, seeds, given.seconds ?? 60);
-  if (options.break.includes('corrections')) return breakEach(from, seeds, 0, CORRECTIONS);
+  const [threads, shrinks] = [wholeNumber('jobs', options.jobs, 1), !options['no-shrink']];
+  const way = { threads, shrinks, folder: options.save };
+  const search = { from, seeds, seconds: given.seconds ?? 60 };
+  if (options.break.includes('all')) return breakEach(RULE_NAMES, search, way);
+  if (options.break.includes('corrections')) return breakEach(CORRECTIONS, search, way);
   const broken = options.break.map(ruleOf);
+  const folder = options.save ?? '.';
+  const jobs = (index: number): StormJob => {
+    const seed = from + index;
+    const profile = wanted === 'each' ? inTurn(PROFILES_IN_TURN, seed) : wanted;
+    return { seed, profile, given, broken, shrinks };
+  };
   const totals = new StormCounts();
   const began = performance.now();
   let failed = 0;
-  for (let seed = from; seed < from + seeds; seed++) {
-    const profile = wanted === 'each' ? inTurn(PROFILES_IN_TURN, seed) : wanted;
-    const { breaches, recording, hash, counts } = await play(seed, profile, given, broken);
+  for await (const [job, result] of inOrder('storm', seeds, jobs, threads)) {
+    const { seed, profile } = job;
+    const { breaches, recording, counts, story } = result;
+    if (profile === 'swarm') say(`seed ${seed}: ${mixText(mixOf(job))}`);
     for (const name of Object.keys(totals) as (keyof StormCounts)[]) totals[name] += counts[name];
     for (const cause of KNOWN_CAUSES) if (counts[cause] > 0) say(`  known cause: ${cause}`);
+    if (breaches.length === 0 && !options['save-all']) continue;
     const name = `${profile}-${recording.cluster.stores}-${seed}`;
-    const file = join(options.save, `storm-${name}.json`);
-    if (breaches.length > 0 || options['save-all']) {
-      mkdirSync(options.save, { recursive: true });
-      writeFileSync(file, `${writeRecording(recording, hash)}\n`);
-    }
+    const file = save(folder, `storm-${name}`, result);
     if (breaches.length === 0) continue;
     failed += 1;
     say(`${name}: ${breaches.length} broken promises; recording in ${file}`);
     for (const breach of breaches.slice(0, 5)) say(`  ${breach}`);
+    if (story !== null) {
+      say(`  shrunk to ${lengthOf(story)}, in ${save(folder, `storm-${name}.shrunk`, story)}`);
+      say(storyText(story).replace(/^/gm, '    '));
+    } else if (shrinks) say(NOT_SHRUNK);
   }
   const wall = ((performance.now() - began) / 1000).toFixed(1);
   const { time, ...counts } = totals;

@@ -9,7 +9,9 @@ import { runProgram, say, type Main } from './program.ts';
 import { RUN_USAGE, runFile } from './run.ts';
 import { checkFiles, runScene } from './scenes.ts';
 import { serve, SERVE_USAGE } from './serve.ts';
+import { shrinkFile, SHRINK_USAGE } from './shrink.ts';
 import { copySite, SITE_USAGE } from './site.ts';
+import { isStormThread, serveStorms } from './storm-threads.ts';
 import { runStorms, STORM_USAGE } from './storm.ts';
 
 export interface Subcommand {
@@ -69,6 +71,12 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     main: runStorms,
   },
   {
+    name: 'shrink',
+    summary: 'Shortens a run, and keeps its violation or a condition.',
+    usage: SHRINK_USAGE,
+    main: shrinkFile,
+  },
+  {
     name: 'film',
     summary: 'Records a scripted demo as a video.',
     usage: FILM_USAGE,
@@ -95,6 +103,7 @@ const helpOf = ({ summary, usage }: Subcommand): string => `${summary}\n\n${usag
 
 /** Runs the subcommand that the command line names, and sets the exit code. */
 export async function runLoom(table: readonly Subcommand[]): Promise<void> {
+  if (isStormThread) return serveStorms();
   const [verb = 'help', ...args] = process.argv.slice(2);
   const named = (word: string) => table.find(({ name }) => name === word);
   const subcommand = named(verb);

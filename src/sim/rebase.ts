@@ -115,7 +115,7 @@ function inserted(commands: readonly Numbered[], added: Numbered): Numbered[] {
 }
 
 /** What a disk kept of the last window before a crash only makes sense at the instant of that window. */
-function withoutKeys(command: Command): Command {
+export function withoutKeys(command: Command): Command {
   if (command.type === 'power-cut') return { ...command, kept: [] };
   return command.type === 'crash' ? { ...command, kept: null } : command;
 }

@@ -22,8 +22,8 @@ import { evennessProblems, ownersProblems, weighedBy } from './balance-invariant
 import { NO_SPLITS, QUIET_PD } from './quiet-pd.ts';
 import { aimOf, isBank, type Profile } from './storm-profiles.ts';
 import {
-  firstBreach,
   playStorm,
+  playToBreach,
   type Breach,
   type Storm,
   type StormKind,
@@ -45,8 +45,11 @@ export interface StormPlan {
 export const runStorm = (plan: StormPlan): Promise<StormResult> =>
   playStorm(plan.seed, kindOf(plan));
 
-export const breachOf = (plan: StormPlan): Promise<Breach | null> =>
-  firstBreach(plan.seed, kindOf(plan));
+export const runToBreach = (plan: StormPlan): Promise<StormResult> =>
+  playToBreach(plan.seed, kindOf(plan));
+
+export const breachOf = async (plan: StormPlan): Promise<Breach | null> =>
+  (await runToBreach(plan)).breaches[0] ?? null;
 
 function kindOf(plan: StormPlan): StormKind {
   const { profile } = plan;

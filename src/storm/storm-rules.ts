@@ -1,15 +1,14 @@
-// `npm run storm -- --break all` shows that every rule is needed and that a judge notices its absence. Each rule is
-// switched off under the profile for its chapter, seed after seed, until an invariant is violated.
+// Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
-import { HARMLESS_ALONE, RULE_NAMES } from '../sim/broken-rules.ts';
+import { HARMLESS_ALONE } from '../sim/broken-rules.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
-import { breachOf } from './storm-kinds.ts';
-import type { Breach } from './storm-run.ts';
-import { swarmBreach } from './swarm-storm.ts';
+import { runToBreach } from './storm-kinds.ts';
+import type { StormResult } from './storm-run.ts';
+import { runSwarmOnce, swarmBreach } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
@@ -33,51 +32,43 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M28': 'garbage',
 };
 
-/** Rules that are identical to a mutation. Only the mutation is tried. */
-const TWINS: ReadonlySet<string> = new Set(
-  [TXN_MUTATIONS, STORE_MUTATIONS, PD_MUTATIONS].flatMap((names) => Object.values(names)),
+/** Rules that are identical to a mutation, each with that mutation. */
+const TWINS: ReadonlyMap<string, string> = new Map(
+  [TXN_MUTATIONS, STORE_MUTATIONS, PD_MUTATIONS].flatMap((names) =>
+    Object.entries(names).map(([mutation, rule]) => [rule, mutation] as const),
+  ),
 );
 
 /** Decoys change how something is done, and break no rule. */
-const isTried = (rule: string): boolean => !rule.startsWith('mut:D') && !TWINS.has(rule);
+const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
-/** Corrections are tried in mixed storms. Those aim at no rule in particular, so they get at least this many seeds. */
-const MIXED_SEEDS = 200;
-const isCorrection = (rule: string): boolean => CORRECTIONS.some((each) => each === rule);
+/** Those of the rules that are worth a storm of their own. */
+export const rulesToTry = (rules: readonly string[]): string[] =>
+  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule));
 
-/** What breaks in a mixed storm because the rule is off. A storm that also fails with the rule on says nothing about it. */
-async function breachWithout(rule: string, seed: number): Promise<Breach | null> {
-  const breach = await swarmBreach(seed, [rule]);
-  return breach !== null && (await swarmBreach(seed, [])) === null ? breach : null;
+/** Why no storm can do harm with only this rule off; null if one may. */
+export const whyHarmless = (rule: string): string | null =>
+  isDecoy(rule) ? 'It is a decoy, which only looks dangerous.' : (HARMLESS_ALONE[rule] ?? null);
+
+/** Corrections are tried in mixed storms. */
+export function profileFor(rule: string): Profile | 'swarm' {
+  if (CORRECTIONS.some((each) => each === rule)) return 'swarm';
+  return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
 }
 
-/** One line for each rule: the profile, the seed, and the first violation. */
-export async function* rulesAtWork(
-  from: number,
-  seeds: number,
+/** One storm with the rule off, up to its first violation. `seconds` does not apply to a mixed storm. */
+export async function stormWithout(
+  rule: string,
+  seed: number,
   seconds: number,
-  rules = RULE_NAMES,
-): AsyncGenerator<{ readonly line: string; readonly found: boolean }> {
-  for (const rule of rules.filter(isTried)) {
-    const name = rule.replace(/^mut:/, '').padEnd(31);
-    const harmless = HARMLESS_ALONE[rule];
-    if (harmless !== undefined) {
-      yield { line: `${name} does no harm alone: ${harmless}`, found: true };
-      continue;
-    }
-    const profile = isCorrection(rule) ? 'swarm' : (AIMED_AT[rule] ?? 'elections');
-    const tries = profile === 'swarm' ? Math.max(seeds, MIXED_SEEDS) : seeds;
-    let told = `not found by ${tries} storms`;
-    let found = false;
-    for (let seed = from; seed < from + tries && !found; seed++) {
-      const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
-      const plan = { seed, stores, clients: 3, seconds, broken: [rule] };
-      const breach = await (profile === 'swarm'
-        ? breachWithout(rule, seed)
-        : breachOf({ ...plan, profile }));
-      found = breach !== null;
-      if (breach !== null) told = `seed ${seed}: ${breach}`;
-    }
-    yield { line: `${name} ${profile.padEnd(10)} ${told}`, found };
+): Promise<StormResult> {
+  const profile = profileFor(rule);
+  if (profile !== 'swarm') {
+    const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
+    return runToBreach({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
   }
+  const result = await runSwarmOnce(seed, [rule]);
+  // A storm that also fails with the rule on says nothing about it.
+  const isToBlame = result.breaches.length > 0 && (await swarmBreach(seed, [])) === null;
+  return isToBlame ? result : { ...result, breaches: [] };
 }

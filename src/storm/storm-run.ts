@@ -29,6 +29,11 @@ export type Breach = string;
 export const KNOWN_CAUSES = ['lateTimeoutNow', 'missingLock'] as const;
 export type KnownCause = (typeof KNOWN_CAUSES)[number];
 
+export function knownCauseOf({ judge, facts }: Violation): KnownCause | null {
+  if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
+  return judge === 'inv:M8' && facts.missingLock === true ? 'missingLock' : null;
+}
+
 export interface StormKind {
   readonly cluster: ClusterConfig;
   /** Hears of every record. */
@@ -97,10 +102,10 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
 }
 
 /** Runs only the faults, and stops at the first violation. */
-export async function firstBreach(seed: number, kind: StormKind): Promise<Breach | null> {
+export async function playToBreach(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
-  return storm.verdict()[0] ?? null;
+  return storm.judged([], true);
 }
 
 /** A cluster with its judges. Everything that is checked is read from its journal. */

@@ -4,7 +4,6 @@ import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
-import type { Violation } from '../sim/judges/judge.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { TxnMode } from '../tikv/client/request.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -13,9 +12,9 @@ import { TXN_STEPS } from './bank-storm.ts';
 import { Tellers } from './bank-tellers.ts';
 import { ReplicaReads } from './replica-reads.ts';
 import {
+  knownCauseOf,
   playStorm,
   type Breach,
-  type KnownCause,
   type Storm,
   type StormKind,
   type StormResult,
@@ -77,12 +76,18 @@ const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 /** Several times what the busiest storm needs, and a few seconds of real time. */
 const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
 
-/** The first broken promise. The storm is not replayed. */
-export async function swarmBreach(seed: number, broken: readonly string[]): Promise<Breach | null> {
+/** The storm that the seed draws, without its replay. */
+export function runSwarmOnce(seed: number, broken: readonly string[]): Promise<StormResult> {
   const kind = new SwarmStorm(seed, drawMix(seed), broken);
   kind.isRunOnce = true;
-  return (await playStorm(seed, kind)).breaches[0] ?? null;
+  return playStorm(seed, kind);
 }
+
+/** Its first violation. */
+export const swarmBreach = async (
+  seed: number,
+  broken: readonly string[],
+): Promise<Breach | null> => (await runSwarmOnce(seed, broken)).breaches[0] ?? null;
 
 export const runSwarm = (
   seed: number,
@@ -141,10 +146,7 @@ class SwarmStorm implements StormKind {
 
   readonly #has = (name: IngredientName): boolean => this.#mix.drawn.includes(name);
 
-  readonly knownCause = ({ judge, facts }: Violation): KnownCause | null => {
-    if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
-    return judge === 'inv:M8' && facts.missingLock === true ? 'missingLock' : null;
-  };
+  readonly knownCause = knownCauseOf;
 
   readonly watch = (records: readonly JournalRecord[]): void => {
     for (const record of records) {

@@ -153,6 +153,11 @@ try {
     const site = await serveFolder(inFolder('www'));
     await inPage(`${site.address}loom/`, '').finally(() => site.close());
   });
+  await check('storms print the same on one thread and on several', () => {
+    const storms = (jobs: number) =>
+      sh(`npx loom storm --seeds 4 --seconds 2 --jobs ${jobs}`).replace(/ in [\d.]+ s/, '');
+    assert.equal(storms(3), storms(1));
+  });
   await check('a film without Playwright says what to install', () =>
     assert.match(sh('npx loom film nothing-is-lost', 1), /npm install --save-dev playwright/),
   );

@@ -1,0 +1,85 @@
+// `loom shrink`: shortens a script, a recording or a link while its violation stays, or while a condition stays true.
+
+import { accessSync, constants, existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { isTrue } from '../base/expression-interpreter.ts';
+import type { Lab } from '../lab/lab.ts';
+import { writeRecording } from '../lab/recording/recording-format.ts';
+import { clock, plural } from '../projections/state/format.ts';
+import type { Recording } from '../sim/recording.ts';
+import { conditions, firstHarm, tryStory } from '../storm/harm.ts';
+import { shrink, SHRINK_LIMIT } from '../storm/shrink.ts';
+import { endOf } from '../storm/story-edits.ts';
+import { storyText } from '../storm/story-words.ts';
+import { ExitError, readOptions } from './exit-error.ts';
+import { say, wholeNumber } from './program.ts';
+import { Progress } from './progress.ts';
+import { playQuietly, writeOut } from './run.ts';
+
+export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
+
+  FILE|LINK    a recording, a script or a link, as for loom run
+  --expect E   what must stay true at the end, such as "term('r1') >= 3". May be given more than once.
+               Without it, the first invariant that the run violates must stay violated.
+  --save FILE  writes the short recording to FILE
+  --runs N     tries at most N changes (${SHRINK_LIMIT.runs}, or fewer if the runs are long)`;
+
+const OPTIONS = {
+  expect: { type: 'string', multiple: true },
+  save: { type: 'string' },
+  runs: { type: 'string' },
+} as const;
+
+function checkWritable(file: string): void {
+  try {
+    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
+  } catch (error) {
+    throw new ExitError(2, `Cannot write ${file}: ${(error as Error).message}`);
+  }
+}
+
+function checkTrue(lab: Lab, text: string): void {
+  const found = lab.evaluate(text);
+  if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+  if (isTrue(found.value)) return;
+  const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
+  throw new ExitError(
+    1,
+    `${text} is false at the end of this run, so there is nothing to keep.${were} Give a condition that is true there.`,
+  );
+}
+
+const sizeWords = (recording: Recording): string =>
+  `${plural(recording.commands.length, 'command')} in ${clock(endOf(recording))} s`;
+
+export async function shrinkFile(args: string[]): Promise<void> {
+  const given = readOptions(args, OPTIONS, { usage: SHRINK_USAGE, which: 'The file is missing.' });
+  const { name, expect = [], save, runs } = given;
+  const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
+  if (save !== undefined) checkWritable(save);
+  const lab = await playQuietly(name);
+  for (const text of expect) checkTrue(lab, text);
+  const whole = lab.conductor.recording();
+  const target = expect.length === 0 ? null : conditions(expect);
+  const story = target === null ? await firstHarm(whole) : (await tryStory(whole, target)).story;
+  if (story === null)
+    throw new ExitError(
+      1,
+      `No rule is broken in this run, so there is nothing to keep. Say what must stay true, as in --expect "term('r1') >= 3".`,
+    );
+  const progress = new Progress();
+  const shrunk = await shrink(story, {
+    ...(target && { target }),
+    limit,
+    onProgress: (best, done) =>
+      progress.show(() => `Shrinking: ${sizeWords(best.recording)} after ${done.runs} runs`),
+  });
+  progress.clear();
+  if (save !== undefined) writeOut(save, `${writeRecording(shrunk.recording, shrunk.hash)}\n`);
+  say(`${storyText(shrunk)}\n`);
+  say(
+    `Shrunk from ${sizeWords(whole)} to ${sizeWords(shrunk.recording)}, with ${plural(shrunk.runs, 'run')}.`,
+  );
+  if (!shrunk.isFinished) say('The limit was reached. Shrink the result again, or raise --runs.');
+  say(`hash ${shrunk.hash}`);
+}

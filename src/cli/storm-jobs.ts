@@ -1,0 +1,68 @@
+// The work of `loom storm`, in pieces that any thread can do. Jobs and their results are plain data.
+
+import { isMainThread } from 'node:worker_threads';
+import { findFailure, findStory, type Found, type Search } from '../storm/find-story.ts';
+import { firstHarm, type Story } from '../storm/harm.ts';
+import { shrink } from '../storm/shrink.ts';
+import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
+import { STORES_IN_TURN } from '../storm/storm-profiles.ts';
+import { whyHarmless } from '../storm/storm-rules.ts';
+import type { StormResult } from '../storm/storm-run.ts';
+import { drawMix, type Mix } from '../storm/swarm-mix.ts';
+import { runSwarm } from '../storm/swarm-storm.ts';
+
+export interface StormJob {
+  readonly seed: number;
+  readonly profile: StormPlan['profile'] | 'swarm';
+  /** What the command line sets, in place of what a mix draws or a profile assumes. */
+  readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
+  readonly broken: readonly string[];
+  readonly shrinks: boolean;
+}
+
+interface RuleJob {
+  readonly rule: string;
+  readonly search: Search;
+  readonly shrinks: boolean;
+}
+
+/** With a rule off, most storms may fail, so each gets a few seconds. `loom shrink` can take it further. */
+const SHRINK_RECORDS = 2_000_000;
+
+export const mixOf = ({ seed, given }: StormJob): Mix => ({ ...drawMix(seed), ...given });
+
+async function storm(job: StormJob): Promise<StormResult & { readonly story: Story | null }> {
+  const { seed, profile, given, broken, shrinks } = job;
+  const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
+  const result = await (profile === 'swarm'
+    ? runSwarm(seed, mixOf(job), broken)
+    : runStorm({ seed, profile, broken, seconds: 60, clients: 3, stores, ...given }));
+  const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
+  // A harm with a known cause is not what failed a mixed storm.
+  const isCause = harm !== null && (profile !== 'swarm' || harm.harm.knownCause === null);
+  const story = isCause ? await shrink(harm, { limit: { records: SHRINK_RECORDS } }) : null;
+  return { ...result, story };
+}
+
+/** Starts to measure. Older versions of Node cannot tell one thread's processor time, and then the clock has to do. */
+function stopwatch(): () => string {
+  const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
+  const used = () => (isMainThread ? process.cpuUsage() : threadCpuUsage?.call(process));
+  const seconds = (usage = used()): number =>
+    usage === undefined ? performance.now() / 1000 : (usage.user + usage.system) / 1e6;
+  const began = seconds();
+  return () => `${(seconds() - began).toFixed(1)} ${used() === undefined ? 's' : 'processor s'}`;
+}
+
+/** Null for a rule that does no harm alone. */
+async function rule(job: RuleJob): Promise<(Found & { readonly took: string }) | null> {
+  if (whyHarmless(job.rule) !== null) return null;
+  const took = stopwatch();
+  const { storms, first, story } = await (job.shrinks ? findStory : findFailure)(
+    job.rule,
+    job.search,
+  );
+  return { storms, first, story, took: took() };
+}
+
+export const JOBS = { storm, rule };

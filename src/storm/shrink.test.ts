@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
+import { readRecording, writeRecording } from '../lab/recording/recording-format.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { Recording } from '../sim/recording.ts';
+import { replay } from '../sim/replay.ts';
+import { findStory, SHORT } from './find-story.ts';
+import { conditions, firstHarm, impossibleHistory, tryStory, type Story } from './harm.ts';
+import { labOf, runAll } from './lab-of.ts';
+import { shrink } from './shrink.ts';
+import { endOf, withAllRules } from './story-edits.ts';
+import { storySteps } from './story-words.ts';
+
+async function recordingOf(script: string, cluster = {}): Promise<Recording> {
+  const lab = await labOf(7, cluster);
+  await runAll(lab, script.split('; '));
+  return lab.conductor.recording();
+}
+
+const linesOf = ({ recording }: Story) =>
+  recording.commands.map(({ command }) => printCommand(command));
+
+async function expectReplays({ recording, hash }: Story): Promise<void> {
+  const read = readRecording(writeRecording(recording, hash));
+  if (!read.ok) throw new Error(read.reason);
+  expect((await replay(read.recording, { hosts: memoryHosts() })).hash()).toBe(hash);
+}
+
+const NOISY =
+  'wait 3s; put a 1; wait 2s; c2: put b 2; pause s5; wait 1s; resume s5; c3: put ann 43; wait 4s; get a; wait 2s';
+
+test('a condition keeps only the command, the nodes and the time that it needs', async () => {
+  const cluster = { stores: 5, clients: 3, settings: { 'network.latency': 20 } };
+  const target = conditions(["key('ann').value == '43'"]);
+  const story = must((await tryStory(await recordingOf(NOISY, cluster), target)).story, 'a story');
+  const shrunk = await shrink(story, { target });
+  expect(linesOf(shrunk)).toEqual(['put ann 43']);
+  expect(shrunk.recording.cluster).toEqual({ stores: 3, clients: 1, settings: {} });
+  expect(endOf(shrunk.recording)).toBeLessThan(3_000_000);
+  expect(shrunk.isFinished).toBe(true);
+  await expectReplays(shrunk);
+  expect(await shrink(story, { target })).toEqual(shrunk);
+
+  const limited = await shrink(story, { target, limit: { runs: 2 } });
+  expect([limited.runs, limited.isFinished]).toEqual([2, false]);
+  const stopped = await shrink(story, { target, onProgress: () => 'stop' });
+  expect([stopped.runs, stopped.isFinished]).toEqual([1, false]);
+  await expectReplays(stopped);
+});
+
+test('a run that keeps every rule has no harm', async () => {
+  expect(await firstHarm(await recordingOf('wait 2s; put a 1; wait 1s'))).toBeNull();
+});
+
+test('a stale read shrinks as a history that no order explains', async () => {
+  const lab = await labOf(7, {
+    broken: ['mut:M13'],
+    settings: { 'raftstore.check-quorum': false },
+  });
+  await runAll(lab, ["wait until {leader('r1')}", 'put a 1', 'c2: get a', 'wait 1s', 'put b 1']);
+  const old = lab.evaluate("leader('r1')");
+  const leader = old.ok && typeof old.value === 'string' ? old.value : '';
+  const others = ['s1', 's2', 's3'].filter((store) => store !== leader).join(',');
+  await runAll(lab, [`partition ${leader},c2|${others},c1,pd1`, 'wait 3s', 'put a 2', 'wait 8s']);
+  await runAll(lab, ['c2: get a', 'wait 1s']);
+  const { story } = await tryStory(lab.conductor.recording(), impossibleHistory);
+  const shrunk = await shrink(must(story, 'a stale read'), { limit: { runs: 30 } });
+  expect(shrunk.harm.id).toBe('history');
+  expect(linesOf(shrunk)).not.toContain('put b 1');
+  await expectReplays(shrunk);
+});
+
+test('storms find a short story that does harm only with the rule off', async () => {
+  const found = await findStory('mut:M20', { from: 1, seeds: 1, seconds: 10 });
+  const story = must(found.story, 'a story');
+  expect(found.first?.breach).toContain(`${story.harm.id} at record`);
+  expect(story.recording.commands.length).toBeLessThanOrEqual(SHORT);
+  expect((await firstHarm(story.recording))?.harm).toEqual(story.harm);
+  expect(await firstHarm(withAllRules(story.recording))).toBeNull();
+  await expectReplays(story);
+  const steps = await storySteps(story);
+  expect(steps.flatMap(({ line }) => line ?? [])).toEqual(linesOf(story));
+  expect(steps.map(({ words }) => words).join('\n')).toMatch(/c\d asked to write/);
+});
+
+test('a search that finds nothing says how many storms it ran', async () => {
+  const found = await findStory('mut:M03', { from: 1, seeds: 2, seconds: 1 });
+  expect(found).toEqual({ storms: 2, first: null, story: null });
+});

@@ -1,0 +1,88 @@
+// A story for people: as console lines with their times, and as plain sentences.
+
+import { printCommand } from '../lab/commands/print-command.ts';
+import { commandMark, commandWords } from '../projections/commands/all.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { capital, clock, nodeName, plural } from '../projections/state/format.ts';
+import { newWorld, type World } from '../projections/state/world.ts';
+import { brokenWords } from '../projections/words/broken-words.ts';
+import { wordsOf } from '../projections/words/line.ts';
+import { brokenName } from '../projections/words/mutation-words.ts';
+import { requestWords } from '../projections/words/request-words.ts';
+import type { Command } from '../sim/command.ts';
+import { rebase } from '../sim/rebase.ts';
+import type { Recording } from '../sim/recording.ts';
+import type { Micros } from '../tikv/ids.ts';
+import type { Harm, Story } from './harm.ts';
+import { endOf } from './story-edits.ts';
+
+export function clusterWords({ seed, cluster }: Recording): string {
+  const { stores, clients, settings, broken = [] } = cluster;
+  return [
+    ...[plural(stores, 'store'), plural(clients, 'client'), `seed ${seed}`],
+    ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`),
+    ...broken.map((rule) => `${brokenName(rule)} broken`),
+  ].join(', ');
+}
+
+/** The harm in a few words, for people who do not know the invariant's name. */
+export function harmHeadline({ id, name }: Harm): string {
+  if (id === 'history') return 'Clients got answers that contradict each other';
+  return id === 'bug'
+    ? 'A node reached a state that it cannot handle, and stopped'
+    : brokenWords(name);
+}
+
+function harmLine({ id, name, text }: Harm): string {
+  if (id === 'condition') return `${text} is true`;
+  return id.startsWith('inv:') ? `${id} ${name} is broken: ${text}` : text;
+}
+
+export function storyText({ recording, harm }: Story): string {
+  const line = (at: Micros, text: string) => `${clock(at).padStart(9)}  ${text}`;
+  return [
+    clusterWords(recording),
+    ...recording.commands.map(({ at, command }) => line(at, printCommand(command))),
+    line(endOf(recording), `# ${harmLine(harm)}`),
+  ].join('\n');
+}
+
+export interface StoryStep {
+  readonly at: Micros;
+  readonly words: string;
+  /** The console line. Null for an election, which nobody commands but without which few stories make sense. */
+  readonly line: string | null;
+}
+
+function stepWords(command: Command, world: World): string {
+  if (command.type === 'request')
+    return `${nodeName(command.client)} asked to ${requestWords(command.request)}`;
+  const line = commandWords(command).line(command, world);
+  return line === null ? capital(commandMark(command).text) : wordsOf(line.pieces);
+}
+
+/** Runs the story, because the words for a command depend on the cluster at its moment. */
+export async function storySteps({ recording }: Story): Promise<StoryStep[]> {
+  const world = newWorld();
+  const steps: StoryStep[] = [];
+  await rebase(recording, null, {
+    onRecords(records) {
+      for (const record of records) {
+        const { at, id, event } = record;
+        if (event.type === 'command/given')
+          steps.push({
+            at,
+            words: stepWords(event.command, world),
+            line: printCommand(event.command),
+          });
+        else if (event.type === 'raft/became-leader') {
+          const of = Object.keys(world.regions).length > 1 ? ` of Region ${event.region}` : '';
+          const words = `${nodeName(id.node)} became the leader${of} in term ${event.term}`;
+          steps.push({ at, words, line: null });
+        }
+        foldRecord(world, record);
+      }
+    },
+  });
+  return steps;
+}
