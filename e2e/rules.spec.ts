@@ -2,7 +2,7 @@
 // comes of it stops time and shows its witnesses, now and after a reload.
 
 import { expect, test } from './support/test.ts';
-import { openLoom, reload, run } from './support/live-page.ts';
+import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 
 test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended', async ({
@@ -52,4 +52,32 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   await expect(chip).toHaveText(/\d+ broken$/);
   const again = await page.evaluate(() => window.lab.status().violations[0]?.violation);
   expect(again).toEqual(found);
+});
+
+test('storms find a short story for a broken rule, and it opens at its harm', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  const chip = page.locator('.rules-chip');
+  await chip.click();
+  await page.getByRole('button', { name: 'Find the harm' }).press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'Find the harm' });
+  const status = dialog.getByRole('status');
+  const search = async (rule: string) => {
+    await dialog.getByLabel('Rule to break').selectOption(rule);
+    await dialog.getByRole('button', { name: 'Find a story' }).press('Enter');
+  };
+  await search('mut:M03');
+  await expect(dialog.getByRole('progressbar')).toBeVisible();
+  await page.keyboard.press('Enter');
+  await expect(status).toHaveText('You canceled the search.');
+  await search('raft/vote-priority');
+  await expect(status).toContainText('does no harm. All peers have the same priority.');
+  await search('mut:M19');
+  await expect(status).toHaveText(/^Found a story with \d+ commands\.$/, { timeout: 40_000 });
+  await expect(dialog.getByRole('listitem').last()).toContainText('A write was overwritten unseen');
+  expect(await axeFindings(page)).toEqual([]);
+  //SHOTS
+  await dialog.getByRole('button', { name: 'Open' }).click();
+  await expect(chip).toHaveText(/1 broken$/);
+  await expect(chip).toBeFocused();
+  await expect(page.locator('[data-mutation="mut:M19"]')).toBeVisible();
 });

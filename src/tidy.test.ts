@@ -18,7 +18,10 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   scenes: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['yaml', 'valibot'] },
   storm: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: [] },
   lessons: { below: ['scenes', 'lab', 'base'], packages: [] },
-  browser: { below: ['scenes', 'lab', 'projections', 'sim', 'tikv', 'base'], packages: ['idb'] },
+  browser: {
+    below: ['storm', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
+    packages: ['idb'],
+  },
   ui: {
     below: ['browser', 'lessons', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
     packages: [

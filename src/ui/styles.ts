@@ -61,6 +61,7 @@ import './lessons/present/present.css';
 import './shell/help/markdown.css';
 import './shell/help/help.css';
 import './controls/raft/settings.css';
+import './controls/raft/story-dialog.css';
 import './shell/phone.css';
 import './shell/controls.css';
 import './shell/page-overlays.css';

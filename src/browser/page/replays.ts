@@ -1,10 +1,13 @@
-// Replays runs for the page, in threads that have no cluster: hand-ins to grade, and a run that becomes a lesson.
+// Replays runs for the page, in threads that have no cluster: hand-ins to grade, a run that becomes a lesson, and
+// storms in search of a story.
 
 import { ungraded, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { SearchProgress } from '../../storm/find-story.ts';
+import type { StoryAnswer } from '../../storm/tell-story.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
@@ -71,6 +74,33 @@ export async function handOut(
       told(scene, await call.handoutOf(scene));
     }
   } finally {
+    end();
+  }
+}
+
+export type { SearchProgress, StoryAnswer };
+
+const PROGRESS_MS = 250;
+
+/** As in storm/tell-story.ts. An aborted signal ends the thread, and the answer is null. */
+export async function searchStory(
+  { rule, from }: { readonly rule: string; readonly from: number },
+  onProgress: (progress: SearchProgress) => void,
+  signal: AbortSignal,
+): Promise<StoryAnswer | null> {
+  const aborted = new Promise<null>((done) => signal.addEventListener('abort', () => done(null)));
+  const { call, end } = await startReplays([]);
+  const poll = async (): Promise<void> => {
+    const progress = await call.storyProgress().catch(() => null);
+    if (progress !== null && !signal.aborted) onProgress(progress);
+  };
+  const timer = setInterval(() => void poll(), PROGRESS_MS);
+  try {
+    return await Promise.race([call.findStory(rule, from), aborted]);
+  } finally {
+    clearInterval(timer);
+    // Without workers the search runs in the page's own thread, which `end` cannot stop.
+    call.stopStory().catch(() => undefined);
     end();
   }
 }

@@ -1,4 +1,5 @@
-// Calls that need no cluster: they replay a run in memory, to grade it or to turn it into a lesson.
+// Calls that need no cluster: they replay a run in memory, to grade it or to turn it into a lesson, or they
+// search for a story.
 
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
@@ -6,6 +7,8 @@ import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { SearchProgress } from '../../storm/find-story.ts';
+import type { StoryAnswer } from '../../storm/tell-story.ts';
 import type { Answering } from './rpc.ts';
 
 export interface ReplayCalls {
@@ -15,6 +18,10 @@ export interface ReplayCalls {
   sceneFromRun: typeof sceneFromRun;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
+  /** Runs storms with the rule off, from this seed on. */
+  findStory(rule: string, from: number): StoryAnswer;
+  storyProgress(): SearchProgress | null;
+  stopStory(): void;
 }
 
 /** If there are no workers, this is the page's own thread. */
@@ -22,7 +29,19 @@ const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0))
 
 export function replayTable(): Answering<ReplayCalls> {
   let graders: readonly Grader[] = [];
+  let progress: SearchProgress | null = null;
+  let isStopped = false;
   return {
+    async findStory(rule, from) {
+      const { tellStory } = await import('../../storm/tell-story.ts');
+      return tellStory(rule, from, __BUILD_ID__, async (now) => {
+        progress = now;
+        await breathe();
+        return isStopped ? 'stop' : undefined;
+      });
+    },
+    storyProgress: () => progress,
+    stopStory: () => void (isStopped = true),
     know: (challenges) => {
       graders = challenges.map((scene) => new Grader(scene, __BUILD_ID__));
     },

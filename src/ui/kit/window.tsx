@@ -14,6 +14,7 @@ interface WindowProps {
   /** The name of its button in the corner; without one it has buttons of its own. */
   readonly closes?: string;
   readonly onOpenAutoFocus?: (event: Event) => void;
+  readonly onCloseAutoFocus?: (event: Event) => void;
   readonly onEscapeKeyDown?: (event: KeyboardEvent) => void;
   readonly children: ReactNode;
 }

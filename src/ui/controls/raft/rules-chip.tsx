@@ -2,13 +2,18 @@
 // broken one shows the records that prove it, and each leads to its place.
 
 import { Popover } from 'radix-ui';
+import { Suspense, useRef, useState } from 'react';
 import { capital, commas } from '../../../projections/state/format.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
+import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { later } from '../../kit/later.ts';
 import { useSessionState } from '../../session/live.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { Witnesses } from './witnesses.tsx';
 import './raft.css';
+
+const StoryDialog = later(() => import('./story-dialog.tsx'), 'StoryDialog');
 
 /** `quorum-durability` → `Quorum durability` */
 export const nameWords = (name: string): string => capital(name).replaceAll('-', ' ');
@@ -21,9 +26,22 @@ export function RulesChip({ short }: { short: boolean }) {
   const broken = violations.length;
   const word = broken === 0 ? 'all hold' : `${broken} broken`;
   const says = `${RULES.length} rules watched, ${word}`;
+  const chip = useRef<HTMLButtonElement>(null);
+  // Null until it is first opened. After that it stays mounted, and keeps its story.
+  const [isFinding, setFinding] = useState<boolean | null>(null);
   return (
     <Popover.Root>
+      {isFinding !== null && (
+        <Suspense>
+          <StoryDialog
+            open={isFinding}
+            onClose={() => setFinding(false)}
+            onCloseAutoFocus={() => chip.current?.focus()}
+          />
+        </Suspense>
+      )}
       <Popover.Trigger
+        ref={chip}
         className={broken === 0 ? 'rules-chip' : 'rules-chip rules-chip-broken'}
         aria-label={says}
         data-broken={broken}
@@ -41,7 +59,14 @@ export function RulesChip({ short }: { short: boolean }) {
         >
           <div className="rules-head">
             <p>After every event Loom checks these {RULES.length} rules. It only watches.</p>
-            <BreakMenu />
+            <div className="rules-actions">
+              <BreakMenu />
+              <Popover.Close asChild>
+                <Button look="small" aria-haspopup="dialog" onClick={() => setFinding(true)}>
+                  Find the harm
+                </Button>
+              </Popover.Close>
+            </div>
           </div>
           <ul>
             {RULES.map((rule) => {

@@ -1,0 +1,220 @@
+// Pick a rule, and storms search for a short story in which breaking it does harm. (storms.md#find-the-harm-of-a-rule)
+
+import { useEffect, useId, useRef, useState } from 'react';
+import {
+  searchStory,
+  type SearchProgress,
+  type StoryAnswer,
+} from '../../../browser/page/replays.ts';
+import { clock, commas, plural } from '../../../projections/state/format.ts';
+import { brokenName, brokenWords, mutations } from '../../../projections/words/mutation-words.ts';
+import { RULE_NAMES } from '../../../sim/broken-rules.ts';
+import { Button } from '../../kit/button.tsx';
+import { Window } from '../../kit/window.tsx';
+import { copy } from '../../session/copy.ts';
+import { useSession } from '../../session/live.ts';
+import { addressOf } from '../../session/page-link.ts';
+import './story-dialog.css';
+
+type State =
+  | StoryAnswer
+  | { readonly type: 'idle' | 'canceled' }
+  | { readonly type: 'crashed'; readonly reason: string }
+  | { readonly type: 'searching'; readonly progress: SearchProgress | null };
+
+type Story = Extract<StoryAnswer, { readonly type: 'story' }>;
+
+const NAMED_RULES = RULE_NAMES.filter((rule) => !rule.startsWith('mut:')).toSorted();
+
+interface StoryDialogProps {
+  readonly open: boolean;
+  readonly onClose: () => void;
+  readonly onCloseAutoFocus: () => void;
+}
+
+function useSearch() {
+  const [state, setState] = useState<State>({ type: 'idle' });
+  const running = useRef<AbortController | null>(null);
+  /** The first seed that has not been tried for this rule. */
+  const from = useRef(1);
+  useEffect(() => () => running.current?.abort(), []);
+  const start = async (rule: string): Promise<void> => {
+    const { signal } = (running.current = new AbortController());
+    const onProgress = (progress: SearchProgress | null) =>
+      setState({ type: 'searching', progress });
+    onProgress(null);
+    try {
+      const answer = await searchStory({ rule, from: from.current }, onProgress, signal);
+      if (answer === null || signal.aborted) return;
+      if ('storms' in answer) from.current += answer.storms;
+      setState(answer);
+    } catch (error) {
+      if (!signal.aborted) setState({ type: 'crashed', reason: (error as Error).message });
+    }
+  };
+  const cancel = (): void => {
+    running.current?.abort();
+    setState((now) => (now.type === 'searching' ? { type: 'canceled' } : now));
+  };
+  const reset = (): void => {
+    running.current?.abort();
+    from.current = 1;
+    setState({ type: 'idle' });
+  };
+  return { state, start, cancel, reset };
+}
+
+export function StoryDialog({ open, onClose, onCloseAutoFocus }: StoryDialogProps) {
+  const [rule, setRule] = useState('mut:M01');
+  const { state, start, cancel, reset } = useSearch();
+  const about = useId();
+  const isSearching = state.type === 'searching';
+  const close = (): void => {
+    cancel();
+    onClose();
+  };
+  return (
+    <Window
+      className="harm"
+      title="Find the harm"
+      about="Pick a rule to break. Loom tries random faults until something goes wrong, and then removes every step that the harm does not need. Your cluster is not changed."
+      closes="Close"
+      open={open}
+      onClose={close}
+      onCloseAutoFocus={onCloseAutoFocus}
+    >
+      <div className="harm-form">
+        <label className="field">
+          Rule to break
+          <select
+            className="input"
+            value={rule}
+            aria-describedby={about}
+            onChange={({ target }) => {
+              setRule(target.value);
+              reset();
+            }}
+          >
+            <optgroup label="Classic bugs">
+              {mutations().map(([id, words]) => (
+                <option key={id} value={id}>{`${brokenName(id)}: ${words}`}</option>
+              ))}
+            </optgroup>
+            <optgroup label="Rules by name">
+              {NAMED_RULES.map((id) => (
+                <option key={id}>{id}</option>
+              ))}
+            </optgroup>
+          </select>
+        </label>
+        {/* One button in all its roles, so that the focus stays on it. */}
+        <Button
+          look={isSearching || state.type === 'story' ? '' : 'primary'}
+          onClick={() => (isSearching ? cancel() : void start(rule))}
+        >
+          {BUTTONS[state.type] ?? 'Find a story'}
+        </Button>
+      </div>
+      <p id={about} className="harm-aside">
+        {brokenWords(rule)}
+      </p>
+      <p className="harm-status" role="status">
+        {statusWords(state)}
+      </p>
+      {isSearching && (
+        <p className="harm-aside harm-progress">
+          <progress className="notice-progress" aria-label="Searching" />
+          {state.progress && progressWords(state.progress)}
+        </p>
+      )}
+      {state.type === 'story' && <Steps story={state} onOpen={close} />}
+    </Window>
+  );
+}
+
+const BUTTONS: Partial<Record<State['type'], string>> = {
+  searching: 'Cancel',
+  story: 'Find another',
+  none: 'Keep looking',
+};
+
+function progressWords({ storms, runs, commands }: SearchProgress): string {
+  if (commands === null) return `${plural(storms, 'storm')} so far`;
+  return `${plural(commands, 'command')} left after ${commas(runs)} tries`;
+}
+
+/** Screen readers announce this, so it changes with the phase and not with each count. */
+function statusWords(state: State): string {
+  switch (state.type) {
+    case 'idle':
+      return '';
+    case 'canceled':
+      return 'You canceled the search.';
+    case 'crashed':
+      return `The search stopped with an error: ${state.reason}`;
+    case 'searching':
+      return (state.progress?.commands ?? null) === null
+        ? 'Running storms…'
+        : 'A storm did harm. Shrinking it…';
+    case 'harmless':
+      return `Breaking only this rule does no harm. ${state.why}`;
+    case 'none':
+      return state.failure === null
+        ? `${plural(state.storms, 'storm')} found no harm. It may take a rare order of events.`
+        : `A storm failed, but violated no invariant, so there is no story to shrink: ${state.failure}`;
+    case 'story': {
+      const count = state.steps.filter(({ line }) => line !== null).length;
+      return count === 0
+        ? 'This does harm without a single command.'
+        : `Found a story with ${plural(count, 'command')}.`;
+    }
+  }
+}
+
+function Steps({ story, onOpen }: { readonly story: Story; readonly onOpen: () => void }) {
+  const session = useSession();
+  const [isCopied, setCopied] = useState(false);
+  const { cluster, steps, harm, link } = story;
+  const copyLink = async (fragment: string): Promise<void> => {
+    const text = addressOf(fragment);
+    setCopied(await copy({ text, title: 'Link to this story', link: {}, feedback: 'caller' }));
+  };
+  return (
+    <>
+      <p className="harm-aside">{cluster}</p>
+      <ol className="harm-steps" aria-label="The story">
+        {steps.map(({ at, words, line }, index) => (
+          <li key={index} className={line === null ? 'harm-meanwhile' : undefined}>
+            <span className="harm-time">{clock(at)} s</span>
+            <span>{words}</span>
+            {line !== null && <code>{line}</code>}
+          </li>
+        ))}
+        <li className="harm-done">
+          <span className="harm-time">{clock(harm.at)} s</span>
+          <span>
+            <strong>{harm.headline}.</strong> {harm.text}
+          </span>
+        </li>
+      </ol>
+      {link.ok ? (
+        <div className="dialog-actions">
+          <Button aria-live="polite" onClick={() => void copyLink(link.fragment)}>
+            {isCopied ? 'Copied' : 'Copy link'}
+          </Button>
+          <Button
+            look="primary"
+            onClick={() => {
+              onOpen();
+              void session.openLink(link.fragment);
+            }}
+          >
+            Open
+          </Button>
+        </div>
+      ) : (
+        <p className="harm-aside">This story is too long for a link. Try to find another.</p>
+      )}
+    </>
+  );
+}
