@@ -75,7 +75,6 @@ test('storms find a short story for a broken rule, and it opens at its harm', as
   await expect(status).toHaveText(/^Found a story with \d+ commands\.$/, { timeout: 40_000 });
   await expect(dialog.getByRole('listitem').last()).toContainText('A write was overwritten unseen');
   expect(await axeFindings(page)).toEqual([]);
-  //SHOTS
   await dialog.getByRole('button', { name: 'Open' }).click();
   await expect(chip).toHaveText(/1 broken$/);
   await expect(chip).toBeFocused();

@@ -339,7 +339,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
 export async function playQuietly(name: string): Promise<Lab> {
   const plan = readPlan(['--quiet', '--', name]);
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
-  const running: Running = { lab, telling: null, onRecords: (records) => lab.take(records) };
+  const running = new RunReaders(lab, { trace: null, quiet: true });
   const link = linkOf(name);
   const text = link === null ? readText(name) : '';
   const read = link ?? (/^\s*\{/.test(text) ? readRecording(text) : readScript(text));
@@ -347,7 +347,7 @@ export async function playQuietly(name: string): Promise<Lab> {
   if ('script' in read) await runScript(read.script, plan, running);
   else for (const notice of await runRecording(read, plan, running)) say(notice);
   progress.clear();
-  return lab;
+  return running.lab;
 }
 
 export const writeOut = (file: string, text: string): void => {

@@ -2,7 +2,7 @@
 // story stays long, other storms may give a shorter one, so the search goes on until its work is used up.
 
 import { firstHarm, type Story } from './harm.ts';
-import { shrink } from './shrink.ts';
+import { SHORT, shrink } from './shrink.ts';
 import { profileFor, stormWithout } from './storm-rules.ts';
 import type { Breach, StormResult } from './storm-run.ts';
 import { endOf } from './story-edits.ts';
@@ -32,13 +32,10 @@ export interface Found {
   readonly story: Story | null;
 }
 
-/** A story of at most this many commands ends the search. */
-export const SHORT = 12;
-
 /** Mixed storms aim at no rule in particular, so they get at least this many seeds. */
 const MIXED_SEEDS = 200;
 /** The records of all storms and runs after the first failure. */
-const WORK = 6_000_000;
+const WORK = 5_000_000;
 /** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
 const WORK_TO_LOOK = 200_000;
 const WORK_TO_SHRINK = 2_500_000;

@@ -5,10 +5,10 @@ import { readRecording, writeRecording } from '../lab/recording/recording-format
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Recording } from '../sim/recording.ts';
 import { replay } from '../sim/replay.ts';
-import { findStory, SHORT } from './find-story.ts';
+import { findStory } from './find-story.ts';
 import { conditions, firstHarm, impossibleHistory, tryStory, type Story } from './harm.ts';
 import { labOf, runAll } from './lab-of.ts';
-import { shrink } from './shrink.ts';
+import { SHORT, shrink } from './shrink.ts';
 import { endOf, withAllRules } from './story-edits.ts';
 import { storySteps } from './story-words.ts';
 
@@ -72,7 +72,7 @@ test('a stale read shrinks as a history that no order explains', async () => {
 });
 
 test('storms find a short story that does harm only with the rule off', async () => {
-  const found = await findStory('mut:M20', { from: 1, seeds: 1, seconds: 10 });
+  const found = await findStory('mut:M19', { from: 1, seeds: 1, seconds: 10 });
   const story = must(found.story, 'a story');
   expect(found.first?.breach).toContain(`${story.harm.id} at record`);
   expect(story.recording.commands.length).toBeLessThanOrEqual(SHORT);

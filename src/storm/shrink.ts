@@ -4,6 +4,7 @@
 // Any change shifts the random delays of all later messages. A removal that fails once may therefore work after another
 // change, so the passes repeat until a whole round finds nothing.
 
+import { below, between, luck, newRng } from '../base/rng.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -42,10 +43,16 @@ export interface Shrunk extends Story, Work {
 
 export const SHRINK_LIMIT: Work = { runs: 2000, records: 20_000_000 };
 
+/** A story of at most this many commands is short enough to follow. */
+export const SHORT = 12;
+
 /** After a change the harm may come later, for example by one more election. */
 const SLACK: Micros = 3_000_000;
 /** Every pair is tried only in a story of at most this many commands. */
 const PAIRS_MAX = 16;
+/** How often a long story is shaken in vain before the shrinker gives up, and how far commands move. */
+const SHAKES = 200;
+const NUDGE: Micros = 300_000;
 /** Times are rounded to the first of these that works. */
 const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
 const IDLE_MIN: Micros = 200_000;
@@ -98,6 +105,7 @@ class Shrinker {
       await this.#shortenIdleTime();
       await this.#simplifyCommands();
       if (before === this.#best) await this.#dropPairs();
+      if (before === this.#best) await this.#shake();
     }
     const isFinished = !this.#isSpent;
     await this.#roundTimes();
@@ -162,6 +170,20 @@ class Shrinker {
     for (let gap = 1; gap < this.#size; gap++)
       for (let first = 0; first + gap < this.#size; first++)
         if (await this.#try(without(this.#now, (_, i) => i === first || i === first + gap))) return;
+  }
+
+  /** Many commands stay only because they shift the timing. Moving others a little may do the same without them. */
+  async #shake(): Promise<void> {
+    const rng = newRng(this.#done.runs, 'shake');
+    for (let left = SHAKES; left > 0 && this.#size > SHORT && !this.#isSpent; left--) {
+      const gone = below(rng, this.#size);
+      const moved = Math.min(this.#size - 2, between(rng, Math.max(0, gone - 2), gone + 2));
+      const by = between(rng, 0, 2 * NUDGE) - NUDGE;
+      const last = luck(rng, 500_000) ? moved : Infinity;
+      const rest = without(this.#now, (_, index) => index === gone);
+      const shaken = retimed(rest, (at, i) => (i >= moved && i <= last ? at + by : at));
+      if (await this.#try(shaken)) left = SHAKES;
+    }
   }
 
   async #simplifyCluster(): Promise<void> {

@@ -102,7 +102,7 @@ export function plainer(command: Command): Command[] {
   if (request.type !== 'begin' && request.type !== 'move') return [];
   return (['pessimistic', 'asyncCommit', 'onePc'] as const).flatMap((mode) => {
     const { [mode]: isOn, ...rest } = request;
-    return isOn ? asking(rest as typeof request) : [];
+    return isOn ? asking(rest) : [];
   });
 }
 
