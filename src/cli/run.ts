@@ -340,12 +340,7 @@ export async function playQuietly(name: string): Promise<Lab> {
   const plan = readPlan(['--quiet', '--', name]);
   const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
   const running = new RunReaders(lab, { trace: null, quiet: true });
-  const link = linkOf(name);
-  const text = link === null ? readText(name) : '';
-  const read = link ?? (/^\s*\{/.test(text) ? readRecording(text) : readScript(text));
-  if ('reason' in read) throw new ExitError(2, `${name}: ${read.reason}`);
-  if ('script' in read) await runScript(read.script, plan, running);
-  else for (const notice of await runRecording(read, plan, running)) say(notice);
+  for (const notice of await runSource(readSource(name), plan, running)) say(notice);
   progress.clear();
   return running.lab;
 }
