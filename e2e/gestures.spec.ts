@@ -405,9 +405,14 @@ const DATA: readonly Action[] = [
   },
 ];
 
-test('stores, disks and clocks by hand', ({ page }) => doEach(page, NODES));
-test('links by hand', ({ page }) => doEach(page, LINKS));
-test('messages and data by hand', ({ page }) => doEach(page, [...DATA, ...MESSAGES]));
+for (const [name, actions] of Object.entries({
+  'stores, disks and clocks': NODES,
+  links: LINKS,
+  'messages and data': [...DATA, ...MESSAGES],
+})) {
+  test(`${name} by hand, in one way each`, ({ page }) => doEach(page, actions, 'one'));
+  test(`${name} by hand, in all other ways @slow`, ({ page }) => doEach(page, actions, 'others'));
+}
 
 test('what is typed is recorded as the table has it', async ({ page }) => {
   await openStand(page);

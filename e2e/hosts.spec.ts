@@ -1,5 +1,5 @@
 // The same recording gives the same journal: in Node, with all nodes in one worker, with a worker for each node over
-// IndexedDB, and where nodes move from one to the other; stepped, at a human pace, and as fast as it goes. One page of each kind follows every recording; where the pace
+// IndexedDB, and where nodes move from one to the other; stepped, at a human pace, and as fast as it goes. Where the pace
 // changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps.
 
 import { expect, test, type Page } from './support/test.ts';
@@ -68,35 +68,34 @@ const HOSTS = [
   { query: '?storage=memory', is: ['one', 'memory'] },
 ];
 
+const RECORDINGS = [
+  { name: 'kills, a partition, losses', record: eventfulRecording, holds: ['node/killed'] },
+  {
+    name: 'members, leaders, snapshots and clocks change @slow',
+    record: membersRecording,
+    holds: MEMBERS_TOLD,
+  },
+  {
+    name: 'splits, a store joins, another is emptied @slow',
+    record: growingRecording,
+    holds: GROWN,
+  },
+];
+
 for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
-  test(`seed ${seed}: one journal in Node, where nodes move, in a worker for each node, and in memory`, async ({
-    page,
-  }) => {
-    const recordings = {
-      'kills, a partition, losses': await eventful(await eventfulRecording(seed), ['node/killed']),
-      'members, leaders, snapshots and clocks change': await eventful(
-        await membersRecording(seed),
-        MEMBERS_TOLD,
-      ),
-      'splits, a store joins, another is emptied': await eventful(
-        await growingRecording(seed),
-        GROWN,
-      ),
-    };
-    for (const { query, is } of HOSTS) {
-      const { host, storage } = await openLoom(page, query);
-      expect([host, storage.kind]).toEqual(is);
-      await skipPainting(page);
-      const rng = newRng(seed, `paces${query}`);
-      for (const [name, recorded] of Object.entries(recordings)) {
-        expect(await followed(page, recorded, rng), `${is.join(', ')}: ${name}`).toBe(
-          recorded.hash,
-        );
+  for (const { name, record, holds } of RECORDINGS)
+    test(`seed ${seed}, one journal in Node and in every host: ${name}`, async ({ page }) => {
+      const recorded = await eventful(await record(seed), holds);
+      for (const { query, is } of HOSTS) {
+        const { host, storage } = await openLoom(page, query);
+        expect([host, storage.kind]).toEqual(is);
+        await skipPainting(page);
+        const rng = newRng(seed, `paces${query}`);
+        expect(await followed(page, recorded, rng), is.join(', ')).toBe(recorded.hash);
         const nodes = await page.evaluate(() => window.lab.hosts());
         const own = nodes.filter(({ worker }) => worker).map(({ node }) => node);
         const up = nodes.filter(({ status }) => status !== 'down').map(({ node }) => node);
         // Which it is by itself depends on how busy the machine is.
         if (query !== '') expect(own).toEqual(host === 'workers' ? up : []);
       }
-    }
-  });
+    });

@@ -5,13 +5,27 @@ import { findChromium } from '../src/package/find-chromium.mjs';
 import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
-const SLOW = '*.slow.spec.ts';
+/** A whole file by its name, or one test by a tag in its title. */
+const SLOW = /\.slow\.spec\.ts|@slow/;
+const slow = process.env['LOOM_SLOW'];
 const executablePath = await findChromium();
+
+/** For pages that live for seconds, on cores that are all busy. */
+const V8_FLAGS = [
+  // Optimize only what is really hot, and skip the last tier.
+  '--invocation-count-for-maglev=5000',
+  '--max-opt=2',
+  // Collect garbage seldom, in one thread, and keep compiled code for the next load.
+  '--min-semi-space-size=32',
+  '--single-threaded-gc',
+  '--no-memory-reducer',
+  '--no-flush-bytecode',
+];
 
 export default defineConfig({
   testDir: '.',
-  // Tests that need several tabs or servers of their own take too long for `npm test`.
-  ...(process.env['LOOM_SLOW'] ? { testMatch: SLOW } : { testIgnore: SLOW }),
+  // Tests that need several tabs or servers, and the rest of long tables, take too long for `npm test`.
+  ...(slow === 'all' ? {} : slow ? { grep: SLOW } : { grepInvert: SLOW }),
   outputDir: '../test-results',
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),
@@ -23,6 +37,9 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   use: {
     baseURL: `http://127.0.0.1:${port}`,
+    // A locator that finds nothing should not hold up its worker for three minutes.
+    actionTimeout: 30_000,
+    navigationTimeout: 120_000,
     viewport: { width: 1440, height: 900 },
     // These tests use all tools. What a first visit shows is in lessons.spec.ts.
     storageState: {
@@ -49,8 +66,7 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
-        // V8's last tier of compilation costs more than it gains in a page that lives for seconds.
-        '--js-flags=--max-opt=2',
+        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },

@@ -158,7 +158,7 @@ test('reloads at random moments under load lose nothing that was acknowledged', 
   expect((await acknowledged(page)).length).toBeGreaterThan(RELOADS);
 });
 
-test('workers that end unasked are power losses of their nodes, and lose nothing', async ({
+test('workers that end unasked are power losses of their nodes, and lose nothing @slow', async ({
   page,
 }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'terminations');
@@ -185,7 +185,7 @@ test('workers that end unasked are power losses of their nodes, and lose nothing
   }
 });
 
-test('kills and restarts lose nothing that was acknowledged', async ({ page }) => {
+test('kills and restarts lose nothing that was acknowledged @slow', async ({ page }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'kills');
   await openLoom(page, '?seed=13');
   await page.evaluate(() => window.lab.play(2000));

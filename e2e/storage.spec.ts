@@ -176,7 +176,7 @@ test('data of a newer Loom is not touched, and another cluster can be made besid
   expect((await page.evaluate(() => window.lab.status())).storage.kind).toBe('memory');
 });
 
-test('a full storage is the crash of the store whose commit was refused; with room again, it goes on', async ({
+test('a full storage is the crash of the store whose commit was refused; with room again, it goes on @slow', async ({
   page,
   baseURL,
 }) => {

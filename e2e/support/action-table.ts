@@ -36,24 +36,29 @@ export async function openStand(page: Page): Promise<void> {
   for (const line of STAND.lines) await run(page, line);
 }
 
-/** Does every deed in every way, each time from the same instant. */
-export async function doEach(page: Page, actions: readonly Action[]): Promise<void> {
+/** `one`: a single way for each action, taking turns among them. `others`: all of its other ways. */
+export type Share = 'one' | 'others';
+
+function waysOf(action: Action, turn: number, share: Share): (keyof Ways)[] {
+  const ways = (['button', 'menu', 'key'] as const).filter((way) => action[way] !== undefined);
+  return ways.filter((_, i) => (i === turn % ways.length) === (share === 'one'));
+}
+
+/** Performs every action in this share of its ways, each time from the same instant. */
+export async function doEach(page: Page, actions: readonly Action[], share: Share): Promise<void> {
   await openStand(page);
   const start = await page.evaluate(() => window.lab.export());
-  for (const action of actions)
-    for (const way of ['button', 'menu', 'key'] as const) {
-      const act = action[way];
-      if (act !== undefined)
-        await test.step(`${action.name}: ${way}`, async () => {
-          const again = await page.evaluate(async (text) => {
-            const answer = await window.lab.import(text);
-            await window.lab.stop();
-            return answer;
-          }, start);
-          expect(again).toMatchObject({ ok: true });
-          await does(page, action, act, way);
-        });
-    }
+  for (const [turn, action] of actions.entries())
+    for (const way of waysOf(action, turn, share))
+      await test.step(`${action.name}: ${way}`, async () => {
+        const again = await page.evaluate(async (text) => {
+          const answer = await window.lab.import(text);
+          await window.lab.stop();
+          return answer;
+        }, start);
+        expect(again).toMatchObject({ ok: true });
+        await does(page, action, must(action[way], way), way);
+      });
 }
 
 async function does(page: Page, action: Action, act: Act, way: string): Promise<void> {

@@ -176,6 +176,6 @@ export async function inNode(recording: Recording): Promise<{
   return { hash: conductor.hash(), disks: Object.fromEntries(disks), records };
 }
 
-/** How many: as the environment says, or a few. `npm run e2e` with LOOM_SEEDS=20 is the large count. */
+/** How many: as the environment says, or a few. The large counts are in testing.md. */
 export const countOf = (variable: string, few: number): number =>
   Number(process.env[variable] ?? few);
