@@ -39,9 +39,9 @@ const ownFilesOnly: Plugin = {
   ],
 };
 
-/** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser`. */
+/** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|projections|lab|scenes|storm|testing)\/(?!harness\/(?:fresh-|room-of)).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|projections|lab|scenes|storm|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
   'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}.test.ts',
   'cli/**/*.test.ts',
@@ -99,6 +99,12 @@ export default defineConfig(({ isSsrBuild }) => ({
     hookTimeout: 60_000,
     // Vitest would leave one core free.
     maxWorkers: '100%',
+    execArgv: [
+      '--import',
+      new URL('src/scripts/strip-types.mjs', import.meta.url).href,
+      '--min-semi-space-size=32',
+    ],
+    server: { deps: { external: [PURE_FLOORS] } },
     // Pure files share what they import. Files that patch storage, locks or output each have a world of their own.
     projects: [
       {
@@ -109,12 +115,6 @@ export default defineConfig(({ isSsrBuild }) => ({
           exclude: [...configDefaults.exclude, ...OWN_WORLD],
           isolate: false,
           setupFiles: [join(root, 'src/testing/harness/fresh-databases.ts')],
-          execArgv: [
-            '--import',
-            new URL('src/scripts/strip-types.mjs', import.meta.url).href,
-            '--min-semi-space-size=32',
-          ],
-          server: { deps: { external: [PURE_FLOORS] } },
         },
       },
       { extends: true, test: { name: 'own world', include: OWN_WORLD } },

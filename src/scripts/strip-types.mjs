@@ -1,9 +1,12 @@
 // Lets Node import TypeScript by itself. Vitest turns every use of an import into a call of a getter, which makes the engine
 // a fifth slower, so the unit tests load the pure floors through this instead (vite.config.ts).
-import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { createHash, randomUUID } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire, register } from 'node:module';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
+import { cache } from './house.mjs';
 
 // Node runs hooks in a thread of their own, which loads this file once more. Node 26 deprecates `register`, but Node 20 has
 // nothing else, so the warning is kept out of every test file's output.
@@ -17,13 +20,33 @@ if (isMainThread) {
 /** Playwright compiles these itself, so that it can report their line numbers. */
 const PAGE_TESTS = new URL('../../e2e/', import.meta.url).href;
 
+/** Dozens of test processes load the same files, and only the first has to strip them. */
+const STRIPPED = join(
+  cache,
+  'stripped',
+  createRequire(import.meta.url)('vite/package.json').version,
+);
+
 /** @type {import('node:module').LoadHook} */
 export async function load(url, context, next) {
   if (!url.endsWith('.ts') || url.startsWith(PAGE_TESTS)) return next(url, context);
-  const { transformWithOxc } = await import('vite');
   const path = fileURLToPath(url);
-  const { code, map } = await transformWithOxc(readFileSync(path, 'utf8'), path);
+  const text = readFileSync(path, 'utf8');
+  const kept = join(STRIPPED, createHash('sha1').update(`${path}\n${text}`).digest('hex'));
+  if (!existsSync(kept)) {
+    // Another process must never read half a file.
+    const draft = `${kept}.${randomUUID()}`;
+    mkdirSync(STRIPPED, { recursive: true });
+    writeFileSync(draft, await strip(text, path));
+    renameSync(draft, kept);
+  }
+  return { format: 'module', source: readFileSync(kept, 'utf8'), shortCircuit: true };
+}
+
+/** @param {string} text @param {string} path */
+async function strip(text, path) {
+  const { transformWithOxc } = await import('vite');
+  const { code, map } = await transformWithOxc(text, path);
   const places = Buffer.from(JSON.stringify(map)).toString('base64');
-  const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${places}`;
-  return { format: 'module', source, shortCircuit: true };
+  return `${code}\n//# sourceMappingURL=data:application/json;base64,${places}`;
 }
