@@ -1,6 +1,6 @@
 // The network may go after the first visit: lessons go on, and where the browser keeps pages, a reload works too.
 
-import { expect, test, type Page } from 'playwright/test';
+import { expect, freshTest as test, type Page } from './support/test.ts';
 import { waitForPhase } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] }, serviceWorkers: 'allow' });

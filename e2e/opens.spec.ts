@@ -1,4 +1,4 @@
-import { expect, test } from 'playwright/test';
+import { expect, freshTest as test } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
 
 test.use({ serviceWorkers: 'allow' });

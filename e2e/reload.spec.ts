@@ -3,7 +3,7 @@
 // LOOM_RELOADS, LOOM_TERMINATIONS and LOOM_KILLS say how many.
 
 // These tests count frames to pick their moments, so they need the browser's own frame rate.
-import { expect, test, type Page } from 'playwright/test';
+import { expect, freshTest as test, type Page } from './support/test.ts';
 import { equalPlain } from '../src/base/plain.ts';
 import { below, between, newRng, pick } from '../src/base/rng.ts';
 import type { Recording } from '../src/sim/recording.ts';

@@ -127,7 +127,7 @@ test('a lost list of clusters is made again from their databases', async ({ page
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('a history that cannot be run again is left behind, and every write stays', async ({
+test('a history that cannot be run again is left behind, and every write stays @slow', async ({
   page,
 }) => {
   const id = await written(page);

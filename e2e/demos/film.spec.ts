@@ -1,6 +1,6 @@
 // The kit for films: a caption covers nothing, and waiting for something ends in a sentence where it never comes.
 
-import { expect, test } from 'playwright/test';
+import { expect, freshTest as test } from '../support/test.ts';
 import { Demo } from './film.mjs';
 
 test('a film shows what it waits for, and says what it cannot show', async ({ page, baseURL }) => {

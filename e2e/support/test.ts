@@ -73,7 +73,8 @@ async function prepareTab(
   );
 }
 
-export const test = base.extend<{ tab: Tab }, { tabs: Map<string, Tab> }>({
+/** Gives each test a new context, as Playwright's own `test` does, but needs no new worker and browser for that. */
+export const freshTest = base.extend<object, { tabs: Map<string, Tab> }>({
   tabs: [
     async ({ browser }, give) => {
       await give(new Map());
@@ -81,6 +82,9 @@ export const test = base.extend<{ tab: Tab }, { tabs: Map<string, Tab> }>({
     },
     { scope: 'worker' },
   ],
+});
+
+export const test = freshTest.extend<{ tab: Tab }>({
   tab: async (
     { browser, tabs, viewport, storageState, userAgent, hasTouch, isMobile, deviceScaleFactor },
     give,
