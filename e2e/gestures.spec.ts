@@ -405,11 +405,8 @@ const DATA: readonly Action[] = [
   },
 ];
 
-for (const [name, actions] of Object.entries({
-  'stores, disks and clocks': NODES,
-  links: LINKS,
-  'messages and data': [...DATA, ...MESSAGES],
-})) {
+const TABLES = { stores: NODES, links: LINKS, 'messages and data': [...DATA, ...MESSAGES] };
+for (const [name, actions] of Object.entries(TABLES)) {
   test(`${name} by hand, in one way each`, ({ page }) => doEach(page, actions, 'one'));
   test(`${name} by hand, in all other ways @slow`, ({ page }) => doEach(page, actions, 'others'));
 }
