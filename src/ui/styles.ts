@@ -67,3 +67,5 @@ import './shell/controls.css';
 import './shell/page-overlays.css';
 import './lessons/teach/handouts.css';
 import './lessons/teach/editor.css';
+import './views/what-if/history-bands.css';
+import './views/what-if/what-if.css';

@@ -1,10 +1,13 @@
-// Calls that need no cluster: they replay a run in memory, to grade it or to turn it into a lesson, or they
-// search for a story.
+// Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
+// they search for a story.
 
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
+import type { Change } from '../../lab/verbs/verb.ts';
+import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
+import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { SearchProgress } from '../../storm/find-story.ts';
@@ -22,15 +25,23 @@ export interface ReplayCalls {
   findStory(rule: string, from: number): StoryAnswer;
   storyProgress(): SearchProgress | null;
   stopStory(): void;
+  /** A later call makes one that is still running fail. */
+  whatIf(recording: Recording, change: Change): Playable;
+  /** The share of the newest `whatIf` that is done. */
+  whatIfProgress(): number;
 }
 
 /** If there are no workers, this is the page's own thread. */
 const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0));
 
+/** How long a comparison runs before it lets other calls in. */
+const BUSY_MS = 40;
+
 export function replayTable(): Answering<ReplayCalls> {
   let graders: readonly Grader[] = [];
   let progress: SearchProgress | null = null;
   let isStopped = false;
+  let comparing = { done: 0 };
   return {
     async findStory(rule, from) {
       const { tellStory } = await import('../../storm/tell-story.ts');
@@ -49,5 +60,17 @@ export function replayTable(): Answering<ReplayCalls> {
     sceneFromRun,
     handoutOf,
     runTrial,
+    whatIf: (recording, change) => {
+      const mine = (comparing = { done: 0 });
+      let breathed = performance.now();
+      return playableWhatIf(recording, change, async (done) => {
+        mine.done = done;
+        if (performance.now() - breathed < BUSY_MS) return;
+        await breathe();
+        breathed = performance.now();
+        if (comparing !== mine) throw new Error('A newer comparison replaced this one.');
+      });
+    },
+    whatIfProgress: () => comparing.done,
   };
 }

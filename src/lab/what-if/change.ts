@@ -1,8 +1,14 @@
 // One change to one command of a recording: which changes are possible, and how each is described.
 
 import { must } from '../../base/assert.ts';
-import { capital, clock, duration, nodeName, plural } from '../../projections/state/format.ts';
-import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';
+import {
+  capital,
+  clock,
+  counted,
+  duration,
+  nodeName,
+  plural,
+} from '../../projections/state/format.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Edit } from '../../sim/rebase.ts';
@@ -120,8 +126,8 @@ export function changeWords(recording: Recording, change: Change): ChangeWords {
   if (change.type === 'step') {
     const by =
       COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(stepOf(command) ?? change.step);
-    const steps = `${plural(Math.abs(by), 'step')} ${by < 0 ? 'earlier' : 'later'}`;
-    const question = `What if you had ${done} ${COMMIT_STEP_WORDS[change.step].when}?`;
+    const steps = `${counted(Math.abs(by))} ${Math.abs(by) === 1 ? 'step' : 'steps'} ${by < 0 ? 'earlier' : 'later'}`;
+    const question = `What if you had ${done} ${by === 0 ? 'at the same step' : steps}?`;
     return { ...common, question, name: capital(`${noun} ${by === 0 ? 'as it was' : steps}`) };
   }
   const by = `${duration(Math.abs(change.at - at))} ${change.at < at ? 'earlier' : 'later'}`;

@@ -4,6 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { versionsNow } from '../../projections/facts/key-home.ts';
 import { versionsGap } from '../../projections/facts/ordered-map.ts';
 import { settledRead } from '../../projections/facts/read-at.ts';
+import { shown } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
 
@@ -18,7 +19,8 @@ export interface Datum {
 /** One key in both histories. */
 export interface KeyPair {
   readonly space: KeySpace;
-  readonly key: Bytes;
+  /** The key as it is shown. A raw key says so if transactions use the same name. */
+  readonly name: string;
   readonly yours: Datum;
   readonly other: Datum;
 }
@@ -47,6 +49,8 @@ export function keyPairs(yourWorld: World, otherWorld: World): KeyPair[] {
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([id, { space, key }]) => {
       const none = { space, key, value: null, locked: false };
-      return { space, key, yours: yours.get(id) ?? none, other: other.get(id) ?? none };
+      const isTwin = space === 'raw' && (yours.has(`txn ${key}`) || other.has(`txn ${key}`));
+      const name = `${shown(key)}${isTwin ? ' (raw)' : ''}`;
+      return { space, name, yours: yours.get(id) ?? none, other: other.get(id) ?? none };
     });
 }

@@ -84,9 +84,9 @@ function ruleClauses({ broken: yours }: Outcome, { broken: other }: Outcome): st
 function dataClause(pairs: readonly KeyPair[]): string | null {
   if (pairs.length === 0) return null;
   const named = pairs.length > NAMED ? pairs.slice(0, NAMED - 1) : pairs;
-  const each = named.map(({ key, yours: { value: was }, other: { value } }) => {
-    if (value === null) return `${shown(key)} would not exist`;
-    return `${shown(key)} would be ${shown(value)} instead of ${was === null ? 'missing' : shown(was)}`;
+  const each = named.map(({ name, yours: { value: was }, other: { value } }) => {
+    if (value === null) return `${name} would not exist`;
+    return `${name} would be ${shown(value)} instead of ${was === null ? 'missing' : shown(was)}`;
   });
   const left = pairs.length - named.length;
   return listed([...each, ...(left > 0 ? [`${commas(left)} more keys would differ`] : [])]);
@@ -96,7 +96,7 @@ function lockClauses(pairs: readonly KeyPair[]): string[] {
   return [true, false].flatMap((locked) => {
     const keys = pairs
       .filter(({ yours, other }) => other.locked === locked && yours.locked !== locked)
-      .map(({ key }) => shown(key));
+      .map(({ name }) => name);
     const named = keys.length > NAMED ? plural(keys.length, 'key') : listed(keys);
     return keys.length === 0 ? [] : [`${named} would ${locked ? 'still' : 'not'} be locked`];
   });

@@ -13,6 +13,7 @@ import { undoStartOver } from '../session/say-done.ts';
 import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
 import { noteDone } from '../session/history-note.ts';
 import { doneWords } from '../session/tools.ts';
+import { setViewer } from '../session/viewer-store.ts';
 
 interface Toast {
   readonly words: string;
@@ -50,6 +51,7 @@ export function UndoToast() {
     return () => clearTimeout(timer);
   }, [toast]);
   if (toast === null || isPast) return null;
+  const { undo } = toast;
   return (
     <div className="toast" role="group" aria-label="Undo">
       <span>{toast.words}</span>
@@ -57,6 +59,11 @@ export function UndoToast() {
         Undo
         <kbd className="key">Ctrl Z</kbd>
       </Button>
+      {typeof undo === 'object' && (
+        <Button look="small" icon="branch" onClick={() => setViewer({ whatIf: undo })}>
+          What if…
+        </Button>
+      )}
       <CloseButton closes="Close" onClose={closeToast} />
     </div>
   );

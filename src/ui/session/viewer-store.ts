@@ -3,13 +3,20 @@
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
 import type { KeyPicture } from '../../lab/scene-format.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { readText, recall, remember } from './memory.ts';
 
 /** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
 export type Selection = Selectable & {
   readonly via?: { readonly n: number; readonly text: string };
 };
+
+/** What “What if” was opened from: a command and its time, or only a time. */
+export interface WhatIfSubject {
+  readonly at: Micros;
+  readonly command?: Command;
+}
 
 type Selectable =
   | { readonly type: 'node'; readonly node: NodeId }
@@ -126,6 +133,8 @@ export interface ViewerState {
   /** The event log with its columns. */
   readonly logOpen: boolean;
   readonly helpOpen: boolean;
+  /** Null while “What if” is closed. */
+  readonly whatIf: WhatIfSubject | null;
   /** The place in the manual at which Help opens, such as `views.md#keyboard`. Null: where it was closed. */
   readonly helpAt: string | null;
   readonly consoleOpen: boolean;
@@ -169,6 +178,7 @@ export const useViewer = create<ViewerState>()(() => ({
   legendOpen: null,
   logOpen: false,
   helpOpen: false,
+  whatIf: null,
   helpAt: null,
   consoleOpen: false,
   sheet: 'stage',

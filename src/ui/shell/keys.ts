@@ -56,6 +56,7 @@ const ACTIONS: Readonly<Record<string, Act>> = {
   M: (live) => void import('../views/bank/move-money.ts').then((bank) => bank.moveTogether(live)),
   c: ({ session }) => void share(session),
   y: (live) => void import('../controls/console/ask-why.tsx').then(({ askWhy }) => askWhy(live)),
+  i: ({ source }) => setViewer({ whatIf: { at: source.shownAt() } }),
   w: () => document.getElementById('client-key')?.focus(),
   '/': openConsole,
   '\\': () => setViewer({ railOpen: !railIsOpen() }),

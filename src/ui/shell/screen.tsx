@@ -31,11 +31,13 @@ const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
+const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function Screen() {
   const live = useLive();
   const kind = useScreenKind();
   const { phone } = kind;
+  const whatIf = useViewer((viewer) => viewer.whatIf);
   useEffect(() => listenToKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
   useEffect(() => {
@@ -55,6 +57,7 @@ export function Screen() {
         <TargetMenu />
         <LinkEditor />
       </Suspense>
+      <Suspense>{whatIf !== null && <WhatIfView subject={whatIf} />}</Suspense>
     </Tooltip.Provider>
   );
 }

@@ -59,10 +59,9 @@ function nodeMenu(
   const state = world.nodes[node];
   if (state === undefined) return null;
   const { status, kind, diskFault, clock } = state;
-  const me = nodeName(node);
   const down = status === 'down' || status === 'destroyed';
-  const why = down ? `${me} is ${status}` : null;
-  const gone = status === 'destroyed' ? `${me} lost its disk` : null;
+  const why = down ? `${nodeName(node)} is ${status}` : null;
+  const gone = status === 'destroyed' ? `${nodeName(node)} lost its disk` : null;
   const by = (tool: Tool, more?: Partial<MenuEntry>) => toolEntry(world, tool, target, more);
   const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', more: Partial<MenuEntry> = {}) =>
     by(`disk-${fault}`, {
@@ -93,6 +92,7 @@ function nodeMenu(
       ...(offered.length === 0 ? [] : [offered]),
       [
         down ? by('restart', { key: 'R', why: gone }) : by('kill'),
+        ...(down ? whatIfEntries(world, node) : []),
         by('pause', status === 'paused' ? { word: 'Resume', icon: 'play' } : { why }),
         by(
           'cut',
@@ -275,4 +275,14 @@ function messageMenu(world: World, id: string): MenuModel | null {
       [INSPECT],
     ],
   };
+}
+
+/** Asks about the command that took the node down. */
+function whatIfEntries(world: World, node: NodeId): MenuEntry[] {
+  const whatIf = world.timeline.faults.findLast(
+    ({ command }) =>
+      (command.type === 'kill' || command.type === 'destroy') && command.node === node,
+  );
+  if (whatIf === undefined) return [];
+  return [{ word: 'What if it had stayed up?', icon: 'branch', commands: [], shows: { whatIf } }];
 }

@@ -188,7 +188,7 @@ function keyOf({ options }: Ask, option: Option, i: number): string {
   return others > 1 || others === options.length ? `${i + 1}` : (numberOf(option) ?? '0');
 }
 
-const FIELDS = 'input, textarea, select, [contenteditable="true"]';
+const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
 
 /** The keys beside the answers, before all others: 2 chooses S2. */
 function useAnswerKeys(ask: Ask, asking: boolean): void {

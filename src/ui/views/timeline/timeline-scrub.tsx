@@ -13,6 +13,7 @@ import {
   useLiveModel,
   useLooking,
 } from '../../session/live.ts';
+import { setViewer } from '../../session/viewer-store.ts';
 import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
 import { markAt, type TimelineModel } from './timeline-model.ts';
 import { setStretch, zoomBy } from './timeline-stretch.ts';
@@ -108,6 +109,18 @@ export function TimelineScrub({ model, layout, window }: TimelineScrubProps) {
     >
       <Pointed at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
+      {/* Shortcuts for the pointer. The deck’s own button gives the keyboard the same choice. */}
+      {model.commands.map(({ key, at, command, text }) => (
+        <span
+          key={key}
+          className="timeline-command"
+          title={`What if? Change “${text}”`}
+          aria-hidden="true"
+          style={{ left: `calc(${layout.x(at)} * var(--px))` }}
+          onPointerDown={(event) => event.stopPropagation()}
+          onClick={() => setViewer({ whatIf: { at, command } })}
+        />
+      ))}
     </div>
   );
 }

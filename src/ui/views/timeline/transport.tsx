@@ -8,6 +8,7 @@ import { useFrame, useLive, useLooking, useSession, useSessionState } from '../.
 import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './timeline-stretch.ts';
 import { SPEEDS, speedWords, stopOf } from '../../session/speed.ts';
+import { setViewer } from '../../session/viewer-store.ts';
 
 /** The left half of the timeline's head. */
 export function Transport({ short }: { short: boolean }) {
@@ -52,6 +53,16 @@ export function Transport({ short }: { short: boolean }) {
         onClick={() => (isPast ? source.lookBack.step(1) : void session.step())}
       />
       <RunOnControls short={short} />
+      {!short && (
+        <Button
+          look="bare"
+          icon="branch"
+          iconSize={18}
+          hint="What if: change a command"
+          shortcut="I"
+          onClick={() => setViewer({ whatIf: { at: source.shownAt() } })}
+        />
+      )}
       <SpeedSlider short={short} />
     </div>
   );

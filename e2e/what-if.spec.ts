@@ -1,0 +1,71 @@
+// What if: the same run with one command changed, compared, played side by side, and kept.
+
+import { expect, test } from './support/test.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shoot } from './support/shots.ts';
+
+const KILL = [
+  'put bob 70',
+  'wait 1s',
+  'pause pd',
+  'wait 500ms',
+  'resume pd',
+  'wait 1s',
+  "kill {leader('r1')}",
+  'wait 300ms',
+  'put ann 130',
+  'wait 3s',
+];
+
+test('a kill is left out, moved, compared and kept', async ({ page }) => {
+  await openStopped(page, '?seed=2&host=one&storage=memory');
+  const start = await page.evaluate(() => window.lab.now());
+  for (const line of KILL) await run(page, line);
+  const hash = await page.evaluate(() => window.lab.hash());
+  const view = page.getByRole('dialog');
+  const button = (name: string | RegExp) => view.getByRole('button', { name });
+
+  await page.getByRole('group', { name: 'Undo' }).getByRole('button', { name: 'What if' }).click();
+  await expect(view).toHaveAccessibleName('What if you had not killed S2?');
+  await expect(view.getByRole('status')).toHaveText(
+    /^The data would be the same\. But c1 would have waited only 0\.\d\d\ss to write ann = 130/,
+  );
+  await expect(view).toContainText('First difference: you kill S2');
+  await expect(view).toContainText('your run: down');
+  await expect(button(/^S2, leader/)).toBeVisible();
+  expect(await axeFindings(page, view)).toEqual([]);
+  await shoot(page, 'what-if');
+
+  await page.keyboard.press('Alt+ArrowLeft');
+  await expect(button(/^S2, down/)).toBeVisible();
+  await view.getByRole('slider').press('Home');
+  await expect(button(/^S2, leader/)).toBeVisible();
+  await button('Play both from the kill').press('Enter');
+  await expect(button(/^S2, /)).toHaveText([/down/, /leader/]);
+  await button('Pause').press('Enter');
+  await page.keyboard.press('Escape');
+  await expect(view).toBeHidden();
+  expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
+
+  await page.getByRole('button', { name: /^S2, down/ }).click({ button: 'right' });
+  await page.getByRole('menuitem', { name: 'What if it had stayed up?' }).click();
+  await expect(view).toHaveAccessibleName('What if you had not killed S2?');
+  await button('Close What if').click();
+  await page.getByTitle(/Change “pause PD”/).click();
+  await expect(view).toHaveAccessibleName(/had not paused PD/);
+  await page.keyboard.press('Escape');
+
+  await page.keyboard.press('i');
+  await button('Earlier').press('Enter');
+  await button('Earlier').press('Enter');
+  await expect(view).toHaveAccessibleName(/^What if you had killed S2 100\sms earlier\?/);
+  await button('Keep this history').click();
+  await expect(page.getByTestId('history-note')).toContainText('History 1 is kept');
+  const kept = JSON.parse(await page.evaluate(() => window.lab.export())) as {
+    commands: { at: number; command: { type: string } }[];
+  };
+  expect(kept.commands.find(({ command }) => command.type === 'kill')?.at).toBe(
+    Math.round(start * 1000) + 2_400_000,
+  );
+});

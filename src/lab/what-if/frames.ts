@@ -1,0 +1,68 @@
+// Both histories as a series of worlds, so that the page can play them without folding a journal.
+
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Change } from '../verbs/verb.ts';
+import { forkOf } from './change.ts';
+import type { Outcome } from './outcome.ts';
+import { whatIf, type Compared, type Side } from './what-if.ts';
+
+export interface Frame {
+  readonly at: Micros;
+  readonly world: World;
+}
+
+/** A history from shortly before the first difference. The last frame is its end. */
+export type Filmed = Pick<Outcome, 'world' | 'operations'> & { readonly frames: readonly Frame[] };
+
+export type Playable = Compared &
+  Readonly<Record<Side, Filmed>> & {
+    /** The other history's. */
+    readonly recording: Recording;
+  };
+
+/** How much of the shared past is kept. */
+const LEAD: Micros = 1_000_000;
+const SHORTEST_STEP: Micros = 10_000;
+
+/** Frames thin out with the distance from the first difference, and with the cluster's size, which bounds their memory. */
+function stepAt(at: Micros, fork: Micros, world: World): Micros {
+  const regions = Object.keys(world.regions).length;
+  const isLoaded = Object.values(world.clients).some(({ load }) => load !== null);
+  const coarseness = Math.min(20, 1 + regions / 10 + (isLoaded ? 2 : 0));
+  return Math.round(Math.max(SHORTEST_STEP, (at - fork) / 100) * coarseness);
+}
+
+export async function playableWhatIf(
+  recording: Recording,
+  change: Change,
+  onProgress: (share: number) => void | Promise<void>,
+): Promise<Playable> {
+  const fork = forkOf(recording, change);
+  const from = Math.max(0, fork - LEAD);
+  const frames: Record<Side, Frame[]> = { yours: [], other: [] };
+  const due = { yours: from, other: from };
+  const { yours, other, ...compared } = await whatIf(recording, change, {
+    onProgress,
+    onRecord(side, { at }, world) {
+      if (at <= due[side]) return;
+      frames[side].push({ at: Math.max(from, world.at), world: keepWorld(world) });
+      // A frame right at the first difference keeps the change from showing late.
+      const next = Math.max(at, due[side] + stepAt(at, fork, world));
+      due[side] = due[side] < fork ? Math.max(at, Math.min(next, fork)) : next;
+    },
+  });
+  const filmed = (side: Side, { world, operations }: Outcome): Filmed => ({
+    world,
+    operations,
+    frames: [...frames[side], { at: Math.max(from, world.at), world }],
+  });
+  return {
+    ...compared,
+    yours: filmed('yours', yours),
+    other: filmed('other', other),
+    recording: other.rebased.recording,
+  };
+}

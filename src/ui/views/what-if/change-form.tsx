@@ -1,0 +1,85 @@
+// Chooses the command, and whether it is left out, earlier or later.
+
+import { memo, useMemo } from 'react';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
+import { clock } from '../../../projections/state/format.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import { Button } from '../../kit/button.tsx';
+import { nudged } from './choose-change.ts';
+
+interface Props {
+  readonly recording: Recording;
+  readonly change: Change;
+  readonly onChange: (change: Change) => void;
+}
+
+/** How many commands before and after the chosen one the list offers. A program can give thousands. */
+const NEIGHBORS = 150;
+
+export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
+  const { index } = change;
+  const { at: given, command } = changedCommand(recording, change);
+  const options = useMemo(() => {
+    const first = Math.max(0, index - NEIGHBORS);
+    return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
+      <option key={first + i} value={first + i}>
+        {first + i + 1}. {printCommand(timed.command)} ({clock(timed.at)} s)
+      </option>
+    ));
+  }, [recording, index]);
+  const nudge = (by: 1 | -1, word: string) => {
+    const next = nudged(recording, change, by);
+    // A disabled button would lose the focus in the middle of repeated presses.
+    return (
+      <Button aria-disabled={next === null} onClick={() => next !== null && onChange(next)}>
+        {word}
+      </Button>
+    );
+  };
+  const millis = Math.floor((change.type === 'move' ? change.at : given) / 1000);
+  const last = recording.end?.at ?? 0;
+  const moveTo = (field: HTMLInputElement): void => {
+    const typed = Math.round(field.valueAsNumber * 1000);
+    if (typed !== millis && field.reportValidity())
+      onChange({ type: 'move', index, at: Math.min(last, typed * 1000) });
+  };
+  return (
+    <div className="what-if-form" role="group" aria-label="The change">
+      <select
+        aria-label="Command"
+        value={index}
+        onChange={({ target }) => onChange({ type: 'remove', index: Number(target.value) })}
+      >
+        {options}
+      </select>
+      <Button
+        aria-pressed={change.type === 'remove'}
+        onClick={() => onChange({ type: 'remove', index })}
+      >
+        Leave it out
+      </Button>
+      {nudge(-1, 'Earlier')}
+      {nudge(1, 'Later')}
+      {stepOf(command) === null && (
+        <label>
+          at
+          <input
+            key={`${index} ${millis}`}
+            type="number"
+            aria-label="Move it to this time, in seconds"
+            required
+            min={0}
+            max={Math.floor(last / 1000) / 1000}
+            step={0.001}
+            defaultValue={millis / 1000}
+            onKeyDown={({ key, currentTarget }) => key === 'Enter' && moveTo(currentTarget)}
+            onBlur={({ currentTarget }) => currentTarget.validity.valid && moveTo(currentTarget)}
+          />
+          s
+        </label>
+      )}
+    </div>
+  );
+});

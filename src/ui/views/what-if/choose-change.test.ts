@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { playableWhatIf } from '../../../lab/what-if/frames.ts';
+import { RECORDING_FORMAT, type Recording } from '../../../sim/recording.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
+import { indexOf, nudged } from './choose-change.ts';
+import { worldAt } from './what-if-model.ts';
+
+const recording: Recording = {
+  format: RECORDING_FORMAT,
+  edition: NEWEST_EDITION,
+  seed: 2,
+  cluster: { stores: 3, clients: 1, settings: {} },
+  commands: [
+    { at: 1_000_000, after: null, command: { type: 'kill-at', node: 'c1', step: 'between-locks' } },
+    { at: 2_000_000, after: null, command: { type: 'kill', node: 's1' } },
+    { at: 3_000_000, after: null, command: { type: 'restart', node: 's1' } },
+  ],
+  end: { at: 3_000_000, after: null },
+};
+
+test('a time means the last fault before it, and a client’s death means the plan to kill it', () => {
+  expect(indexOf(recording, { at: 3_000_000 })).toBe(1);
+  expect(indexOf(recording, { at: 3_000_000, command: { type: 'restart', node: 's1' } })).toBe(2);
+  expect(indexOf(recording, { at: 2_500_000, command: { type: 'kill', node: 'c1' } })).toBe(0);
+});
+
+test('a moment is 50 ms or one commit step, and never leaves the run or the commit', () => {
+  expect(nudged(recording, { type: 'remove', index: 1 }, -1)).toMatchObject({ at: 1_950_000 });
+  expect(nudged(recording, { type: 'remove', index: 2 }, 1)).toBeNull();
+  const first = { type: 'step', index: 0, step: 'before-locks' } as const;
+  expect(nudged(recording, { type: 'remove', index: 0 }, -1)).toEqual(first);
+  expect(nudged(recording, first, -1)).toBeNull();
+  expect(nudged(recording, first, 1)).toMatchObject({ step: 'before-primary-commit' });
+});
+
+test('the pictures of both histories part exactly at the first difference', async () => {
+  const { yours, other } = await playableWhatIf(
+    recording,
+    { type: 'remove', index: 1 },
+    () => undefined,
+  );
+  const statuses = (at: number) =>
+    [yours, other].map((side) => worldAt(side, at).nodes['s1']?.status);
+  expect(statuses(1_999_999)).toEqual(['up', 'up']);
+  expect(statuses(2_000_000)).toEqual(['down', 'up']);
+});

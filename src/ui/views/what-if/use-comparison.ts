@@ -1,0 +1,52 @@
+// Computes the comparison in a worker, again for each change, and reports its progress.
+
+import { useEffect, useRef, useState } from 'react';
+import { startReplays } from '../../../browser/page/replays.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import type { Playable } from '../../../lab/what-if/frames.ts';
+import type { Recording } from '../../../sim/recording.ts';
+
+export interface Comparing {
+  /** The newest result. It stays on the screen while the next one is computed. */
+  readonly result: Playable | null;
+  /** The share of the work that is done; null if the result is up to date. */
+  readonly progress: number | null;
+  readonly failure: string | null;
+}
+
+const POLL_MS = 200;
+
+export function useComparison(recording: Recording, change: Change): Comparing {
+  const [state, setState] = useState<Comparing>({ result: null, progress: 0, failure: null });
+  const thread = useRef<ReturnType<typeof startReplays> | null>(null);
+  useEffect(() => {
+    const started = startReplays([]);
+    thread.current = started;
+    return () => void started.then(({ end }) => end());
+  }, []);
+  useEffect(() => {
+    let isWanted = true;
+    const update = (next: Partial<Comparing>): void => {
+      if (isWanted) setState((old) => ({ ...old, ...next }));
+    };
+    const poll = setInterval(() => {
+      const asked = thread.current?.then(({ call }) => call.whatIfProgress());
+      // A worker that died is reported by the comparison itself.
+      asked?.then((progress) => update({ progress })).catch(() => undefined);
+    }, POLL_MS);
+    const stop = (): void => {
+      isWanted = false;
+      clearInterval(poll);
+    };
+    update({ progress: 0, failure: null });
+    void thread.current
+      ?.then(({ call }) => call.whatIf(recording, change))
+      .then(
+        (result) => update({ result, progress: null }),
+        (error: Error) => update({ result: null, progress: null, failure: error.message }),
+      )
+      .finally(stop);
+    return stop;
+  }, [recording, change]);
+  return state;
+}

@@ -1,0 +1,33 @@
+// The one playhead of both histories. It rests at the end until you move it or play.
+
+import { useEffect, useState } from 'react';
+import type { Micros } from '../../../tikv/ids.ts';
+
+/** A short stretch is slowed down and a long one sped up, so that playing takes about this long. */
+const PLAY_MS = { least: 6000, most: 20_000 };
+
+export function usePlayhead(fork: Micros, until: Micros) {
+  const [moved, setMoved] = useState<Micros | null>(null);
+  const [isPlaying, setPlaying] = useState(false);
+  const at = Math.min(until, moved ?? until);
+  const playing = isPlaying && at < until;
+  useEffect(() => {
+    if (!playing) return undefined;
+    const span = until - fork;
+    const perMs = span / Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, span / 500));
+    let last = performance.now();
+    let frame = requestAnimationFrame(function advance() {
+      const now = performance.now();
+      const by = Math.ceil((now - last) * perMs);
+      last = now;
+      setMoved((old) => (old ?? fork) + by);
+      frame = requestAnimationFrame(advance);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [playing, fork, until]);
+  const go = (to: Micros | null, plays: boolean): void => {
+    setMoved(to);
+    setPlaying(plays);
+  };
+  return { at, playing, go };
+}

@@ -1,0 +1,88 @@
+// What the pictures and the bands show of a history.
+
+import { countWhile } from '../../../base/sorted.ts';
+import { must } from '../../../base/assert.ts';
+import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
+import type { Asked } from '../../../lab/what-if/outcome.ts';
+import { endingOf, seconds } from '../../../lab/what-if/verdict.ts';
+import type { Side } from '../../../lab/what-if/what-if.ts';
+import { versionsNow } from '../../../projections/facts/key-home.ts';
+import { hasManyRegions, leaderOf, storesOf } from '../../../projections/facts/questions.ts';
+import { duration, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { requestWords } from '../../../projections/words/request-words.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { regionShown } from '../../session/readings.ts';
+
+export const SIDES: readonly Side[] = ['yours', 'other'];
+
+export const opposite = (side: Side): Side => (side === 'yours' ? 'other' : 'yours');
+
+export const nameOf = ({ name }: Playable, side: Side): string =>
+  side === 'yours' ? 'Your run' : name;
+
+export const worldAt = ({ frames }: Filmed, at: Micros): World =>
+  must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;
+
+const CARDS_MAX = 5;
+
+/** Store cards show the raw writes of one Region. Everything else goes on the board. */
+export const fitsCards = ({ yours, other }: Playable): boolean =>
+  [yours, other].every(
+    ({ world }) =>
+      !hasManyRegions(world) &&
+      world.transactions.list.length === 0 &&
+      storesOf(world).length <= CARDS_MAX,
+  );
+
+export interface Stretch {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly words: string;
+  readonly look: 'led' | 'nobody' | 'locked';
+}
+
+/** The most notable thing about a world, in a few words. */
+export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
+  const regions = Object.keys(world.regions).map(Number);
+  const leaderless = regions.filter((region) => leaderOf(world, region) === null).length;
+  const isMany = regions.length > 1;
+  if (leaderless > 0 || regions.length === 0)
+    return { look: 'nobody', words: isMany ? 'Regions without a leader' : 'no leader' };
+  const locked = versionsNow(world).flatMap(({ key, lock }) => (lock === null ? [] : shown(key)));
+  if (locked.length > 0)
+    return {
+      look: 'locked',
+      words: `${locked.length > 2 ? plural(locked.length, 'key') : listed(locked)} locked`,
+    };
+  const leader = leaderOf(world, regionShown(world, null))?.store ?? '';
+  return {
+    look: 'led',
+    words: isMany ? 'every Region has a leader' : `${nodeName(leader)} is the leader`,
+  };
+}
+
+export function stretchesOf({ frames }: Filmed, end: Micros): Stretch[] {
+  const starts = frames
+    .map(({ at, world }) => ({ from: at, ...stateOf(world) }))
+    .filter(({ words }, i, all) => words !== all[i - 1]?.words);
+  return starts.map((start, i) => {
+    const next = starts[i + 1]?.from;
+    const isTimed = start.look === 'nobody' && next !== undefined && i > 0;
+    const words = isTimed ? `${start.words}, about ${duration(next - start.from)}` : start.words;
+    return { ...start, words, to: next ?? end };
+  });
+}
+
+export function operationWords(asked: Asked): string {
+  const took = seconds((asked.endedAt ?? asked.startedAt) - asked.startedAt);
+  const ending = {
+    ok: `took ${took}`,
+    failed: `failed after ${took}`,
+    undetermined: 'has an unknown outcome',
+    abandoned: `died with ${asked.client}`,
+    open: 'is still waiting',
+    refused: 'was refused',
+  }[endingOf(asked)];
+  return `${requestWords(asked.request)} ${ending}`;
+}

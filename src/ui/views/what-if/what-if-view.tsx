@@ -1,0 +1,255 @@
+// What if: words on the left, the picture on the right, and both histories below. It covers the page, whose time waits.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import type { Change } from '../../../lab/verbs/verb.ts';
+import { changeWords, forkOf } from '../../../lab/what-if/change.ts';
+import type { Playable } from '../../../lab/what-if/frames.ts';
+import type { Side } from '../../../lab/what-if/what-if.ts';
+import { clock, nodeName } from '../../../projections/state/format.ts';
+import { COMMIT_STEP_WORDS } from '../../../projections/words/commit-step-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { Window } from '../../kit/window.tsx';
+import { noteDone, showHistoryNote } from '../../session/history-note.ts';
+import { useSession } from '../../session/live.ts';
+import { setViewer, type WhatIfSubject } from '../../session/viewer-store.ts';
+import { BoardPicture } from './board-picture.tsx';
+import { CardPicture } from './card-picture.tsx';
+import { ChangeForm } from './change-form.tsx';
+import { indexOf } from './choose-change.ts';
+import { HistoryBands } from './history-bands.tsx';
+import { useComparison } from './use-comparison.ts';
+import { usePlayhead } from './use-playhead.ts';
+import { fitsCards, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
+import './what-if.css';
+
+const close = (): void => setViewer({ whatIf: null });
+
+const LONGER: Micros = 5_000_000;
+/** Of a long run, the bands first show only this much after the change. */
+const ZOOMED: Micros = 15_000_000;
+
+export function WhatIfView({ subject }: { subject: WhatIfSubject }) {
+  const session = useSession();
+  const [read, setRead] = useState<ReturnType<typeof readRecording> | null>(null);
+  useEffect(() => {
+    const { playing } = session.state();
+    session.stop();
+    void session.exportRecording().then((text) => setRead(readRecording(text)));
+    return () => void (playing && session.play());
+  }, [session]);
+  if (read === null) return null;
+  if (read.ok && read.recording.commands.length > 0)
+    return <Comparison given={read.recording} subject={subject} />;
+  const about = read.ok
+    ? 'There is nothing to change yet. Kill a store or write a key, and then ask again.'
+    : read.reason;
+  return (
+    <Window
+      open
+      onClose={close}
+      title="What if"
+      about={about}
+      className="dialog-narrow"
+      closes="Close"
+    >
+      {null}
+    </Window>
+  );
+}
+
+function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubject }) {
+  const [recording, setRecording] = useState(given);
+  const [change, setChange] = useState<Change>({ type: 'remove', index: indexOf(given, subject) });
+  const [shown, setShown] = useState<Side | 'both'>('other');
+  const [isZoomed, setZoomed] = useState(true);
+  const [chosen, setChosen] = useState<NodeId | null>(null);
+  const { result, progress, failure } = useComparison(recording, change);
+  const { fork, end } = result ?? { fork: forkOf(recording, change), end: recording.end?.at ?? 0 };
+  const zoomedEnd = Math.max(fork, result?.change.type === 'move' ? result.change.at : 0) + ZOOMED;
+  const until = isZoomed ? Math.min(end, zoomedEnd) : end;
+  const { at, playing, go } = usePlayhead(fork, until);
+  const { question, noun } = changeWords(recording, change);
+  useEffect(() => {
+    const onKey = (event: KeyboardEvent): void => {
+      if (!event.altKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
+      event.preventDefault();
+      setShown(event.key === 'ArrowLeft' ? 'yours' : 'other');
+    };
+    addEventListener('keydown', onKey);
+    return () => removeEventListener('keydown', onKey);
+  }, []);
+  const playBoth = (): void => {
+    setShown('both');
+    go(playing ? at : fork, !playing);
+  };
+  const runLonger = (): void => {
+    const longer = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
+    setRecording({ ...recording, end: { at: longer, after: null } });
+    go(null, false);
+  };
+  return (
+    <Window open onClose={close} title={question} className="what-if" closes="Close What if">
+      <div className="what-if-words">
+        <Answer result={result} progress={progress} failure={failure} />
+        <button
+          type="button"
+          className="big-button big-primary"
+          disabled={result === null}
+          onClick={playBoth}
+        >
+          <Icon name={playing ? 'pause' : 'play'} />
+          <strong>{playing ? 'Pause' : `Play both from ${noun}`}</strong>
+        </button>
+        <button type="button" className="big-button" onClick={close}>
+          <strong>{result === null && failure === null ? 'Cancel' : 'Back to your run'}</strong>
+        </button>
+        {result !== null && <Details result={result} />}
+      </div>
+      <div className="what-if-tools">
+        <ChangeForm recording={recording} change={change} onChange={setChange} />
+        <div className="what-if-more">
+          {result !== null && (
+            <Keep result={result} isStale={progress !== null} at={at} chosen={chosen} />
+          )}
+          <Button onClick={runLonger}>Run both 5 s longer</Button>
+          {end > zoomedEnd && (
+            <Button aria-pressed={!isZoomed} onClick={() => setZoomed(!isZoomed)}>
+              Show up to {clock(end)} s
+            </Button>
+          )}
+        </div>
+      </div>
+      {result !== null && (
+        <>
+          <Pictures {...{ result, shown, at, chosen }} onChoose={setChosen} />
+          <HistoryBands
+            {...{ result, until, at, shown }}
+            onSeek={(to) => go(to, false)}
+            onShow={setShown}
+          />
+        </>
+      )}
+    </Window>
+  );
+}
+
+function Answer({ result, progress, failure }: ReturnType<typeof useComparison>) {
+  return (
+    <div className="what-if-answer" data-stale={progress !== null || undefined}>
+      <p role="status">
+        {failure === null
+          ? (result?.sentence ?? 'Running both histories…')
+          : `The two histories could not be compared: ${failure}`}
+      </p>
+      {progress !== null && <progress aria-label="Progress of the comparison" value={progress} />}
+    </div>
+  );
+}
+
+function Details({ result: { change, more, dropped, end } }: { result: Playable }) {
+  const list = (head: string, lines: readonly string[]): ReactNode =>
+    lines.length > 0 && (
+      <section className="what-if-note">
+        <h3>{head}</h3>
+        <ul>
+          {lines.map((line, i) => (
+            <li key={i}>{line}</li>
+          ))}
+        </ul>
+      </section>
+    );
+  return (
+    <>
+      {change.type === 'step' && (
+        <p className="what-if-note">
+          Here the client is set to die {COMMIT_STEP_WORDS[change.step].when}.
+        </p>
+      )}
+      {list('Left out, because it no longer applies', dropped)}
+      {list('Also', more)}
+      <p className="what-if-note">Both histories end at {clock(end)} s.</p>
+    </>
+  );
+}
+
+interface KeepProps {
+  readonly result: Playable;
+  readonly isStale: boolean;
+  readonly at: Micros;
+  readonly chosen: NodeId | null;
+}
+
+/** Makes the other history one of the cluster's own: as it is, or with one more command at the playhead. */
+function Keep({ result, isStale, at, chosen }: KeepProps) {
+  const session = useSession();
+  const [isBusy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState<string | null>(null);
+  const keep = async (command: Command | null): Promise<void> => {
+    setBusy(true);
+    const done = await session.histories.adopt(result.recording, result.name);
+    setBusy(false);
+    if (!done.ok) return setRefusal(done.reason);
+    close();
+    noteDone('begun', done);
+    if (command === null) return undefined;
+    const answer =
+      at >= result.end
+        ? await session.give(command)
+        : (await session.histories.actAt({ at, records: null }, { command })).answer;
+    return answer?.ok === false ? showHistoryNote({ words: answer.reason, back: null }) : undefined;
+  };
+  const node = chosen === null ? undefined : worldAt(result.other, at).nodes[chosen];
+  const type = node?.status === 'down' ? 'restart' : 'kill';
+  return (
+    <>
+      <Button disabled={isStale || isBusy} onClick={() => void keep(null)}>
+        Keep this history
+      </Button>
+      {node !== undefined && node.status !== 'destroyed' && (
+        <Button
+          icon={type}
+          disabled={isStale || isBusy}
+          onClick={() => void keep({ type, node: node.id })}
+        >
+          Keep it and {type} {nodeName(node.id)} at {clock(at)} s
+        </Button>
+      )}
+      {refusal !== null && <p role="alert">{refusal}</p>}
+    </>
+  );
+}
+
+interface PicturesProps extends Omit<KeepProps, 'isStale'> {
+  readonly shown: Side | 'both';
+  readonly onChoose: (node: NodeId) => void;
+}
+
+function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
+  const isCards = fitsCards(result);
+  return (
+    <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
+      {(shown === 'both' ? SIDES : [shown]).map((side) => {
+        const props = {
+          world: worldAt(result[side], at),
+          beside: worldAt(result[opposite(side)], at),
+          besideName: shown === 'both' ? null : side === 'other' ? 'your run' : 'what if',
+          chosen: side === 'other' ? chosen : null,
+          onChoose,
+        };
+        return (
+          <section key={side} aria-label={nameOf(result, side)}>
+            <h3>
+              {nameOf(result, side)} <span>{clock(at)} s</span>
+            </h3>
+            {isCards ? <CardPicture {...props} at={at} /> : <BoardPicture {...props} />}
+          </section>
+        );
+      })}
+    </div>
+  );
+}
