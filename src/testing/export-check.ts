@@ -11,7 +11,9 @@ import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { AWKWARD_KEYS, EXPORT_STORY } from './fixtures/export-story.ts';
 
-const PARSERS = 'mermaid@13.0.0 jsdom@29.1.1 @paulirish/trace_engine@0.0.71';
+/** Both versions of Mermaid must accept a diagram. Only the older one also hands out the messages that it read. */
+const PARSERS =
+  'mermaid@11.12.0 mermaid-13@npm:mermaid@13.0.0 jsdom@29.1.1 @paulirish/trace_engine@0.0.71';
 
 /** Runs in the folder, where the parsers can be imported. Mermaid needs a document even to parse. */
 const READERS = `
@@ -20,7 +22,9 @@ import { analyzeTrace } from '@paulirish/trace_engine/analyze-trace.mjs';
 globalThis.window = new JSDOM('').window;
 globalThis.document = window.document;
 const { default: mermaid } = await import('mermaid');
+const { default: mermaid13 } = await import('mermaid-13');
 export async function readMermaid(text) {
+  await mermaid13.parse(text);
   await mermaid.parse(text);
   return (await mermaid.mermaidAPI.getDiagramFromText(text)).db.getMessages();
 }
