@@ -86,6 +86,10 @@ function copyShape(shape: Element, parent: Element, outer: CSSStyleDeclaration |
     else if (child instanceof Element) copyShape(child, copy, style);
 }
 
+/** The shape of digits has no attribute in SVG. */
+const figuresOf = (style: CSSStyleDeclaration): string =>
+  `font-variant-numeric: ${style.fontVariantNumeric}; font-feature-settings: ${style.fontFeatureSettings}`;
+
 /** One `text` for each line, where the browser has set it. */
 function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale: number): void {
   const range = document.createRange();
@@ -114,6 +118,7 @@ function copyText(node: Text, parent: Element, style: CSSStyleDeclaration, scale
       'font-family': style.fontFamily,
       'font-size': size,
       'font-weight': style.fontWeight,
+      style: figuresOf(style),
       ...(style.textDecorationLine !== 'none' && { 'text-decoration': style.textDecorationLine }),
     }).append(xmlText(text));
 }
@@ -227,8 +232,7 @@ export async function svgOf(part: Element, title: string): Promise<string> {
     const shared = svg.querySelector(id) === null ? document.querySelector(id) : null;
     if (shared !== null) copyShape(shared, add(svg, 'defs'), null);
   }
-  const { fontVariantNumeric, fontFeatureSettings } = getComputedStyle(part);
-  const figures = `text { font-variant-numeric: ${fontVariantNumeric}; font-feature-settings: ${fontFeatureSettings}; }`;
+  const figures = `text { ${figuresOf(getComputedStyle(part))} }`;
   sheet.append(`${await fontsFor(svg.outerHTML)}\n${figures}`);
   return `${new XMLSerializer().serializeToString(svg)}\n`;
 }

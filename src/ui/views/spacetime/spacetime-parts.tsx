@@ -118,7 +118,7 @@ export function FigureShape({ figure: { item, x1, y1, x2, y2, end } }: { figure:
   const angle = (Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI;
   return (
     <>
-      <path className="st-line" d={line} />
+      <path className="st-line" data-kind={item.kind} d={line} />
       <g transform={`translate(${x2} ${y2})`}>
         {end === 'arrived' && <path transform={`rotate(${angle})`} d="M-1 0l-10-4v8z" />}
         {end === 'lost' && <g data-tone="fa">{CROSS}</g>}

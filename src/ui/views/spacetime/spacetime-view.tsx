@@ -9,6 +9,7 @@ import {
   regionsOf,
 } from '../../../projections/spacetime/diagram.ts';
 import { laneIn, rangeUpTo } from '../../../projections/spacetime/excerpt.ts';
+import type { Focus } from '../../../projections/spacetime/focus.ts';
 import { pastOf } from '../../../projections/spacetime/happens-before.ts';
 import { commas, plural } from '../../../projections/state/format.ts';
 import { askWhy, useWhyAnswer } from '../../controls/console/ask-why.tsx';
@@ -132,6 +133,15 @@ function reveal(live: Live, n: number | null, room: number): void {
     setWish(live, { range: rangeUpTo(diagram, at, room), isHeld: true });
 }
 
+function emptyWords({ session }: Live, { diagram, span }: Showing, { type }: Focus): string {
+  const first = session.kept()[0];
+  const isGone = first !== undefined && first.n > 0 && (diagram.ownSpan?.to ?? 0) < first.at;
+  if (isGone && (type === 'operation' || type === 'transaction'))
+    return `This ${type} is older than the records that Loom keeps. Choose a newer one.`;
+  const what = diagram.heartbeatsIn(span) > 0 ? 'Only heartbeats were' : 'Nothing was';
+  return `${what} sent in this range of time. Zoom out, write a key, or kill the leader.`;
+}
+
 interface DrawingProps {
   readonly shown: Showing;
   readonly width: number;
@@ -180,12 +190,7 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   return (
     <div className="st-drawing" ref={ref}>
       {items.length === 0 ? (
-        <p className="st-empty">
-          {diagram.heartbeatsIn(span) > 0
-            ? 'Only heartbeats were sent in this range of time.'
-            : 'Nothing was sent in this range of time.'}{' '}
-          Zoom out, write a key, or kill the leader.
-        </p>
+        <p className="st-empty">{emptyWords(live, shown, focus)}</p>
       ) : (
         <SpacetimePicture
           {...{ diagram, layout, lanes, width, selected, isSolid, onZoom }}
