@@ -73,7 +73,7 @@ test('storms find a short story for a broken rule, and it opens at its harm', as
   await expect(status).toContainText('does no harm. All peers have the same priority.');
   await search('mut:M19');
   await expect(status).toHaveText(/^Found a story with \d+ commands\.$/, { timeout: 40_000 });
-  await expect(dialog.getByRole('listitem').last()).toContainText('A write was overwritten unseen');
+  await expect(dialog.getByRole('listitem').last()).toContainText('has not seen what');
   expect(await axeFindings(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Open' }).click();
   await expect(chip).toHaveText(/1 broken$/);

@@ -49,6 +49,14 @@ test('a condition keeps only the command, the nodes and the time that it needs',
   await expectReplays(stopped);
 });
 
+test('long pauses go first, so that the other runs are quick', async () => {
+  const target = conditions(["key('ann').value == '43'"]);
+  const recording = await recordingOf('wait 40s; put ann 43; wait 1s');
+  const story = must((await tryStory(recording, target)).story, 'a story');
+  const shrunk = await shrink(story, { target, limit: { runs: 1 } });
+  expect(endOf(shrunk.recording)).toBeLessThan(11_000_000);
+});
+
 test('a run that keeps every rule has no harm', async () => {
   expect(await firstHarm(await recordingOf('wait 2s; put a 1; wait 1s'))).toBeNull();
 });

@@ -55,6 +55,8 @@ const SHAKES = 200;
 const NUDGE: Micros = 300_000;
 /** Times are rounded to the first of these that works. */
 const GRAINS: readonly Micros[] = [100_000, 10_000, 1000];
+/** A pause that few stories need in full. */
+const LONG_PAUSE: Micros = 30_000_000;
 const IDLE_MIN: Micros = 200_000;
 
 export const shrink = (story: Story, options: ShrinkOptions = {}): Promise<Shrunk> =>
@@ -97,6 +99,7 @@ class Shrinker {
     const hasRuleOff = cluster.broken?.length || commands.some((c) => c.command.type === 'mutate');
     if (hasRuleOff && this.#best.harm.id !== 'condition')
       this.#blamesRule = await this.#needsRuleOff(this.#now);
+    await this.#cutLongPauses();
     for (let before = null; before !== this.#best && !this.#isSpent;) {
       before = this.#best;
       await this.#dropGroups();
@@ -137,6 +140,16 @@ class Shrinker {
     this.#best = story;
     this.#cost = records;
     return true;
+  }
+
+  /** This comes first, because every later run would have to sit through them. */
+  async #cutLongPauses(): Promise<void> {
+    let brisk = this.#now;
+    for (let index = 0; index < this.#size; index++) {
+      const pause = timeOf(brisk, index) - timeOf(brisk, index - 1);
+      if (pause > LONG_PAUSE) brisk = hastened(brisk, index, pause - LONG_PAUSE / 3);
+    }
+    if (brisk !== this.#now) await this.#try(brisk);
   }
 
   /** All commands of one kind, node or key at once, the largest group first. */
