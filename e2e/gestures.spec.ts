@@ -366,7 +366,6 @@ const MESSAGES: readonly Action[] = [
   {
     name: 'release a kind',
     ...ofAKind('Release MsgHeartbeat from S3'),
-    key: keys('H'),
     event: { type: 'network/rescheduled' },
     look: (page) => strip(page, 'Nothing is broken.'),
   },

@@ -268,7 +268,7 @@ test.each([
   settle();
   const challenges = { ...readable, new: 1 };
   expect(disk.get('loom.progress')).toBe(text);
-  expect(b.page.useProgress.getState()).toEqual({ lessons: {}, challenges, last: null });
+  expect(b.page.useProgress.getState()).toEqual({ lessons: {}, challenges, hints: {}, last: null });
   expect(b.page.useUnreadableProgress.getState().unreadable?.text).toBe(text);
   b.act((page) => page.removeUnreadableProgress());
   settle();
