@@ -118,9 +118,12 @@ function whyEnded(asked: Asked, found: Operation): Reason[] {
   const sentence = `Operation ${op}: ${endedWords(nodeName(client), { ...found, outcome })}${tries}`;
   const first = ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended);
   const took = (found.endedAt ?? found.startedAt) - found.startedAt;
+  // After retries, the chain says what took the time. How the last attempt succeeded would only push it out of sight.
+  const details =
+    attempts > 1 && outcome.status === 'ok' && found.served === null ? [] : behind(asked, found);
   return [
     first,
-    ...behind(asked, found),
+    ...details,
     ...(took === 0 ? [] : [plainly(`The operation took ${duration(took)}.`)]),
   ];
 }

@@ -268,10 +268,7 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   // A timer that a person set keeps its length until the store draws a new one.
   if (given !== null && set !== null && set.at <= given.at) return commandCause(given);
   if (set === null) return [];
-  const length =
-    set.event.randomizedElectionTimeout *
-    microsOf(asked.world.settings['raftstore.raft-base-tick-interval']);
-  const sentence = `By chance, ${nodeName(store)} had drawn an election timeout of about ${duration(length)}`;
+  const sentence = `By chance, ${nodeName(store)} had drawn an election timeout of ${set.event.randomizedElectionTimeout} ticks`;
   return [chance(set.at < since ? asking : set, sentence)];
 }
 

@@ -9,7 +9,7 @@ const ERRORS: ByType<RegionError, string> = {
   NotLeader: ({ leader, regionId }) =>
     leader === null
       ? 'it is not the leader, and knows none'
-      : `${nodeName(storeNode(leader.storeId))} is the leader of Region ${regionId}`,
+      : `it thinks that ${nodeName(storeNode(leader.storeId))} leads Region ${regionId}`,
   RegionNotFound: ({ regionId }) => `it has no replica of Region ${regionId}`,
   KeyNotInRegion: ({ region }) => `the key is not in Region ${region.id}`,
   EpochNotMatch: () => 'the Region has changed since the client looked it up',

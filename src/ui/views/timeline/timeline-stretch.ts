@@ -3,7 +3,7 @@
 
 import { create } from 'zustand';
 import type { Micros } from '../../../tikv/ids.ts';
-import { zoomed } from './timeline-layout.ts';
+import { timelineWindow, zoomed } from './timeline-layout.ts';
 
 interface Stretch {
   /** Null: what the width suggests. */
@@ -20,6 +20,9 @@ export const setStretch = useStretch.setState;
 
 /** A shorter stretch (1) or a longer one (−1), about what is drawn now. */
 export function zoomBy(by: 1 | -1, liveAt: Micros): void {
-  const { span, shown } = useStretch.getState();
-  setStretch({ span: zoomed(span ?? shown, by, liveAt) });
+  const { span, shown, from } = useStretch.getState();
+  const next = zoomed(span ?? shown, by, liveAt);
+  // A held stretch grows into the past too. Otherwise zooming out would only add empty future.
+  const held = from === null || by > 0 ? from : Math.min(from, timelineWindow(liveAt, next).from);
+  setStretch({ span: next, from: held });
 }
