@@ -75,7 +75,7 @@ describe('a client’s map', () => {
       'wait 1s',
     );
     expect(states(moved)).toEqual(['wrong leader']);
-    expect((await run('get ann')).calls[1]?.detail).toMatch(/^it thinks that S\d leads Region 1$/);
+    expect((await run('get ann')).calls[1]?.detail).toMatch(/^It thinks that S\d leads Region 1$/);
     expect(clientMapOf(lab.world, 'c2').cache).toEqual([]);
     const [, silent] = heads(await run('kill leader', 'wait 4s', 'get ann'));
     expect(silent).toMatch(/^S\d (does not answer|rejects it)$/);
