@@ -1,0 +1,257 @@
+// What can be wrong with a layout, measured in the page. Playwright sends `layoutInspector` to the browser as text, so it
+// may use nothing from outside its own body.
+
+export type FaultKind = 'overlapping cards' | 'clipped text' | 'hidden control' | 'missing cluster';
+
+export interface Fault {
+  readonly kind: FaultKind;
+  readonly what: string;
+}
+
+/** Returns the function that lists the faults of whatever the page shows. */
+export function layoutInspector(): () => Fault[] {
+  type Rect = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
+  const CARDS = `.card-ground, .side-ground, .learn-ground, .account, .teller, .bank-cell, .bank-chip, .keys-region,
+    .keys-column, .weave-phone-store`;
+  const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
+  /** A learner must see how to go on without scrolling for it. */
+  const WAYS_ON = '.lesson-show, .lesson-turns button';
+  const PICTURES = '.ring, .bank, .keys, .weave, .weave-phone';
+  const SMALLEST_STAGE = { width: 280, height: 200 };
+
+  const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);
+  const isDrawn = (element: Element) =>
+    element.checkVisibility({ visibilityProperty: true }) &&
+    // Inside an SVG group that is not displayed, Chromium still calls an element visible.
+    element.closest('.unseen, defs, title, g[style*="display: none"]') === null &&
+    !styleOf(element).clipPath.startsWith('inset(50%') &&
+    styleOf(element).opacity !== '0';
+  const styleOf = (element: Element) => getComputedStyle(element);
+  const boxOf = (element: Element): Rect => element.getBoundingClientRect();
+  const width = (box: Rect) => box.right - box.left;
+  const height = (box: Rect) => box.bottom - box.top;
+  const shared = (a: Rect, b: Rect): Rect => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
+  });
+  const overlap = (a: Rect, b: Rect) => width(shared(a, b)) > 1.5 && height(shared(a, b)) > 1.5;
+  const nameOf = (element: Element) => {
+    const named = element.matches('rect') ? (element.parentElement ?? element) : element;
+    const words = (named.getAttribute('aria-label') ?? named.textContent).trim().slice(0, 32);
+    return `${named.classList[0] ?? named.tagName} “${words}”`;
+  };
+  const pairs = <T>(items: readonly T[]) =>
+    items.flatMap((a, i) => items.slice(i + 1).map((b) => [a, b] as const));
+
+  interface Clip {
+    readonly by: Element;
+    readonly box: Rect;
+    readonly x: string;
+    readonly y: string;
+  }
+  let clips = new Map<Element, Clip[]>();
+  const scrolls = (overflow: string) => overflow === 'auto' || overflow === 'scroll';
+
+  /** What clips or scrolls the contents of this element, from the inside out. The window comes last. */
+  function clipsOf(element: Element | null): Clip[] {
+    if (element === null || element === document.body) {
+      const box = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
+      return [{ by: document.body, box, x: 'hidden', y: 'hidden' }];
+    }
+    const known = clips.get(element);
+    if (known !== undefined) return known;
+    const { overflowX: x, overflowY: y, position, textOverflow } = styleOf(element);
+    const outer = clipsOf(position === 'fixed' ? null : element.parentElement);
+    // An ellipsis says that there is more, as a scrollbar does.
+    const own = {
+      by: element,
+      box: boxOf(element),
+      x: textOverflow === 'ellipsis' ? 'auto' : x,
+      y,
+    };
+    const found = x === 'visible' && y === 'visible' ? outer : [own, ...outer];
+    clips.set(element, found);
+    return found;
+  }
+
+  /** What cuts off a part of this box that no scrolling brings back. */
+  function cutBy(box: Rect, within: Element | null): Element | undefined {
+    let { left, top, right, bottom } = box;
+    for (const { by, box: edge, x, y } of clipsOf(within)) {
+      if (scrolls(x)) {
+        const across = Math.min(right - left, width(edge));
+        left = Math.max(edge.left, Math.min(left, edge.right - across));
+        right = left + across;
+      } else if (x !== 'visible' && (left < edge.left - 1.5 || right > edge.right + 1.5)) return by;
+      if (scrolls(y)) {
+        if (height(edge) < Math.min(bottom - top, 40) - 1.5) return by;
+        [top, bottom] = [edge.top, edge.bottom];
+      } else if (y !== 'visible' && (top < edge.top - 1.5 || bottom > edge.bottom + 1.5)) return by;
+    }
+    return undefined;
+  }
+
+  const seenPart = (box: Rect, within: Element | null) =>
+    clipsOf(within).reduce((seen, clip) => shared(seen, clip.box), box);
+
+  function overlappingCards(): string[] {
+    const cards = all(CARDS).map((card) => ({
+      card,
+      box: seenPart(boxOf(card), card.parentElement),
+    }));
+    return pairs(cards)
+      .filter(([a, b]) => overlap(a.box, b.box))
+      .map(([a, b]) => `${nameOf(a.card)} and ${nameOf(b.card)}`);
+  }
+
+  /** Every line of text, without the empty space above and below its letters. */
+  function linesOfText(): { owner: Element; box: Rect; words: string }[] {
+    const lines = [];
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const range = document.createRange();
+    for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
+      const owner = node.parentElement;
+      const words = node.textContent?.trim().slice(0, 32) ?? '';
+      if (owner === null || words === '' || !isDrawn(owner)) continue;
+      range.selectNodeContents(node);
+      for (const { left, top, right, bottom } of range.getClientRects()) {
+        const air = (bottom - top) * 0.2;
+        const box = { left, right, top: top + air, bottom: bottom - air };
+        if (right > left)
+          lines.push({ owner, box, words: `${nameOf(owner).split(' ')[0]} “${words}”` });
+      }
+    }
+    return lines;
+  }
+
+  /** Text may scroll under what sticks to the edge of its panel. */
+  function isSticky(element: Element | null): boolean {
+    return (
+      element !== null &&
+      (styleOf(element).position === 'sticky' || isSticky(element.parentElement))
+    );
+  }
+
+  function clippedText(): string[] {
+    const lines = linesOfText();
+    const cut = lines.flatMap(({ owner, box, words }) => {
+      const by = cutBy(box, owner);
+      if (by !== undefined) return `${words} is cut off by ${by.classList[0] ?? by.tagName}`;
+      const card = owner.closest('.account, .teller, .button, .big-button, .answer');
+      const drawn = owner.closest('.card, .side-card, .learn-card')?.querySelector(CARDS);
+      const edge = boxOf(card ?? drawn ?? document.body);
+      const seen = seenPart(box, owner);
+      const leaves = seen.left < edge.left - 1.5 || seen.right > edge.right + 1.5;
+      return leaves && owner.closest('.learn-tag') === null ? `${words} leaves its box` : [];
+    });
+    const seen = lines
+      .map((line) => ({ ...line, box: seenPart(line.box, line.owner) }))
+      .filter(({ box }) => width(box) > 0 && height(box) > 0);
+    const piled = pairs(seen)
+      .filter(([a, b]) => overlap(a.box, b.box) && isSticky(a.owner) === isSticky(b.owner))
+      // A line that ends in an ellipsis is reported twice: whole, and as far as it shows.
+      .filter(([a, b]) => a.owner !== b.owner || a.words !== b.words)
+      .map(([a, b]) => `${a.words} runs into ${b.words}`);
+    const covered = all('.button, .referee').flatMap((cover) => {
+      const area = seenPart(boxOf(cover), cover.parentElement);
+      return seen
+        .filter(({ owner, box }) => overlap(box, area) && !cover.contains(owner))
+        .filter(({ owner }) => isSticky(owner) === isSticky(cover))
+        .map(({ words }) => `${words} runs into ${nameOf(cover)}`);
+    });
+    return [...cut, ...piled, ...covered];
+  }
+
+  /** What lies on top of the element, at its middle or near either end. The parts of one drawing may cross each other. */
+  function coverOf(element: Element): Element | undefined {
+    const box = seenPart(boxOf(element), element.parentElement);
+    if (width(box) <= 0 || height(box) <= 0) return element.parentElement ?? element;
+    const own = element.closest(`${PICTURES}, .deck-timeline, svg, label`) ?? element;
+    const whole =
+      element.closest('.stage') !== null && own !== element ? element.closest('.stage') : own;
+    return [0.5, 0.15, 0.85]
+      .map((at) => document.elementFromPoint(box.left + width(box) * at, box.top + height(box) / 2))
+      .find((top): top is Element => {
+        if (top === null || top.contains(element) || element.contains(top)) return false;
+        const isDrawing =
+          top instanceof SVGElement ||
+          element instanceof SVGElement ||
+          own.matches('label, .deck-timeline');
+        return !(isDrawing && whole?.contains(top) === true && top.closest('.button') === null);
+      });
+  }
+
+  /** The same after scrolling to it, as far as a visitor can. */
+  function coverAfterScrolling(element: Element): Element | undefined {
+    if (coverOf(element) === undefined) return undefined;
+    const panels = clipsOf(element.parentElement).filter(({ x, y }) => scrolls(x) || scrolls(y));
+    const before = panels.map(({ by }) => ({ by, left: by.scrollLeft, top: by.scrollTop }));
+    for (const { by, x, y } of panels) {
+      const [box, edge] = [boxOf(element), boxOf(by)];
+      if (scrolls(x)) by.scrollLeft += (box.left + box.right - edge.left - edge.right) / 2;
+      if (scrolls(y)) by.scrollTop += (box.top + box.bottom - edge.top - edge.bottom) / 2;
+    }
+    const unscrolled = clips;
+    clips = new Map();
+    const cover = coverOf(element);
+    clips = unscrolled;
+    for (const { by, left, top } of before) by.scrollTo({ left, top, behavior: 'instant' });
+    return cover;
+  }
+
+  function hiddenControls(): string[] {
+    return all(CONTROLS).flatMap((control) => {
+      const box = boxOf(control);
+      // A link between two cards is a line without an area, and a term in a sentence may span two lines.
+      if (width(box) < 2 || height(box) < 2 || control.getClientRects().length > 1) return [];
+      // A drawn control counts by its card or, failing that, by its middle: the area that takes clicks is larger than what shows.
+      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const isLoose = control instanceof SVGElement || control.matches('[role=slider]');
+      const core = isLoose ? { left: x, right: x, top: y, bottom: y } : box;
+      const by = cutBy(core, control.parentElement);
+      if (by !== undefined)
+        return `${nameOf(control)} is cut off by ${by.classList[0] ?? by.tagName}`;
+      const mustShow = control.matches(WAYS_ON);
+      if (mustShow && height(seenPart(box, control.parentElement)) < height(box) - 1.5)
+        return `${nameOf(control)} needs scrolling`;
+      const cover = mustShow ? coverOf(control) : coverAfterScrolling(control);
+      return cover === undefined ? [] : `${nameOf(control)} is covered by ${nameOf(cover)}`;
+    });
+  }
+
+  function missingCluster(): string[] {
+    const [stage] = all('.stage');
+    if (stage === undefined || !all(PICTURES).some((picture) => stage.contains(picture)))
+      return ['There is no picture'];
+    const box = seenPart(boxOf(stage), stage.parentElement);
+    if (width(box) < SMALLEST_STAGE.width || height(box) < SMALLEST_STAGE.height)
+      return [
+        `The picture has only ${Math.round(width(box))} by ${Math.round(height(box))} pixels`,
+      ];
+    const middle = document.elementFromPoint(
+      (box.left + box.right) / 2,
+      (box.top + box.bottom) / 2,
+    );
+    if (middle !== null && !stage.contains(middle)) return [`${nameOf(middle)} covers the picture`];
+    return all(CARDS).flatMap((card) => {
+      if (cutBy(boxOf(card), card.parentElement)) return `${nameOf(card)} is cut off`;
+      const cover = coverAfterScrolling(card);
+      return cover && !stage.contains(cover) ? `${nameOf(cover)} covers ${nameOf(card)}` : [];
+    });
+  }
+
+  const checks: Record<FaultKind, () => string[]> = {
+    'overlapping cards': overlappingCards,
+    'clipped text': clippedText,
+    'hidden control': hiddenControls,
+    'missing cluster': missingCluster,
+  };
+  return () => {
+    clips = new Map();
+    return Object.entries(checks).flatMap(([kind, check]) =>
+      [...new Set(check())].map((what) => ({ kind: kind as FaultKind, what })),
+    );
+  };
+}

@@ -1,0 +1,126 @@
+// The layout sweep: opens a lesson or a challenge with time stopped, and looks for faults at every size with every panel.
+
+import type { JSHandle, Page } from 'playwright/test';
+import { CHALLENGES, SCENES } from '../../src/lessons/catalogue.ts';
+import { layoutInspector, type Fault } from './layout-faults.ts';
+
+export const SIZES = [
+  { width: 1440, height: 900 },
+  { width: 1280, height: 720 },
+  { width: 1024, height: 730 },
+  { width: 900, height: 600 },
+  { width: 390, height: 844 },
+] as const;
+
+/** One place in a scene. */
+export interface Moment {
+  readonly name: string;
+  readonly query: string;
+  readonly isChallenge: boolean;
+}
+
+/** Each lesson at its middle question and at its last step, and each challenge once it is open. */
+export const MOMENTS: readonly Moment[] = [...SCENES, ...CHALLENGES].flatMap((scene) => {
+  const { id, script, challenge } = scene;
+  const questions = script.filter(({ ask }) => ask !== undefined).length;
+  const places = [
+    ...(questions > 0 ? [`question=${Math.ceil(questions / 2)}`] : []),
+    `step=${script.length}`,
+  ];
+  return places.map((place) => ({
+    name: `${id} at ${place.replace('=', ' ')}`,
+    query: `?host=one&storage=memory&scene=${id}&${place}`,
+    isChallenge: challenge !== undefined && place.startsWith('step'),
+  }));
+});
+
+/** A state of the screen: the buttons that lead there from the one before, and what shows once it is there. */
+interface Panel {
+  readonly name: string;
+  readonly press: readonly string[];
+  readonly shows: string;
+}
+
+const PANELS: readonly Panel[] = [
+  { name: 'no panel', press: [], shows: '.learn .stage' },
+  { name: 'Timeline', press: ['Timeline'], shows: '.deck' },
+  { name: 'Events', press: ['Timeline', 'Events'], shows: '.learn-events section' },
+  { name: 'All tools', press: ['Events', 'All tools'], shows: ':is(.desk, .phone) .stage' },
+];
+
+const SHEETS: readonly Panel[] = ['Client', 'Events', 'Faults'].map((tab) => ({
+  name: `the ${tab} sheet`,
+  press: [tab],
+  shows: '.sheet',
+}));
+
+export type Inspector = JSHandle<() => Fault[]>;
+
+export async function openMoment(page: Page, { query, isChallenge }: Moment): Promise<Inspector> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`/${query}`);
+  // Painting costs more than everything else, and nothing that is measured depends on it.
+  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  await page.locator(isChallenge ? '.challenge-tools' : '.lesson[data-phase=standing]').waitFor();
+  await page.evaluate(() => window.lab.stop().then(() => document.fonts.ready.then(() => null)));
+  return page.evaluateHandle(layoutInspector);
+}
+
+/** Presses the panel's buttons, waits until the page has stopped changing, and inspects it. */
+export function faultsWith(inspector: Inspector, panel: Panel = PANELS[0]!): Promise<Fault[]> {
+  return inspector.evaluate(async (inspect, { press, shows }) => {
+    let changed = false;
+    // For a while after each change, the animation sets the same attributes again in every frame.
+    const isNews = ({ target, attributeName, oldValue }: MutationRecord) =>
+      attributeName === null || (target as Element).getAttribute(attributeName) !== oldValue;
+    const observer = new MutationObserver((records) => (changed ||= records.some(isNews)));
+    observer.observe(document.body, { subtree: true, childList: true, attributeOldValue: true });
+    const frame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+    for (const words of press) {
+      // Not by its position: a covered button is a finding, and must not end the sweep.
+      const buttons = document.querySelectorAll<HTMLElement>(
+        '.learn-parts button, .tab, .lesson-link',
+      );
+      const button = [...buttons].find(({ textContent }) => textContent.trim() === words);
+      if (button === undefined) throw new Error(`There is no button “${words}”.`);
+      button.click();
+      await Promise.resolve();
+    }
+    // A picture learns its new size in one frame, and is drawn anew in the next.
+    for (let frames = 0, quiet = 0; quiet < 2; frames++) {
+      if (frames > 600) throw new Error(`The page does not come to rest with ${shows}.`);
+      if (window.lab.status().playing) await window.lab.stop();
+      changed = false;
+      await frame();
+      await document.fonts.ready;
+      quiet = changed || !document.querySelector(shows)?.checkVisibility() ? 0 : quiet + 1;
+    }
+    observer.disconnect();
+    if (inspect().length === 0) return [];
+    // With reduced motion, the messages are drawn only four times a second.
+    await new Promise((done) => setTimeout(done, 300));
+    await frame();
+    return inspect();
+  }, panel);
+}
+
+/** Every fault of this moment, each as one line that says where it is. */
+export async function sweep(
+  page: Page,
+  moment: Moment,
+  onLayout?: (where: string, faults: readonly Fault[]) => Promise<void>,
+): Promise<string[]> {
+  const inspector = await openMoment(page, moment);
+  const found: string[] = [];
+  for (const [i, size] of SIZES.entries()) {
+    await page.setViewportSize(size);
+    for (const panel of size.width < 900 ? [...PANELS, ...SHEETS] : PANELS) {
+      const press = i > 0 && panel === PANELS[0] ? ['Close the tools'] : panel.press;
+      const faults = await faultsWith(inspector, { ...panel, press });
+      const where = `${size.width}×${size.height} with ${panel.name}`;
+      found.push(...faults.map(({ kind, what }) => `${where}: ${kind}: ${what}`));
+      await onLayout?.(where, faults);
+    }
+  }
+  return found;
+}
