@@ -61,12 +61,13 @@ export const TellerCard = memo(function TellerCard({ teller, box }: TellerProps)
         type="button"
         className="teller-words"
         data-tone={tone}
+        data-long={words.length > 17}
         style={{ color: `var(--${TONES[tone]})` }}
         disabled={txn === null}
         onClick={() => txn !== null && select({ type: 'transaction', startTs: txn })}
       >
         <ToneMark tone={tone} />
-        {words}
+        <span className="ellipsis">{words}</span>
       </button>
       {!dead && fault !== null && <em className="teller-fault">{fault}</em>}
     </section>

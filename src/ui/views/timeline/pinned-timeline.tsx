@@ -44,7 +44,16 @@ export function PinnedBands({ timeline, layout, top, height }: PinnedProps) {
         </g>
       ))}
       {timeline.bands.map((band) => (
-        <Band key={band.key} band={band} layout={layout} y={yOf(band.row)} height={tall} />
+        <Band
+          key={band.key}
+          band={band}
+          layout={layout}
+          y={yOf(band.row)}
+          height={tall}
+          next={timeline.bands
+            .filter(({ row, from }) => row === band.row && from > band.from)
+            .reduce((first, { from }) => Math.min(first, from), Infinity)}
+        />
       ))}
       {timeline.commits.map(({ key, at }) => (
         <path key={key} className="commit-line" d={`M${layout.x(at)} ${top - 3}V${top + height}`} />
@@ -58,10 +67,12 @@ interface BandProps {
   readonly layout: TimelineLayout;
   readonly y: number;
   readonly height: number;
+  /** When the next band of its row begins. A lock lies over a value, whose words must end before it. */
+  readonly next: Micros;
 }
 
 /** What still goes on ends at the playhead: its width is set once a frame. */
-function Band({ band, layout, y, height }: BandProps) {
+function Band({ band, layout, y, height, next }: BandProps) {
   const { source } = useLive();
   const box = useRef<SVGRectElement>(null);
   const words = useRef<SVGTextElement>(null);
@@ -70,7 +81,8 @@ function Band({ band, layout, y, height }: BandProps) {
   const grow = (to: Micros) => {
     const width = Math.max(0, layout.x(to) - from);
     box.current?.setAttribute('width', width.toFixed(1));
-    words.current?.setAttribute('visibility', width > size ? 'visible' : 'hidden');
+    const room = layout.x(Math.min(to, next)) - from;
+    words.current?.setAttribute('visibility', room > size ? 'visible' : 'hidden');
   };
   useFrameAndLayout(() => grow(band.to ?? source.liveAt()));
   return (
