@@ -77,7 +77,7 @@ export const txnSameKey = defineScene({
       within: '10s',
       expect: ["op(14).value == '70'", "versions('ann').at(0).value == '40'"],
       highlight: ['client:c2', 'txn:C'],
-      say: 'So c2 starts over: it reads 70 and writes 40. Now both withdrawals count: 60 left the bank, and ann has 60 less.',
+      say: 'So c2 starts over: it reads 70 and writes 40. Now both withdrawals count, and 60 has left the bank.',
     },
   ],
 });

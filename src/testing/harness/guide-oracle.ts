@@ -242,7 +242,7 @@ const NOW: Claims = [
   ],
   [/^(c\d) is running a load\.$/, (f, [who = '']) => f.loads.has(who)],
   [
-    /^It sends puts.*, (\d+) a second/,
+    /^It sends writes.*, (\d+) a second/,
     (f, [rate]) => f.all('client/load-started').at(-1)?.event.load.rate === count(rate),
   ],
 ];
