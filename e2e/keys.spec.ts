@@ -28,6 +28,14 @@ test('the Map in free play, and the lessons about keys', async ({ page }) => {
   await seek.press('ArrowUp');
   await expect(seek).toHaveValue('k47');
 
+  // A leader that moves or is still being elected would add another rejection to the one that is expected below.
+  await run(
+    'config set schedule.leader-schedule-limit 0',
+    'config set schedule.hot-region-schedule-limit 0',
+    'wait 3s',
+    'get k10',
+    'wait 1s',
+  );
   await button('Clients').click();
   const stale = page.locator('[data-state="out of date"]');
   const calls = page.getByRole('list', { name: 'The newest request' });
@@ -36,6 +44,7 @@ test('the Map in free play, and the lessons about keys', async ({ page }) => {
   await page.evaluate(() =>
     window.lab.until("seen('raftstore/order-received', e => e.order == 'split') && quiet()"),
   );
+  await run('wait 3s');
   await expect(stale.first()).toBeVisible();
   await button('k10').press('Enter');
   await button('Read it').click();

@@ -181,7 +181,7 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   // A term of the sentence is explained where it stands.
   await tabTo(page, /^leader$/);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: 'Leader' })).toContainText('reads and writes');
+  await expect(page.getByRole('dialog', { name: 'Leader' })).toContainText('handles writes');
   await page.keyboard.press('Escape');
   await page.evaluate(() => window.lab.play('max').then(() => window.lab.stop()));
   await page.keyboard.press('PageDown');

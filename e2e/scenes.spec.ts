@@ -295,7 +295,7 @@ const PLAIN = new Set(
   `all an and answer answers are arrives as ask asks at be because behind both by can cannot copies copy cut disk disks does down
   ends every flight for from get go gone granted has have held hold id idle in is it its keeps key keys knew last leads led
   lines link links lost memory ms needs new no not nothing now of ok old on once only others own part point put quiet read reads
-  refused replace request retry reading rejected requests second since still stores takes that the their there this time to too took up
+  refused replace request retry reading rejected requests routes second since still stores takes that the their there this time to too took up
   voted wait waiting waits was what why will with write writes writing yet you zero`
     .split(/\s+/)
     .filter((word) => word !== ''),

@@ -151,7 +151,14 @@ function Arranged({ width, height, headline, phone }: ArrangedProps) {
         </div>
       )}
       {side !== null && (
-        <div className="stage-part stage-why" style={px(side)}>
+        // It scrolls in a low window, so the keyboard must be able to reach it.
+        <div
+          className="stage-part stage-why"
+          style={px(side)}
+          tabIndex={0}
+          role="group"
+          aria-label="The commit rule"
+        >
           <Why />
         </div>
       )}
