@@ -26,7 +26,7 @@ test('a second tab reaches the lessons, and its class links warn of localhost', 
   await second.getByLabel('Address that others use').fill('https://example.org/loom');
   await second.getByRole('button', { name: 'Copy the link' }).click();
   await expect(second.getByRole('dialog').getByLabel('The link')).toHaveValue(
-    'https://example.org/loom/?scene=elect',
+    'https://example.org/loom/?scene=one-map',
   );
 });
 

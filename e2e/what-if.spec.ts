@@ -28,6 +28,11 @@ test('a kill is left out, moved, compared and kept', async ({ page }) => {
 
   await page.getByRole('group', { name: 'Undo' }).getByRole('button', { name: 'What if' }).click();
   await expect(view).toHaveAccessibleName('What if you had not killed S2?');
+  await page.keyboard.press('Escape');
+  await expect(view).toBeHidden();
+  await page.keyboard.press('2');
+  await page.getByRole('button', { name: 'What if it had stayed up?' }).click();
+  await expect(view).toHaveAccessibleName('What if you had not killed S2?');
   await expect(view.getByRole('status')).toHaveText(
     /^The data would be the same\. But c1 would have waited only 0\.\d\d\ss to write ann = 130/,
   );

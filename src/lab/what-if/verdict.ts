@@ -1,7 +1,7 @@
 // Compares the outcomes of two histories, and says what would have been different, the most important thing first.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { hasManyRegions, leaderOf } from '../../projections/facts/questions.ts';
+import { hasManyRegions, leaderOf, openOperations } from '../../projections/facts/questions.ts';
 import {
   commas,
   counted,
@@ -51,8 +51,14 @@ export function verdictOf(yours: Outcome, other: Outcome, removed: string | null
     ...electionClauses(yours, other),
   ];
   const [first, ...more] = [...rules, ...(data === null ? [] : [data]), ...rest];
-  if (first === undefined)
-    return { sentence: 'It would have made no difference.', more: jitter(twins) };
+  if (first === undefined) {
+    const isUnsettled =
+      openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
+    const words = isUnsettled
+      ? 'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.'
+      : 'It would have made no difference.';
+    return { sentence: words, more: jitter(twins) };
+  }
   if (data !== null || !isSound) return { sentence: sentence(first), more: more.map(sentence) };
   const what = isPartial(yours.world, other.world) ? 'The most recently written data' : 'The data';
   return { sentence: `${what} would be the same. But ${first}.`, more: more.map(sentence) };

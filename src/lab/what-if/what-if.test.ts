@@ -66,6 +66,8 @@ test('operations are matched by their commands, although their numbers shift', a
   expect(moved).toMatch(/read a \d.* earlier\?/);
   expect(moved).toContain('But c1’s request to read a would have found 1 instead of 2.');
   expect(await ask(lab, 'what-if without 4')).toContain('It would have made no difference.');
+  await runAll(lab, ['get a']);
+  expect(await ask(lab, 'what-if without 4')).toContain('So far it would have made no difference');
 });
 
 test('a client that dies one step earlier leaves the money where it was', async () => {

@@ -115,6 +115,8 @@ function deadReason(world: World, bank: Bank, txn: Transaction): string {
       ? `${primary} was committed, so the rest had to follow.`
       : `${primary} is committed, so ${shown(left)} must follow: the next reader finishes the ${noun}.`;
   const expired = bank.accounts.some(({ state }) => state === 'expired') || left === undefined;
+  if (!expired && txn.committingAt !== null && txn.killedAt === null)
+    return `${txn.client} had already sent the commit of ${primary}. Unless that gets through, a reader undoes the ${noun} once the lock expires.`;
   return expired
     ? `${primary} was never committed, and the lock has expired: the ${noun} never happened.`
     : `${primary} is not committed, so readers get the old value. Once the lock expires, a reader undoes the ${noun}.`;

@@ -3,6 +3,7 @@
 import { Button } from '../../kit/button.tsx';
 import { useLive } from '../../session/live.ts';
 import type { MenuEntry } from '../../session/menu-entry.ts';
+import { setViewer } from '../../session/viewer-store.ts';
 import { give } from './touch.ts';
 
 export function EntryButton({ entry, className }: { entry: MenuEntry; className?: string }) {
@@ -14,7 +15,9 @@ export function EntryButton({ entry, className }: { entry: MenuEntry; className?
       icon={entry.icon}
       disabled={(entry.why ?? null) !== null}
       title={entry.why ?? undefined}
-      onClick={() => give(live, entry.commands)}
+      onClick={() =>
+        entry.shows === undefined ? give(live, entry.commands) : setViewer(entry.shows)
+      }
     >
       {entry.word}
     </Button>
