@@ -17,13 +17,27 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   lab: { below: ['projections', 'sim', 'tikv', 'base'], packages: ['fflate', 'valibot'] },
   scenes: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['yaml', 'valibot'] },
   storm: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: [] },
-  lessons: { below: ['scenes', 'lab', 'base'], packages: [] },
-  browser: {
+  exercises: {
     below: ['storm', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
+    packages: ['yaml', 'valibot'],
+  },
+  lessons: { below: ['exercises', 'scenes', 'lab', 'base'], packages: [] },
+  browser: {
+    below: ['exercises', 'storm', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
     packages: ['idb'],
   },
   ui: {
-    below: ['browser', 'lessons', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],
+    below: [
+      'browser',
+      'lessons',
+      'exercises',
+      'scenes',
+      'lab',
+      'projections',
+      'sim',
+      'tikv',
+      'base',
+    ],
     packages: [
       'react',
       'react-dom',

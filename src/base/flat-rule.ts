@@ -1,0 +1,195 @@
+// A yes-or-no rule that somebody wrote as an expression over a few named facts. Its types are checked before it runs,
+// and it has no lists, calls or loops, so a rule that compiles always gives an answer, within a few hundred steps.
+
+import { closestWord } from './closest-word.ts';
+import { evaluate, isTrue } from './expression-interpreter.ts';
+import { parseExpression } from './expression-parser.ts';
+import { readTokens } from './expression-tokens.ts';
+import type { Expression, ExpressionProblem, Place, Value, Vocabulary } from './expression.ts';
+
+export type FactValue = number | boolean | string | null;
+export type Facts = Readonly<Record<string, FactValue>>;
+export type FactType = 'number' | 'number or null' | 'boolean' | 'text';
+export type FactTypes = Readonly<Record<string, FactType>>;
+
+export interface FlatRule {
+  readonly text: string;
+  readonly expression: Expression;
+}
+
+export type Compiled =
+  | { readonly ok: true; readonly rule: FlatRule }
+  | { readonly ok: false; readonly problem: ExpressionProblem };
+
+export const LONGEST_RULE = 500;
+
+/** The rule, or its first mistake with the place in `text`. */
+export function compileRule(text: string, types: FactTypes): Compiled {
+  if (text.length > LONGEST_RULE) {
+    const message = `A rule has at most ${LONGEST_RULE} characters, and this one has ${text.length}. One or two lines are enough.`;
+    return { ok: false, problem: { from: LONGEST_RULE, to: text.length, message } };
+  }
+  const stray = strayToken(text, Object.keys(types));
+  if (stray !== null) return { ok: false, problem: stray };
+  const parsed = parseExpression(text, vocabularyOf(types));
+  if (!parsed.ok) return parsed;
+  try {
+    const { expression } = parsed;
+    const type = typeOf(expression, types);
+    if (type !== 'boolean') throw new Mistyped(expression, notAnAnswer('A rule', type));
+    return { ok: true, rule: { text, expression } };
+  } catch (thrown) {
+    if (thrown instanceof Mistyped) return { ok: false, problem: thrown.problem };
+    throw thrown;
+  }
+}
+
+/** What the rule says to these facts. */
+export const ruleSays = (rule: FlatRule, facts: Facts): boolean =>
+  isTrue(valueOf(rule.expression, facts));
+
+/** The value of any part of a compiled rule. */
+export function valueOf(part: Expression, facts: Facts): Value {
+  const result = evaluate(part, vocabularyOf(facts));
+  return result.ok ? result.value : null;
+}
+
+/** The rule with each fact replaced by its value, such as `9 >= 8`. */
+export function filledIn(text: string, facts: Facts): string {
+  return text.replaceAll(/'[^']*'|"[^"]*"|[A-Za-z_$][\w$]*/g, (word) => {
+    if (!Object.hasOwn(facts, word)) return word;
+    const value = facts[word];
+    return typeof value === 'string' ? `'${value}'` : String(value);
+  });
+}
+
+function vocabularyOf(facts: Facts): Vocabulary {
+  const names: Record<string, () => Value> = {};
+  for (const name in facts) names[name] = () => facts[name] ?? null;
+  return { names, functions: {} };
+}
+
+/** Words that the parser has an answer for. */
+const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is']);
+const NO_LISTS = 'A rule only compares its facts. It has no lists, fields or functions.';
+
+function strayToken(text: string, names: readonly string[]): ExpressionProblem | null {
+  const read = readTokens(text);
+  if (!read.ok) {
+    const { from, to } = read.problem;
+    const sign = text.charAt(from);
+    if (sign === '&' || sign === '|')
+      return { from, to: from + 1, message: `Write \`${sign}${sign}\` instead of \`${sign}\`.` };
+    return /\d/.test(sign)
+      ? { from, to, message: `\`${text.slice(from, to)}\` is not a number.` }
+      : read.problem;
+  }
+  for (const [i, { type, text: word, from, to }] of read.tokens.entries()) {
+    if (type === 'sign' && word === '=>')
+      return { from, to, message: 'Write `>=` instead of `=>`.' };
+    if (type === 'sign' && (word === '[' || word === '.')) return { from, to, message: NO_LISTS };
+    if (type !== 'word' || names.includes(word) || KNOWN_WORDS.has(word)) continue;
+    const next = read.tokens[i + 1];
+    const near = closestWord(word, [...names, 'true', 'false', 'null']);
+    if (near === null && next?.type === 'sign' && ['(', '.'].includes(next.text))
+      return { from, to, message: NO_LISTS };
+    const meant = near === null ? `Use one of: ${names.join(', ')}.` : `Did you mean \`${near}\`?`;
+    return { from, to, message: `Unknown fact \`${word}\`. ${meant}` };
+  }
+  return null;
+}
+
+type Type = FactType | 'null';
+
+const TYPE_WORDS: Readonly<Record<Type, string>> = {
+  number: 'a number',
+  'number or null': 'a number',
+  boolean: 'true or false',
+  text: 'text',
+  null: 'null',
+};
+
+/** Leaves the check; it never leaves this file. */
+class Mistyped extends Error {
+  readonly problem: ExpressionProblem;
+
+  constructor({ from, to }: Place, message: string) {
+    super(message);
+    this.problem = { from, to, message };
+  }
+}
+
+const notAnAnswer = (what: string, type: Type): string =>
+  `${what} must be true or false, but this is ${TYPE_WORDS[type]}. Compare it with something, using \`==\`, \`<\` or \`>\`.`;
+
+const isNumeric = (type: Type): boolean => type === 'number' || type === 'number or null';
+
+function typeOf(node: Expression, types: FactTypes): Type {
+  switch (node.type) {
+    case 'literal':
+      if (node.value === null) return 'null';
+      if (typeof node.value === 'string') return 'text';
+      return typeof node.value === 'number' ? 'number' : 'boolean';
+    case 'name':
+      return types[node.name] ?? 'null';
+    case 'unary':
+      return node.operator === '!'
+        ? asAnswer(node.operand, types, 'What follows `!`')
+        : asNumber(node.operand, types, '-');
+    case 'choice':
+      asAnswer(node.condition, types, 'What comes before `?`');
+      return commonType(node, typeOf(node.then, types), typeOf(node.otherwise, types));
+    case 'binary':
+      return typeOfBinary(node, types);
+    default:
+      throw new Mistyped(node, NO_LISTS);
+  }
+}
+
+function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): Type {
+  const { operator, left, right } = node;
+  switch (operator) {
+    case '&&':
+    case '||':
+      asAnswer(left, types, `Each side of \`${operator}\``);
+      return asAnswer(right, types, `Each side of \`${operator}\``);
+    case '??':
+      return commonType(node, typeOf(left, types), typeOf(right, types));
+    case '==':
+    case '!=':
+      commonType(node, typeOf(left, types), typeOf(right, types));
+      return 'boolean';
+    default: {
+      const sides = [asNumber(left, types, operator), asNumber(right, types, operator)];
+      if (/[<>]/.test(operator)) return 'boolean';
+      return sides.includes('number or null') ? 'number or null' : 'number';
+    }
+  }
+}
+
+/** A fact that may be null can stand for "is not null", as in `!votedFor`. */
+function asAnswer(node: Expression, types: FactTypes, what: string): 'boolean' {
+  const type = typeOf(node, types);
+  if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
+  throw new Mistyped(node, notAnAnswer(what, type));
+}
+
+function asNumber(node: Expression, types: FactTypes, operator: string): Type {
+  const type = typeOf(node, types);
+  if (isNumeric(type)) return type;
+  const isChain = node.type === 'binary' && /[<>]/.test(node.operator);
+  const remedy = isChain ? ' Join two comparisons with `&&`.' : '';
+  throw new Mistyped(
+    node,
+    `\`${operator}\` needs numbers, but this is ${TYPE_WORDS[type]}.${remedy}`,
+  );
+}
+
+function commonType(node: Expression, a: Type, b: Type): Type {
+  if (a === b) return a;
+  if ([a, b].every((type) => type === 'null' || isNumeric(type))) return 'number or null';
+  throw new Mistyped(
+    node,
+    `One side is ${TYPE_WORDS[a]} and the other is ${TYPE_WORDS[b]}. Use the same kind of value on both.`,
+  );
+}

@@ -1,0 +1,93 @@
+// What a rule exercise is. It is plain data, so it can cross to a worker, and teachers can write one in YAML.
+
+import {
+  compileRule,
+  type Compiled,
+  type Facts,
+  type FactType,
+  type FactValue,
+} from '../base/flat-rule.ts';
+
+export interface Fact {
+  readonly name: string;
+  readonly type: FactType;
+  /** Such as "the candidate’s last index". */
+  readonly about: string;
+  /** The values that the small cases try. */
+  readonly values: readonly FactValue[];
+}
+
+/** Which drawing suits the facts. `facts` is one plain control for each. */
+export type Picture =
+  | 'two-logs'
+  | 'ballot'
+  | 'terms'
+  | 'append'
+  | 'copies'
+  | 'tail'
+  | 'acks'
+  | 'transactions'
+  | 'lock'
+  | 'own-lock'
+  | 'facts';
+
+/** A row or column of the table of cases. `when` is an expression over the facts. */
+export interface Kind {
+  readonly label: string;
+  readonly when: string;
+}
+
+/** What to tell a learner whose rule gives the wrong answer to facts for which `when` is true. */
+export interface Mistake {
+  readonly when: string;
+  /** What that answer costs. */
+  readonly cost: string;
+  /** A question that leads to the remedy. */
+  readonly think: string;
+}
+
+export interface Exercise {
+  /** Such as `vote`. */
+  readonly name: string;
+  /** 1 to 10, or null for a teacher's exercise. */
+  readonly number: number | null;
+  /** Such as "Who gets a vote?" */
+  readonly title: string;
+  readonly intro: string;
+  /** The words above the editor, such as "Vote for the candidate if". */
+  readonly prompt: string;
+  /** Whose rule it is, as in "differs from Raft’s". */
+  readonly source: 'Raft' | 'TiKV';
+  /** The decision of the engine that the learner's expression takes over. */
+  readonly rule: string;
+  readonly facts: readonly Fact[];
+  /** True for the combinations of facts that can occur. */
+  readonly possible: string;
+  /** The right answer. */
+  readonly answer: string;
+  readonly hints: readonly string[];
+  readonly picture: Picture;
+  /** The facts that the picture shows first. */
+  readonly example: Facts;
+  readonly table: {
+    readonly caption: string;
+    readonly rows: readonly Kind[];
+    readonly columns: readonly Kind[];
+  };
+  /** The first one that fits is used. */
+  readonly mistakes: readonly Mistake[];
+  /** A teacher's own scenes. The referee also plays those that it has for `rule`. */
+  readonly scenes?: readonly RuleScene[];
+}
+
+/** A story built to trip a wrong rule. */
+export interface RuleScene {
+  readonly title: string;
+  readonly stores: number;
+  /** Console lines. A line that begins with `#` is the caption of the lines that follow it. */
+  readonly script: string;
+}
+
+/** The learner's text as a rule over the exercise's facts, or its first mistake with the place. */
+export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): Compiled =>
+  compileRule(text, Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type])));

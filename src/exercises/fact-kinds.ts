@@ -1,0 +1,24 @@
+// Shorthands for the facts and tables of the built-in exercises.
+
+import type { Fact, Kind } from './exercise.ts';
+
+export const upTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
+
+export const count = (name: string, about: string, values: readonly number[]): Fact => ({
+  ...{ name, about, values },
+  type: 'number',
+});
+
+export const countOrNull = (name: string, about: string, values: readonly number[]): Fact => ({
+  ...{ name, about, values: [null, ...values] },
+  type: 'number or null',
+});
+
+export const flag = (name: string, about: string): Fact => ({
+  ...{ name, about, values: [false, true] },
+  type: 'boolean',
+});
+
+/** From each label to its condition. */
+export const kinds = (conditions: Readonly<Record<string, string>>): Kind[] =>
+  Object.entries(conditions).map(([label, when]) => ({ label, when }));

@@ -1,0 +1,75 @@
+// What the referee reports: its progress, and a verdict with the evidence. All of it is plain data.
+
+import type { Facts } from '../base/flat-rule.ts';
+import type { Recording } from '../sim/recording.ts';
+import type { Micros } from '../tikv/ids.ts';
+
+/** The first that applies is the verdict. Only `right` solves the exercise. */
+export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
+
+export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
+
+export interface RefereeProgress {
+  readonly stage: 'cases' | 'scenes' | 'storms' | 'shrinking' | 'done';
+  /** Cells of the exercise's table, and in how many of them the rule differs from the right one. */
+  readonly cases: { readonly total: number; readonly differing: number };
+  readonly scenes: readonly { readonly title: string; readonly outcome: Outcome }[];
+  readonly storms: readonly Outcome[];
+}
+
+/** Facts to which the learner's rule gives the wrong answer. */
+export interface WrongCase {
+  readonly facts: Facts;
+  /** What the learner's rule says. The right rule says the opposite. */
+  readonly said: boolean;
+  /** The learner's rule with these facts in it, such as `9 >= 8`. */
+  readonly filledIn: string;
+}
+
+/** A moment of a story at which the learner's rule gave the wrong answer. */
+export interface Decision extends WrongCase {
+  readonly at: Micros;
+  /** The number of its record in the story's journal. */
+  readonly seq: number;
+  /** The store that asked the rule, such as `s3`. */
+  readonly node: string;
+  /** The node whose message it was handling, such as the candidate. */
+  readonly from: string | null;
+}
+
+export interface RuleStoryStep {
+  /** When the step is over. */
+  readonly at: Micros;
+  readonly text: string;
+  readonly kind: 'step' | 'decision' | 'harm';
+}
+
+/** A run on the learner's rule, up to the harm. The recording holds the rule, and replays to `hash`. */
+export interface RuleStory {
+  /** The scene's title, or such as "Storm 7". */
+  readonly title: string;
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly steps: readonly RuleStoryStep[];
+  /** The wrong answer that led to the harm. */
+  readonly decision: Decision | null;
+  /** For `stuck`, the last wrong answer of each store. Otherwise just `decision`. */
+  readonly decisions: readonly Decision[];
+}
+
+export interface RuleVerdict {
+  readonly kind: VerdictKind;
+  /** Such as "Your rule lost a confirmed write." */
+  readonly headline: string;
+  /** A few words, such as "A confirmed write is lost" or "No leader for 30 s". */
+  readonly label: string;
+  /** What happened, or what the difference costs. */
+  readonly text: string;
+  /** A question to think about. Null for `right`. */
+  readonly think: string | null;
+  /** The case to show in the picture: the story's decision, or else the simplest case that differs. Null for `right`. */
+  readonly wrongCase: WrongCase | null;
+  /** For `unsafe` and `stuck`. */
+  readonly story: RuleStory | null;
+  readonly progress: RefereeProgress;
+}
