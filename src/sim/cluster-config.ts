@@ -26,4 +26,9 @@ export interface ClusterConfig {
   readonly broken?: readonly string[];
   /** Keys whose values are amounts: a judge watches that transactions never change their total. */
   readonly accounts?: readonly Bytes[];
+  /**
+   * In a playground: the client that stands for all outside programs, and the Unix time in milliseconds at which virtual
+   * time was 0. Programs see every timestamp later by that much.
+   */
+  readonly program?: { readonly client: NodeId; readonly origin: number };
 }

@@ -4,12 +4,13 @@ import type { Command } from '../../sim/command.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';
+import { outside } from './outside.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { settings } from './settings.ts';
 import { describe } from './table.ts';
 
 export const COMMANDS = describe<Command>(
-  { ...nodes, ...network, ...raft, ...pd, ...clients, ...settings },
+  { ...nodes, ...network, ...raft, ...pd, ...clients, ...outside, ...settings },
   'is not a command that this version of Loom knows',
 );

@@ -141,7 +141,7 @@ const load = v.strictObject({
 /** Before a line that another client than the first is asked. */
 export const by = (client: NodeId): string => (client === 'c1' ? '' : `${client}: `);
 
-export const clients: Table<Command, ClientsCommand['type']> = {
+export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>> = {
   request: entry(
     { client: node, request: request.schema },
     (command) => `${by(command.client)}${printRequest(command.request)}`,

@@ -6,6 +6,7 @@ import type { World } from '../../projections/state/world.ts';
 import { LOAD_VERBS, DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
 import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
 import { NODE_VERBS } from '../commands/nodes.ts';
+import { OUTSIDE } from '../commands/outside.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
@@ -19,7 +20,7 @@ import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 
 const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
-  Data: [...DATA_VERBS, ...LOAD_VERBS, HISTORY],
+  Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, HISTORY],
   Transactions: [...TXN_VERBS, ...LOOK_VERBS],
   Nodes: NODE_VERBS,
   PD: PD_VERBS,

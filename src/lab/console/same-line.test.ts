@@ -56,7 +56,7 @@ test.each(SAME_LINES)('$name: $line', async (row) => {
 });
 
 /** Hosts alone give these. */
-const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade'];
+const NEVER_TYPED: readonly Command['type'][] = ['power-cut', 'crash', 'upgrade', 'outside'];
 
 test('every command that people can give has a row', async () => {
   const lab = await stand();
@@ -90,6 +90,7 @@ test('every command that people can give has a row', async () => {
     ...{ lag: true, pd: true, join: true, load: true, 'load-stop': true },
     ...{ 'set-timer': true, mutate: true, 'config-set': true, 'power-cut': true, crash: true },
     upgrade: true,
+    outside: true,
   };
   const missing = (Object.keys(all) as Command['type'][]).filter(
     (type) => !types.has(type) && !NEVER_TYPED.includes(type),

@@ -129,6 +129,7 @@ const cluster = v.strictObject({
   begins: v.exactOptional(time),
   broken: v.exactOptional(listOf(rule, 100)),
   accounts: v.exactOptional(listOf(bytes, 100)),
+  program: v.exactOptional(v.strictObject({ client: node, origin: count })),
 } satisfies FieldsOf<ClusterConfig>);
 
 const diskKey = v.union([bytes, count, v.strictTuple([count, count])], 'must be a disk key');

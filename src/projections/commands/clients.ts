@@ -14,6 +14,7 @@ export const clients: WordsTable<ClientsCommand['type']> = {
     mark: ({ request }) => asks(request.type),
     back: notTakenBack,
   },
+  outside: { line: () => null, mark: ({ rpc }) => asks(rpc), back: notTakenBack },
   load: {
     line: ({ client, load }) =>
       mending(

@@ -1,8 +1,9 @@
 // Commands for clients: reads, writes, transactions and workloads.
 
 import { RATE_MAX, type Load } from '../../tikv/client/load.ts';
+import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
-import type { NodeId } from '../../tikv/ids.ts';
+import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
 import { tellNode } from '../ask-node.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
@@ -10,6 +11,8 @@ import type { CommandTable } from './table.ts';
 export type ClientsCommand =
   /** A client begins an operation. */
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  /** A client passes on one request from a program outside Loom. */
+  | ({ readonly type: 'outside'; readonly client: NodeId } & OutsideRequest)
   /** A client works on its own until it is stopped, or its time is over. One at a time. */
   | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
   | { readonly type: 'load-stop'; readonly client: NodeId };
@@ -27,6 +30,24 @@ export const clients: CommandTable<ClientsCommand> = {
       await tellNode(sim, command, { node, op, input: { type: 'request', op, request } });
       sim.ops = op;
       return op;
+    },
+  },
+  outside: {
+    nodes: ({ client, to }) => [client, to],
+    refusal: ({ client, to, message }, world) => {
+      const isForPd = message.type === 'pd-request';
+      if (parseNodeId(to)?.kind !== (isForPd ? 'pd' : 'store'))
+        return `A ${message.type} goes to ${isForPd ? 'PD' : 'a store'}, not to ${to}.`;
+      return actorProblem(client, world, 'client', 'pass on a request');
+    },
+    async carryOut(sim, command) {
+      const { client: node, to, rpc, message } = command;
+      // It takes an operation's number, so that events name it uniquely, but it has no outcome to wait for.
+      const op = sim.ops + 1;
+      const request = { to, rpc, message };
+      await tellNode(sim, command, { node, input: { type: 'outside', op, request } });
+      sim.ops = op;
+      return null;
     },
   },
   load: {

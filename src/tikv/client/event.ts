@@ -7,6 +7,7 @@ import type { BackoffKind } from './backoff.ts';
 import type { CommitStep } from './commit-step.ts';
 import type { CallError } from './failure.ts';
 import type { Load } from './load.ts';
+import type { OutsideEvent } from './outside.ts';
 import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './request.ts';
 
 /** What a transaction's operation comes to; timestamps are PD's. */
@@ -74,6 +75,7 @@ export type ClientTxnEvent =
 
 export type ClientEvent =
   | (ClientTxnEvent & { readonly op: number })
+  | OutsideEvent
   /** A transaction got its start timestamp. */
   | {
       readonly type: 'client/txn-begun';

@@ -4,6 +4,7 @@ import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { Client } from '../client/client.ts';
 import { firstLoadOp, LOAD_TIMER, LoadRunner } from '../client/load-runner.ts';
+import { Relay, type SavedRelay } from '../client/outside.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
@@ -17,6 +18,7 @@ interface Saved {
   readonly now: Micros;
   readonly client: Plain;
   readonly load: Plain;
+  readonly relay: SavedRelay;
 }
 
 export interface ClientNodeOptions {
@@ -38,6 +40,7 @@ export class ClientNode implements Node {
   readonly #out = new Outbox<Message, TikvEvent>();
   readonly #client: Client;
   readonly #load: LoadRunner;
+  readonly #relay: Relay;
 
   constructor(options: ClientNodeOptions, saved?: Plain) {
     const { settings, rng, incarnation } = options;
@@ -63,6 +66,7 @@ export class ClientNode implements Node {
       },
       state?.load,
     );
+    this.#relay = new Relay(sink, state?.relay);
     if (state === undefined) return;
     Object.assign(rng, state.rng);
     this.#out.now = state.now;
@@ -79,6 +83,8 @@ export class ClientNode implements Node {
       case 'command':
         if (input.command.type === 'request')
           this.#client.request(input.command.op, input.command.request);
+        if (input.command.type === 'outside')
+          this.#relay.pass(input.command.op, input.command.request);
         if (input.command.type === 'load') this.#load.start(input.command.load);
         if (input.command.type === 'load-stop') this.#load.stop('stopped');
         if (input.command.type === 'kill-at') this.#client.setTrap(input.command.step);
@@ -87,19 +93,11 @@ export class ClientNode implements Node {
           Object.assign(this.#settings, { [input.command.name]: input.command.value });
         return;
       case 'message':
-        if (input.message.type === 'kv-response' || input.message.type === 'txn-response')
-          this.#client.onKvResponse(input.message);
-        if (input.message.type === 'pd-response') this.#client.onPdResponse(input.message);
-        return;
+        return this.#onMessage(input.message);
       case 'send-failed':
-        if (
-          input.message.type === 'kv-request' ||
-          input.message.type === 'txn-request' ||
-          input.message.type === 'pd-request'
-        )
-          this.#client.onSendFailed(input.message.id);
-        return;
+        return this.#onSendFailed(input.message);
       case 'timer':
+        if (this.#relay.onTimer(input.name)) return;
         return input.name === LOAD_TIMER ? this.#load.onTimer() : this.#client.onTimer(input.name);
       // A client keeps nothing: what it had under way when its power went is gone.
       case 'boot':
@@ -108,12 +106,27 @@ export class ClientNode implements Node {
     }
   }
 
+  #onMessage(message: Message): void {
+    const { type } = message;
+    if (type !== 'kv-response' && type !== 'txn-response' && type !== 'pd-response') return;
+    if (this.#relay.onAnswer(message)) return;
+    if (type === 'pd-response') this.#client.onPdResponse(message);
+    else this.#client.onKvResponse(message);
+  }
+
+  #onSendFailed(message: Message): void {
+    const { type } = message;
+    if (type !== 'kv-request' && type !== 'txn-request' && type !== 'pd-request') return;
+    if (!this.#relay.onSendFailed(message.id)) this.#client.onSendFailed(message.id);
+  }
+
   save(): Plain {
     const saved: Saved = {
       rng: { ...this.#rng },
       now: this.#out.now,
       client: this.#client.save(),
       load: this.#load.save(),
+      relay: this.#relay.save(),
     };
     return clonePlain(saved) as unknown as Plain;
   }

@@ -7,11 +7,14 @@ import type { Usage } from '../raftstore/message.ts';
 import type { PdCommand } from '../pd/command.ts';
 import type { CommitStep } from '../client/commit-step.ts';
 import type { Load } from '../client/load.ts';
+import type { OutsideRequest } from '../client/outside.ts';
 import type { ClientRequest } from '../client/request.ts';
 
 export type NodeCommand =
   /** A client begins an operation. `op` counts the recording's operations and names this one in events. */
   | { readonly type: 'request'; readonly op: number; readonly request: ClientRequest }
+  /** A client passes on a request from a program outside Loom. */
+  | { readonly type: 'outside'; readonly op: number; readonly request: OutsideRequest }
   /** A peer starts an election now. (raft-rs: MsgHup) */
   | { readonly type: 'campaign'; readonly regionId: RegionId }
   /** What is asked of a peer besides reading and writing. */

@@ -239,6 +239,7 @@ export class StoreNode implements Node {
       case 'pd':
       case 'load':
       case 'load-stop':
+      case 'outside':
       case 'kill-at':
         return;
     }

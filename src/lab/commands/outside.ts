@@ -1,0 +1,191 @@
+// The stored form of a request from an outside program. These schemas are also the last check before such a request
+// reaches a node, so they allow only what a node can handle.
+
+import * as v from 'valibot';
+import { wordOf } from '../../projections/words/line-word.ts';
+import type { Command } from '../../sim/command.ts';
+import type { OutsideMessage, OutsidePdCall } from '../../tikv/client/outside.ts';
+import type { RawRequest } from '../../tikv/raftstore/message.ts';
+import type { TxnRequest } from '../../tikv/txn/request.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { does, type Verb } from '../verbs/verb.ts';
+import { bytes, count, node, oneOf, whole } from './atoms.ts';
+import { by } from './clients.ts';
+import { describe, entry, type Table } from './table.ts';
+
+/** Later than the end of virtual time, and far enough below 2^53 that a store can still add to it. */
+export const OUTSIDE_TS_MAX = 8e15;
+/** The largest time to live, size or limit. */
+export const OUTSIDE_COUNT_MAX = 2 ** 32 - 1;
+
+/** The line shows the whole message as JSON, so its parts have no words of their own. */
+const part = <Fields extends v.ObjectEntries>(fields: Fields) => entry(fields, () => '');
+
+const ts = whole(0, OUTSIDE_TS_MAX);
+const startTs = whole(1, OUTSIDE_TS_MAX);
+const plainTs = v.union([ts, v.literal('max')], 'must be a timestamp or "max"');
+const amount = whole(0, OUTSIDE_COUNT_MAX);
+const flag = v.boolean('must be true or false');
+const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, 'must be a list');
+const some = <Item extends v.GenericSchema>(item: Item) =>
+  v.pipe(list(item), v.minLength(1, 'must not be empty'));
+const key = bytes;
+const keys = some(key);
+
+const raw = describe<RawRequest>(
+  {
+    'raw-get': part({ key }),
+    'raw-put': part({ key, value: bytes }),
+    'raw-delete': part({ key }),
+    'raw-scan': part({ startKey: key, endKey: key, limit: amount }),
+    'raw-cas': part({ key, previous: v.nullable(bytes), value: bytes }),
+  },
+  'is not a raw request',
+);
+
+const mutation = v.strictObject({
+  op: oneOf(['Put', 'Del', 'Lock', 'Insert', 'CheckNotExists']),
+  key,
+  value: bytes,
+  assertion: oneOf(['None', 'Exist', 'NotExist']),
+  pessimisticAction: oneOf(['SkipPessimisticCheck', 'DoPessimisticCheck', 'DoConstraintCheck']),
+  expectedForUpdateTs: v.nullable(ts),
+});
+
+const readAt = {
+  version: plainTs,
+  isolation: oneOf(['SI', 'RC']),
+  resolvedLocks: list(ts),
+  committedLocks: list(ts),
+  isReplicaRead: flag,
+};
+const range = { startKey: key, endKey: v.nullable(key), limit: amount };
+
+/** A store fills these fields in as it walks through a Region. A request arrives without them. */
+const unset = <T>() => v.custom<T | null>((given) => given === null, 'must be null');
+type Found = Extract<TxnRequest, { type: 'resolve-lock' }>['keys'];
+
+const txn = describe<TxnRequest>(
+  {
+    prewrite: part({
+      mutations: some(mutation),
+      primary: key,
+      startTs,
+      lockTtl: amount,
+      forUpdateTs: ts,
+      minCommitTs: ts,
+      maxCommitTs: ts,
+      txnSize: amount,
+      useAsyncCommit: flag,
+      secondaries: list(key),
+      tryOnePc: flag,
+      isRetryRequest: flag,
+      assertionLevel: oneOf(['Off', 'Fast', 'Strict']),
+    }),
+    commit: part({ keys, startTs, commitTs: ts }),
+    rollback: part({ keys, startTs }),
+    cleanup: part({ key, startTs, currentTs: plainTs }),
+    'check-txn-status': part({
+      primary: key,
+      lockTs: startTs,
+      callerStartTs: plainTs,
+      currentTs: plainTs,
+      rollbackIfNotExist: flag,
+      forceSyncCommit: flag,
+      resolvingPessimisticLock: flag,
+      verifyIsPrimary: flag,
+    }),
+    'check-secondary-locks': part({ keys, startTs }),
+    'resolve-lock': part({
+      txns: some(v.strictObject({ startTs, commitTs: ts })),
+      scanKey: unset<string>(),
+      keys: unset<Found>(),
+    }),
+    'resolve-lock-lite': part({ startTs, commitTs: ts, keys }),
+    'acquire-pessimistic-lock': part({
+      keys: some(v.strictObject({ key, shouldNotExist: flag })),
+      primary: key,
+      startTs,
+      forUpdateTs: startTs,
+      lockTtl: amount,
+      minCommitTs: ts,
+      returnValues: flag,
+      checkExistence: flag,
+      lockOnlyIfExists: flag,
+      wakeUpMode: oneOf(['Normal', 'ForceLock']),
+      waitTimeoutMs: v.nullable(amount),
+    }),
+    'pessimistic-rollback': part({ keys, startTs, forUpdateTs: ts }),
+    'txn-heart-beat': part({ primary: key, startTs, adviseTtl: amount }),
+    get: part({ ...readAt, key }),
+    'batch-get': part({ ...readAt, keys }),
+    scan: part({ ...readAt, ...range, reverse: flag, keyOnly: flag }),
+    'scan-lock': part({ ...range, maxTs: plainTs }),
+    gc: part({ safePoint: ts, keys: unset<readonly string[]>(), scanKey: unset<string>() }),
+    'mvcc-get-by-key': part({ key }),
+    'mvcc-get-by-start-ts': part({ startTs }),
+  },
+  'is not a transactional request',
+);
+
+const call = describe<OutsidePdCall>(
+  {
+    tso: part({ count: amount }),
+    'get-region': part({ key }),
+    'get-region-by-id': part({ regionId: count }),
+    'scan-regions': part({ startKey: key, endKey: key, limit: amount }),
+    'advance-txn-safe-point': part({ target: ts, behindReaders: flag }),
+    'advance-gc-safe-point': part({ target: ts }),
+  },
+  'is not a call that a program can make to PD',
+);
+
+const context = v.strictObject({
+  regionId: count,
+  regionEpoch: v.strictObject({ confVer: count, version: count }),
+  peer: v.strictObject({
+    id: count,
+    storeId: count,
+    role: oneOf(['Voter', 'Learner', 'IncomingVoter', 'DemotingVoter']),
+  }),
+  term: count,
+  read: v.exactOptional(oneOf(['lease', 'read-index', 'replica'])),
+});
+
+const message = describe<OutsideMessage>(
+  {
+    'kv-request': part({ context, request: raw.schema }),
+    'txn-request': part({ context, request: txn.schema }),
+    'pd-request': part({ call: call.schema }),
+  },
+  'must be kv-request, txn-request or pd-request',
+);
+
+const NO_RPC = 'must be the name of a gRPC method, such as KvGet';
+const rpc = v.pipe(v.string(NO_RPC), v.regex(/^[A-Za-z]{1,40}$/, NO_RPC));
+
+export const outside: Table<Command, 'outside'> = {
+  outside: entry(
+    { client: node, to: node, rpc, message: message.schema },
+    (command) =>
+      `${by(command.client)}outside ${command.to} ${command.rpc} ${wordOf(JSON.stringify(command.message))}`,
+  ),
+};
+
+export const OUTSIDE: Verb = {
+  usage: 'outside NODE METHOD MESSAGE',
+  what: 'Sends one request, written as JSON, with no routing and no retry. This is how the playground records the requests of your own programs.',
+  example: `outside pd1 Tso '{"type":"pd-request","call":{"type":"tso","count":1}}'`,
+  read(args, client) {
+    const to = args.node(['store', 'pd'], 'a store or PD');
+    const { text: method } = args.take('a gRPC method');
+    const json = args.take('a message');
+    try {
+      // The gate checks its shape, as it does for every command.
+      const parsed = JSON.parse(json.bytes) as OutsideMessage;
+      return does({ type: 'outside', client, to, rpc: method, message: parsed });
+    } catch {
+      throw new LineProblem('The message must be JSON, in single quotes.', json);
+    }
+  },
+};

@@ -1,0 +1,123 @@
+// Relays the requests of programs outside Loom, which bring their own client library. The relay sends each request once
+// and reports what came of it. It never routes, retries or resolves a lock, because the program does that.
+
+import type { Micros, NodeId } from '../ids.ts';
+import type { Sink } from '../outbox.ts';
+import type { PdCall, PdRequest, PdResponse } from '../pd/message.ts';
+import type { KvRequest, KvResponse } from '../raftstore/message.ts';
+import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
+
+/** What a program may ask of PD. The other calls are for stores. */
+export type OutsidePdCall = Extract<
+  PdCall,
+  {
+    readonly type:
+      | 'tso'
+      | 'get-region'
+      | 'get-region-by-id'
+      | 'scan-regions'
+      | 'advance-txn-safe-point'
+      | 'advance-gc-safe-point';
+  }
+>;
+
+/** A request without its call id, which the relay adds. */
+export type OutsideMessage =
+  | Omit<KvRequest, 'id'>
+  | Omit<TxnKvRequest, 'id'>
+  | { readonly type: 'pd-request'; readonly call: OutsidePdCall };
+
+export type OutsideAnswer = KvResponse | TxnKvResponse | PdResponse;
+
+export interface OutsideRequest {
+  readonly to: NodeId;
+  /** The gRPC method that the program called, such as `KvPrewrite`. */
+  readonly rpc: string;
+  readonly message: OutsideMessage;
+}
+
+export type OutsideEvent =
+  /** A client passed on a request from an outside program. */
+  | ({ readonly type: 'client/outside-sent'; readonly op: number } & OutsideRequest)
+  /** The answer to an outside program’s request arrived. */
+  | {
+      readonly type: 'client/outside-answered';
+      readonly op: number;
+      readonly from: NodeId;
+      readonly answer: OutsideAnswer;
+    }
+  /** An outside program’s request got no answer. If it was `unreachable`, it certainly had no effect. */
+  | {
+      readonly type: 'client/outside-unanswered';
+      readonly op: number;
+      readonly to: NodeId;
+      readonly why: 'unreachable' | 'timed-out';
+    };
+
+/** How long a silent connection lasts. (client-go: grpc-keepalive-time) */
+export const OUTSIDE_TIMEOUT: Micros = 10_000_000;
+
+/** Above the ids of a client's own calls in all its lives. */
+const FIRST_CALL = 2 ** 48;
+const TIMER = 'outside/';
+
+/** The call id with which this request travels. */
+export const outsideCall = (op: number): number => FIRST_CALL + op;
+
+export type SavedRelay = readonly (readonly [op: number, to: NodeId])[];
+
+type RelaySink = Sink<KvRequest | TxnKvRequest | PdRequest, OutsideEvent>;
+
+export class Relay {
+  readonly #sink: RelaySink;
+  /** Where each unanswered request went. The timeout bounds it. */
+  readonly #open: Map<number, NodeId>;
+
+  constructor(sink: RelaySink, saved: SavedRelay = []) {
+    this.#sink = sink;
+    this.#open = new Map(saved);
+  }
+
+  pass(op: number, { to, rpc, message }: OutsideRequest): void {
+    this.#open.set(op, to);
+    this.#sink.emit({ type: 'client/outside-sent', op, to, rpc, message });
+    this.#sink.send(to, { ...message, id: outsideCall(op) });
+    this.#sink.timer(`${TIMER}${op}`, this.#sink.now + OUTSIDE_TIMEOUT);
+  }
+
+  /** Like the two methods below, it returns false if the input is not the relay's. */
+  onAnswer(answer: OutsideAnswer): boolean {
+    if (answer.id < FIRST_CALL) return false;
+    const op = answer.id - FIRST_CALL;
+    const from = this.#close(op);
+    if (from !== null) this.#sink.emit({ type: 'client/outside-answered', op, from, answer });
+    return true;
+  }
+
+  onSendFailed(call: number): boolean {
+    if (call < FIRST_CALL) return false;
+    this.#giveUp(call - FIRST_CALL, 'unreachable');
+    return true;
+  }
+
+  onTimer(name: string): boolean {
+    if (!name.startsWith(TIMER)) return false;
+    this.#giveUp(Number(name.slice(TIMER.length)), 'timed-out');
+    return true;
+  }
+
+  #giveUp(op: number, why: 'unreachable' | 'timed-out'): void {
+    const to = this.#close(op);
+    if (to !== null) this.#sink.emit({ type: 'client/outside-unanswered', op, to, why });
+  }
+
+  #close(op: number): NodeId | null {
+    const to = this.#open.get(op) ?? null;
+    if (this.#open.delete(op)) this.#sink.timer(`${TIMER}${op}`, null);
+    return to;
+  }
+
+  save(): SavedRelay {
+    return [...this.#open];
+  }
+}
