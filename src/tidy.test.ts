@@ -14,7 +14,10 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   tikv: { below: ['base'], packages: [] },
   sim: { below: ['tikv', 'base'], packages: [] },
   projections: { below: ['sim', 'tikv', 'base'], packages: [] },
-  lab: { below: ['projections', 'sim', 'tikv', 'base'], packages: ['fflate', 'valibot'] },
+  lab: {
+    below: ['projections', 'sim', 'tikv', 'base'],
+    packages: ['fflate', 'valibot', 'papaparse', 'postal-mime', 'entities'],
+  },
   scenes: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['yaml', 'valibot'] },
   storm: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: [] },
   exercises: {

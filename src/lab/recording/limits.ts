@@ -20,3 +20,8 @@ export const sizeProblem = (bytes: number, max = FILE_BYTES_MAX): string | null 
 export const HISTORIES_MAX = 200;
 /** Characters in the name of a history. */
 export const HISTORY_NAME_MAX = 80;
+
+/** Files and folders in one archive. What they unpack to counts as one file against `FILE_BYTES_MAX`. */
+export const ARCHIVE_FILES_MAX = 50_000;
+/** Archives and mails inside each other. */
+export const NESTING_MAX = 4;

@@ -58,6 +58,10 @@ function contentOf(payload: string): unknown {
   }
 }
 
+/** Whether a body ends with the checksum of all that comes before. */
+export const isWholeBody = (body: string): boolean =>
+  body.slice(-8) === checksum(body.slice(0, -9));
+
 /** Eight hexadecimal digits. */
 const checksum = (text: string): string => digestOf(text).slice(0, 8);
 

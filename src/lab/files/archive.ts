@@ -1,0 +1,86 @@
+// Zip archives. Their sizes are checked in the directory before anything is unpacked, and a damaged file costs only itself.
+
+import { unzipSync, type UnzipFileInfo } from 'fflate';
+import { commas } from '../../projections/state/format.ts';
+import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../recording/limits.ts';
+import { refuse, type Read } from '../recording/recording-format.ts';
+import { decodeAs } from './decode.ts';
+
+export interface Packed {
+  /** A folder's ends with `/`. */
+  readonly path: string;
+  /** Null if it cannot be unpacked. */
+  readonly bytes: Uint8Array | null;
+}
+
+/** What an archive, with all archives inside it, may still unpack to. */
+export interface Room {
+  bytes: number;
+  files: number;
+}
+
+export const fullRoom = (): Room => ({ bytes: FILE_BYTES_MAX, files: ARCHIVE_FILES_MAX });
+
+export const isZip = ([p, k, kind]: Uint8Array): boolean =>
+  p === 0x50 && k === 0x4b && (kind === 3 || kind === 5);
+
+const REMEDY = 'Unpack it yourself, and add the folder.';
+
+/** Takes what the archive needs from `room`. */
+export function readZip(zip: Uint8Array, room: Room): Read<{ readonly files: readonly Packed[] }> {
+  const listed: UnzipFileInfo[] = [];
+  const filter = (file: UnzipFileInfo) => {
+    if (listed.push(file) > room.files) throw new RangeError('too many files');
+    return false;
+  };
+  try {
+    unzipSync(zip, { filter });
+  } catch {
+    return refuse(
+      listed.length > room.files
+        ? `This archive has more than ${commas(ARCHIVE_FILES_MAX)} files, the most that Loom unpacks. ${REMEDY}`
+        : 'This archive is damaged or incomplete. Download it again.',
+    );
+  }
+  const bytes = listed.reduce((sum, file) => sum + Math.max(file.size, file.originalSize), 0);
+  if (bytes > room.bytes)
+    return refuse(
+      `This archive unpacks to more than ${FILE_BYTES_MAX / 2 ** 20} MiB, the most that Loom unpacks. ${REMEDY}`,
+    );
+  room.bytes -= bytes;
+  room.files -= listed.length;
+  // With a password, the first file's header has its lowest flag set.
+  return ((zip[6] ?? 0) & 1) === 1
+    ? refuse(`This archive has a password. ${REMEDY}`)
+    : { ok: true, files: unpacked(zip, listed, 0) };
+}
+
+/** Halves the list until the damaged file stands alone, and until no name is there twice. */
+function unpacked(zip: Uint8Array, files: readonly UnzipFileInfo[], from: number): Packed[] {
+  try {
+    if (new Set(files.map(({ name }) => name)).size === files.length) {
+      let at = -1;
+      const all = unzipSync(zip, { filter: () => ++at >= from && at < from + files.length });
+      return files.map(({ name }) => ({ path: pathOf(name), bytes: all[name] ?? null }));
+    }
+  } catch {
+    if (files.length === 1) return files.map(({ name }) => ({ path: pathOf(name), bytes: null }));
+  }
+  const half = files.length >> 1;
+  return [
+    ...unpacked(zip, files.slice(0, half), from),
+    ...unpacked(zip, files.slice(half), from + half),
+  ];
+}
+
+/** The letters of the DOS code pages from 0x80 on, in which Windows writes names. */
+const DOS = 'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ';
+
+/** A name that is not marked as UTF-8 arrives as one character for each byte. macOS writes UTF-8 without the mark. */
+function pathOf(name: string): string {
+  const isBytes = !/[\u0100-\uFFFF]/.test(name);
+  const bytes = Uint8Array.from(isBytes ? name : '', (char) => char.charCodeAt(0));
+  const text = isBytes ? decodeAs('utf-8', bytes) : name;
+  const dos = (char: string) => DOS[char.charCodeAt(0) - 0x80] ?? char;
+  return (text ?? name.replace(/[\u0080-\u00A5]/g, dos)).replaceAll('\\', '/').normalize('NFC');
+}

@@ -1,0 +1,216 @@
+// From whatever a teacher has received to a stream of submissions: files, folders, archives, tables, mail and pasted text.
+// Nothing is dropped in silence. What has no link and is no file of Loom's becomes a submission that says why.
+
+import { NESTING_MAX, sizeProblem } from '../recording/limits.ts';
+import { fullRoom, isZip, readZip, type Room } from './archive.ts';
+import { binaryKind, decodeText, plainLines } from './decode.ts';
+import { addressOf, findLinks, type FoundLink } from './links.ts';
+import { isMail, messagesOf, readMail } from './mail.ts';
+import { documentText, isMarkup, textOfMarkup, workbookSheets } from './markup.ts';
+import { headerOf, peopleOf, personOfPath, type Person } from './people.ts';
+import { readTable, type Row } from './table.ts';
+
+/** `path` has forward slashes. One that ends with a slash is an empty folder. */
+export type Source =
+  | { readonly path: string; readonly text: string }
+  | {
+      readonly path: string;
+      readonly size: number;
+      /** Called once, when the file's turn has come. It may throw. */
+      readonly read: () => Uint8Array | Promise<Uint8Array>;
+    };
+
+export type Payload =
+  /** Repaired and without its site, such as `?challenge=…#m=1.…`. Any letter may stand for the `m`. */
+  | { readonly kind: 'link'; readonly link: string }
+  /** JSON, or a scene as YAML. */
+  | { readonly kind: 'file'; readonly text: string }
+  | { readonly kind: 'none'; readonly reason: string };
+
+export interface Owner extends Person {
+  /** A platform's name for a folder or a file, a row of a table, or the sender of a mail. */
+  readonly saidBy: 'platform' | 'table' | 'mail';
+}
+
+interface Origin {
+  /** The file, through any archives and mail: `class.zip/Ann Lee_101_assignsubmission_file/run.json`. */
+  readonly path: string;
+  /** The place in it, such as `row 3`; empty if the file has only one. */
+  readonly place: string;
+  /** Who handed it in, apart from what the payload says. */
+  readonly owner: Owner | null;
+  /** Says so if the file's encoding was guessed. */
+  readonly note: string | null;
+}
+
+export interface Submission extends Origin {
+  readonly payload: Payload;
+}
+
+interface Inside extends Origin {
+  readonly depth: number;
+  readonly room: Room;
+}
+
+/** Files that a system or an editor puts there by itself. */
+export const isHidden = (name: string): boolean =>
+  /^(?:\.(?!\.?$)|~\$|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i.test(name);
+
+/** In the order of the sources. One file is in memory at a time, or one archive. Never throws for bad input. */
+export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {
+  for (const source of sources) {
+    const top = { path: '', place: '', owner: null, note: null, depth: 0, room: fullRoom() };
+    const at = entered(top, source.path);
+    try {
+      const problem = 'text' in source ? null : sizeProblem(source.size);
+      if (problem !== null) yield none(at, problem);
+      else if ('text' in source) yield* ofText(at, plainLines(source.text));
+      else yield* ofBytes(at, await source.read());
+    } catch (error) {
+      yield none(at, `This file cannot be read: ${(error as Error).message}`);
+    }
+  }
+}
+
+function entered(outer: Inside, name: string): Inside {
+  const path = outer.path === '' ? name : `${outer.path}/${name}`;
+  const person = personOfPath(path);
+  const owner: Owner | null = person === null ? outer.owner : { ...person, saidBy: 'platform' };
+  return { ...outer, path, owner, note: null, depth: outer.depth + 1 };
+}
+
+const submission = ({ path, place, owner, note }: Origin, payload: Payload): Submission => ({
+  path,
+  place,
+  owner,
+  note,
+  payload,
+});
+
+const none = (at: Origin, reason: string): Submission => submission(at, { kind: 'none', reason });
+
+const ASK = 'Ask for the link, or for the file that Loom saves.';
+const TOO_DEEP = `This is packed more than ${NESTING_MAX} levels deep. Unpack it yourself, and add the folder.`;
+
+async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+  if (isZip(bytes)) return yield* ofZip(at, bytes);
+  const kind = binaryKind(bytes);
+  if (kind !== null) return yield none(at, `This is ${kind}, which Loom does not read. ${ASK}`);
+  const { text, note } = decodeText(bytes);
+  return yield* ofText({ ...at, note }, text);
+}
+
+async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+  if (at.depth > NESTING_MAX) return yield none(at, TOO_DEEP);
+  const read = readZip(bytes, at.room);
+  if (!read.ok) return yield none(at, read.reason);
+  const text = documentText(read.files);
+  if (text !== null) return yield* ofLinks(at, findLinks(text), 'document', false);
+  const sheets = workbookSheets(read.files).filter((rows) => rows.length > 0);
+  for (const [i, rows] of sheets.entries())
+    yield* ofTable({ ...at, place: sheets.length > 1 ? `sheet ${i + 1}` : '' }, rows);
+  if (sheets.length > 0) return undefined;
+  const shown = read.files
+    .filter(({ path }) => !path.split('/').some(isHidden))
+    .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
+  // Sorted, what is in a folder follows it directly.
+  const files = shown.filter(
+    ({ path }, i) => !path.endsWith('/') || shown[i + 1]?.path.startsWith(path) !== true,
+  );
+  for (const file of files)
+    if (file.bytes !== null) yield* ofBytes(entered(at, file.path), file.bytes);
+    else yield none(entered(at, file.path), 'This file cannot be unpacked. Ask for it again.');
+  return files.length === 0 ? yield none(at, 'This archive is empty.') : undefined;
+}
+
+const isJson = (text: string): boolean => /^\s*\{\s*(?:["“]|$)/.test(text);
+const isScene = (text: string): boolean => /^script ?:/im.test(text) && /^format ?:/im.test(text);
+const hasLink = (text: string): boolean => /#[a-z]=\d+\.[\w-]{20}/.test(text);
+
+async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
+  if (text.trim() === '')
+    return yield none(at, `This ${at.path.endsWith('/') ? 'folder' : 'file'} is empty.`);
+  if ((isJson(text) && !hasLink(text)) || isScene(text))
+    return yield submission(at, { kind: 'file', text });
+  if (isMail(text)) return yield* ofMailbox(at, text);
+  const rows = tableIn(at, text);
+  if (rows !== null) return yield* ofTable(at, rows);
+  const plain = isMarkup(text) ? textOfMarkup(text) : text;
+  // A file's text that was pasted into a platform's editor.
+  if (isJson(plain) && !hasLink(plain)) return yield submission(at, { kind: 'file', text: plain });
+  // A reply repeats what it quotes, and a page shows a link in several ways. Only a plain list has one link for each person.
+  const isList = at.owner === null && plain === text && !/^(?:>|-+ ?Original|From: )/m.test(text);
+  return yield* ofLinks(at, findLinks(plain), 'text', isList);
+}
+
+/** A sentence has commas too, so a text counts as a table only by its file's name, a header, or tabs in every row. */
+function tableIn({ path }: Origin, text: string): Row[] | null {
+  if (/^\s*</.test(text)) return null;
+  const rows = readTable(text);
+  if (/\.[ct]sv$/i.test(path)) return rows;
+  const isTabbed = rows.length > 1 && /^(?:\S[^\t\n]*\t.*\n*)+$/.test(text.slice(0, 65_536));
+  const header = headerOf(rows);
+  const width = header?.cells.length ?? 0;
+  const fitting = rows.filter(({ cells }) => cells.length === width).length;
+  return isTabbed || (width > 1 && fitting > 1) ? rows : null;
+}
+
+function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {
+  const people = peopleOf(rows);
+  if (people.length === 0) yield none(at, 'This table has no rows.');
+  for (const { number, cells, person } of people) {
+    const isNamed = person.name !== '' || person.email !== '' || person.id !== '';
+    const owner: Owner | null = isNamed ? { ...person, saidBy: 'table' } : null;
+    const row = { ...within(at, `row ${number}`), owner: at.owner ?? owner };
+    const files = cells.filter((cell) => isJson(cell) && !hasLink(cell));
+    const links = cells.flatMap((cell) => findLinks(isMarkup(cell) ? textOfMarkup(cell) : cell));
+    for (const text of files) yield submission(row, { kind: 'file', text });
+    if (files.length === 0 || links.length > 0) yield* ofLinks(row, links, 'row', false);
+  }
+}
+
+const within = (at: Inside, place: string): Inside => ({
+  ...at,
+  place: at.place === '' ? place : `${at.place}, ${place}`,
+});
+
+function* ofLinks(
+  at: Inside,
+  found: readonly FoundLink[],
+  what: string,
+  keepsEqual: boolean,
+): Generator<Submission> {
+  // Beside a run, the link that set the task is no second submission.
+  const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
+  const all = found
+    .filter(({ isEcho }) => !isEcho)
+    .filter(
+      ({ query, fragment }) => !hasRun || /\b(?:by|hints)=/.test(query) || /^#[^s]/.test(fragment),
+    )
+    .map(addressOf);
+  const links = keepsEqual ? all : [...new Set(all)];
+  if (links.length === 0) yield none(at, `There is no link to a run in this ${what}. ${ASK}`);
+  for (const [i, link] of links.entries())
+    yield submission(links.length > 1 ? within(at, `link ${i + 1}`) : at, { kind: 'link', link });
+}
+
+async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission> {
+  const messages = messagesOf(text);
+  for (const [i, message] of messages.entries()) {
+    const place = messages.length > 1 ? within(box, `mail ${i + 1}`) : box;
+    const mail = box.depth > NESTING_MAX ? null : await readMail(message).catch(() => null);
+    if (mail === null) {
+      yield none(place, box.depth > NESTING_MAX ? TOO_DEEP : `This mail is damaged. ${ASK}`);
+      continue;
+    }
+    const sender: Owner | null = mail.from === null ? null : { ...mail.from, saidBy: 'mail' };
+    const at = { ...place, owner: box.owner?.saidBy === 'platform' ? box.owner : sender };
+    const [plain = [], html = []] = mail.texts.map(findLinks);
+    const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
+    const hasRun = links.some(({ fragment }) => fragment !== '');
+    // A signature's logo is no submission.
+    const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'a picture');
+    if (hasRun || files.length === 0) yield* ofLinks(at, links, 'mail', false);
+    for (const { name, bytes } of files) yield* ofBytes(entered(at, name), bytes);
+  }
+}

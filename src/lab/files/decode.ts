@@ -1,0 +1,114 @@
+// Bytes to text, whichever editor saved them. Every file that a person gives to Loom passes through here.
+
+// Browsers and Node both have it, and it reads nothing but its argument.
+declare const TextDecoder: new (
+  encoding: string,
+  options: { fatal: boolean },
+) => { decode(bytes: Uint8Array): string };
+
+export interface Decoded {
+  /** Without a byte order mark, and with `\n` at the end of each line. */
+  readonly text: string;
+  /** A sentence for the user if the encoding had to be guessed. */
+  readonly note: string | null;
+}
+
+export function decodeText(bytes: Uint8Array): Decoded {
+  const unicode = unicodeOf(bytes);
+  if (unicode !== null) return { text: plainLines(unicode), note: null };
+  const [name, text] = guessed(bytes);
+  const note = `This file is not valid UTF-8, so it was read as ${name}. If a letter looks wrong, save it as UTF-8.`;
+  return { text: plainLines(text), note };
+}
+
+/** The same for text that was pasted. DOS ends a file with Ctrl-Z. */
+export function plainLines(text: string): string {
+  const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
+  return lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
+}
+
+/** Null if the bytes are not in this encoding, or if the host does not know it. */
+export function decodeAs(encoding: string, bytes: Uint8Array, fatal = true): string | null {
+  try {
+    return new TextDecoder(encoding, { fatal }).decode(bytes);
+  } catch {
+    return null;
+  }
+}
+
+function unicodeOf(bytes: Uint8Array): string | null {
+  const begins = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
+  // Without a mark, the zero bytes of ASCII characters show the width and the order.
+  const head = bytes.subarray(0, 4096);
+  const [a, b, c, d] = [0, 1, 2, 3].map(
+    (place) => head.filter((byte, i) => i % 4 === place && byte === 0).length > head.length / 10,
+  );
+  if (begins(0xff, 0xfe, 0, 0) || (!a && c && d)) return utf32(bytes, true);
+  if (begins(0, 0, 0xfe, 0xff) || (a && b && !d)) return utf32(bytes, false);
+  if (begins(0xff, 0xfe) || (b && d && !a)) return decodeAs('utf-16le', bytes, false);
+  if (begins(0xfe, 0xff) || (a && c && !b)) return decodeAs('utf-16be', bytes, false);
+  return decodeAs('utf-8', bytes);
+}
+
+function utf32(bytes: Uint8Array, isLittle: boolean): string | null {
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+  let text = '';
+  for (let at = 0; at + 4 <= bytes.length; at += 4) {
+    const point = view.getUint32(at, isLittle);
+    if (point > 0x10ffff) return null;
+    text += String.fromCodePoint(point);
+  }
+  return text;
+}
+
+/** What Windows-1252 has at 0x80 to 0x9F. Some releases of Node take that encoding for Latin-1, which has nothing there. */
+const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008DŽ\u008F\u0090‘’“”•–—˜™š›œ\u009DžŸ';
+
+const western = (bytes: Uint8Array): string =>
+  (decodeAs('latin1', bytes) ?? '').replace(
+    /[\u0080-\u009F]/g,
+    (char) => WINDOWS[char.charCodeAt(0) - 0x80] ?? char,
+  );
+
+/** Each with what its text looks like if the guess is right. Western text has few accented letters in a row. */
+const IN_RUNS: readonly (readonly [name: string, encoding: string, looks: RegExp])[] = [
+  ['Shift JIS', 'shift_jis', /[\u3041-\u30FF]{2}/],
+  ['Windows-1251', 'windows-1251', /^(?:[^\u0080-\uFFFF]|[«»—–№]|[А-ЯЁ]?[а-яё]+(?![А-ЯЁа-яё]))*$/],
+  ['GB 18030', 'gb18030', /^[^\uE000-\uF8FF]*$/],
+  ['Windows-1251', 'windows-1251', /[а-я]{3}/],
+];
+
+function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
+  const head = bytes.subarray(0, 65_536);
+  const sample = western(head);
+  const count = (pattern: RegExp) => (sample.match(pattern) ?? []).join('').length;
+  // UTF-8 with a stray byte, as when a file was cut inside a letter.
+  const loose = decodeAs('utf-8', head, false) ?? '';
+  if ((loose.match(/[^\0-\x7F\uFFFD]/g) ?? []).length > 2 * (loose.split('\uFFFD').length - 1))
+    return ['UTF-8 with damaged letters', decodeAs('utf-8', bytes, false) ?? ''];
+  if (count(/[^\0-\x7F]{3,}/g) > count(/[^\0-\x7F]/g) / 2)
+    for (const [name, encoding, looks] of IN_RUNS) {
+      const text = decodeAs(encoding, bytes);
+      if (text !== null && looks.test(text.slice(0, 4096))) return [name, text];
+    }
+  // The Mac's small accented letters are where Windows has capitals and signs, which do not follow a small letter.
+  const isMac = count(/[à-ÿ]/g) === 0 && /[a-z][ŠŽŸˆ‡‰ƒ\u008D\u008F\u0090]/.test(sample);
+  const mac = isMac ? decodeAs('macintosh', bytes) : null;
+  return mac === null ? ['Windows-1252', western(bytes)] : ['Mac OS Roman', mac];
+}
+
+const KINDS: readonly (readonly [begins: RegExp, kind: string])[] = [
+  [/^%PDF-/, 'a PDF file'],
+  [/^(?:‰PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s, 'a picture'],
+  [/^PK[^ -~]{2}/, 'a zip archive or an office document'],
+  [/^(?:Rar![^ -~]|7z¼¯|[^ -~]‹[^ -~]|.{257}ustar)/s, 'an archive other than zip'],
+  [/^ÐÏ.à/s, 'a file in an old format of Office or Outlook'],
+];
+
+/** What a file is if it is not text, such as `a picture`. */
+export function binaryKind(bytes: Uint8Array): string | null {
+  const head = bytes.subarray(0, 512);
+  const start = western(head);
+  const known = KINDS.find(([begins]) => begins.test(start));
+  return known?.[1] ?? (decodeText(head).text.includes('\0') ? 'a binary file' : null);
+}

@@ -1,0 +1,111 @@
+// Finds Loom's links in what people send. Mail wraps and quotes them, scanners rewrite them, and sentences end right after
+// them. A link's checksum has a fixed length, so it shows both where the link ends and that it was put together correctly.
+
+import { isWholeBody } from '../recording/link-body.ts';
+import { plainLines } from './decode.ts';
+
+export interface FoundLink {
+  /** Without the `?`, and still percent-encoded. */
+  readonly query: string;
+  /** From the `#` on, such as `#m=1.…` or `#m=1.…&s=1.…`. Empty if the link was cut before it. */
+  readonly fragment: string;
+  /** Whether it only repeats the link before it, as in `text <target>`. */
+  readonly isEcho: boolean;
+}
+
+/** A line's end with the next line's quote marks. A line that begins an address of its own continues nothing. */
+const WRAP = /\n[\s>|]*(?![\s>|]|https?:\/\/)/g;
+const INVISIBLE = /[\u00AD\u200B-\u200F\u2060\uFEFF]/g;
+const LINK =
+  /(?:\?((?:(?!https?:\/\/)[^<>#?\n]){0,2000}))?#([a-z])=(?=\s*\d|\s*$)|\?((?:challenge|scene|rev|by|hints|assignment)=[^\s"<>#?]*)/gi;
+
+export function findLinks(sent: string): FoundLink[] {
+  const lines = withoutQuotedPrintable(plainLines(sent)).replace(INVISIBLE, '').split('\n');
+  const joined = lines
+    .map((line) => line.trimEnd())
+    .join('\n')
+    .replace(WRAP, '');
+  const text = unscanned(joined.replace(/&(?:amp;)+|&#0*38;|\\u0026/gi, '&')).replace(
+    /\\(?=[_#&=.-])/g,
+    '',
+  );
+  const links: FoundLink[] = [];
+  let end = 0;
+  for (const match of text.matchAll(LINK)) {
+    const [head, query = '', mark, alone = ''] = match;
+    const start = match.index + head.length;
+    const body = mark === undefined ? { text: '', end: start } : bodiesAt(text, start);
+    const fragment = mark === undefined ? '' : `#${mark.toLowerCase()}=${body.text}`;
+    const between = text.slice(end, match.index);
+    const isEcho = links.at(-1)?.fragment === fragment && /^ ?(?:<|\]?\(|\[|"+>)\S*$/.test(between);
+    links.push({ query: query || alone.replace(/[.,;:!)\]]+$/, ''), fragment, isEcho });
+    end = body.end;
+  }
+  return links;
+}
+
+/** The link as it was copied, without the site. */
+export const addressOf = ({ query, fragment }: FoundLink): string =>
+  `${query === '' ? '' : `?${query}`}${fragment}`;
+
+interface Span {
+  readonly text: string;
+  readonly end: number;
+}
+
+/** A run may be followed by its challenge, as `&s=` and a second body. */
+function bodiesAt(text: string, start: number): Span {
+  const first = bodyAt(text, start);
+  const [mark] = /^&[a-z]=(?=\d+\.)/.exec(text.slice(first.end, first.end + 12)) ?? [];
+  if (mark === undefined) return first;
+  const second = bodyAt(text, first.end + mark.length);
+  return { text: `${first.text}${mark}${second.text}`, end: second.end };
+}
+
+/** A field of one line turns the breaks of a wrapped link into spaces. Word turns two hyphens into a dash. */
+function bodyAt(text: string, start: number): Span {
+  const from = (pattern: RegExp) => {
+    pattern.lastIndex = start;
+    return pattern.exec(text)?.[0] ?? '';
+  };
+  const spaced = from(/[\d >]+\.[\w\s>‐‑–—-]+\.(?:[\s>]*[\da-f]){8}/iy);
+  const tight = spaced.replace(/[\s>]/g, '').replace(/[‐‑]/g, '-').replace(/[–—]/g, '--');
+  const whole = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
+  if (spaced !== '' && isWholeBody(whole)) return { text: whole, end: start + spaced.length };
+  const rest = from(/[\w-]*(?:\.[\w-]+){0,2}/y);
+  return { text: rest, end: start + rest.length };
+}
+
+/** The source of a mail that was pasted without its header. */
+function withoutQuotedPrintable(text: string): string {
+  const joined = text.replace(/=\n/g, '');
+  if (!/#[a-z]=3D\d+\./.test(joined)) return text;
+  return joined.replace(/=([0-7][\dA-F])/g, (_, hex: string) => charOf(hex));
+}
+
+const charOf = (hex: string): string => String.fromCharCode(Number.parseInt(hex, 16));
+
+/** Undoes one round of percent-encoding. Bytes above ASCII stay encoded, for whoever reads the name. */
+const unescaped = (text: string): string =>
+  text.replace(/%([2-7][\da-f])/gi, (all, hex: string) => (hex === '20' ? all : charOf(hex)));
+
+/** Safe Links, Google and most other scanners put the address into a parameter of their own. Proofpoint has two codes. */
+function unscanned(scanned: string): string {
+  let text = scanned
+    .replace(
+      /\/v2\/url\?u=([\w.-]+)/g,
+      (_, code: string) => ` ${unescaped(code.replaceAll('_', '/').replaceAll('-', '%'))} `,
+    )
+    .replace(
+      /\/v3\/__(\S{1,200000}?)__;[\w-]*!/g,
+      (_, code: string) =>
+        ` ${code
+          .replace(/\*(?=[a-z]=\d+\.)/, '#')
+          .replace(/\*(?=[\dA-F]{2})/g, '%')
+          .replaceAll('*', '+')} `,
+    );
+  for (let round = 0; round < 3; round++)
+    text = text.replace(/https?%(?:25)*3A[^\s&"<>]*/gi, (address) => ` ${unescaped(address)}`);
+  // Some programs encode only the `#`.
+  return text.replace(/%23([a-z])(?:=|%3D)(?=\d+\.)/gi, '#$1=');
+}

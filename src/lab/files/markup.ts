@@ -1,0 +1,87 @@
+// The text of web pages and office documents, as far as links and tables need it.
+
+import { decodeHTMLStrict } from 'entities/decode';
+import type { Packed } from './archive.ts';
+import { decodeText } from './decode.ts';
+import type { Row } from './table.ts';
+
+export const isMarkup = (text: string): boolean =>
+  /<(?:html|body|p|div|br|wbr|a|span|td|meta|\?xml)[\s/>]/i.test(text);
+
+const BREAKS = /^<\/?(?:br|p|div|li|tr|td|h\d|w:p|w:br|text:p)[\s/>]/i;
+const TAG = /<[/!?]?[a-z][\w:-]*(?:\s[^<>]*)?\/?>/gi;
+const TARGET = /\b(?:href|target|content)\s*=\s*(?:"([^"]*)"|'([^']*)')/i;
+/** The end of a whole link's body, also where a mail scanner has wrapped it. */
+const WHOLE = /[\w-]{40}\.[\da-f]{8}/;
+
+const targetOf = (tag: string): string => {
+  const [, double, single] = TARGET.exec(tag) ?? [];
+  return double ?? single ?? '';
+};
+
+/** An anchor counts once: by its target if that is whole, since the text may be shortened, and else by its text. */
+export function textOfMarkup(markup: string): string {
+  const text = markup
+    .replace(/(<a\s[^<>]*>)((?:[^<]|<(?!\/?a[\s>]))*)<\/a>/gi, (_, tag: string, shown: string) =>
+      WHOLE.test(targetOf(tag)) || !/[?#]\w+=/.test(shown) ? ` ${targetOf(tag)} ` : shown,
+    )
+    .replace(TAG, (tag) => {
+      if (WHOLE.test(targetOf(tag))) return ` ${targetOf(tag)} `;
+      return BREAKS.test(tag) ? '\n' : '';
+    });
+  return decodeHTMLStrict(text);
+}
+
+const partOf = (files: readonly Packed[], name: string): string | null => {
+  const bytes = files.find(({ path }) => path === name)?.bytes ?? null;
+  return bytes === null ? null : decodeText(bytes).text;
+};
+
+/** The text of a Word or OpenDocument file, which is a zip of XML. Null for any other archive. */
+export function documentText(files: readonly Packed[]): string | null {
+  const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
+  if (body === null) return null;
+  // Word keeps the target of a link apart, and cuts it at the `#`.
+  const targets = new Map(
+    (partOf(files, 'word/_rels/document.xml.rels')?.match(TAG) ?? []).map((tag) => [
+      /\bId="([^"]*)"/.exec(tag)?.[1],
+      /\bTarget="([^"]*)"/.exec(tag)?.[1] ?? '',
+    ]),
+  );
+  const anchored = body.replace(/<w:hyperlink\s[^<>]*>/g, (tag) => {
+    const anchor = /w:anchor="([^"]*)"/.exec(tag)?.[1];
+    const target = targets.get(/r:id="([^"]*)"/.exec(tag)?.[1]) ?? '';
+    return `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">`;
+  });
+  return textOfMarkup(anchored.replaceAll('</w:hyperlink>', '</a>'));
+}
+
+const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
+
+/** The rows of each sheet of an Excel workbook. Empty for any other archive. */
+export function workbookSheets(files: readonly Packed[]): Row[][] {
+  const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '').split('</si>').map(inner);
+  const sheets = files.filter(({ path }) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
+  return sheets.map(({ path }) =>
+    (partOf(files, path) ?? '')
+      .split(/<row\b/)
+      .slice(1)
+      .map((row, i) => ({
+        number: Number(/^[^>]*\br="(\d+)"/.exec(row)?.[1] ?? i + 1),
+        cells: cellsOf(row.split('</row>')[0] ?? '', shared),
+      }))
+      .filter(({ cells }) => cells.some((cell) => cell !== '')),
+  );
+}
+
+function cellsOf(row: string, shared: readonly string[]): string[] {
+  const cells: string[] = [];
+  for (const cell of row.split(/(?=<c[\s>])/).slice(1)) {
+    const [, high = '', low] = /^<c[^>]*\br="([A-Z]?)([A-Z])\d/.exec(cell) ?? [];
+    const letter = (char: string) => (char === '' ? 0 : char.charCodeAt(0) - 64);
+    while (low !== undefined && cells.length < letter(high) * 26 + letter(low) - 1) cells.push('');
+    const value = inner(cell.replace(/<f[\s>][^<]*<\/f>/, ''));
+    cells.push(/^<c[^>]*\bt="s"/.test(cell) ? (shared[Number(value)] ?? '') : value);
+  }
+  return cells;
+}

@@ -1,0 +1,55 @@
+// Tables as spreadsheets save them: CSV with any common separator is read, and CSV that is safe to open is written.
+
+import papa from 'papaparse';
+import { plainLines } from './decode.ts';
+
+export interface Row {
+  /** As a spreadsheet numbers it, from 1. */
+  readonly number: number;
+  readonly cells: readonly string[];
+}
+
+const SEPARATORS = ['\t', ';', ',', '|'];
+/** Rows that decide which separator a table has. */
+const SAMPLE = 50;
+
+/** All rows that are not empty, titles and header among them. Cells are trimmed. */
+export function readTable(saved: string): Row[] {
+  const [declaration = '', declared] = /^"?sep=(.)"?\n/i.exec(plainLines(saved)) ?? [];
+  const text = plainLines(saved).slice(declaration.length);
+  const options = { delimiter: declared ?? separatorOf(text), newline: '\n' };
+  const { data, errors } = papa.parse(text, options);
+  // A quote that is never closed would swallow the rows below it.
+  const rows = errors.some(({ type }) => type === 'Quotes')
+    ? text.split('\n').map((line) => papa.parse(line, options).data[0] ?? [])
+    : data;
+  return rows
+    .map((cells, i) => ({ number: i + 1, cells: cells.map((cell) => cell.trim()) }))
+    .filter(({ cells }) => cells.some((cell) => cell !== ''));
+}
+
+/** The one that splits the most rows into the same number of cells. */
+function separatorOf(text: string): string {
+  const scores = SEPARATORS.map((delimiter) => {
+    const { data } = papa.parse(text, { delimiter, newline: '\n', preview: SAMPLE });
+    const widths = data.map(({ length }) => length).filter((width) => width > 1);
+    return Math.max(0, ...widths.map((width) => widths.filter((each) => each === width).length));
+  });
+  const best = Math.max(...scores);
+  return best === 0 ? ',' : (SEPARATORS[scores.indexOf(best)] ?? ',');
+}
+
+/** People choose their names, and a spreadsheet would run one that begins like a formula. */
+const asText = (cell: string): string => (/^[=+\-@\t\r]/.test(cell) ? `'${cell}` : cell);
+
+/** CSV for programs, without a byte order mark. Rows can be written in pieces, since each ends its line. */
+export const writeTable = (rows: readonly (readonly string[])[]): string =>
+  rows
+    .map(
+      (row) => `${papa.unparse([row.map(asText)], { newline: '\r\n', escapeFormulae: false })}\r\n`,
+    )
+    .join('');
+
+/** CSV for a file. Excel takes it as UTF-8 only with the byte order mark. */
+export const writeSpreadsheet = (rows: readonly (readonly string[])[]): string =>
+  `\uFEFF${writeTable(rows)}`;
