@@ -1,0 +1,220 @@
+// Files as people save and send them give what the clean file gives, and nothing is dropped in silence.
+
+import { strToU8, zipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { writeBody } from '../recording/link-body.ts';
+import { collect, type Source, type Submission } from './collect.ts';
+import { binaryKind, decodeText } from './decode.ts';
+import { peopleOf, personOfPath } from './people.ts';
+import { readTable, writeTable } from './table.ts';
+
+const BODY = writeBody(JSON.stringify(Array.from({ length: 150 }, (_, i) => (i * 7919) % 1013)));
+const LINK = `?challenge=two-leaders&by=Mia%20O'Hara&hints=0#m=${BODY}`;
+const ADDRESS = `https://loom.example/${LINK}`;
+
+const file = (path: string, content: string | Uint8Array): Source => {
+  const bytes = typeof content === 'string' ? strToU8(content) : content;
+  return { path, size: bytes.length, read: () => bytes };
+};
+const zip = (files: Record<string, string | Uint8Array>): Uint8Array =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries(files).map(([path, it]) => [path, typeof it === 'string' ? strToU8(it) : it]),
+    ),
+  );
+
+async function all(...sources: Source[]): Promise<Submission[]> {
+  const found: Submission[] = [];
+  for await (const each of collect(sources)) found.push(each);
+  return found;
+}
+const said = ({ payload }: Submission): string =>
+  payload.kind === 'link' ? payload.link : payload.kind === 'file' ? payload.text : payload.reason;
+const people = async (...sources: Source[]) =>
+  (await all(...sources)).map((each) => [each.owner?.name, said(each) === LINK || said(each)]);
+const wrapped = (text: string, width: number, end: string) =>
+  text.replace(new RegExp(`(.{${width}})`, 'g'), `$1${end}`);
+
+describe('encodings', () => {
+  const TEXT = 'put café “1”\nget café\n';
+  const wide = (text: string) =>
+    Buffer.from(new Uint32Array(Array.from(text, (c) => c.charCodeAt(0))).buffer);
+
+  test.each(['', '\uFEFF'])(
+    'Unicode is read with or without its mark, and any line end',
+    (mark) => {
+      for (const end of ['\n', '\r\n', '\r']) {
+        const text = mark + TEXT.replaceAll('\n', end);
+        const sixteen = () => Buffer.from(text, 'utf16le');
+        for (const bytes of [
+          Buffer.from(text),
+          sixteen(),
+          sixteen().swap16(),
+          wide(text),
+          wide(text).swap32(),
+        ])
+          expect([decodeText(bytes), binaryKind(bytes)]).toEqual([
+            { text: TEXT, note: null },
+            null,
+          ]);
+      }
+    },
+  );
+
+  test.each([
+    ['Windows-1252', 'caf\xE9 \x93Gr\xFC\xDFe\x94 \x80', 'café “Grüße” €'],
+    ['Mac OS Roman', 'caf\x8E', 'café'],
+    ['Windows-1251', 'put \xCF\xF0\xE8\xE2\xE5\xF2', 'put Привет'],
+    ['GB 18030', 'put \xC0\xEE\xC3\xF7', 'put 李明'],
+    ['Shift JIS', 'put \x82\xB3\x82\xAD\x82\xE7', 'put さくら'],
+  ])('%s is read with a note', (name, bytes, text) => {
+    const note = expect.stringContaining(name);
+    expect(decodeText(Buffer.from(bytes, 'latin1'))).toEqual({ text, note });
+  });
+});
+
+describe('a link', () => {
+  const html = ADDRESS.replaceAll('&', '&amp;').replace("'", '&#39;');
+  const printable = wrapped(ADDRESS, 70, '\n').replaceAll('=', '=3D').replaceAll('\n', '=\r\n');
+  const base64 = (text: string) => wrapped(Buffer.from(text).toString('base64'), 76, '\r\n');
+  const mail = (head: string, body: string) =>
+    `From: Mia <mia@example.org>\r\n${head}\r\n\r\n${body}`;
+  const hex = (char: string) => `-${char.charCodeAt(0).toString(16).toUpperCase()}`;
+  const safe = (address: string) =>
+    `https://scan.example/?url=${encodeURIComponent(address)}&data=05`;
+
+  test.each(
+    Object.entries({
+      'before a full stop': `Hello, here it is: ${ADDRESS}.\nThanks, Mia`,
+      'in brackets and quotes': `(“${ADDRESS}”)...`,
+      'in Markdown': `[${ADDRESS}](${ADDRESS})`,
+      'wrapped, with a word after it': `${wrapped(ADDRESS, 30, '\r\n')}\r\nface it`,
+      'wrapped into one line': wrapped(ADDRESS, 76, ' '),
+      'quoted twice in a reply': `${ADDRESS}\n\nMia wrote:\n> > ${wrapped(ADDRESS, 40, ' \n> > ')}`,
+      'with invisible breaks': wrapped(ADDRESS, 20, '\u200B'),
+      'in HTML': `<p><a href="${html}">${html.slice(0, 90)}…</a></p>`,
+      'in HTML with breaks': `<div>${wrapped(ADDRESS, 50, '<wbr>')}<br>Mia</div>`,
+      'in JSON of a platform': JSON.stringify({ text: ADDRESS }).replaceAll('&', '\\u0026'),
+      'as quoted-printable': printable,
+      'in a quoted-printable mail': mail('Content-Transfer-Encoding: quoted-printable', printable),
+      'in a base64 mail': mail('Content-Transfer-Encoding: base64', base64(ADDRESS)),
+      'in an attachment': mail(
+        'Content-Type: multipart/mixed; boundary=b',
+        `--b\r\n\r\nAttached.\r\n--b\r\nContent-Disposition: attachment; filename=a.txt\r\nContent-Transfer-Encoding: base64\r\n\r\n${base64(ADDRESS)}\r\n--b--`,
+      ),
+      'behind a scanner, wrapped': wrapped(safe(ADDRESS), 72, '\n'),
+      'behind two scanners': safe(safe(ADDRESS)),
+      'behind Proofpoint 2': `https://scan.example/v2/url?u=${ADDRESS.replace(/[^a-z\d./]/gi, hex).replaceAll('/', '_')}&d=Dw`,
+      'behind Proofpoint 3': `https://scan.example/v3/__${ADDRESS.replace(/[#%]/g, '*')}__;JSM!!ab$`,
+      'in a Word file': zip({
+        'word/document.xml': `<w:p><w:t>${html.slice(0, 99)}</w:t><w:t>${html.slice(99)}</w:t></w:p>`,
+      }),
+    }),
+  )('%s', async (_, content) => {
+    expect((await all(file('sent', content))).map(said)).toEqual([LINK]);
+  });
+
+  test('that is cut, or stands twice in a list, is still a submission', async () => {
+    const [cut = ''] = LINK.split('#');
+    const text = [cut, LINK, LINK].map((link) => `https://loom.example/${link}`).join('\n');
+    expect((await all({ path: 'pasted', text })).map(said)).toEqual([cut, LINK, LINK]);
+  });
+});
+
+describe('a table', () => {
+  const ROWS = [
+    ['Mia Park', true],
+    ['Li, "Bo"', true],
+    ['Noor', expect.stringContaining('no link')],
+  ];
+
+  test.each([',', ';', '\t', '|'])('with %j, a title and empty rows', async (separator) => {
+    const rows = [
+      ['Homework 1'],
+      [],
+      ['Timestamp', 'YOUR NAME', 'Link'],
+      ['1', 'Mia Park', ADDRESS],
+    ];
+    rows.push(['', '', ''], ['2', '"Li, ""Bo"""', `"See\n${ADDRESS}"`], ['3', 'Noor', 'Sorry']);
+    const text = rows.map((row) => row.join(separator)).join('\r\n');
+    expect(await people(file('form.csv', text))).toEqual(ROWS);
+    expect(await people({ path: 'pasted', text })).toEqual(ROWS);
+  });
+
+  test('loses no row to a quote that is never closed', async () => {
+    expect(await all(file('a.csv', `Name,Link\nMia,"oops\nBo,${ADDRESS}\n`))).toHaveLength(2);
+  });
+
+  test('of Excel is read', async () => {
+    const row = (n: number, a: number, c: number) =>
+      `<row r="${n}"><c r="A${n}" t="s"><v>${a}</v></c><c r="C${n}" t="s"><v>${c}</v></c></row>`;
+    const strings = ['Name', 'Link', 'Mia', ADDRESS.replaceAll('&', '&amp;')];
+    const book = zip({
+      'xl/sharedStrings.xml': strings.map((text) => `<si><t>${text}</t></si>`).join(''),
+      'xl/worksheets/sheet1.xml': row(1, 0, 1) + row(2, 2, 3),
+    });
+    expect(await people(file('form.xlsx', book))).toEqual([['Mia', true]]);
+  });
+
+  test('names people by first and last name, or without a header', () => {
+    const of = (text: string) => peopleOf(readTable(text)).map(({ person }) => person);
+    const mia = { name: 'Mia Park', email: 'mia@example.org' };
+    expect(of('Surname;First name;ID number;Email\nPark;Mia;7;mia@example.org')).toEqual([
+      { ...mia, id: '7' },
+    ]);
+    expect(of('7,Mia Park,mia@example.org')).toEqual([{ ...mia, id: '' }]);
+  });
+
+  test('is written so that every cell stays text', () => {
+    expect(writeTable([['=1+1', 'O\'Brien, "Bo"', 'Zoë 李', '']])).toBe(
+      `'=1+1,"O'Brien, ""Bo""",Zoë 李,\r\n`,
+    );
+  });
+});
+
+describe('an archive', () => {
+  test('gives a row for each student, through inner archives, without what systems add', async () => {
+    const archive = zip({
+      '__MACOSX/._a': 'x',
+      'Bo_2_assignsubmission_file/': '',
+      'Bo_2_assignsubmission_file/work.zip': zip({ 'a.txt': ADDRESS, '.DS_Store': 'x' }),
+      'Cy_3_assignsubmission_file/': '',
+      'Di_4_assignsubmission_file/run.pdf': '%PDF-1.4',
+      'Zoë 李_1_assignsubmission_onlinetext/onlinetext.html': `<p>${ADDRESS}</p>`,
+    });
+    expect(await people(file('class.zip', archive))).toEqual([
+      ['Bo', true],
+      ['Cy', 'This folder is empty.'],
+      ['Di', expect.stringContaining('a PDF file')],
+      ['Zoë 李', true],
+    ]);
+  });
+
+  test('is refused by its directory if it is too large, and if it is too deep or cut', async () => {
+    const large = Buffer.from(zip({ 'a.txt': ADDRESS }));
+    large.writeUInt32LE(2 ** 30, large.indexOf('PK\x01\x02') + 24);
+    let deep = zip({ 'a.txt': ADDRESS });
+    for (let level = 0; level < 4; level++) deep = zip({ 'in.zip': deep });
+    const found = await all(file('a', large), file('b', deep), file('c', deep.subarray(0, 90)));
+    expect(found.map(said).join('\n')).toMatch(/more than 256 MiB.*\n.*4 levels.*\n.*damaged/);
+  });
+
+  test('loses only the file that is damaged', async () => {
+    const archive = zip({ 'a.txt': ADDRESS, 'b.txt': ADDRESS }).fill(0xff, 35, 45);
+    expect((await all(file('a', archive))).map(said)).toEqual([
+      expect.stringContaining('cannot be unpacked'),
+      LINK,
+    ]);
+  });
+
+  test.each([
+    ['Mia Park_12_assignsubmission_file_run.json', 'Mia Park'],
+    ['all/parkmia_LATE_12_5001_run.json', 'parkmia'],
+    ['parkmia_12_text.html', 'parkmia'],
+    ['12-5001 - Mia Park - Mar 3, 2026 915 AM/run.json', 'Mia Park'],
+    ['Homework 1_mpark_attempt_2026-03-03-09-15-00.txt', 'mpark'],
+    ['mia-park.txt', undefined],
+  ])('%s belongs to %s', (path, name) => {
+    expect(personOfPath(path)?.name).toBe(name);
+  });
+});
