@@ -84,3 +84,9 @@ export function u64Bytes(value: number): Bytes {
 export function u32Bytes(value: number): Bytes {
   return String.fromCharCode(value >>> 24, (value >>> 16) & 255, (value >>> 8) & 255, value & 255);
 }
+
+/** Whether `from` ≤ key < `to`. An empty `to` means no end. */
+export const isInRange = (
+  key: Bytes,
+  range: { readonly from: Bytes; readonly to: Bytes },
+): boolean => key >= range.from && (range.to === '' || key < range.to);

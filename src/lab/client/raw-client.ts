@@ -2,6 +2,7 @@
 
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { RawClientRequest } from '../../tikv/client/request.ts';
+import { KEYS_MAX } from '../syntax/line-args.ts';
 import { answerOf, type Answer, type Asked } from './answer.ts';
 import { checkArguments } from './options.ts';
 
@@ -23,15 +24,31 @@ export function all<T>(answers: readonly Answer<T>[]): Answer<T[]> {
   return { ok: true, value: values };
 }
 
+/** A request holds at most `KEYS_MAX` keys, so a longer batch becomes several. */
+const inRequests = <T>(items: readonly T[]): T[][] =>
+  Array.from({ length: Math.ceil(items.length / KEYS_MAX) }, (_, i) =>
+    items.slice(i * KEYS_MAX, (i + 1) * KEYS_MAX),
+  );
+
+/** One request's answer, and how many of its `keys` were certainly written. */
+function writtenBy(asked: Asked, type: 'put' | 'delete', keys: number): [Answer<void>, number] {
+  const why = asked.ok && asked.outcome?.status === 'undetermined' ? asked.outcome.why : null;
+  if (asked.ok && why?.type === 'partly-done') {
+    const outcome = { status: 'failed', why: why.rest } as const;
+    return [answerOf({ ...asked, outcome }, type, () => undefined), why.done];
+  }
+  const answer = answerOf(asked, type, () => undefined);
+  return [answer, answer.ok ? keys : 0];
+}
+
 /** An error that says "nothing happened" must not hide a write of the batch that did happen, or may have. */
-function allWritten(answers: readonly Answer<void>[]): Answer<void> {
-  const errors = answers.flatMap((answer) => (answer.ok ? [] : [answer.error]));
+function allWritten(parts: readonly [Answer<void>, number][], keys: number): Answer<void> {
+  const errors = parts.flatMap(([answer]) => (answer.ok ? [] : [answer.error]));
   const unknown = errors.find(({ type }) => type === 'undetermined' || type === 'client-died');
   const error = unknown ?? errors[0];
   if (error === undefined) return { ok: true, value: undefined };
-  const written = answers.length - errors.length;
-  const part =
-    written === 0 ? '' : ` ${written} of the batch’s ${answers.length} writes succeeded.`;
+  const written = parts.reduce((sum, [, count]) => sum + count, 0);
+  const part = written === 0 ? '' : ` ${written} of the batch’s ${keys} writes succeeded.`;
   return { ok: false, error: { ...error, message: `${error.message}${part}` } };
 }
 
@@ -43,6 +60,9 @@ export class RawClient {
       delete: ['key'],
       scan: ['from', 'to', 'limit'],
       compareAndSwap: ['key', 'previous', 'value'],
+      reverseScan: ['from', 'to', 'limit'],
+      scanKeys: ['from', 'to', 'limit'],
+      deleteRange: ['from', 'to'],
       batchPut: ['pairs'],
       batchGet: ['keys'],
       batchDelete: ['keys'],
@@ -73,7 +93,7 @@ export class RawClient {
 
   /** In the order of keys, from `from` up to `to`, which is not included. `to` empty: to the last key. */
   async scan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
-    const asked = await this.#ask({ type: 'scan', from: bytesOf(from), to: bytesOf(to), limit });
+    const asked = await this.#ask(scanOf(from, to, limit));
     return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
   }
 
@@ -95,23 +115,52 @@ export class RawClient {
     }));
   }
 
-  /** All at the same time. A batch is not a transaction: some keys may be written and others not. */
+  /** The same range as `scan`, from its end. */
+  async reverseScan(from: string, to: string, limit: number): Promise<Answer<Pair[]>> {
+    const asked = await this.#ask({ ...scanOf(from, to, limit), reverse: true });
+    return answerOf(asked, 'scan', ({ pairs }) => pairsOf(pairs));
+  }
+
+  /** Like `scan`, without the values. */
+  async scanKeys(from: string, to: string, limit: number): Promise<Answer<string[]>> {
+    const asked = await this.#ask({ ...scanOf(from, to, limit), keyOnly: true });
+    return answerOf(asked, 'keys', ({ keys }) => keys.map(textOf));
+  }
+
+  /** A batch is not a transaction: the keys of one Region may be written, and those of another not. */
   async batchPut(pairs: readonly Pair[]): Promise<Answer<void>> {
-    return allWritten(await Promise.all(pairs.map(([key, value]) => this.put(key, value))));
+    const last = [...new Map(pairs)].map(([key, value]) => [bytesOf(key), bytesOf(value)] as const);
+    const parts = inRequests(last).map(async (part) =>
+      writtenBy(await this.#ask({ type: 'batch-put', pairs: part }), 'put', part.length),
+    );
+    return allWritten(await Promise.all(parts), last.length);
   }
 
   /** The pairs that exist, in the order of `keys`. */
   async batchGet(keys: readonly string[]): Promise<Answer<Pair[]>> {
-    const values = all(await Promise.all(keys.map((key) => this.get(key))));
-    if (!values.ok) return values;
-    const found = keys.flatMap((key, i): Pair[] => {
-      const value = values.value[i] ?? null;
-      return value === null ? [] : [[key, value]];
-    });
-    return { ok: true, value: found };
+    const parts = inRequests(keys.map(bytesOf)).map(async (part) =>
+      answerOf(await this.#ask({ type: 'batch-get', keys: part }), 'read', ({ pairs }) =>
+        pairsOf(pairs),
+      ),
+    );
+    const found = all(await Promise.all(parts));
+    return found.ok ? { ok: true, value: found.value.flat() } : found;
   }
 
   async batchDelete(keys: readonly string[]): Promise<Answer<void>> {
-    return allWritten(await Promise.all(keys.map((key) => this.delete(key))));
+    const distinct = [...new Set(keys)].map(bytesOf);
+    const parts = inRequests(distinct).map(async (part) =>
+      writtenBy(await this.#ask({ type: 'batch-delete', keys: part }), 'delete', part.length),
+    );
+    return allWritten(await Promise.all(parts), distinct.length);
+  }
+
+  /** From `from` up to `to`, which is not included. An empty `to` means no end. */
+  async deleteRange(from: string, to: string): Promise<Answer<void>> {
+    const asked = await this.#ask({ type: 'delete-range', from: bytesOf(from), to: bytesOf(to) });
+    return answerOf(asked, 'delete', () => undefined);
   }
 }
+
+const scanOf = (from: string, to: string, limit: number) =>
+  ({ type: 'scan', from: bytesOf(from), to: bytesOf(to), limit }) as const;

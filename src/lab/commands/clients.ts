@@ -60,6 +60,7 @@ const printModes = (asked: Pick<TxnMode, keyof typeof modes>): string[] => [
 /** PD's own number. */
 const timestamp = count;
 const keys = v.pipe(listOf(bytes, KEYS_MAX), v.minLength(1, 'must name a key'));
+const ofKeys = entry({ keys }, (asked) => `${asked.type} ${asked.keys.map(wordOf).join(' ')}`);
 const range = { from: bytes, to: bytes, limit: whole(1, 1_000_000) };
 const printRange = ({ from, to, limit }: { from: string; to: string; limit: number }): string =>
   `${wordOf(from)}${to === '' ? '' : ` ${wordOf(to)}`} limit ${limit}`;
@@ -69,7 +70,26 @@ const request = describe<ClientRequest>(
     put: written,
     get: entry({ key: bytes, read }, (asked) => `get ${wordOf(asked.key)}${printPath(asked.read)}`),
     delete: ofKey,
-    scan: entry({ ...range, read }, (asked) => `scan ${printRange(asked)}${printPath(asked.read)}`),
+    scan: entry({ ...range, read, reverse: yes, keyOnly: yes }, (asked) => {
+      const how = `${asked.reverse ? ' --reverse' : ''}${asked.keyOnly ? ' --keys-only' : ''}`;
+      return `scan ${printRange(asked)}${how}${printPath(asked.read)}`;
+    }),
+    'batch-put': entry(
+      {
+        pairs: v.pipe(
+          listOf(v.strictTuple([bytes, bytes]), KEYS_MAX),
+          v.minLength(1, 'must name a key'),
+        ),
+      },
+      (asked) => `batch-put ${asked.pairs.flat().map(wordOf).join(' ')}`,
+    ),
+    'batch-get': ofKeys,
+    'batch-delete': ofKeys,
+    'delete-range': entry(
+      { from: bytes, to: bytes, space: v.exactOptional(v.literal('txn')) },
+      (asked) =>
+        `delete-range ${wordOf(asked.from)} ${wordOf(asked.to)}${asked.space ? ' --txn' : ''}`,
+    ),
     cas: entry({ key: bytes, previous: v.nullable(bytes), value: bytes }, (asked) => {
       const previous = asked.previous === null ? '--absent' : wordOf(asked.previous);
       return `cas ${wordOf(asked.key)} ${previous} ${wordOf(asked.value)}`;
@@ -222,12 +242,53 @@ export const DATA_VERBS: readonly Verb[] = [
     read: asks((args) => ({ type: 'delete', key: key(args) })),
   },
   {
-    usage: 'scan FROM [TO] [limit N] [--path lease|read-index|replica] [--store STORE]',
-    what: `Reads keys and values from one key up to another, which is not included. '' is the first key; without a limit it returns at most ${SCAN_LIMIT} pairs.`,
+    usage:
+      'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE]',
+    what: `Reads keys and values from one key up to another, which is not included. '' is the first key; without a limit it returns at most ${SCAN_LIMIT} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.`,
     example: 'scan a z limit 10',
     read: asks((args) => {
       const read = readPath(args);
-      return { ...scanOf(args), type: 'scan', ...(read === null ? {} : { read }) };
+      const reverse = args.flag('reverse') && { reverse: true as const };
+      const keyOnly = args.flag('keys-only') && { keyOnly: true as const };
+      return {
+        ...scanOf(args),
+        type: 'scan',
+        ...(read === null ? {} : { read }),
+        ...reverse,
+        ...keyOnly,
+      };
+    }),
+  },
+  {
+    usage: 'batch-put KEY VALUE [KEY VALUE]…',
+    what: 'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
+    example: 'batch-put ann 43 bob 7',
+    read: asks((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
+  },
+  {
+    usage: 'batch-get KEY…',
+    what: 'Reads several raw keys, with one request per Region.',
+    example: 'batch-get ann bob',
+    read: asks((args) => ({ type: 'batch-get', keys: args.keys() })),
+  },
+  {
+    usage: 'batch-delete KEY…',
+    what: 'Deletes several raw keys, with one request per Region.',
+    example: 'batch-delete ann bob',
+    read: asks((args) => ({ type: 'batch-delete', keys: args.keys() })),
+  },
+  {
+    usage: 'delete-range FROM TO [--txn]',
+    what: "Deletes the raw keys from one key up to another, which is not included. '' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, whoever still reads them.",
+    example: 'delete-range a m',
+    read: asks((args) => {
+      const space = args.flag('txn') && { space: 'txn' as const };
+      const from = args.key('the first key').bytes;
+      const place = args.place();
+      const to = args.key('the key at which to stop').bytes;
+      if (to !== '' && to <= from)
+        throw new LineProblem('The range is empty. Name the smaller key first.', place);
+      return { type: 'delete-range', from, to, ...space };
     }),
   },
   {
@@ -379,6 +440,19 @@ function waitOf(token: Token): number {
     `\`${token.text}\` is not a time to wait. Use 1ms to 60m, such as 200ms, or --nowait.`,
     token,
   );
+}
+
+function pairsOf(args: Args): [Bytes, Bytes][] {
+  const pairs: [Bytes, Bytes][] = [];
+  do {
+    if (pairs.length === KEYS_MAX)
+      throw new LineProblem(
+        `A line can have at most ${KEYS_MAX} keys. Send the rest in another batch.`,
+        args.place(),
+      );
+    pairs.push([key(args), args.bytes('a value')]);
+  } while (!args.done);
+  return pairs;
 }
 
 function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {

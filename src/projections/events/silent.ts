@@ -17,6 +17,7 @@ export type SilentEvent =
   | 'mvcc/lock-written'
   | 'mvcc/value-removed'
   | 'mvcc/value-written'
+  | 'mvcc/range-deleted'
   | 'mvcc/write-removed'
   | 'mvcc/write-written'
   | 'network/cut'

@@ -10,7 +10,7 @@ import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf } from '../../tikv/txn/request.ts';
 import type { MessageKind } from '../state/messages.ts';
 import { keyText } from './region-map.ts';
-import { commas } from '../state/format.ts';
+import { plural, commas } from '../state/format.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 
 /** The part of a flight that follows from its message alone. */
@@ -191,7 +191,17 @@ function callLabel(request: RawRequest): string {
     case 'raw-delete':
       return `delete ${textOf(request.key)}`;
     case 'raw-scan':
-      return `scan from ${textOf(request.startKey) || 'the first key'}`;
+      return request.reverse === true
+        ? `scan back from ${textOf(request.startKey) || 'the last key'}`
+        : `scan from ${textOf(request.startKey) || 'the first key'}`;
+    case 'raw-batch-get':
+      return `get ${plural(request.keys.length, 'key')}`;
+    case 'raw-batch-put':
+      return `put ${plural(request.pairs.length, 'key')}`;
+    case 'raw-batch-delete':
+      return `delete ${plural(request.keys.length, 'key')}`;
+    case 'raw-delete-range':
+      return `delete from ${textOf(request.startKey) || 'the first key'}`;
     case 'raw-cas':
       return `compare and swap ${textOf(request.key)}`;
   }

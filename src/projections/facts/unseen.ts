@@ -22,6 +22,7 @@ export function unseenBy(world: World, request: ClientRequest): UnseenPair[] {
     case 'get':
     case 'txn-get':
       return pairsAt(world, space, [request.key]);
+    case 'batch-get':
     case 'read':
     case 'lock':
       return pairsAt(world, space, request.keys);

@@ -26,7 +26,16 @@ import type { World } from '../state/world.ts';
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
 
-const WRITES: readonly ClientRequest['type'][] = ['put', 'delete', 'cas', 'commit', 'move'];
+const WRITES: readonly ClientRequest['type'][] = [
+  'put',
+  'delete',
+  'cas',
+  'batch-put',
+  'batch-delete',
+  'delete-range',
+  'commit',
+  'move',
+];
 
 /** What stores are asked to write; the rest only looks, or is noted at the client. */
 export const isWrite = (request: ClientRequest): boolean => WRITES.includes(request.type);
@@ -208,6 +217,7 @@ export function foldCall(
 
 function firstKeyOf(request: StoreRequest): Bytes {
   if ('key' in request) return request.key;
+  if (request.type === 'raw-batch-put') return request.pairs[0]?.[0] ?? '';
   if ('startKey' in request) return request.startKey;
   const keys = 'mutations' in request ? request.mutations : 'keys' in request ? request.keys : null;
   const first = keys?.[0] ?? ('primary' in request ? request.primary : '');

@@ -1,5 +1,6 @@
 // The data of a Region, carried forward by the first replica that applies an entry.
 
+import { isInRange } from '../../base/bytes.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { EntryContent, RaftstoreEvent } from '../../tikv/raftstore/event.ts';
@@ -46,6 +47,13 @@ function apply(world: World, region: Own<RegionState>, content: EntryContent): v
       return setData(world, region, content.key, content.value);
     case 'delete':
       return setData(world, region, content.key, null);
+    case 'batch':
+      for (const [key, value] of content.writes) setData(world, region, key, value);
+      return;
+    case 'delete-range':
+      if (content.space === 'raw')
+        region.data = region.data.filter(([key]) => !isInRange(key, content));
+      return;
     case 'cas':
       if (dataAt(region, content.key) === content.previous)
         setData(world, region, content.key, content.value);

@@ -1,6 +1,6 @@
 // Versions and timestamps, from what stores have applied and what PD tells.
 
-import type { Bytes } from '../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
@@ -24,6 +24,13 @@ import type { World } from '../state/world.ts';
 
 /** A store has applied a change of a key's versions. Other events of the chapter change nothing here. */
 export function foldVersions(world: World, at: Micros, node: NodeId, event: RegionTxnEvent): void {
+  if (event.type === 'mvcc/range-deleted') {
+    const all = world.transactions.versions[node] ?? [];
+    for (const { key, lock } of all)
+      if (lock !== null && isInRange(key, event)) foldUnlocked(world, at, key, lock.startTs);
+    if (all.length > 0) ownVersions(world)[node] = all.filter(({ key }) => !isInRange(key, event));
+    return;
+  }
   if (!CHANGES.includes(event.type) || !('key' in event)) return;
   const { type: _type, region, key, ...row } = event;
   const versions = versionsOf(world, node, key);

@@ -6,7 +6,8 @@ import { entryState, type EntryState } from '../facts/entry.ts';
 import { entryAt } from '../state/log-window.ts';
 import type { Replica } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
-import { shown } from '../state/format.ts';
+import { plural, shown } from '../state/format.ts';
+import { deletedWords } from './request-words.ts';
 import { txnEntryWords } from './txn-words.ts';
 
 const CONTENTS: ByType<EntryContent, string, [world: World]> = {
@@ -15,6 +16,8 @@ const CONTENTS: ByType<EntryContent, string, [world: World]> = {
   put: ({ key, value }) => `put ${shown(key)} = ${shown(value)}`,
   delete: ({ key }) => `delete ${shown(key)}`,
   cas: ({ key }) => `compare and swap ${shown(key)}`,
+  batch: ({ writes }) => `a batch of ${plural(writes.length, 'write')}`,
+  'delete-range': (range) => `delete ${deletedWords(range)}`,
   txn: (content, world) => txnEntryWords(world, content),
   admin: ({ command }) => command,
 };

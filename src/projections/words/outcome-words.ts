@@ -10,7 +10,7 @@ import type { Fallback, UnseenPair } from '../state/clients.ts';
 import { commas, duration, listed, nodeName, plural, shown } from '../state/format.ts';
 import { wordOf } from './line-word.ts';
 import { doubtWords as lostWriteWords } from './region-error-words.ts';
-import { requestWords } from './request-words.ts';
+import { requestWords, writtenWords } from './request-words.ts';
 
 type Ok = Extract<ClientOutcome, { status: 'ok' }>;
 
@@ -92,7 +92,7 @@ function unseenWords(request: ClientRequest, unseen: readonly UnseenPair[]): str
 
 /** After the client's name: `wrote a = 3`. */
 function doneWords(request: ClientRequest, { result }: Ok): string {
-  const key = 'key' in request ? shown(request.key) : '';
+  const key = writtenWords(request);
   switch (result.type) {
     case 'put':
       return `wrote ${key}${'value' in request ? ` = ${shown(request.value)}` : ''}`;
@@ -104,6 +104,8 @@ function doneWords(request: ClientRequest, { result }: Ok): string {
         : `read ${key} = ${shown(result.value)}`;
     case 'scan':
       return `scanned: ${pairsWords(result.pairs)}`;
+    case 'keys':
+      return `scanned: ${foundKeysWords(result.keys)}`;
     case 'cas':
       return result.succeeded
         ? `swapped ${key}${'value' in request ? ` to ${shown(request.value)}` : ''}`
@@ -154,13 +156,16 @@ const foundWords = (value: string | null): string =>
 /** Pairs that a sentence lists; the rest is counted. */
 const PAIRS_LISTED = 4;
 
-function pairsWords(pairs: Extract<Ok['result'], { type: 'scan' }>['pairs']): string {
-  if (pairs.length === 0) return 'no keys';
-  const listed = pairs
-    .slice(0, PAIRS_LISTED)
-    .map(([key, value]) => `${shown(key)} = ${shown(value)}`);
-  const more = pairs.length - listed.length;
-  return `${listed.join(', ')}${more === 0 ? '' : ` and ${commas(more)} more`}`;
+const pairsWords = (pairs: Extract<Ok['result'], { type: 'scan' }>['pairs']): string =>
+  firstOf(pairs, ([key, value]) => `${shown(key)} = ${shown(value)}`);
+
+const foundKeysWords = (keys: readonly string[]): string => firstOf(keys, shown);
+
+function firstOf<T>(found: readonly T[], words: (one: T) => string): string {
+  if (found.length === 0) return 'no keys';
+  const first = found.slice(0, PAIRS_LISTED).map((one) => words(one));
+  const more = found.length - first.length;
+  return `${first.join(', ')}${more === 0 ? '' : ` and ${commas(more)} more`}`;
 }
 
 /** The answer alone, for a table that says what was asked: `written`, `a = 3`, `not found`. */
@@ -177,6 +182,8 @@ export function answerWords(outcome: ClientOutcome): string {
       return result.value === null ? 'not found' : shown(result.value);
     case 'scan':
       return pairsWords(result.pairs);
+    case 'keys':
+      return foundKeysWords(result.keys);
     case 'cas':
       return result.succeeded ? 'swapped' : `not swapped: ${foundWords(result.previous)}`;
     case 'begin':
@@ -269,6 +276,8 @@ function doubtWords(why: Doubt): string {
       return `${nodeName(why.node)} did not answer in time`;
     case 'undetermined':
       return `${nodeName(why.node)} cannot tell: ${lostWriteWords(why.why)}`;
+    case 'partly-done':
+      return `only a part was done: ${failureWords(why.rest)}`;
     case 'primary-unanswered':
       return `no answer came to the commit of its primary, ${shown(why.primary)}`;
   }

@@ -1,9 +1,10 @@
 // What clients ask for.
 
 import { assertNever } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Load } from '../../tikv/client/load.ts';
-import { duration, listed, shown } from '../state/format.ts';
+import { duration, listed, plural, shown } from '../state/format.ts';
 
 /** After `c1 asked to`: `write a = 3`. */
 export function requestWords(request: ClientRequest): string {
@@ -19,7 +20,16 @@ export function requestWords(request: ClientRequest): string {
       return `delete ${shown(request.key)}`;
     case 'scan':
     case 'txn-scan':
+      if ('reverse' in request)
+        return `scan back from ${request.to === '' ? 'the last key' : shown(request.to)}`;
       return `scan from ${request.from === '' ? 'the first key' : shown(request.from)}`;
+    case 'batch-put':
+      return `write ${writtenWords(request)}`;
+    case 'batch-get':
+      return `read ${keysWords(request.keys)}`;
+    case 'batch-delete':
+    case 'delete-range':
+      return `delete ${writtenWords(request)}`;
     case 'cas': {
       const { key, previous, value } = request;
       const old = previous === null ? 'absent' : shown(previous);
@@ -43,6 +53,31 @@ export function requestWords(request: ClientRequest): string {
       return `roll back ${transaction(request.name)}`;
   }
   return assertNever(request);
+}
+
+/** Keys that a sentence lists. More are counted. */
+const KEYS_LISTED = 4;
+
+export const keysWords = (keys: readonly Bytes[]): string =>
+  keys.length > KEYS_LISTED ? plural(keys.length, 'key') : listed(keys.map(shown));
+
+/** `all raw keys from a up to m` */
+export function deletedWords(range: {
+  readonly from: Bytes;
+  readonly to: Bytes;
+  readonly space?: string;
+}): string {
+  const keys = range.space === 'txn' ? 'transactional keys' : 'raw keys';
+  const from = range.from === '' ? '' : ` from ${shown(range.from)}`;
+  const to = range.to === '' ? '' : ` up to ${shown(range.to)}`;
+  return `all ${keys}${from}${to}`;
+}
+
+/** The keys that a write names: `a`, `a and b`, `all raw keys from a`. */
+export function writtenWords(request: ClientRequest): string {
+  if (request.type === 'delete-range') return deletedWords(request);
+  if ('pairs' in request) return keysWords(request.pairs.map(([key]) => key));
+  return keysWords('keys' in request ? request.keys : 'key' in request ? [request.key] : []);
 }
 
 /** `pessimistic `, or nothing for an ordinary one. */

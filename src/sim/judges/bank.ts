@@ -1,7 +1,7 @@
 // The bank's invariant: money moves between accounts, but none appears or disappears. The cluster's configuration names
 // the accounts.
 
-import { textOf, type Bytes } from '../../base/bytes.ts';
+import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
@@ -39,7 +39,7 @@ export function sameTotal(): Judge {
     id: 'inv:bank',
     name: 'same-total',
     says: 'Transactions never change the total of the accounts that a scene names.',
-    reads: ['world/started', 'mvcc/write-written', 'raftstore/applied'],
+    reads: ['world/started', 'mvcc/write-written', 'mvcc/range-deleted', 'raftstore/applied'],
     memory,
     find({ event, id }, past) {
       if (event.type === 'world/started') {
@@ -47,6 +47,15 @@ export function sameTotal(): Judge {
         return null;
       }
       if (accounts.size === 0 || !past.isFirst(event.region, id.node)) return null;
+      if (event.type === 'mvcc/range-deleted') {
+        // No transaction closed these accounts. The total counts again once they are reopened.
+        for (const key of accounts.keys())
+          if (isInRange(key, event)) {
+            accounts.set(key, null);
+            memory.total = null;
+          }
+        return null;
+      }
       if (event.type === 'mvcc/write-written') {
         if (event.writeType === 'Rollback' || isRewrite(event, past.txns.keys.get(event.key)))
           return null;

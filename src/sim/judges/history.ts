@@ -2,7 +2,7 @@
 // and its answer. An operation without an answer may or may not have happened.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { ClientRequest, ClientResult } from '../../tikv/client/request.ts';
+import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../record.ts';
 
@@ -41,6 +41,13 @@ export type HistoryEntry = Timed &
         readonly succeeded: boolean | null;
         readonly found: Bytes | null;
       }
+    /** From `key` up to `to` (empty: no end). */
+    | {
+        readonly operation: 'delete-range';
+        readonly key: Bytes;
+        readonly to: Bytes;
+        readonly value: null;
+      }
     /** From `key` up to `to` (empty: no end), at most `limit` pairs. */
     | {
         readonly operation: 'scan';
@@ -51,17 +58,9 @@ export type HistoryEntry = Timed &
       }
   );
 
-/** Only operations on single raw keys. Transactions have their own judges. */
-type RegisterRequest = Extract<ClientRequest, { type: HistoryEntry['operation'] }>;
-
-const REGISTER: readonly ClientRequest['type'][] = ['put', 'delete', 'get', 'cas', 'scan'];
-
-const isRegister = (request: ClientRequest): request is RegisterRequest =>
-  REGISTER.includes(request.type);
-
 interface Open {
   readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;
-  readonly request: RegisterRequest;
+  readonly request: RawClientRequest;
 }
 
 /** Collects a history from the records as they come. */
@@ -78,7 +77,7 @@ export class ClientHistory {
     switch (event.type) {
       case 'client/op-started': {
         const { op, request } = event;
-        if (!isRegister(request)) return;
+        if (!isRaw(request)) return;
         const timed = { op, client: id.node, call: n, calledAt: at };
         this.#open.set(`${id.node} ${op}`, { timed, request });
         return;
@@ -91,10 +90,10 @@ export class ClientHistory {
         const end = { return: n, returnedAt: at };
         const { outcome } = event;
         if (outcome.status === 'ok')
-          this.#entries.push(entryOf(open, { ...end, status: 'ok' }, outcome.result));
+          this.#entries.push(...entriesOf(open, { ...end, status: 'ok' }, outcome.result));
         else {
           const status = outcome.status === 'failed' ? 'fail' : 'unknown';
-          this.#entries.push(entryOf(open, { ...end, status }, null));
+          this.#entries.push(...entriesOf(open, { ...end, status }, null));
         }
         return;
       }
@@ -104,7 +103,7 @@ export class ClientHistory {
         for (const [key, open] of this.#open) {
           if (open.timed.client !== event.node) continue;
           this.#open.delete(key);
-          this.#entries.push(entryOf(open, NO_END, null));
+          this.#entries.push(...entriesOf(open, NO_END, null));
         }
         return;
       default:
@@ -113,7 +112,7 @@ export class ClientHistory {
 
   /** In the order of their calls; what is still open is unknown so far. */
   entries(): HistoryEntry[] {
-    const open = [...this.#open.values()].map((each) => entryOf(each, NO_END, null));
+    const open = [...this.#open.values()].flatMap((each) => entriesOf(each, NO_END, null));
     return [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
   }
 }
@@ -126,31 +125,60 @@ export function historyOf(records: readonly JournalRecord[]): HistoryEntry[] {
   return history.entries();
 }
 
-function entryOf(
+/** A batch has an entry for each key. A scan for keys only has none, because it does not say what a key holds. */
+function entriesOf(
   { timed, request }: Open,
   end: Pick<Timed, 'return' | 'returnedAt' | 'status'>,
   result: ClientResult | null,
-): HistoryEntry {
+): HistoryEntry[] {
   const common = { ...timed, ...end };
   switch (request.type) {
     case 'put':
-      return { ...common, operation: 'put', key: request.key, value: request.value };
+      return [{ ...common, operation: 'put', key: request.key, value: request.value }];
+    case 'batch-put':
+      return [...new Map(request.pairs)].map(([key, value]) => ({
+        ...common,
+        operation: 'put',
+        key,
+        value,
+      }));
     case 'delete':
-      return { ...common, operation: 'delete', key: request.key, value: null };
+      return [{ ...common, operation: 'delete', key: request.key, value: null }];
+    case 'batch-delete':
+      return request.keys.map((key) => ({ ...common, operation: 'delete', key, value: null }));
+    case 'delete-range': {
+      const { from: key, to, space } = request;
+      return space === 'txn'
+        ? []
+        : [{ ...common, operation: 'delete-range', key, to, value: null }];
+    }
     case 'get': {
       const value = result?.type === 'get' ? result.value : null;
-      return { ...common, operation: 'get', key: request.key, value };
+      return [{ ...common, operation: 'get', key: request.key, value }];
+    }
+    case 'batch-get': {
+      const found = new Map(result?.type === 'read' ? result.pairs : []);
+      return request.keys.map((key) => ({
+        ...common,
+        operation: 'get',
+        key,
+        value: found.get(key) ?? null,
+      }));
     }
     case 'cas': {
       const { key, value, previous: expected } = request;
       const answer = result?.type === 'cas' ? result : null;
       const [succeeded, found] = [answer?.succeeded ?? null, answer?.previous ?? null];
-      return { ...common, operation: 'cas', key, value, expected, succeeded, found };
+      return [{ ...common, operation: 'cas', key, value, expected, succeeded, found }];
     }
     case 'scan': {
-      const { from: key, to, limit } = request;
-      const value = result?.type === 'scan' ? result.pairs : null;
-      return { ...common, operation: 'scan', key, to, limit, value };
+      const { from, to, limit, reverse, keyOnly } = request;
+      if (keyOnly === true) return [];
+      const found = result?.type === 'scan' ? result.pairs : null;
+      // A backward scan that reached its limit says what a forward scan from its last key would have said.
+      const value = reverse === true ? (found?.toReversed() ?? null) : found;
+      const key = reverse === true && value?.length === limit ? (value[0]?.[0] ?? from) : from;
+      return [{ ...common, operation: 'scan', key, to, limit, value }];
     }
   }
 }

@@ -268,6 +268,7 @@ function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]):
     // They need to find nothing, so they fit everywhere.
     case 'put':
     case 'delete':
+    case 'delete-range':
       return could;
   }
 }

@@ -2,9 +2,8 @@
 
 import { NONE, pushed } from '../../base/lists.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
-import type { RaftMessage } from '../../tikv/raftstore/message.ts';
+import { isRawWrite, type KvResponse, type RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { RegionId } from '../../tikv/ids.ts';
-import type { KvResponse } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import { notOnDisks, onlySomeHave } from './commits.ts';
 import { toldTerm, toldVote, type RaftHistory, type RegionPast } from './raft-history.ts';
@@ -162,7 +161,7 @@ function saysWritten({ result }: KvResponse): boolean {
   if (!result.ok) return false;
   const { response } = result;
   if (response.type === 'raw-cas') return response.succeeded;
-  return response.type === 'raw-put' || response.type === 'raw-delete';
+  return isRawWrite(response);
 }
 
 function ackedEarly(

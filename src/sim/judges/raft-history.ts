@@ -289,6 +289,7 @@ export class RaftHistory {
         return this.#leave(event.region, id.node);
       case 'mvcc/lock-written':
       case 'mvcc/lock-removed':
+      case 'mvcc/range-deleted':
       case 'mvcc/write-written':
         if (this.isFirst(event.region, id.node)) takeTxn(this.txns, event, id);
         return;

@@ -2,6 +2,7 @@
 
 import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
+import { isBlindWrite } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RegionPast } from './raft-history.ts';
@@ -87,12 +88,9 @@ export function readIndex(): Judge {
 type Call = Extract<Message, { type: 'kv-request' | 'txn-request' }>;
 type Answer = Extract<Message, { type: 'kv-response' | 'txn-response' }>;
 
-/** It writes without reading. */
-const isBlind = (type: string): boolean => type === 'raw-put' || type === 'raw-delete';
-
 const isCall = (message: Message): message is Call =>
   message.type === 'txn-request' ||
-  (message.type === 'kv-request' && !isBlind(message.request.type));
+  (message.type === 'kv-request' && !isBlindWrite(message.request));
 
 const isAnswer = (message: Message): message is Answer =>
   message.type === 'kv-response' || message.type === 'txn-response';

@@ -1,7 +1,7 @@
 // Turns a client history into operations on registers, one per key: the value that each must find, and the value that
 // it leaves.
 
-import type { Bytes } from '../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
 import type { HistoryEntry } from './history.ts';
 
 /** Null: the key does not exist. */
@@ -56,6 +56,8 @@ function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
     case 'put':
     case 'delete':
       return entry.key === key ? { sets: entry.value } : null;
+    case 'delete-range':
+      return isInRange(key, { from: entry.key, to: entry.to }) ? { sets: null } : null;
     case 'get':
       return known && entry.key === key ? { needs: entry.value } : null;
     case 'cas': {
@@ -76,7 +78,7 @@ function stepOf(key: Bytes, entry: HistoryEntry): Step | null {
 
 /** Has the scan said what the key holds? Where its limit is reached, it says nothing of what comes after. */
 function scanCovers(scan: Extract<HistoryEntry, { operation: 'scan' }>, key: Bytes): boolean {
-  if (key < scan.key || (scan.to !== '' && key >= scan.to)) return false;
+  if (!isInRange(key, { from: scan.key, to: scan.to })) return false;
   const pairs = scan.value ?? [];
   const last = pairs.at(-1);
   return pairs.length < scan.limit || (last !== undefined && key <= last[0]);

@@ -2,7 +2,7 @@
 // returned, and each transaction's outcome. Garbage collection does not erase this memory, so a second outcome is
 // always noticed. It is plain data, so a structured clone can copy it.
 
-import type { Bytes } from '../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { LoomEvent } from '../record.ts';
@@ -142,6 +142,9 @@ export function takeTxn(past: TxnsPast, event: LoomEvent, by: RecordId): void {
       return;
     case 'mvcc/write-written':
       return writeWritten(past, event, by);
+    case 'mvcc/range-deleted':
+      for (const key of past.keys.keys()) if (isInRange(key, event)) past.keys.delete(key);
+      return;
     case 'mvcc/key-read':
       return keyRead(past, event, by);
     case 'txn/rolled-back': {

@@ -1,9 +1,9 @@
-// Groups a transaction's keys into requests, by Region and by size. A request is regrouped if its Region has split.
+// Groups keys into requests, by Region and by size. A request is regrouped if its Region has split.
 // (client-go: txnkv/transaction/2pc.go groupMutations, appendBatchMutationsBySize, relocate)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../ids.ts';
-import { encodeKey } from '../mvcc/key.ts';
+import { boundOf, type KeySpace } from '../raftstore/key-space.ts';
 import { regionHolds } from '../raftstore/region.ts';
 import type { Calls, Target } from './region-request.ts';
 import { together, type Part, type StoreRequest, type StoreResponse } from './wait.ts';
@@ -28,13 +28,14 @@ export function* batchesOf<T extends Keyed>(
   calls: Calls,
   items: readonly T[],
   of: { readonly primary: Bytes | null; readonly sizeOf?: (item: T) => number },
+  space: KeySpace = 'txn',
 ): Part<Batch<T>[]> {
   const { primary, sizeOf = ({ key }) => key.length } = of;
   const batches: { regionId: RegionId; items: T[]; isPrimary: boolean }[] = [];
   let region = null;
   let size = 0;
   for (const item of items) {
-    const key = encodeKey(item.key);
+    const key = boundOf(space, item.key);
     const isNewRegion = region === null || !regionHolds(region, key);
     if (isNewRegion) ({ region } = yield* calls.locate(key));
     if (region === null) continue;
@@ -59,9 +60,10 @@ export function* sendBatch<T extends Keyed>(
   calls: Calls,
   { items }: Batch<T>,
   make: (target: Target) => StoreRequest,
+  space: KeySpace = 'txn',
 ): Part<StoreResponse | null> {
-  const first = encodeKey((items[0] as T).key);
-  const last = encodeKey((items.at(-1) as T).key);
+  const first = boundOf(space, (items[0] as T).key);
+  const last = boundOf(space, (items.at(-1) as T).key);
   for (;;) {
     const located = yield* calls.locate(first);
     if (!regionHolds(located.region, last)) return null;

@@ -9,7 +9,12 @@ import { PD_NODE, storeNode } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdRequest, PdResponse } from '../pd/message.ts';
-import type { KvRequest, KvResponse, RequestContext } from '../raftstore/message.ts';
+import {
+  isRawWrite,
+  type KvRequest,
+  type KvResponse,
+  type RequestContext,
+} from '../raftstore/message.ts';
 import type { Peer } from '../raftstore/region.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import { waitMs } from './backoff.ts';
@@ -354,7 +359,7 @@ export class Client {
 
   /** Null: the store's own way, by a read index. Every request of a transaction reads before it writes. */
   #readPath({ chosenPath }: RunningOperation, call: StoreRequest): ReadPath | null {
-    if (isRawCall(call) && call.type !== 'raw-get' && call.type !== 'raw-scan') return null;
+    if (isRawWrite(call)) return null;
     if (chosenPath !== null && isRead(call)) return chosenPath;
     return this.#options.settings['client.lease-reads'] ? { type: 'lease' } : null;
   }

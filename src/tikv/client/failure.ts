@@ -41,7 +41,7 @@ export type Failure =
   /** The open transaction began at an earlier timestamp, only to read. */
   | { readonly type: 'read-only'; readonly name: string }
   | { readonly type: 'no-transaction' }
-  /** `begin` and `cas` are refused while a transaction is open. */
+  /** `begin`, `move` and what exists only for raw keys are refused while a transaction is open. */
   | { readonly type: 'transaction-open'; readonly name: string }
   | { readonly type: 'other-transaction'; readonly open: string }
   | { readonly type: 'no-account'; readonly key: Bytes }
@@ -53,5 +53,7 @@ export type Failure =
 export type Doubt =
   | { readonly type: 'timed-out'; readonly node: NodeId }
   | { readonly type: 'undetermined'; readonly node: NodeId; readonly why: WriteDoubt }
+  /** `done` keys of a batch, or Regions of a range, were written. The rest certainly was not. */
+  | { readonly type: 'partly-done'; readonly done: number; readonly rest: Failure }
   /** The commit of the primary was sent and not answered. */
   | { readonly type: 'primary-unanswered'; readonly primary: Bytes };

@@ -3,7 +3,11 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { justBefore, upperBoundOf } from '../raftstore/key-space.ts';
+import type { RawPair } from '../raftstore/message.ts';
 import { decodeRawKey, encodeRawKey } from '../raftstore/raw-codec.ts';
+import type { Region } from '../raftstore/region.ts';
+import { batchGet, batchWrite, deleteRange } from './raw-batches.ts';
 import type { Calls } from './region-request.ts';
 import type { ClientResult, RawClientRequest } from './request.ts';
 import type { Part } from './wait.ts';
@@ -33,27 +37,71 @@ export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientRes
       assert(response.type === 'raw-cas', 'a compare-and-swap is answered as one');
       return { type: 'cas', succeeded: response.succeeded, previous: response.previous };
     }
-    case 'scan':
-      return { type: 'scan', pairs: yield* scan(calls, request) };
+    case 'scan': {
+      const pairs = yield* (request.reverse === true ? scanBack : scan)(calls, request);
+      return request.keyOnly === true
+        ? { type: 'keys', keys: pairs.map(([key]) => key) }
+        : { type: 'scan', pairs };
+    }
+    case 'batch-get':
+      return { type: 'read', pairs: yield* batchGet(calls, request.keys) };
+    case 'batch-put':
+    case 'batch-delete':
+      yield* batchWrite(calls, request);
+      return { type: request.type === 'batch-put' ? 'put' : 'delete' };
+    case 'delete-range':
+      yield* deleteRange(calls, request);
+      return { type: 'delete' };
   }
 }
 
-/** Region by Region, in the order of keys. */
-function* scan(
+type Scan = Extract<RawClientRequest, { type: 'scan' }>;
+
+/** Asks the Region at `place` for its part of a scan, and adds the answer to `pairs`. Returns that Region. */
+function* scanPart(
   calls: Calls,
-  request: Extract<RawClientRequest, { type: 'scan' }>,
-): Part<[Bytes, Bytes][]> {
-  const pairs: [Bytes, Bytes][] = [];
-  let startKey = request.from;
-  for (;;) {
-    const limit = request.limit - pairs.length;
-    const call = { type: 'raw-scan' as const, startKey, endKey: request.to, limit };
-    const { response, region } = yield* calls.send(encodeRawKey(startKey), call);
-    assert(response.type === 'raw-scan', 'a scan is answered as a scan');
-    for (const [key, value] of response.pairs) pairs.push([key, value]);
-    const next = region.endKey === '' ? null : decodeRawKey(region.endKey);
+  { limit, reverse, keyOnly }: Scan,
+  part: { readonly place: Bytes; readonly startKey: Bytes; readonly endKey: Bytes },
+  pairs: RawPair[],
+): Part<Region> {
+  const { response, region } = yield* calls.send(part.place, {
+    type: 'raw-scan',
+    startKey: part.startKey,
+    endKey: part.endKey,
+    limit: limit - pairs.length,
+    ...(reverse && { reverse }),
+    ...(keyOnly && { keyOnly }),
+  });
+  assert(response.type === 'raw-scan', 'a scan is answered as a scan');
+  for (const [key, value] of response.pairs) pairs.push([key, value]);
+  return region;
+}
+
+/** Region by Region, in the order of keys. */
+function* scan(calls: Calls, request: Scan): Part<RawPair[]> {
+  const pairs: RawPair[] = [];
+  for (let startKey = request.from; ;) {
+    const part = { place: encodeRawKey(startKey), startKey, endKey: request.to };
+    const region = yield* scanPart(calls, request, part, pairs);
+    const next = decodeRawKey(region.endKey);
     if (next === null || pairs.length >= request.limit) return pairs;
     if (request.to !== '' && next >= request.to) return pairs;
+    startKey = next;
+  }
+}
+
+/** The same from the end of the range. */
+function* scanBack(calls: Calls, request: Scan): Part<RawPair[]> {
+  const pairs: RawPair[] = [];
+  for (let startKey = request.to; ;) {
+    const part = {
+      place: justBefore(upperBoundOf('raw', startKey)),
+      startKey,
+      endKey: request.from,
+    };
+    const region = yield* scanPart(calls, request, part, pairs);
+    const next = decodeRawKey(region.startKey);
+    if (next === null || next <= request.from || pairs.length >= request.limit) return pairs;
     startKey = next;
   }
 }

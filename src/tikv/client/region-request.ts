@@ -5,7 +5,7 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
-import type { RegionError } from '../raftstore/message.ts';
+import { isRawWrite, type RegionError } from '../raftstore/message.ts';
 import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError, Doubt } from './failure.ts';
@@ -349,7 +349,3 @@ const pdError = (answer: Answer): CallError =>
   answer.type === 'refused'
     ? { type: 'pd-refused', reason: answer.reason }
     : unanswered(answer, PD_NODE);
-
-function isRawWrite({ type }: StoreRequest): boolean {
-  return type === 'raw-put' || type === 'raw-delete' || type === 'raw-cas';
-}

@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
+import type { RawPair } from '../raftstore/message.ts';
 import type { Doubt, Failure } from './failure.ts';
 
 /** Commands on raw keys. Keys and values are the user's bytes. */
@@ -16,6 +17,20 @@ export type RawClientRequest =
       readonly to: Bytes;
       readonly limit: number;
       readonly read?: ReadPath;
+      /** The same range, from its end. */
+      readonly reverse?: true;
+      readonly keyOnly?: true;
+    }
+  /** A batch becomes one request per Region. Each request is atomic, but the whole batch is not. */
+  | { readonly type: 'batch-put'; readonly pairs: readonly RawPair[] }
+  | { readonly type: 'batch-get'; readonly keys: readonly Bytes[] }
+  | { readonly type: 'batch-delete'; readonly keys: readonly Bytes[] }
+  /** Removes `from` ≤ key < `to` (empty: no end), Region by Region. `txn` removes transactional keys with all versions. */
+  | {
+      readonly type: 'delete-range';
+      readonly from: Bytes;
+      readonly to: Bytes;
+      readonly space?: 'txn';
     }
   | {
       readonly type: 'cas';
@@ -100,7 +115,13 @@ export type ClientRequest = RawClientRequest | TxnClientRequest | SnapshotReques
 
 /** True for what goes to raw keys. */
 export function isRaw(request: ClientRequest): request is RawClientRequest {
-  return ['put', 'get', 'delete', 'scan', 'cas'].includes(request.type);
+  return ['put', 'get', 'delete', 'scan'].includes(request.type) || isRawOnly(request);
+}
+
+/** True for a raw request that has no meaning in a transaction, and is refused while one is open. */
+export function isRawOnly(request: ClientRequest): boolean {
+  if (request.type === 'scan') return request.reverse === true || request.keyOnly === true;
+  return ['cas', 'batch-put', 'batch-get', 'batch-delete', 'delete-range'].includes(request.type);
 }
 
 /**
@@ -117,6 +138,8 @@ export type ClientResult =
   | { readonly type: 'delete' }
   | { readonly type: 'get'; readonly value: Bytes | null }
   | { readonly type: 'scan'; readonly pairs: readonly (readonly [Bytes, Bytes])[] }
+  /** The answer to a scan for keys only. */
+  | { readonly type: 'keys'; readonly keys: readonly Bytes[] }
   | { readonly type: 'cas'; readonly succeeded: boolean; readonly previous: Bytes | null }
   | { readonly type: 'begin'; readonly name: string; readonly startTs: number }
   /** Buffered for the commit. No store knows of the write yet. */

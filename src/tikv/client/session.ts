@@ -5,7 +5,7 @@ import type { Micros } from '../ids.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import type { ClientOutcome, ClientRequest, TxnMode } from './request.ts';
-import { isRaw } from './request.ts';
+import { isRaw, isRawOnly } from './request.ts';
 import { newTxn, withWrite, type OpenTxn } from './transaction.ts';
 import type { TxnChange } from './wait.ts';
 
@@ -49,7 +49,7 @@ export class Session {
       case 'delete':
         return { ...request, type: 'txn-delete' };
       case 'scan':
-        return { ...request, type: 'txn-scan' };
+        return isRawOnly(request) ? request : { ...request, type: 'txn-scan' };
       default:
         return request;
     }
@@ -76,9 +76,9 @@ export class Session {
 
   /** Why it cannot be done now; null if it begins. */
   begin({ op, request }: Asked, now: Micros): Failure | null {
-    if (!this.#belongs(request) && request.type !== 'cas') return null;
+    if (!this.#belongs(request) && !isRawOnly(request)) return null;
     const refusal = this.#refusal(request);
-    if (refusal === null && request.type !== 'cas') this.#running = { op, request, since: now };
+    if (refusal === null && !isRawOnly(request)) this.#running = { op, request, since: now };
     return refusal;
   }
 
@@ -90,7 +90,7 @@ export class Session {
 
   #refusal(request: ClientRequest): Failure | null {
     const txn = this.#txn;
-    if (request.type === 'begin' || request.type === 'cas' || request.type === 'move')
+    if (request.type === 'begin' || isRawOnly(request) || request.type === 'move')
       return txn === null ? null : { type: 'transaction-open', name: txn.name };
     if (txn === null) return { type: 'no-transaction' };
     if (txn.mode.at !== undefined && CHANGES.includes(request.type))

@@ -4,7 +4,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId } from '../ids.ts';
 import type { PdCall, PdAnswer } from '../pd/message.ts';
-import type { RawRequest, RawResponse, RegionError } from '../raftstore/message.ts';
+import {
+  isRawRead,
+  type RawRequest,
+  type RawResponse,
+  type RegionError,
+} from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import type { BackoffKind } from './backoff.ts';
@@ -19,8 +24,8 @@ export type StoreRequest = RawRequest | TxnRequest;
 export type StoreResponse = RawResponse | TxnAnswer;
 
 /** Only these follow a chosen read path. What a reader does about the locks it meets is for leaders. */
-export const isRead = ({ type }: StoreRequest): boolean =>
-  type === 'get' || type === 'scan' || type === 'raw-get' || type === 'raw-scan';
+export const isRead = (request: StoreRequest): boolean =>
+  request.type === 'get' || request.type === 'scan' || isRawRead(request);
 
 /** A transaction's final outcome. A null `commitTs` means that it was rolled back. */
 export interface Fate {

@@ -66,3 +66,7 @@ export type MvccEvent =
       readonly primary: Bytes;
       readonly verdicts: readonly Verdict[];
     };
+
+export type RangeEvent =
+  /** A replica removed all versions and locks of the keys from `from` up to `to` (empty: no end). */
+  { readonly type: 'mvcc/range-deleted'; readonly from: Bytes; readonly to: Bytes };

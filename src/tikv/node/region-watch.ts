@@ -87,7 +87,7 @@ export class RegionWatch {
       counted.readBytes += key.length + value.length;
     };
     if (response.type === 'raw-get' || response.type === 'get') add('', response.value);
-    else if (response.type === 'raw-scan')
+    else if (response.type === 'raw-scan' || response.type === 'raw-batch-get')
       for (const [key, value] of response.pairs) add(key, value);
     else if (response.type === 'scan') for (const { key, value } of response.pairs) add(key, value);
   }

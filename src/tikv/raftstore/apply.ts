@@ -2,7 +2,7 @@
 // engine in one write without a sync: after a power loss the entries are applied again from the log, and the apply
 // state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
 
-import { assert, AssertionFailed, must } from '../../base/assert.ts';
+import { AssertionFailed, must } from '../../base/assert.ts';
 import { hashOfHead, hashPlain, type Hash } from '../../base/hash.ts';
 import { NONE, pushed } from '../../base/lists.ts';
 import { remembering } from '../../base/remember.ts';
@@ -221,7 +221,8 @@ export class Applier {
     // Without the epoch check, the range is not checked either.
     for (const op of current.facts['broken'] === true ? [] : ops) {
       const key = op.type === 'delete-range' ? op.from : op.key;
-      if (!regionHolds(region, key)) return { error: { type: 'KeyNotInRegion', key, region } };
+      if (!regionHolds(region, key) || (op.type === 'delete-range' && endsBeyond(op, region)))
+        return { error: { type: 'KeyNotInRegion', key, region } };
     }
     for (let i = 0; i < ops.length; i++) this.#change(ops[i]!);
     this.#observer.onApplied(this.#regionId, ops);
@@ -299,12 +300,20 @@ export class Applier {
   }
 
   #change(op: KvOp): void {
-    assert(op.type !== 'delete-range', 'no command deletes a range on this floor');
+    if (op.type === 'delete-range') {
+      const { cf, from, to } = op;
+      for (const [key, old] of this.#engines.kv.range(cf, from, to))
+        count(this.#stats, { cf, key }, old);
+      return this.#engines.stage(op);
+    }
     const old = this.#engines.kv.get(op.cf, op.key);
     count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
     this.#engines.stage(op);
   }
 }
+
+const endsBeyond = ({ to }: { readonly to: Bytes | null }, { endKey }: Region): boolean =>
+  endKey !== '' && (to === null || to > endKey);
 
 /** The part of a split that has this id. */
 export const partOf = (regions: readonly Region[], id: RegionId): Region =>

@@ -2,13 +2,14 @@
 // that the sizes of messages and entries are near TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { assert } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import { CFS, type Cf, type KvOp, type WriteBatch } from '../kv/engine.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
 import { onceForEntry, type Entry } from '../raft/entry.ts';
 import { adminWords, decodeAdmin, encodeAdmin, type AdminCommand } from './admin-command.ts';
 import { ByteReader, sized, varint } from './byte-codec.ts';
 import type { EntryContent } from './event.ts';
+import { keyOfBound } from './key-space.ts';
 import { decodeRawKey, decodeRawValue } from './raw-codec.ts';
 import type { RegionEpoch } from './region.ts';
 
@@ -82,11 +83,25 @@ export function contentOf(
   return describe(ops) ?? rawContent(ops);
 }
 
+/** The range that a batch deletes, in the user's keys. Null if it does something else. */
+export function deletedRange([op]: WriteBatch): Extract<
+  EntryContent,
+  { type: 'delete-range' }
+> | null {
+  if (op?.type !== 'delete-range') return null;
+  const { space, key } = must(keyOfBound(op.from), 'the first key of a deleted range');
+  return { type: 'delete-range', space, from: key, to: keyOfBound(op.to ?? '')?.key ?? '' };
+}
+
 function rawContent(ops: WriteBatch): EntryContent {
-  const [op] = ops;
-  if (ops.length !== 1 || op?.type !== 'put') return { type: 'admin', command: 'write' };
-  const key = decodeRawKey(op.key);
-  if (key === null) return { type: 'admin', command: 'write' };
-  const value = decodeRawValue(op.value);
+  const writes: [Bytes, Bytes | null][] = [];
+  for (const op of ops) {
+    const key = op.type === 'put' ? decodeRawKey(op.key) : null;
+    if (op.type === 'put' && key !== null) writes.push([key, decodeRawValue(op.value)]);
+  }
+  const [first] = writes;
+  if (first === undefined) return deletedRange(ops) ?? { type: 'admin', command: 'write' };
+  if (writes.length > 1) return { type: 'batch', writes };
+  const [key, value] = first;
   return value === null ? { type: 'delete', key } : { type: 'put', key, value };
 }

@@ -3,6 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { LoggedEntry } from '../raft/event.ts';
+import type { KeySpace } from './key-space.ts';
 import type { RegionError } from './message.ts';
 import type { Region } from './region.ts';
 import type { Verdict } from './rules.ts';
@@ -23,6 +24,15 @@ export type EntryContent =
       readonly key: Bytes;
       readonly previous: Bytes | null;
       readonly value: Bytes;
+    }
+  /** Several raw writes, applied together. A null value deletes its key. */
+  | { readonly type: 'batch'; readonly writes: readonly (readonly [Bytes, Bytes | null])[] }
+  /** Removes `from` ≤ key < `to` (empty: no end). */
+  | {
+      readonly type: 'delete-range';
+      readonly space: KeySpace;
+      readonly from: Bytes;
+      readonly to: Bytes;
     }
   /** A batch of the transaction layer, as its observer words it. A timestamp of 2^64 − 1 is "max"; 0: none. */
   | {

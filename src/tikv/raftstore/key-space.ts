@@ -18,3 +18,18 @@ export function keyOfBound(bound: Bytes): { readonly space: KeySpace; readonly k
   const space = (['raw', 'txn'] as const).find((each) => decoded.startsWith(PREFIXES[each]));
   return space === undefined ? null : { space, key: decoded.slice(1) };
 }
+
+/** Where a key space ends. */
+const endOf = (space: KeySpace): Bytes =>
+  encodeBytes(String.fromCharCode(PREFIXES[space].charCodeAt(0) + 1));
+
+/** The bound at the end of a range of keys. The empty key means the end of the key space. */
+export const upperBoundOf = (space: KeySpace, key: Bytes): Bytes =>
+  key === '' ? endOf(space) : boundOf(space, key);
+
+/**
+ * Bytes that sort before an encoded bound, but not before any smaller one. The Region that holds them is the one that
+ * holds the last key before the bound. (PD: GetPrevRegion)
+ */
+export const justBefore = (bound: Bytes): Bytes =>
+  bound.slice(0, -1) + String.fromCharCode(bound.charCodeAt(bound.length - 1) - 1);

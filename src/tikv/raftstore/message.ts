@@ -76,17 +76,37 @@ export interface RequestContext {
   readonly read?: 'lease' | 'read-index' | 'replica';
 }
 
+export type RawPair = readonly [key: Bytes, value: Bytes];
+
 /** Raw commands; keys and values are the user's bytes, without prefix or encoding. */
 export type RawRequest =
   | { readonly type: 'raw-get'; readonly key: Bytes }
   | { readonly type: 'raw-put'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'raw-delete'; readonly key: Bytes }
-  /** `startKey` ≤ key < `endKey` (empty: no end), at most `limit` pairs. */
+  /**
+   * At most `limit` pairs with `startKey` ≤ key < `endKey`. In reverse, `endKey` ≤ key < `startKey`, from the end. An
+   * empty upper bound means no end.
+   */
   | {
       readonly type: 'raw-scan';
       readonly startKey: Bytes;
       readonly endKey: Bytes;
       readonly limit: number;
+      readonly reverse?: true;
+      /** The values of the answer are empty. */
+      readonly keyOnly?: true;
+    }
+  | { readonly type: 'raw-batch-get'; readonly keys: readonly Bytes[] }
+  /** A batch is one log entry, so it is atomic. All of its keys must lie in the Region. */
+  | { readonly type: 'raw-batch-put'; readonly pairs: readonly RawPair[] }
+  | { readonly type: 'raw-batch-delete'; readonly keys: readonly Bytes[] }
+  /** Removes `startKey` ≤ key < `endKey` (empty: no end), which must lie in the Region. */
+  | {
+      readonly type: 'raw-delete-range';
+      readonly startKey: Bytes;
+      readonly endKey: Bytes;
+      /** Removes transactional keys instead, with all their versions and locks. (kvrpcpb: KvDeleteRange) */
+      readonly space?: 'txn';
     }
   /** Writes `value` where the key's value is `previous` (null: the key does not exist). */
   | {
@@ -100,8 +120,31 @@ export type RawResponse =
   | { readonly type: 'raw-get'; readonly value: Bytes | null }
   | { readonly type: 'raw-put' }
   | { readonly type: 'raw-delete' }
-  | { readonly type: 'raw-scan'; readonly pairs: readonly (readonly [Bytes, Bytes])[] }
+  | { readonly type: 'raw-scan'; readonly pairs: readonly RawPair[] }
+  /** Only the keys that exist, in the order of the request. */
+  | { readonly type: 'raw-batch-get'; readonly pairs: readonly RawPair[] }
+  | { readonly type: 'raw-batch-put' }
+  | { readonly type: 'raw-batch-delete' }
+  | { readonly type: 'raw-delete-range' }
   | { readonly type: 'raw-cas'; readonly succeeded: boolean; readonly previous: Bytes | null };
+
+export type RawRead = Extract<RawRequest, { type: 'raw-get' | 'raw-scan' | 'raw-batch-get' }>;
+
+/** Writes without reading first. */
+export type BlindWrite = Exclude<RawRequest, RawRead | { type: 'raw-cas' }>;
+
+interface Typed {
+  readonly type: string;
+}
+
+export const isRawRead = (call: Typed): call is RawRead =>
+  call.type === 'raw-get' || call.type === 'raw-scan' || call.type === 'raw-batch-get';
+
+export const isRawWrite = (call: Typed): boolean =>
+  call.type.startsWith('raw-') && !isRawRead(call);
+
+export const isBlindWrite = (call: Typed): call is BlindWrite =>
+  isRawWrite(call) && call.type !== 'raw-cas';
 
 /** Errors of a Region, under TiKV's names; each is a definite refusal but `UndeterminedResult`. (errorpb.proto) */
 export type RegionError =

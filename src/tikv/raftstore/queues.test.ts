@@ -56,15 +56,25 @@ test('a read is served once its round is confirmed and its index applied', () =>
 
 test('one command has a key, the others stand in line', () => {
   const latches = new Latches();
-  expect([latches.acquire('a', 1), latches.acquire('a', 2), latches.acquire('b', 3)]).toEqual([
+  const keys = (first: string, last = first) => ({ first, last });
+  const take = (key: string, command: number) => latches.acquire(keys(key), command);
+  expect([take('a', 1), take('a', 2), take('b', 3), take('a', 4)]).toEqual([
     true,
     false,
     true,
+    false,
   ]);
-  expect(latches.acquire('a', 4)).toBe(false);
   const again = new Latches(latches.save());
-  expect([again.release('a'), again.release('a'), again.release('a')]).toEqual([2, 4, null]);
-  expect(again.acquire('a', 5)).toBe(true);
+  expect([again.release(1), again.release(2), again.release(4)]).toEqual([[2], [4], []]);
+  expect(again.acquire(keys('a'), 5)).toBe(true);
+  // A range waits for every earlier key in it, and later keys wait for the range.
+  expect(again.acquire(keys('a', 'd'), 6)).toBe(false);
+  expect(['c', 'd', 'e'].map((key, i) => again.acquire(keys(key), 7 + i))).toEqual([
+    false,
+    false,
+    true,
+  ]);
+  expect([again.release(5), again.release(3), again.release(6)]).toEqual([[], [6], [7, 8]]);
 });
 
 test('nobody hears that a read which only renewed a lease is refused', () => {

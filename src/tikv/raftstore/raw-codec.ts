@@ -8,15 +8,11 @@ import type { KvOp } from '../kv/engine.ts';
 import { decodeBytes, encodeBytes } from '../kv/memcomparable.ts';
 
 const PREFIX = 'r';
-const AFTER_PREFIX = 's';
 const PLAIN = '\0';
 const DELETED = '\x02';
 
 /** The engine key, without the `z` under which TiKV keeps data. */
 export const encodeRawKey = remembering((key: Bytes): Bytes => encodeBytes(PREFIX + key));
-
-/** Where raw keys end. */
-export const RAW_END: Bytes = encodeBytes(AFTER_PREFIX);
 
 /** The user's key; null if the engine key is not a raw one. */
 export function decodeRawKey(encoded: Bytes): Bytes | null {

@@ -1,30 +1,32 @@
-// Raw commands: get and scan read what a read index allows; put, delete and compare-and-swap take the key's latch, so
-// that one key has one writer at a time. That is what TiKV does for clients that use compare-and-swap (for_cas): each
+// Raw commands. Reads return what a read index allows. Writes take the latches of their keys, so that a key has one
+// writer at a time. That is what TiKV does for clients that use compare-and-swap (for_cas): each
 // of their writes goes through the latches. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
 
-import { must } from '../../base/assert.ts';
-import type { Bytes } from '../../base/bytes.ts';
+import { assert, must } from '../../base/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import type { RaftstoreEvent } from './event.ts';
 import { Latches } from './latches.ts';
-import type {
-  KvRequest,
-  KvResponse,
-  RawRequest,
-  RawResponse,
-  RegionError,
-  RequestContext,
+import {
+  isBlindWrite,
+  isRawRead,
+  type KvRequest,
+  type KvResponse,
+  type RawRead,
+  type RawRequest,
+  type RawResponse,
+  type RegionError,
+  type RequestContext,
 } from './message.ts';
 import type { PeerResult } from './peer-context.ts';
-import { decodeRawKey, decodeRawValue, encodeRawKey, RAW_END, rawWrite } from './raw-codec.ts';
-import { regionHolds, type Region } from './region.ts';
+import { encodeRawKey } from './raw-codec.ts';
+import { answerRead, keysRead, rawValue, spanOf, writesOf } from './raw-data.ts';
+import { regionHolds } from './region.ts';
 import { writeInTermOfRead } from './rules.ts';
 import type { Store } from './store.ts';
 
 /** How many commands a store holds at a time. Further ones are rejected as busy. (scheduler-pending-write-threshold) */
 const COMMANDS_MAX = 64;
-const SCAN_MAX = 10_240;
 
 const busy: RegionError = {
   type: 'ServerIsBusy',
@@ -35,7 +37,6 @@ const busy: RegionError = {
 export type RawSink = Sink<KvResponse, RaftstoreEvent>;
 
 type CasRequest = Extract<RawRequest, { type: 'raw-cas' }>;
-type ScanRequest = Extract<RawRequest, { type: 'raw-scan' }>;
 
 interface Command {
   readonly client: NodeId;
@@ -67,7 +68,8 @@ export class RawCommands {
     if (this.#commands.size >= COMMANDS_MAX) return this.#answer(command, refused(busy));
     const tag = this.#store.nextTag();
     this.#commands.set(tag, command);
-    if (isRead(request) || this.#latches.acquire(request.key, tag)) this.#begin(tag);
+    if (isRawRead(request) || this.#latches.acquire(spanOf(writesOf(request)), tag))
+      this.#begin(tag);
   }
 
   /** True if the result with this tag is for a raw command. */
@@ -77,16 +79,15 @@ export class RawCommands {
 
   #begin(tag: number): void {
     const { request, context } = this.#command(tag);
-    if (request.type === 'raw-put') return this.#write(tag, request.key, request.value);
-    if (request.type === 'raw-delete') return this.#write(tag, request.key, null);
+    if (isBlindWrite(request)) return this.#write(tag, request);
     const error = this.#store.asyncSnapshot(context, tag);
     if (error !== null) this.#finish(tag, refused(error));
   }
 
-  #write(tag: number, key: Bytes, value: Bytes | null): void {
+  #write(tag: number, request: Exclude<RawRequest, RawRead>): void {
     const { context, client, call } = this.#command(tag);
     const diskFullOpt = 'AllowedOnAlmostFull';
-    const proposed = this.#store.asyncWrite(context, [rawWrite(key, value)], { tag, diskFullOpt });
+    const proposed = this.#store.asyncWrite(context, writesOf(request), { tag, diskFullOpt });
     if (!proposed.ok) return this.#finish(tag, proposed);
     if (proposed.place === null) return;
     const region = context.regionId;
@@ -109,63 +110,37 @@ export class RawCommands {
       request: call,
     });
     const region = must(this.#store.region(context.regionId), 'the Region of a confirmed read');
-    const key = request.type === 'raw-scan' ? request.startKey : request.key;
-    if (!regionHolds(region, encodeRawKey(key)))
+    assert(!isBlindWrite(request), 'a blind write reads nothing');
+    const key = keysRead(request).find((each) => !regionHolds(region, encodeRawKey(each)));
+    if (key !== undefined)
       return this.#finish(tag, refused({ type: 'KeyNotInRegion', key, region }));
     if (request.type === 'raw-cas') return this.#compare(tag, request, result.term);
-    if (request.type === 'raw-scan')
-      return this.#finish(tag, done({ type: 'raw-scan', pairs: this.#scan(request, region) }));
-    this.#finish(tag, done({ type: 'raw-get', value: this.#value(request.key) }));
+    this.#finish(tag, done(answerRead(this.#store.data, region, request)));
   }
 
   /** The write goes into the term of the read or nowhere: the latch holds off only writers of this leader. */
   #compare(tag: number, request: CasRequest, readTerm: number): void {
-    const previous = this.#value(request.key);
+    const previous = rawValue(this.#store.data, request.key);
     if (previous !== request.previous)
       return this.#finish(tag, done({ type: 'raw-cas', succeeded: false, previous }));
     const admission = this.#store.admit(this.#command(tag).context);
     if (!admission.ok) return this.#finish(tag, admission);
     if (!writeInTermOfRead(readTerm, admission.peer.term).holds)
       return this.#finish(tag, refused({ type: 'StaleCommand' }));
-    this.#write(tag, request.key, request.value);
-  }
-
-  #value(key: Bytes): Bytes | null {
-    return decodeRawValue(this.#store.data.get('default', encodeRawKey(key)));
-  }
-
-  /** What of the asked range lies in the Region. */
-  #scan(request: ScanRequest, region: Region): [Bytes, Bytes][] {
-    const asked = request.endKey === '' ? RAW_END : encodeRawKey(request.endKey);
-    const end = region.endKey !== '' && region.endKey < asked ? region.endKey : asked;
-    const limit = Math.min(request.limit, SCAN_MAX);
-    const pairs: [Bytes, Bytes][] = [];
-    if (limit <= 0) return pairs;
-    for (const [key, stored] of this.#store.data.range(
-      'default',
-      encodeRawKey(request.startKey),
-      end,
-    )) {
-      const value = decodeRawValue(stored);
-      if (value === null) continue;
-      pairs.push([must(decodeRawKey(key), 'a raw key in the raw range'), value]);
-      if (pairs.length === limit) break;
-    }
-    return pairs;
+    this.#write(tag, request);
   }
 
   #command(tag: number): Command {
     return must(this.#commands.get(tag), 'the command of a tag');
   }
 
-  /** Answers, and lets the next command of the key begin. */
+  /** Answers, and lets the commands begin that waited for these keys. */
   #finish(tag: number, result: KvResponse['result']): void {
     const command = this.#command(tag);
     this.#commands.delete(tag);
     this.#answer(command, result);
-    if (isRead(command.request)) return;
-    const next = this.#latches.release(command.request.key);
-    if (next !== null) this.#begin(next);
+    if (isRawRead(command.request)) return;
+    for (const next of this.#latches.release(tag)) this.#begin(next);
   }
 
   #answer(command: Command, result: KvResponse['result']): void {
@@ -193,16 +168,10 @@ export class RawCommands {
 const done = (response: RawResponse): KvResponse['result'] => ({ ok: true, response });
 const refused = (error: RegionError): KvResponse['result'] => ({ ok: false, error });
 
-type RawRead = Extract<RawRequest, { type: 'raw-get' | 'raw-scan' }>;
-
-function isRead(request: RawRequest): request is RawRead {
-  return request.type === 'raw-get' || request.type === 'raw-scan';
-}
-
 /** The client's answer once the write is applied. For a compare-and-swap, the comparison decides it instead. */
 function answerOf(request: RawRequest): RawResponse {
-  if (request.type === 'raw-delete') return { type: 'raw-delete' };
+  assert(!isRawRead(request), 'a read is not applied');
   return request.type === 'raw-cas'
     ? { type: 'raw-cas', succeeded: true, previous: request.previous }
-    : { type: 'raw-put' };
+    : { type: request.type };
 }

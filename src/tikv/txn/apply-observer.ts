@@ -8,7 +8,7 @@ import type { MvccEvent } from '../mvcc/event.ts';
 import type { PlainTs } from '../mvcc/timestamp.ts';
 import { entryDigest, onceForEntry } from '../raft/entry.ts';
 import type { ApplyObserver } from '../raftstore/apply.ts';
-import { contentOf } from '../raftstore/command.ts';
+import { contentOf, deletedRange } from '../raftstore/command.ts';
 import type { DescribedEntry, EntryContent } from '../raftstore/event.ts';
 import type { RegionTxnEvent } from './message.ts';
 
@@ -18,6 +18,9 @@ export function txnObserver(emit: (event: RegionTxnEvent) => void): ApplyObserve
     describe,
     onApplied: (region, ops) => {
       for (const event of eventsOfBatch(ops)) emit({ region, ...event });
+      const range = deletedRange(ops);
+      if (range?.space === 'txn')
+        emit({ type: 'mvcc/range-deleted', region, from: range.from, to: range.to });
     },
   };
 }

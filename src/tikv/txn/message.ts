@@ -2,7 +2,7 @@
 
 import type { RegionId } from '../ids.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
-import type { MvccEvent } from '../mvcc/event.ts';
+import type { MvccEvent, RangeEvent } from '../mvcc/event.ts';
 import type { plainOf } from './error.ts';
 import type { TxnEvent } from './event.ts';
 import type { TxnRequest } from './request.ts';
@@ -29,4 +29,4 @@ export interface TxnKvResponse {
 }
 
 /** Events of versions and transactions with their Region; whose replica it is says the record's node. */
-export type RegionTxnEvent = (MvccEvent | TxnEvent) & { readonly region: RegionId };
+export type RegionTxnEvent = (MvccEvent | RangeEvent | TxnEvent) & { readonly region: RegionId };

@@ -27,6 +27,8 @@ const CONTENTS: ByType<EntryContent, string> = {
   put: ({ key, value }) => clipped(`${textOf(key)}=${textOf(value)}`, 6),
   delete: ({ key }) => clipped(`del ${textOf(key)}`, 6),
   cas: ({ key }) => clipped(`cas ${textOf(key)}`, 6),
+  batch: () => 'batch',
+  'delete-range': () => 'clear',
   txn: ({ does }) => TXN_WORDS[does],
   admin: ({ command }) => ADMIN_WORDS[command] ?? clipped(command, 6),
 };
@@ -68,6 +70,8 @@ export function outcomeWord(
       return result.pairs.length === 0
         ? `ok: no keys${other}`
         : `ok: ${result.pairs.map(([key, value]) => `${shown(key)}=${shown(value)}`).join(', ')}`;
+    case 'keys':
+      return result.keys.length === 0 ? 'ok: no keys' : `ok: ${result.keys.map(shown).join(', ')}`;
     case 'cas':
       return result.succeeded
         ? 'ok: swapped'

@@ -19,6 +19,11 @@ import './client.css';
 type Input = readonly [name: string, label: string, hint: string, before?: string];
 
 const KEY: Input = ['key', 'Key', 'key'];
+const RANGE: readonly Input[] = [
+  ['key', 'From key', 'from'],
+  ['to', 'To key, not included', 'to'],
+];
+const KEYS: Input = ['keys', 'Keys, separated by spaces', 'a b c'];
 const CONDITION = 'Only if the value is (empty: no such key)';
 
 /** Each verb with what it does, and its inputs in order. */
@@ -26,14 +31,7 @@ const VERBS: readonly (readonly [Verb, string, readonly Input[]])[] = [
   ['put', 'write a value', [KEY, ['value', 'Value', 'value']]],
   ['get', 'read a value', [KEY]],
   ['delete', 'remove a key', [KEY]],
-  [
-    'scan',
-    'read a range',
-    [
-      ['key', 'From key', 'from'],
-      ['to', 'To key, not included', 'to'],
-    ],
-  ],
+  ['scan', 'read a range', RANGE],
   [
     'cas',
     'compare and swap',
@@ -51,6 +49,16 @@ const VERBS: readonly (readonly [Verb, string, readonly Input[]])[] = [
   ['begin', 'start a transaction for the next requests', []],
   ['commit', 'commit the open transaction', []],
   ['rollback', 'discard the open transaction', []],
+  ['scan back', 'read a range from its end', RANGE],
+  ['scan keys', 'list the keys of a range', RANGE],
+  [
+    'batch-put',
+    'write several values',
+    [['pairs', 'Keys and values, separated by spaces', 'a 1 b 2']],
+  ],
+  ['batch-get', 'read several values', [KEYS]],
+  ['batch-delete', 'remove several keys', [KEYS]],
+  ['delete-range', 'remove a range', RANGE],
 ];
 
 const AT_FIRST = { key: 'a', value: '1', amount: '30', payer: 'ann', payee: 'bob' };
@@ -144,7 +152,7 @@ function RequestForm({ stacked, draft }: RequestFormProps) {
           />
         </Fragment>
       ))}
-      {(verb === 'get' || verb === 'scan') && <PathSelect path={path} onChoose={setPath} />}
+      {(verb === 'get' || verb.startsWith('scan')) && <PathSelect path={path} onChoose={setPath} />}
       <Button icon="send" type="submit" look="primary">
         Send
       </Button>

@@ -13,6 +13,12 @@ export type Verb =
   | 'get'
   | 'delete'
   | 'scan'
+  | 'scan back'
+  | 'scan keys'
+  | 'batch-put'
+  | 'batch-get'
+  | 'batch-delete'
+  | 'delete-range'
   | 'cas'
   | 'move'
   | 'begin'
@@ -25,12 +31,20 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   get: ['key'],
   delete: ['key'],
   scan: [],
+  'scan back': [],
+  'scan keys': [],
+  'batch-put': ['pairs'],
+  'batch-get': ['keys'],
+  'batch-delete': ['keys'],
+  'delete-range': ['to'],
   cas: ['key'],
   move: ['amount', 'payer', 'payee'],
   begin: [],
   commit: [],
   rollback: [],
 };
+
+const SCAN_FLAGS = { scan: '', 'scan back': ' --reverse', 'scan keys': ' --keys-only' } as const;
 
 /** `path`: how a read is answered, as an option of the line. Null: something is missing. */
 export function requestLine(
@@ -40,6 +54,7 @@ export function requestLine(
 ): string | null {
   const given = (name: string) => (words[name] ?? '').trim();
   const word = (name: string) => wordOf(bytesOf(given(name)));
+  const list = (name: string) => given(name).split(/\s+/).map(bytesOf).map(wordOf).join(' ');
   if (NEEDED[verb].some((name) => given(name) === '')) return null;
   switch (verb) {
     case 'begin':
@@ -53,7 +68,16 @@ export function requestLine(
     case 'delete':
       return `delete ${word('key')}`;
     case 'scan':
-      return `scan ${word('key')} ${word('to')} limit 20${path}`;
+    case 'scan back':
+    case 'scan keys':
+      return `scan ${word('key')} ${word('to')} limit 20${SCAN_FLAGS[verb]}${path}`;
+    case 'batch-put':
+      return `${verb} ${list('pairs')}`;
+    case 'batch-get':
+    case 'batch-delete':
+      return `${verb} ${list('keys')}`;
+    case 'delete-range':
+      return `${verb} ${word('key')} ${word('to')}`;
     case 'move':
       return `move ${given('amount')} ${word('payer')} ${word('payee')}`;
     case 'cas':

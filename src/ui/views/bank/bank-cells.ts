@@ -141,7 +141,15 @@ function entryOf(world: World, replica: Replica, index: number): CellEntry {
 const plain = (): EntryKind => 'plain';
 
 const KINDS: ByType<EntryContent, EntryKind> = {
-  ...{ empty: plain, put: plain, delete: plain, cas: plain, admin: plain },
+  ...{
+    empty: plain,
+    put: plain,
+    delete: plain,
+    cas: plain,
+    batch: plain,
+    'delete-range': plain,
+    admin: plain,
+  },
   txn: ({ does }) => {
     if (does === 'prewrite' || does === 'lock') return 'lock';
     if (does === 'commit') return 'commit';

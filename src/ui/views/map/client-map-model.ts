@@ -155,6 +155,10 @@ const VERBS: Readonly<Record<string, string>> = {
   'raw-delete': 'Delete',
   'raw-scan': 'Scan from',
   scan: 'Scan from',
+  'raw-batch-get': 'Read',
+  'raw-batch-put': 'Write',
+  'raw-batch-delete': 'Delete',
+  'raw-delete-range': 'Delete from',
   'raw-cas': 'Compare and swap',
 };
 

@@ -29,7 +29,13 @@ export function newestScan(world: World): (Cursor & { readonly op: number }) | n
     const found = outcome.result.pairs.map(([key]) => key);
     const space = request.type === 'scan' ? 'raw' : 'txn';
     const isFresh = op === ended.at(-1)?.op;
-    return { op, space, key: request.from, count: found.length, ...(isFresh && { found }) };
+    return {
+      op,
+      space,
+      key: 'reverse' in request ? (found.at(-1) ?? request.from) : request.from,
+      count: found.length,
+      ...(isFresh && { found }),
+    };
   }
   return null;
 }

@@ -218,6 +218,10 @@ function boxOf(world: World, replica: Replica, index: number): EntryBox {
       return { index, has, top: shown(content.key), bottom: shown(content.value), isWrite: true };
     case 'delete':
       return { ...words, has, top: 'delete', bottom: shown(content.key) };
+    case 'batch':
+      return { ...words, has, top: 'batch', bottom: `${content.writes.length} keys` };
+    case 'delete-range':
+      return { ...words, has, top: 'delete', bottom: 'a range' };
     case 'txn':
       return { ...words, has, top: content.does, bottom: content.keys.map(shown).join(', ') };
     case 'admin':

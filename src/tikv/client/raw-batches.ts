@@ -1,0 +1,115 @@
+// Raw commands that may span Regions: batches and delete-range. Each Region's part is atomic, so a failure can leave
+// the whole partly done. (client-go: rawkv/rawkv.go sendBatchReq, sendBatchPut, DeleteRange)
+
+import type { Bytes } from '../../base/bytes.ts';
+import { boundOf, keyOfBound, upperBoundOf } from '../raftstore/key-space.ts';
+import type { RawPair, RawRequest } from '../raftstore/message.ts';
+import { batchesOf, sendBatch } from './batches.ts';
+import type { Answered, Calls } from './region-request.ts';
+import type { ClientOutcome, RawClientRequest } from './request.ts';
+import { Ended, together, type Part, type StoreResponse } from './wait.ts';
+
+interface Item {
+  readonly key: Bytes;
+  readonly value: Bytes;
+}
+
+/** What the parts of one batch have reached so far. */
+interface Progress {
+  readonly answers: StoreResponse[];
+  done: number;
+  readonly ends: ClientOutcome[];
+}
+
+type Make = (items: readonly Item[]) => RawRequest;
+
+/** Sends the parts side by side, and groups a part again if its Region has split. */
+function* sendAll(calls: Calls, items: readonly Item[], make: Make, so: Progress): Part<void> {
+  const sizeOf = ({ key, value }: Item) => key.length + value.length;
+  const batches = yield* batchesOf(calls, items, { primary: null, sizeOf }, 'raw');
+  yield* together(
+    batches.map(function* (batch): Part<void> {
+      const own = calls.fork();
+      try {
+        const answer = yield* sendBatch(own, batch, () => make(batch.items), 'raw');
+        if (answer === null) return yield* sendAll(own, batch.items, make, so);
+        so.answers.push(answer);
+        so.done += batch.items.length;
+      } catch (end) {
+        if (!(end instanceof Ended)) throw end;
+        so.ends.push(end.outcome);
+      }
+    }),
+  );
+}
+
+/** If a key is given twice, its last value counts. */
+function* send(calls: Calls, pairs: readonly RawPair[], make: Make): Part<Progress> {
+  const values = new Map(pairs);
+  const items = [...values.keys()].toSorted().map((key) => ({ key, value: values.get(key) ?? '' }));
+  const progress: Progress = { answers: [], done: 0, ends: [] };
+  yield* sendAll(calls, items, make, progress);
+  return progress;
+}
+
+/** A failure says that nothing happened, which is no longer true once a part is written. */
+const after = (done: number, outcome: ClientOutcome): Ended =>
+  new Ended(
+    outcome.status === 'failed' && done > 0
+      ? { status: 'undetermined', why: { type: 'partly-done', done, rest: outcome.why } }
+      : outcome,
+  );
+
+const keysOf = (items: readonly Item[]): Bytes[] => items.map(({ key }) => key);
+const withoutValues = (keys: readonly Bytes[]): RawPair[] => keys.map((key) => [key, '']);
+
+export function* batchGet(calls: Calls, keys: readonly Bytes[]): Part<RawPair[]> {
+  const make: Make = (items) => ({ type: 'raw-batch-get', keys: keysOf(items) });
+  const { answers, ends } = yield* send(calls, withoutValues(keys), make);
+  if (ends[0] !== undefined) throw new Ended(ends[0]);
+  const found = new Map(answers.flatMap((one) => (one.type === 'raw-batch-get' ? one.pairs : [])));
+  return keys.flatMap((key): RawPair[] => (found.has(key) ? [[key, found.get(key) ?? '']] : []));
+}
+
+export function* batchWrite(
+  calls: Calls,
+  request: Extract<RawClientRequest, { type: 'batch-put' | 'batch-delete' }>,
+): Part<void> {
+  const { done, ends } = yield* request.type === 'batch-put'
+    ? send(calls, request.pairs, (items) => ({
+        type: 'raw-batch-put',
+        pairs: items.map(({ key, value }) => [key, value]),
+      }))
+    : send(calls, withoutValues(request.keys), (items) => ({
+        type: 'raw-batch-delete',
+        keys: keysOf(items),
+      }));
+  const end = ends.find(({ status }) => status === 'undetermined') ?? ends[0];
+  if (end !== undefined) throw after(done, end);
+}
+
+export function* deleteRange(
+  calls: Calls,
+  { from, to, space }: Extract<RawClientRequest, { type: 'delete-range' }>,
+): Part<void> {
+  const keys = space ?? 'raw';
+  const upper = upperBoundOf(keys, to);
+  /** The key at which a Region ends inside the range. Null if the Region reaches the end of the range. */
+  const endIn = (bound: Bytes): Bytes | null =>
+    bound === '' || bound >= upper ? null : (keyOfBound(bound)?.key ?? null);
+  let startKey: Bytes | null = from;
+  for (let done = 0; startKey !== null && boundOf(keys, startKey) < upper; done++) {
+    const first: Bytes = startKey;
+    try {
+      const answered: Answered = yield* calls.send(boundOf(keys, startKey), ({ region }) => ({
+        type: 'raw-delete-range',
+        startKey: first,
+        endKey: endIn(region.endKey) ?? to,
+        ...(space && { space }),
+      }));
+      startKey = endIn(answered.region.endKey);
+    } catch (end) {
+      throw end instanceof Ended ? after(done, end.outcome) : end;
+    }
+  }
+}
