@@ -29,6 +29,7 @@ const flag = v.boolean('must be true or false');
 const list = <Item extends v.GenericSchema>(item: Item) => v.array(item, 'must be a list');
 const some = <Item extends v.GenericSchema>(item: Item) =>
   v.pipe(list(item), v.minLength(1, 'must not be empty'));
+const yes = v.exactOptional(v.literal(true));
 const key = bytes;
 const keys = some(key);
 
@@ -37,7 +38,15 @@ const raw = describe<RawRequest>(
     'raw-get': part({ key }),
     'raw-put': part({ key, value: bytes }),
     'raw-delete': part({ key }),
-    'raw-scan': part({ startKey: key, endKey: key, limit: amount }),
+    'raw-scan': part({ startKey: key, endKey: key, limit: amount, reverse: yes, keyOnly: yes }),
+    'raw-batch-get': part({ keys: list(key) }),
+    'raw-batch-put': part({ pairs: list(v.strictTuple([key, bytes])) }),
+    'raw-batch-delete': part({ keys: list(key) }),
+    'raw-delete-range': part({
+      startKey: key,
+      endKey: key,
+      space: v.exactOptional(v.literal('txn')),
+    }),
     'raw-cas': part({ key, previous: v.nullable(bytes), value: bytes }),
   },
   'is not a raw request',
