@@ -149,7 +149,7 @@ test('equal runs are marked, and the table is safe to open', async () => {
   const names = ['Ann', '=cmd()', 'Ann', 'Bob, jr.'];
   const grades = await gradeText(names.map((by) => addressOf(handIn(by, solved))).join('\n'));
   expect(equalRuns(grades)[0]).toEqual(['=cmd()', 'Bob, jr.']);
-  const csv = gradesAsCsv(grades, ['a.txt', 'a.txt', 'a.txt', 'a.txt']).split('\r\n');
+  const csv = gradesAsCsv(grades).split('\r\n');
   expect(csv[0]).toBe('name,result,goals,rule,actions,hints,same run as,note,file');
   expect(csv[2]).toMatch(/^'=cmd\(\),Solved,/);
   expect(csv[3]).toMatch(/^"Bob, jr\.",Solved,/);

@@ -1,23 +1,30 @@
 // `loom grade`: what a class has handed in, as a table for a spreadsheet.
 
-import { readdirSync, statSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { writeFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { collect } from '../lab/files/collect.ts';
 import { plural } from '../projections/state/format.ts';
-import { equalRuns, gradeAny, Grader, gradesAsCsv, type Grade } from '../scenes/grade.ts';
-import { findHandIns, type FoundHandIn } from '../scenes/hand-in.ts';
-import { ExitError } from './exit-error.ts';
+import {
+  equalRuns,
+  gradeAny,
+  Grader,
+  gradesAsCsv,
+  gradesAsSpreadsheet,
+  type Grade,
+} from '../scenes/grade.ts';
+import { handInOf } from '../scenes/submission.ts';
+import { ExitError, orExit } from './exit-error.ts';
 import { Progress } from './progress.ts';
-import { readLimited } from './read-file.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';
+import { sourcesUnder } from './sources.ts';
 
 const USAGE =
-  'Write: grade CHALLENGE FOLDER. The folder has the links and files that learners handed in.';
-
-/** Files that a system puts there by itself. */
-const HIDDEN = /^(?:\.|__MACOSX$|Thumbs\.db$)/;
+  'Write: grade CHALLENGE FOLDER [--out FILE]. The folder has the links and files that learners handed in.';
 
 export async function gradeFolder(args: readonly string[]): Promise<void> {
-  const [name = '', place = '', more] = args;
+  const options = { out: { type: 'string' } } as const;
+  const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
+  const [name = '', place = '', more] = positionals;
   if (place === '' || more !== undefined) throw new ExitError(2, USAGE);
   const scene = sceneNamed(name);
   if (scene.challenge === null)
@@ -28,42 +35,17 @@ export async function gradeFolder(args: readonly string[]): Promise<void> {
   const graders = [...retiredOf(name), scene].map((each) => new Grader(each, __BUILD_ID__));
   const progress = new Progress();
   const grades: Grade[] = [];
-  const sources: string[] = [];
-  const files = filesUnder(place);
-  for (const [i, file] of files.entries())
-    for (const found of handInsIn(file)) {
-      const words = () => `Grading run ${grades.length + 1}, in file ${i + 1} of ${files.length}`;
-      progress.show(words);
-      grades.push(await gradeAny(found, graders, () => progress.show(words)));
-      sources.push(relative(place, file) || basename(file));
-    }
+  for await (const submission of collect(sourcesUnder(place))) {
+    const words = () => `Grading run ${grades.length + 1}`;
+    progress.show(words);
+    grades.push(await gradeAny(handInOf(submission), graders, () => progress.show(words)));
+  }
   progress.clear();
   if (grades.length === 0) throw new ExitError(2, `${place} is empty.`);
-  process.stdout.write(gradesAsCsv(grades, sources));
+  const { out } = values;
+  if (out === undefined) process.stdout.write(gradesAsCsv(grades));
+  else await orExit(() => writeFileSync(out, gradesAsSpreadsheet(grades)), `Cannot write ${out}`);
   process.stderr.write(`${summaryOf(grades)}\n`);
-}
-
-function handInsIn(file: string): FoundHandIn[] {
-  const read = readLimited(file);
-  return read.ok ? findHandIns(read.text, ownerOf(file)) : [{ ...read, by: ownerOf(file) }];
-}
-
-function filesUnder(place: string): string[] {
-  try {
-    if (!statSync(place).isDirectory()) return [place];
-    return readdirSync(place)
-      .filter((name) => !HIDDEN.test(name))
-      .toSorted()
-      .flatMap((name) => filesUnder(join(place, name)));
-  } catch (error) {
-    throw new ExitError(2, `Cannot read ${place}: ${(error as Error).message}`);
-  }
-}
-
-/** `mia-park.txt` is Mia's; learning platforms name the folder after the learner: `Mia Park_123_onlinetext/text.html`. */
-function ownerOf(file: string): string {
-  const folder = /(?:^|[/\\])([^/\\]+?)_\d+_[^/\\]*[/\\][^/\\]+$/.exec(file)?.[1];
-  return folder ?? basename(file).replace(/(?:\.loom)?\.\w+$/, '');
 }
 
 function summaryOf(grades: readonly Grade[]): string {

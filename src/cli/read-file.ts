@@ -1,11 +1,23 @@
 // Reads a file or standard input, and stops at a limit.
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { readFileText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
-/** `-` is standard input. Throws if the file cannot be opened. */
+/** `-` is standard input. Throws if the file cannot be opened. A guess at the encoding is noted on standard error. */
 export function readLimited(file: string, max = FILE_BYTES_MAX): Read<{ readonly text: string }> {
+  const bytes = readBytes(file, max);
+  const read = bytes.ok ? readFileText(bytes.bytes) : bytes;
+  if (!read.ok) return read;
+  if (read.note !== null) process.stderr.write(`${file}: ${read.note}\n`);
+  return { ok: true, text: read.text };
+}
+
+export function readBytes(
+  file: string,
+  max = FILE_BYTES_MAX,
+): Read<{ readonly bytes: Uint8Array }> {
   const input = file === '-' ? 0 : openSync(file, 'r');
   try {
     const { size } = fstatSync(input);
@@ -16,7 +28,7 @@ export function readLimited(file: string, max = FILE_BYTES_MAX): Read<{ readonly
       const problem = sizeProblem(Math.max(size, total), max);
       if (problem !== null) return refuse(problem);
       const count = readSync(input, buffer);
-      if (count === 0) return { ok: true, text: Buffer.concat(chunks).toString('utf8') };
+      if (count === 0) return { ok: true, bytes: Buffer.concat(chunks) };
       chunks.push(Buffer.from(buffer.subarray(0, count)));
       total += count;
     }

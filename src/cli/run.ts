@@ -12,6 +12,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
 import { momentOf } from '../projections/words/moment.ts';
+import { findLinks } from '../lab/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
 import { Lab, type Linking } from '../lab/lab.ts';
@@ -239,10 +240,12 @@ function printResult({ lab, judged, operations }: RunReaders): boolean {
 
 /** What a link leads to; null: the name is a file's. */
 function linkOf(name: string): Moment | null {
-  if (/^https?:/.test(name) && !name.includes('#m='))
+  const found = findLinks(name).find(({ fragment }) => fragment.startsWith('#m='));
+  const link = found?.fragment ?? name;
+  if (/^https?:/.test(link) && !link.includes('#m='))
     throw new ExitError(2, 'This link has no `#m=`. Put the whole link in quotes.');
-  if (!name.includes('#m=')) return null;
-  const read = readLink(name);
+  if (!link.includes('#m=')) return null;
+  const read = readLink(link);
   if (!read.ok) throw new ExitError(2, read.reason);
   return read.moment;
 }

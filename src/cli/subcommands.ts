@@ -58,10 +58,11 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   {
     name: 'grade',
     summary: 'Replays what students handed in, and prints a table as CSV.',
-    usage: `loom grade CHALLENGE FOLDER
+    usage: `loom grade CHALLENGE FOLDER [--out FILE]
 
   CHALLENGE  a built-in challenge, or a YAML file
-  FOLDER     the links and files that students handed in; a single file works too`,
+  FOLDER     the links and files that students handed in; or one file, zip, table or mailbox
+  --out      writes the table to a file for a spreadsheet, as the page saves it`,
     main: gradeFolder,
   },
   {

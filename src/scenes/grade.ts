@@ -9,7 +9,9 @@ import type { Recording } from '../sim/recording.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
 import { revisionOf } from './challenge-revision.ts';
 import { divergenceOf } from '../lab/recording/divergence.ts';
-import type { HandIn, FoundHandIn } from './hand-in.ts';
+import type { HandIn, FoundHandIn, Origin } from './hand-in.ts';
+import { writeSpreadsheet, writeTable } from '../lab/files/table.ts';
+import { sourceWords } from './submission.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
@@ -45,6 +47,7 @@ export interface Grade {
   readonly run: string | null;
   /** Whether it was judged by an earlier revision of its challenge. */
   readonly isOfRetired?: boolean;
+  readonly origin?: Origin;
 }
 
 /** Virtual time that a run may go on after the challenge has begun. */
@@ -197,7 +200,15 @@ export async function gradeAny(
   breathe?: Breathe,
 ): Promise<Grade> {
   if (!found.ok) return ungraded(found, 'unreadable', found.reason);
-  const { handIn } = found;
+  const grade = await gradeByTrial(found.handIn, graders, breathe);
+  return found.origin === undefined ? grade : { ...grade, origin: found.origin };
+}
+
+async function gradeByTrial(
+  handIn: HandIn,
+  graders: readonly Grader[],
+  breathe?: Breathe,
+): Promise<Grade> {
   const candidates = graders.filter((each) => each.mayBe(handIn));
   const isRetired = (grader: Grader) =>
     candidates.findLast(({ id }) => id === grader.id) !== grader;
@@ -217,12 +228,13 @@ export async function gradeAny(
 
 /** Nothing was judged, and why. */
 export function ungraded(
-  of: { readonly by: string; readonly challenge?: string | null; readonly hints?: number | null },
+  of: Pick<Grade, 'by'> & Partial<Pick<Grade, 'challenge' | 'hints' | 'origin'>>,
   result: Result,
   reason: string,
 ): Grade {
-  const { by, challenge = null, hints = null } = of;
-  return { by, challenge, result, reason, goals: [], rule: null, actions: 0, hints, run: null };
+  const { by, challenge = null, hints = null, origin } = of;
+  const nothing = { goals: [], rule: null, actions: 0, run: null };
+  return { by, challenge, result, reason, hints, ...nothing, ...(origin && { origin }) };
 }
 
 /** The same seed, the same cluster, the script's own commands, and nothing before its end. */
@@ -241,22 +253,27 @@ function beginsWith(run: Recording, start: Recording): boolean {
 /** Naming everyone in every row would make the table grow with the square of the class. */
 const EQUAL_NAMED = 50;
 
-/** For each grade the others with the same run, by name, then how many more. A learner who hands in twice is not among them. */
+const whoOf = ({ by, origin }: Grade): string => origin?.who ?? by.toLowerCase();
+
+/**
+ * For each grade the others with the same run, by name, then how many more. A student who is known to have handed in
+ * twice is not among them. Another with the same name is told apart by where the run came from.
+ */
 export function equalRuns(grades: readonly Grade[]): string[][] {
-  const learners = new Map<string | null, Map<string, string>>();
-  for (const { run, by } of grades) {
-    if (run === null) continue;
-    const names = learners.get(run) ?? new Map<string, string>();
-    if (!names.has(by.toLowerCase())) learners.set(run, names.set(by.toLowerCase(), by));
+  const learners = new Map<string | null, Map<string, Grade>>();
+  for (const grade of grades) {
+    if (grade.run === null) continue;
+    const same = learners.get(grade.run) ?? new Map<string, Grade>();
+    if (!same.has(whoOf(grade))) learners.set(grade.run, same.set(whoOf(grade), grade));
   }
-  return grades.map(({ run, by }) => {
-    const names = learners.get(run) ?? new Map<string, string>();
+  return grades.map((grade) => {
+    const same = learners.get(grade.run) ?? new Map<string, Grade>();
     const others: string[] = [];
-    for (const [key, name] of names) {
-      if (key === by.toLowerCase()) continue;
+    for (const [who, { by, origin }] of same) {
+      if (who === whoOf(grade)) continue;
       if (others.length === EQUAL_NAMED)
-        return [...others, `${commas(names.size - 1 - EQUAL_NAMED)} more`];
-      others.push(name);
+        return [...others, `${commas(same.size - 1 - EQUAL_NAMED)} more`];
+      others.push(by === grade.by && origin !== undefined ? `${by} (${sourceWords(origin)})` : by);
     }
     return others;
   });
@@ -274,9 +291,13 @@ const RESULT_WORDS: Readonly<Record<Result, string>> = {
 export const resultWords = ({ result }: Grade): string => RESULT_WORDS[result];
 
 /** What a teacher should know about a grade; empty if there is nothing. */
-export const noteWords = ({ reason, isOfRetired }: Grade): string =>
-  [reason, isOfRetired === true ? 'It was made with an earlier revision of the challenge.' : null]
-    .filter((sentence) => sentence !== null)
+export const noteWords = ({ reason, isOfRetired, origin }: Grade): string =>
+  [
+    reason,
+    isOfRetired === true ? 'It was made with an earlier revision of the challenge.' : null,
+    origin?.remarks ?? null,
+  ]
+    .filter((sentence) => sentence !== null && sentence !== '')
     .join(' ');
 
 /** `2 of 3`, or empty if nothing was judged. */
@@ -285,8 +306,7 @@ export const goalWords = ({ goals }: Grade): string =>
 
 const COLUMNS = ['name', 'result', 'goals', 'rule', 'actions', 'hints', 'same run as', 'note'];
 
-/** A table for a spreadsheet. `sources`: for each grade the file that it came from. */
-export function gradesAsCsv(grades: readonly Grade[], sources: readonly string[]): string {
+function rowsOf(grades: readonly Grade[]): string[][] {
   const equal = equalRuns(grades);
   const rows = grades.map((grade, i) => [
     grade.by,
@@ -297,13 +317,19 @@ export function gradesAsCsv(grades: readonly Grade[], sources: readonly string[]
     grade.hints === null ? '' : `${grade.hints}`,
     listed(equal[i] ?? []),
     noteWords(grade),
-    sources[i] ?? '',
+    grade.origin?.path ?? '',
   ]);
-  return [[...COLUMNS, 'file'], ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('');
+  return [[...COLUMNS, 'file'], ...rows];
 }
 
-/** Learners choose their names, and a spreadsheet would run one that begins like a formula. */
-function cell(text: string): string {
-  const safe = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-  return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+/** The table for programs, whose columns never change. */
+export const gradesAsCsv = (grades: readonly Grade[]): string => writeTable(rowsOf(grades));
+
+/** The table as a file for a spreadsheet: the same columns, then the place in the file and the challenge. */
+export function gradesAsSpreadsheet(grades: readonly Grade[]): string {
+  const more = [
+    ['place', 'challenge'],
+    ...grades.map(({ origin, challenge }) => [origin?.place ?? '', challenge ?? '']),
+  ];
+  return writeSpreadsheet(rowsOf(grades).map((row, i) => [...row, ...(more[i] ?? [])]));
 }

@@ -3,10 +3,11 @@
 //
 //   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 
-import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
+import { addressOf, findLinks, type FoundLink } from '../lab/files/links.ts';
 import { readLink, type Moment } from '../lab/recording/moment-link.ts';
 import {
   canonicalJson,
+  parseSaved,
   readRecording,
   refuse,
   type Read,
@@ -37,7 +38,8 @@ export const handInQuery = ({
   `?${[
     ...(challenge === null ? [] : [`challenge=${encodeURIComponent(challenge)}`]),
     ...(revision === null ? [] : [`rev=${revision}`]),
-    `by=${encodeURIComponent(nameOf(by))}`,
+    // Programs that find links in text stop at these signs, which `encodeURIComponent` leaves.
+    `by=${encodeURIComponent(nameOf(by)).replace(/['()*!]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)}`,
     ...(hints === null ? [] : [`hints=${hints}`]),
   ].join('&')}`;
 
@@ -46,13 +48,14 @@ export function writeHandIn({ challenge, revision = null, by, hints, moment }: H
   return canonicalJson({ format: FORMAT, challenge, revision, by: nameOf(by), hints, ...moment });
 }
 
-export const isHandInFile = (text: string): boolean => text.includes(`"format":"${FORMAT}"`);
+export const isHandInFile = (text: string): boolean =>
+  /["“]format["”]\s*:\s*["“]loom-hand-in\//.test(text);
 
 /** Reads a hand-in's file. `name` is used if the file does not name its author. */
 function readFile(text: string, name: string): Read<{ readonly handIn: HandIn }> {
   let data: Record<string, unknown>;
   try {
-    data = JSON.parse(text) as Record<string, unknown>;
+    data = parseSaved(text) as Record<string, unknown>;
   } catch {
     return refuse('This file is damaged. Ask for it again.');
   }
@@ -83,36 +86,51 @@ const isCount = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < 100;
 
 /** One line, not too long. */
-const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
+export const nameOf = (text: string): string => text.replace(/\s+/g, ' ').trim().slice(0, NAME_MAX);
 
-/** A link, with the query before it; mail and learning platforms write `&amp;`. */
-const LINK = /(?:\?([^\s"'<>#?]*))?#m=([\w.-]+)/g;
+/** Where a submission came from. */
+export interface Origin {
+  readonly path: string;
+  readonly place: string;
+  /** The same for all submissions that are known to be one student's. */
+  readonly who: string;
+  /** Sentences for the teacher about the name or the file; may be empty. */
+  readonly remarks: string;
+}
 
 /** What was found in a text: a hand-in, or why it cannot be read. */
-export type FoundHandIn = Read<{ readonly handIn: HandIn }> & { readonly by: string };
+export type FoundHandIn = Read<{ readonly handIn: HandIn }> & {
+  readonly by: string;
+  readonly origin?: Origin;
+};
 
 /**
- * Finds all hand-ins in a text: a file that Loom saved, or links within anything else, such as a learning platform's
- * export. `name` is used for those that do not name their author.
+ * Finds all hand-ins in a text: a file that Loom saved, or links within anything else, each once. `name` is used for
+ * those that do not name their author.
  */
-export function findHandIns(text: string, name: string): FoundHandIn[] {
+export function findHandIns(text: string, name: string): [FoundHandIn, ...FoundHandIn[]] {
   if (/^\s*\{/.test(text)) {
     const read = readFile(text, name);
     return [{ ...read, by: read.ok ? read.handIn.by : nameOf(name) }];
   }
-  const found = new Map<string, FoundHandIn>();
-  for (const [whole, query = '', payload = ''] of text.matchAll(LINK))
-    if (!found.has(whole)) found.set(whole, readAddress(query, payload, name));
-  if (found.size > 0) return [...found.values()];
-  const reason = 'There is no link to a run in this text. It has `#m=` in it.';
-  return [{ ...refuse(reason), by: nameOf(name) }];
+  const links = new Map(findLinks(text).map((link) => [addressOf(link), link]));
+  const none = { ...refuse('There is no link to a run in this text.'), by: nameOf(name) };
+  const [first = none, ...more] = [...links.values()].map((link) => readAddress(link, name));
+  return [first, ...more];
 }
 
-function readAddress(query: string, payload: string, name: string): FoundHandIn {
+const CUT = 'This link is incomplete: the run, from `#m=` on, is missing. Ask for it again.';
+const NO_RUN = 'This link opens a task, and has no run in it. Ask for the link to hand in.';
+const WHOLE = 'This link has the work for a whole assignment. Grade it with that assignment.';
+
+function readAddress({ query, fragment }: FoundLink, name: string): FoundHandIn {
   const fields = fieldsOf(query);
   const by = nameOf(fields['by'] ?? '') || nameOf(name);
   const hints = Number(fields['hints'] ?? Number.NaN);
-  const read = readLink(`#m=${payload.slice(0, LINK_LENGTH_MAX + 1)}`);
+  if (fragment.startsWith('#w=')) return { ...refuse(WHOLE), by };
+  const isHandIn = ['challenge', 'by', 'hints'].some((field) => field in fields);
+  if (!fragment.startsWith('#m=')) return { ...refuse(isHandIn ? CUT : NO_RUN), by };
+  const read = fragment === '#m=' ? refuse(CUT) : readLink(fragment);
   if (!read.ok) return { ...read, by };
   const handIn = {
     challenge: fields['challenge'] ?? fields['scene'] ?? null,
@@ -125,7 +143,7 @@ function readAddress(query: string, payload: string, name: string): FoundHandIn 
 }
 
 function fieldsOf(query: string): Readonly<Record<string, string>> {
-  const fields = query.replaceAll('&amp;', '&').split('&');
+  const fields = query.split('&');
   return Object.fromEntries(
     fields.map((field) => {
       const at = field.indexOf('=');

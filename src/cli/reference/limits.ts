@@ -58,6 +58,9 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'Files and links': {
     'A file': bytesText(input.FILE_BYTES_MAX),
+    'What a zip archive unpacks to, with the archives in it': bytesText(input.FILE_BYTES_MAX),
+    'Files and folders in a zip archive': countText(input.ARCHIVE_FILES_MAX),
+    'Archives and mails inside each other': countText(input.NESTING_MAX),
     'Lines in a script': countText(LINES_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson that Loom makes': characters(SCENE_LINK_MAX),

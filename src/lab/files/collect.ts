@@ -7,7 +7,7 @@ import { binaryKind, decodeText, plainLines } from './decode.ts';
 import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import { documentText, isMarkup, textOfMarkup, workbookSheets } from './markup.ts';
-import { headerOf, peopleOf, personOfPath, type Person } from './people.ts';
+import { headerOf, isHidden, peopleOf, personOfPath, type Person } from './people.ts';
 import { readTable, type Row } from './table.ts';
 
 /** `path` has forward slashes. One that ends with a slash is an empty folder. */
@@ -51,10 +51,6 @@ interface Inside extends Origin {
   readonly depth: number;
   readonly room: Room;
 }
-
-/** Files that a system or an editor puts there by itself. */
-export const isHidden = (name: string): boolean =>
-  /^(?:\.(?!\.?$)|~\$|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i.test(name);
 
 /** In the order of the sources. One file is in memory at a time, or one archive. Never throws for bad input. */
 export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submission> {

@@ -1,5 +1,7 @@
 // Bytes to text, whichever editor saved them. Every file that a person gives to Loom passes through here.
 
+import { refuse, type Read } from '../recording/recording-format.ts';
+
 // Browsers and Node both have it, and it reads nothing but its argument.
 declare const TextDecoder: new (
   encoding: string,
@@ -11,6 +13,14 @@ export interface Decoded {
   readonly text: string;
   /** A sentence for the user if the encoding had to be guessed. */
   readonly note: string | null;
+}
+
+/** For a lesson, a script or a recording. A script may have a zero byte in a key, so only known formats are refused. */
+export function readFileText(bytes: Uint8Array): Read<Decoded> {
+  const kind = knownKind(bytes);
+  return kind === null
+    ? { ok: true, ...decodeText(bytes) }
+    : refuse(`This is ${kind}, not a text file. Save it as plain text.`);
 }
 
 export function decodeText(bytes: Uint8Array): Decoded {
@@ -100,15 +110,17 @@ function guessed(bytes: Uint8Array): readonly [name: string, text: string] {
 const KINDS: readonly (readonly [begins: RegExp, kind: string])[] = [
   [/^%PDF-/, 'a PDF file'],
   [/^(?:‰PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP|.{4}ftyp(?:heic|avif))/s, 'a picture'],
-  [/^PK[^ -~]{2}/, 'a zip archive or an office document'],
-  [/^(?:Rar![^ -~]|7z¼¯|[^ -~]‹[^ -~]|.{257}ustar)/s, 'an archive other than zip'],
+  [/^PK[^ -~\s]{2}/, 'a zip archive or an office document'],
+  [/^(?:Rar![^ -~]|7z¼¯|[^ -~]‹[\b]|.{256}\0ustar)/s, 'an archive other than zip'],
   [/^ÐÏ.à/s, 'a file in an old format of Office or Outlook'],
 ];
 
-/** What a file is if it is not text, such as `a picture`. */
-export function binaryKind(bytes: Uint8Array): string | null {
-  const head = bytes.subarray(0, 512);
-  const start = western(head);
-  const known = KINDS.find(([begins]) => begins.test(start));
-  return known?.[1] ?? (decodeText(head).text.includes('\0') ? 'a binary file' : null);
+function knownKind(bytes: Uint8Array): string | null {
+  const start = western(bytes.subarray(0, 512));
+  return KINDS.find(([begins]) => begins.test(start))?.[1] ?? null;
 }
+
+/** What a file is if it is not text, such as `a picture`. */
+export const binaryKind = (bytes: Uint8Array): string | null =>
+  knownKind(bytes) ??
+  (decodeText(bytes.subarray(0, 512)).text.includes('\0') ? 'a binary file' : null);

@@ -82,6 +82,10 @@ export function peopleOf(rows: readonly Row[]): PersonRow[] {
     });
 }
 
+/** Files that a system or an editor puts there by itself, and that belong to nobody. */
+export const isHidden = (name: string): boolean =>
+  /^(?:\.(?!\.?$)|~\$|__MACOSX$|Thumbs\.db$|desktop\.ini$)/i.test(name);
+
 /** How platforms name the folder or the file of a submission. */
 const PLATFORMS = [
   // Moodle: `Ann Lee_101_assignsubmission_file`, as a folder or before the file's name.
@@ -93,13 +97,17 @@ const PLATFORMS = [
   // Blackboard: `Homework 1_alee_attempt_2026-03-03-09-15-00_run.json`.
   /_(?<name>(?<id>[^_]+))_attempt_\d{4}-/,
 ];
-const FOLDER = /^(?<name>.+?)_(?<id>\d+)_/;
+const FOLDER = /^(?<name>.+?)_(?<id>\d+)_(?:onlinetext|file|submission)_?$/;
+/** A teacher's own names, such as `hw_1_2_all.zip` or `class_2026_03_03.zip`, look like those of Canvas. */
+const NOBODY = /^(?:hw|homework|assignment|submission|lab|week|run)s?\d*_|^[^_]*_20\d\d_\d\d?_/i;
 
 /** The outermost name counts, because the platform chose it and the learner chose those inside. */
 export function personOfPath(path: string): Person | null {
   const parts = path.normalize('NFC').split('/');
   const matches = [
-    ...parts.flatMap((part) => PLATFORMS.map((pattern) => pattern.exec(part))),
+    ...parts
+      .filter((part) => part.includes('_attempt_') || !NOBODY.test(part))
+      .flatMap((part) => PLATFORMS.map((pattern) => pattern.exec(part))),
     FOLDER.exec(parts.at(-2) ?? ''),
   ];
   const found = matches.find((match) => match !== null)?.groups;

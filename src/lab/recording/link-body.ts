@@ -21,7 +21,8 @@ export function writeBody(json: string): string {
 }
 
 /** `what` is in the link, for a person who has to ask for it as a file. Never throws for bad input. */
-export function readBody(text: string, what: string): Read<{ readonly content: unknown }> {
+export function readBody(given: string, what: string): Read<{ readonly content: unknown }> {
+  const text = given.length > LINK_LENGTH_MAX ? given : repaired(given);
   const again = copyAgain(what);
   if (text.length > LINK_LENGTH_MAX)
     return refuse(
@@ -38,6 +39,13 @@ export function readBody(text: string, what: string): Read<{ readonly content: u
   return content === null
     ? refuse(`This link is damaged: its content cannot be read. ${again}`)
     : { ok: true, content };
+}
+
+/** An address bar keeps the punctuation after a link, and turns the breaks of a wrapped one into `%20`. */
+function repaired(text: string): string {
+  const tight = text.replace(/%(?:20|0A|0D|3E|C2%A0)|[\s>]/gi, '');
+  const [body = ''] = /^\d+\.[\w-]+\.[\da-f]{8}(?!\.?\w)/.exec(tight) ?? [];
+  return isWholeBody(body) ? body : text;
 }
 
 export const copyAgain = (what: string): string => `Copy it again, or ask for ${what} as a file.`;

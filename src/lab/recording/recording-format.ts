@@ -70,9 +70,30 @@ function textOfData(given: unknown): string | null {
   }
 }
 
+/** JSON that may have passed through a word processor or a mail. Throws what `JSON.parse` says of the text as it is. */
+export function parseSaved(saved: string): unknown {
+  const text = saved.trim();
+  try {
+    return JSON.parse(text);
+  } catch (error) {
+    // The hash of a recording shows if one of these changes has reached into a key or a value.
+    const joined = text.replace(/[\r\n]/g, '');
+    const outside = joined.replace(/"(?:[^"\\]|\\.)*"|\s/g, (part) =>
+      part.length > 1 ? part : '',
+    );
+    try {
+      return JSON.parse(
+        text.includes('"') ? outside : joined.replace(/[“”„]/g, '"').replace(/\s/g, ' '),
+      );
+    } catch {
+      throw error;
+    }
+  }
+}
+
 function parseJson(text: string): Read<{ value: unknown }> {
   try {
-    return { ok: true, value: JSON.parse(text) };
+    return { ok: true, value: parseSaved(text) };
   } catch (error) {
     const detail = error instanceof Error ? error.message : 'it is not JSON';
     return refuse(

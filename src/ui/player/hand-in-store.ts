@@ -2,16 +2,16 @@
 
 import { create } from 'zustand';
 import { gradeAll } from '../../browser/page/replays.ts';
+import type { Source, Submission } from '../../lab/files/collect.ts';
 import type { Grade } from '../../scenes/grade.ts';
-import { findHandIns, type FoundHandIn } from '../../scenes/hand-in.ts';
+import type { FoundHandIn } from '../../scenes/hand-in.ts';
+import { handInOf, isSceneText } from '../../scenes/submission.ts';
 import { knownChallenges } from './known-scenes.ts';
 import { keepScene, useOwnScenes, wouldReplace } from './own-scenes.ts';
 import { reportFailure } from '../session/viewer-store.ts';
 
 export interface HandedIn {
   readonly found: FoundHandIn;
-  /** The file that it came from, or "pasted". */
-  readonly source: string;
   /** Null: it is still being replayed. */
   readonly grade: Grade | null;
 }
@@ -20,52 +20,66 @@ interface HandIns {
   readonly runs: readonly HandedIn[];
   /** The title of the challenge whose file was added last. */
   readonly taken: string | null;
+  /** How many of the submissions that were added last were in the table already. */
+  readonly repeated: number;
+  /** How many drops are still being read. */
+  readonly reading: number;
 }
 
-export const useHandIns = create<HandIns>()(() => ({ runs: [], taken: null }));
+export const useHandIns = create<HandIns>()(() => ({
+  runs: [],
+  taken: null,
+  repeated: 0,
+  reading: 0,
+}));
 
 let stop = new AbortController();
+let pastes = 0;
 
-/** Adds all hand-ins of these texts, and grades them. A run that is there already is not added again. */
+/** Each paste is a place of its own, because an unchanged copy of a classmate's link looks like a second paste. */
+export const pasted = (text: string): Source => ({ path: `paste ${++pastes}`, text });
+
+/** Adds and grades all submissions in these sources. What is there already from the same place is not added again. */
 export async function addHandIns(
-  texts: readonly {
-    readonly name: string;
-    readonly text: string;
-    readonly problem?: string | null;
-  }[],
+  sources: readonly Source[] | Promise<readonly Source[]>,
 ): Promise<void> {
-  const all: HandedIn[] = [];
-  for (const { name, text, problem = null } of texts) {
-    const runs: FoundHandIn[] =
-      problem === null ? await take(text, name) : [{ ok: false, reason: problem, by: name }];
-    for (const found of runs) all.push({ found, source: name, grade: null });
+  useHandIns.setState(({ reading }) => ({ reading: reading + 1 }));
+  try {
+    const { collect } = await import('../../lab/files/collect.ts');
+    const all: HandedIn[] = [];
+    for await (const submission of collect(await sources)) {
+      const left = await withoutChallenge(submission);
+      if (left !== null) all.push({ found: handInOf(left), grade: null });
+    }
+    const before = useHandIns.getState().runs;
+    const known = new Set(before.map(keyOf));
+    const added = all.filter((run) => !known.has(keyOf(run)));
+    useHandIns.setState({ runs: [...before, ...added], repeated: all.length - added.length });
+    gradeRuns(added);
+  } finally {
+    useHandIns.setState(({ reading }) => ({ reading: reading - 1 }));
   }
-  const before = useHandIns.getState().runs;
-  const known = new Set(before.map(keyOf));
-  const added: HandedIn[] = [];
-  for (const run of all) {
-    if (!known.has(keyOf(run))) added.push(run);
-    known.add(keyOf(run));
-  }
-  useHandIns.setState({ runs: [...before, ...added] });
-  gradeRuns(added);
 }
 
-/** The runs in a text. A challenge's own file has none: it is kept, to judge them. */
-async function take(text: string, name: string): Promise<FoundHandIn[]> {
-  if (!/^script:|"script":/m.test(text))
-    return findHandIns(text, name.replace(/(?:\.loom)?\.\w+$/, ''));
+/** A challenge's own file is no submission: it is kept, to judge them. One that a student handed in is never kept. */
+async function withoutChallenge(submission: Submission): Promise<Submission | null> {
+  const { payload, owner } = submission;
+  if (payload.kind !== 'file' || owner !== null || !isSceneText(payload.text)) return submission;
+  const refused = (reason: string): Submission => ({
+    ...submission,
+    payload: { kind: 'none', reason },
+  });
   const { readSceneText } = await import('../../scenes/scene-text.ts');
-  const read = readSceneText(text);
-  if (!read.ok) return [{ ...read, by: name }];
+  const read = readSceneText(payload.text);
+  if (!read.ok) return refused(read.reason);
   // The file may be a learner's, with easier goals.
-  if (wouldReplace(read.scene)) {
-    const reason = `This file differs from your challenge ${read.scene.id}, so it is ignored. To use it instead, open it under Lessons.`;
-    return [{ ok: false, reason, by: name }];
-  }
+  if (wouldReplace(read.scene))
+    return refused(
+      `This file differs from your challenge ${read.scene.id}, so it is ignored. To use it instead, open it under Lessons.`,
+    );
   keepScene(read.scene);
   useHandIns.setState({ taken: read.scene.title });
-  return [];
+  return null;
 }
 
 // A challenge that is new or changed judges its runs again.
@@ -82,26 +96,38 @@ useOwnScenes.subscribe(({ scenes }, before) => {
   gradeRuns(runs.filter(isStale));
 });
 
+/** The table is redrawn at most this often, however many grades arrive. */
+const SHOW_MS = 250;
+
 function gradeRuns(runs: readonly HandedIn[]): void {
+  const arrived = new Map<HandedIn | undefined, Grade>();
+  const show = () => {
+    if (arrived.size === 0) return;
+    const graded = useHandIns.getState().runs.map((run) => {
+      const grade = arrived.get(run);
+      return grade === undefined ? run : { ...run, grade };
+    });
+    arrived.clear();
+    useHandIns.setState({ runs: graded });
+  };
+  const timer = setInterval(show, SHOW_MS);
   void gradeAll(
     runs.map(({ found }) => found),
     knownChallenges(),
-    { told: (index, grade) => note(runs[index], grade), signal: stop.signal },
-  ).catch(reportFailure);
+    { told: (index, grade) => void arrived.set(runs[index], grade), signal: stop.signal },
+  )
+    .catch(reportFailure)
+    .finally(() => {
+      clearInterval(timer);
+      show();
+    });
 }
 
-const keyOf = ({ found, source }: HandedIn): string =>
-  found.ok
-    ? JSON.stringify([found.by, found.handIn.challenge, found.handIn.moment])
-    : JSON.stringify([found.by, found.reason, source]);
-
-const note = (graded: HandedIn | undefined, grade: Grade): void =>
-  useHandIns.setState(({ runs }) => ({
-    runs: runs.map((run) => (run === graded ? { ...run, grade } : run)),
-  }));
+const keyOf = ({ found }: HandedIn): string => JSON.stringify(found);
 
 export function clearHandIns(): void {
   stop.abort();
   stop = new AbortController();
-  useHandIns.setState({ runs: [] });
+  pastes = 0;
+  useHandIns.setState({ runs: [], repeated: 0 });
 }

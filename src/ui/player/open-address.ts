@@ -45,7 +45,7 @@ async function follow(again: boolean): Promise<void> {
 
 /** A run that was handed in, from its address or its file. */
 export function openRun(text: string): Done {
-  const [found = refuse('This link has no run in it.')] = findHandIns(text, '');
+  const [found] = findHandIns(text, '');
   if (!found.ok) return found;
   const id = found.handIn.challenge ?? '';
   const known = sceneNamed(id);

@@ -1,9 +1,12 @@
 // What the menus and dialogs do when they are done: a line under the stage, or a file.
 
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
+import { readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { copy } from './copy.ts';
 import { needs, noteBlocked, sandboxAllows } from './embedding.ts';
+import { showNote } from './page-notes.ts';
 import { setViewer, showStatus } from './viewer-store.ts';
 
 /** Says under the stage what came of it. */
@@ -52,7 +55,23 @@ export function sayOpened({ name }: ChosenFile, done: Done, words: string): void
   if (done.ok) say(`open ${name}`, done, words);
 }
 
-/** Lets the user choose a file; null if they cancel, or if the file is too large, which `refused` then hears. */
+/** The text of a file. A guess at its encoding is noted on the page. */
+export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
+  const read = readFileText(bytes);
+  if (read.ok && read.note !== null) showNote({ topic: 'file', text: `${name}: ${read.note}` });
+  return read;
+}
+
+async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
+  const problem = sizeProblem(file.size);
+  if (problem !== null) return refuse(problem);
+  const buffer = await file.arrayBuffer().catch(() => null);
+  return buffer === null
+    ? refuse('The browser cannot read this file. Choose it again.')
+    : textOfFile(file.name, new Uint8Array(buffer));
+}
+
+/** Lets the user choose a file; null if they cancel, or if the file cannot be read, which `refused` then hears. */
 export function askForFile(
   accept: string,
   refused = (name: string, reason: string): void => setViewer({ refusedFile: { name, reason } }),
@@ -65,11 +84,10 @@ export function askForFile(
     input.addEventListener('change', () => {
       const file = input.files?.[0];
       if (file === undefined) return resolve(null);
-      const problem = sizeProblem(file.size);
-      if (problem === null)
-        return void file.text().then((text) => resolve({ name: file.name, text }));
-      refused(file.name, problem);
-      return resolve(null);
+      return void readChosen(file).then((read) => {
+        if (!read.ok) refused(file.name, read.reason);
+        return resolve(read.ok ? { name: file.name, text: read.text } : null);
+      });
     });
     input.click();
   });

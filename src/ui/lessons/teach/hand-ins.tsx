@@ -1,15 +1,23 @@
 // Hand-ins: a teacher drops links and files, and sees who has solved which challenge, and how.
 
-import { useRef, useState, type ClipboardEvent, type DragEvent } from 'react';
+import {
+  memo,
+  useRef,
+  useState,
+  type ChangeEvent,
+  type ClipboardEvent,
+  type DragEvent,
+} from 'react';
 import {
   equalRuns,
   goalWords,
-  gradesAsCsv,
+  gradesAsSpreadsheet,
   noteWords,
   resultWords,
   type Grade,
 } from '../../../scenes/grade.ts';
-import { sizeProblem } from '../../../lab/recording/limits.ts';
+import { sourceWords } from '../../../scenes/submission.ts';
+import type { Scene } from '../../../lab/scene-format.ts';
 import { listed, plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { offerFile } from '../../session/say-done.ts';
@@ -17,11 +25,19 @@ import { TeachBar } from '../learn/learn-bar.tsx';
 import { knownChallenges } from '../../player/known-scenes.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { openHandIn } from '../../player/scene-player.ts';
-import { addHandIns, clearHandIns, useHandIns, type HandedIn } from '../../player/hand-in-store.ts';
+import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
+import { reportFailure } from '../../session/viewer-store.ts';
+import {
+  addHandIns,
+  clearHandIns,
+  pasted,
+  useHandIns,
+  type HandedIn,
+} from '../../player/hand-in-store.ts';
 import './teach.css';
 
 export function HandIns() {
-  const { runs, taken } = useHandIns();
+  const { runs, taken, repeated, reading } = useHandIns();
   const graded = runs.filter(({ grade }) => grade !== null);
   return (
     <div className="teach-page">
@@ -34,6 +50,13 @@ export function HandIns() {
         </p>
         <Inbox />
         {taken !== null && <p role="status">Added your challenge “{taken}”</p>}
+        {reading > 0 && <p role="status">Reading what you added.</p>}
+        {repeated > 0 && (
+          <p role="status">
+            {plural(repeated, 'submission was', 'submissions were')} in the table already, from a
+            file of the same name.
+          </p>
+        )}
         {runs.length > 0 && (
           <>
             <div className="teach-line">
@@ -69,41 +92,40 @@ function summaryOf(runs: readonly HandedIn[]): string {
   return `${solved} of ${plural(runs.length, 'run')} solved`;
 }
 
-function saveTable(runs: readonly HandedIn[]): void {
-  const sources = runs.map(({ source }) => source);
-  // A spreadsheet takes it as UTF-8 only with this mark.
-  offerFile(`\uFEFF${gradesAsCsv(gradesOf(runs), sources)}`, 'hand-ins.csv');
-}
+const saveTable = (runs: readonly HandedIn[]): void =>
+  offerFile(gradesAsSpreadsheet(gradesOf(runs)), 'hand-ins.csv', 'text/csv');
 
-const readFiles = async (files: Iterable<File>): Promise<void> =>
-  addHandIns(
-    await Promise.all(
-      [...files].map(async (file) => {
-        const problem = sizeProblem(file.size);
-        return { name: file.name, text: problem === null ? await file.text() : '', problem };
-      }),
-    ),
-  );
+const add = (sources: Parameters<typeof addHandIns>[0]): void =>
+  void addHandIns(sources).catch(reportFailure);
 
-/** Links are pasted or dropped as text, files are dropped or chosen. */
+/** Links are pasted or dropped as text, files and folders are dropped or chosen. */
 function Inbox() {
   const [over, setOver] = useState(false);
   const [text, setText] = useState('');
   const input = useRef<HTMLInputElement>(null);
+  const folder = useRef<HTMLInputElement>(null);
   const take = (links: string) => {
-    if (links.trim() !== '') void addHandIns([{ name: 'pasted', text: links }]);
+    if (links.trim() !== '') add([pasted(links)]);
     setText('');
   };
   const onDrop = (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
-    const { files } = event.dataTransfer;
-    if (files.length > 0) void readFiles(files);
-    else take(event.dataTransfer.getData('text'));
+    const data = event.dataTransfer;
+    if (data.files.length > 0) add(sourcesOfDrop(data));
+    else take(textIn(data));
   };
   const onPaste = (event: ClipboardEvent) => {
     event.preventDefault();
-    take(event.clipboardData.getData('text'));
+    const data = event.clipboardData;
+    // A spreadsheet also puts a picture of the copied cells on the clipboard.
+    const isFiles = data.files.length > 0 && !data.types.includes('text/html');
+    if (isFiles) add(sourcesOfDrop(data));
+    else take(textIn(data));
+  };
+  const onChosen = ({ target }: ChangeEvent<HTMLInputElement>) => {
+    add(sourcesOfFiles(target.files ?? []));
+    target.value = '';
   };
   return (
     <div
@@ -119,7 +141,7 @@ function Inbox() {
       <textarea
         className="input"
         aria-label="Links"
-        placeholder="Paste links here, one or many, with any text around them. Or drop files."
+        placeholder="Paste links here, one or many, with any text around them. Or drop files, a folder, a zip or a table."
         rows={3}
         value={text}
         onChange={({ target }) => setText(target.value)}
@@ -134,19 +156,20 @@ function Inbox() {
         <Button icon="upload" onClick={() => input.current?.click()}>
           Choose files
         </Button>
-        <input
-          ref={input}
-          type="file"
-          hidden
-          multiple
-          onChange={({ target }) => {
-            void readFiles(target.files ?? []);
-            target.value = '';
-          }}
-        />
+        <Button icon="upload" onClick={() => folder.current?.click()}>
+          Choose a folder
+        </Button>
+        <input ref={input} type="file" hidden multiple onChange={onChosen} />
+        <input ref={folder} type="file" hidden {...{ webkitdirectory: '' }} onChange={onChosen} />
       </div>
     </div>
   );
+}
+
+/** A link that was copied from a page may show other words, and have its address only in the HTML. */
+function textIn(data: DataTransfer): string {
+  const [plain, html] = [data.getData('text'), data.getData('text/html')];
+  return !plain.includes('#m=') && html.includes('#m=') ? html : plain;
 }
 
 const HEADS = [
@@ -178,40 +201,50 @@ function Table({ runs }: { runs: readonly HandedIn[] }) {
           </tr>
         </thead>
         <tbody>
-          {runs.map((run, i) => {
-            const { found, grade } = run;
-            const scene = scenes.find(({ id }) => id === grade?.challenge);
-            return (
-              <tr key={i} data-result={grade?.result}>
-                <th scope="row">
-                  {found.ok && scene !== undefined ? (
-                    <button
-                      type="button"
-                      className="lesson-link"
-                      onClick={() => void openHandIn(scene, found.handIn)}
-                    >
-                      {found.by || 'No name'}
-                    </button>
-                  ) : (
-                    found.by || 'No name'
-                  )}
-                </th>
-                <td>{scene?.title ?? grade?.challenge}</td>
-                {grade === null ? (
-                  <td colSpan={6}>Waiting</td>
-                ) : (
-                  <Judged grade={grade} equal={equal.get(grade) ?? []} />
-                )}
-              </tr>
-            );
-          })}
+          {runs.map((run, i) => (
+            <Row
+              key={i}
+              run={run}
+              scene={scenes.find(({ id }) => id === run.grade?.challenge)}
+              equal={listed(equal.get(run.grade ?? undefined) ?? [])}
+            />
+          ))}
         </tbody>
       </table>
     </div>
   );
 }
 
-function Judged({ grade, equal }: { grade: Grade; equal: readonly string[] }) {
+interface RowProps {
+  readonly run: HandedIn;
+  readonly scene: Scene | undefined;
+  readonly equal: string;
+}
+
+const Row = memo(function Row({ run: { found, grade }, scene, equal }: RowProps) {
+  return (
+    <tr data-result={grade?.result}>
+      <th scope="row">
+        {found.ok && scene !== undefined ? (
+          <button
+            type="button"
+            className="lesson-link"
+            onClick={() => void openHandIn(scene, found.handIn)}
+          >
+            {found.by || 'No name'}
+          </button>
+        ) : (
+          found.by || 'No name'
+        )}
+        {found.origin !== undefined && <small>{sourceWords(found.origin)}</small>}
+      </th>
+      <td>{scene?.title ?? grade?.challenge}</td>
+      {grade === null ? <td colSpan={6}>Waiting</td> : <Judged grade={grade} equal={equal} />}
+    </tr>
+  );
+});
+
+function Judged({ grade, equal }: { grade: Grade; equal: string }) {
   return (
     <>
       <td>
@@ -222,7 +255,7 @@ function Judged({ grade, equal }: { grade: Grade; equal: readonly string[] }) {
       <td>{grade.rule}</td>
       <td className="teach-number">{grade.goals.length === 0 ? '' : grade.actions}</td>
       <td className="teach-number">{grade.hints}</td>
-      <td>{listed(equal)}</td>
+      <td>{equal}</td>
     </>
   );
 }

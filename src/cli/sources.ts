@@ -1,0 +1,48 @@
+// The files under a path, for whoever collects submissions from them.
+
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import type { Source } from '../lab/files/collect.ts';
+import { isHidden, personOfPath } from '../lab/files/people.ts';
+import { ExitError } from './exit-error.ts';
+import { readBytes } from './read-file.ts';
+
+/** Sorted, with paths from `place`. `-` is standard input. Only a `place` that cannot be read is an error. */
+export function sourcesUnder(place: string): Source[] {
+  try {
+    const stats = place === '-' ? null : statSync(place);
+    const folder = resolve(stats?.isDirectory() === true ? place : dirname(place));
+    // One student's folder, or a file in it, still says whose it is.
+    const prefix = personOfPath(`${basename(folder)}/`) === null ? '' : `${basename(folder)}/`;
+    if (stats?.isDirectory() === true) return inFolder(place, prefix, new Set());
+    const bytes = readBytes(place);
+    const path = `${prefix}${basename(place)}`;
+    return [
+      bytes.ok ? { path, size: 0, read: () => bytes.bytes } : { path, size: Infinity, read: fail },
+    ];
+  } catch (error) {
+    throw new ExitError(2, `Cannot read ${place}: ${(error as Error).message}`);
+  }
+}
+
+function fail(): never {
+  throw new Error('it is not an ordinary file.');
+}
+
+/** `seen` has the folders so far, since a symbolic link may lead back to one. */
+function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
+  if (seen.has(realpathSync(folder))) return [];
+  seen.add(realpathSync(folder));
+  const names = readdirSync(folder).filter((name) => !isHidden(name));
+  if (names.length === 0 && prefix !== '') return [{ path: prefix, text: '' }];
+  return names.toSorted().flatMap((name): Source[] => {
+    const [file, path] = [join(folder, name), `${prefix}${name}`];
+    try {
+      const stats = statSync(file);
+      if (stats.isDirectory()) return inFolder(file, `${path}/`, seen);
+      return [{ path, size: stats.size, read: stats.isFile() ? () => readFileSync(file) : fail }];
+    } catch (error) {
+      return [{ path, size: 0, read: () => Promise.reject(error as Error) }];
+    }
+  });
+}
