@@ -1,7 +1,7 @@
 // `loom scene`, `loom check` and `npm run lab -- scenes`: scenes without a page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { CHALLENGES, SCENES } from '../lessons/catalogue.ts';
+import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
 import { RETIRED } from '../lessons/challenges/retired.ts';
 import { clock } from '../projections/state/format.ts';
 import { checkScene } from '../scenes/check-scene.ts';
@@ -62,12 +62,11 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
     throw new ExitError(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
 }
 
-const ALL = [...SCENES, ...CHALLENGES];
-const ids = (): string => ALL.map(({ id }) => id).join(', ');
+const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 
 /** A built-in scene, or one from a file. */
 export function sceneNamed(name: string): Scene {
-  const source = ALL.find(({ id }) => id === name);
+  const source = BUILT_IN.find(({ id }) => id === name);
   if (source !== undefined) return sceneOf(source);
   let file: ReturnType<typeof readLimited>;
   try {
@@ -106,7 +105,7 @@ export async function checkScenes(args: readonly string[]): Promise<void> {
   const golden = writes ? {} : readGolden();
   const found: Record<string, GoldenScene> = {};
   let wrong = 0;
-  for (const source of SCENES) {
+  for (const source of SCRIPTED) {
     const played = await playScene(sceneOf(source));
     found[source.id] = goldenOf(played);
     const verdict = verdictOf(played, writes ? null : golden[source.id]);

@@ -51,6 +51,7 @@ import { followerRead } from './scenes/follower-read.ts';
 import { newLeaderRead } from './scenes/new-leader-read.ts';
 import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
+import { STORIES } from './stories/all.ts';
 
 export interface Group {
   readonly title: string;
@@ -112,3 +113,28 @@ export const CHALLENGES: readonly SceneSource[] = [
   caseLostWrite,
   caseWrongTotal,
 ];
+
+/** Scenes beside the course, with a section of their own in the list of lessons. */
+export interface Track {
+  readonly title: string;
+  /** One sentence under the title. */
+  readonly about: string;
+  readonly scenes: readonly SceneSource[];
+}
+
+export const TRACKS: readonly Track[] = [
+  {
+    title: 'True stories',
+    about: 'Real bugs from TiKV’s history. You are the detective.',
+    scenes: STORIES.map(({ scene }) => scene),
+  },
+];
+
+/** The scenes that play to their end by themselves. Each has golden values. */
+export const SCRIPTED: readonly SceneSource[] = [
+  ...SCENES,
+  ...TRACKS.flatMap(({ scenes }) => scenes),
+];
+
+/** Everything that can be opened by its name. */
+export const BUILT_IN: readonly SceneSource[] = [...SCRIPTED, ...CHALLENGES];

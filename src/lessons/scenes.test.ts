@@ -12,7 +12,7 @@ import { failureWords } from '../scenes/scene-run.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
-import { CHALLENGES, SCENES } from './catalogue.ts';
+import { CHALLENGES, SCENES, SCRIPTED } from './catalogue.ts';
 
 const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),
@@ -43,7 +43,7 @@ async function playAndRead(scene: Scene) {
   return { played, contradictions };
 }
 
-test.each(SCENES.map((source) => [source.id, source] as const))(
+test.each(SCRIPTED.map((source) => [source.id, source] as const))(
   '%s comes about, to its golden values',
   async (_, source) => {
     const scene = read(source);
@@ -71,7 +71,7 @@ const wrongIn = (findings: readonly Finding[]): string[] =>
   findings.flatMap(({ ok, says }) => (ok ? [] : [says]));
 
 test('there are golden values for the scenes that there are, and for no others', () => {
-  expect(Object.keys(golden).toSorted()).toEqual(SCENES.map(({ id }) => id).toSorted());
+  expect(Object.keys(golden).toSorted()).toEqual(SCRIPTED.map(({ id }) => id).toSorted());
 });
 
 test.each(SCENES.map((source) => [source.id, source] as const))(
@@ -89,5 +89,5 @@ test.each(SCENES.map((source) => [source.id, source] as const))(
 );
 
 test('each linked term is explained in the sense that its sentence means', () => {
-  expect(SCENES.map(read).flatMap(misreadTerms)).toEqual([]);
+  expect(SCRIPTED.map(read).flatMap(misreadTerms)).toEqual([]);
 });

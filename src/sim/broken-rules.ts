@@ -16,6 +16,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...STORE_RULES,
   ...PD_RULES,
   ...Object.values(TXN_MUTATIONS),
+  'txn/max-ts-synced',
   ...CORRECTIONS,
 ]);
 

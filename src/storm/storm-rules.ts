@@ -24,6 +24,8 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'raft/commit-current-term': 'members',
   'raft/conf-one-voter': 'members',
   'raft/leader-counts-persisted': 'members',
+  'raftstore/tombstone-keeps-id': 'stragglers',
+  'txn/max-ts-synced': 'bank',
   'raft/vote-stickiness': 'leases',
   ...Object.fromEntries(Object.keys(TXN_MUTATIONS).map((rule) => [rule, 'bank'])),
   'mut:M24': 'garbage',

@@ -43,6 +43,8 @@ export const REASONS: Readonly<Record<string, string>> = {
     'Its vote could elect a second leader while the first still reads alone.',
   'raftstore/persisted-before-send': 'A power cut would make the store forget what others rely on.',
   'raftstore/creates-peer': 'A late message must not bring back a replica that was removed.',
+  'raftstore/tombstone-keeps-id':
+    'Otherwise a late vote request could bring back an older replica that was removed.',
   'raftstore/snapshot-acceptable': 'Two Regions on one store must never hold the same key.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/liveness-by-heartbeat':
@@ -72,5 +74,6 @@ export const REASONS: Readonly<Record<string, string>> = {
   'txn/rollback-leaves-mark': 'A message may arrive long after its sender gave up on it.',
   'txn/min-commit-ts-above-reads':
     'A commit below an earlier read would change what that read returned.',
+  'txn/max-ts-synced': 'It does not know which reads the old leader has answered.',
   'txn/safe-point-behind-readers': 'It would delete versions that a transaction still reads.',
 };

@@ -30,6 +30,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A store does not vote for one election timeout after it starts: it may have promised a leader its lease before.',
     found: (_, holds) => (holds ? 'that time is over' : 'it has just started'),
   },
+  'raftstore/tombstone-keeps-id': {
+    rule: 'A tombstone names the peer that it replaces, even if that peer never had any data.',
+    found: (_, holds) => (holds ? 'the tombstone names its peer' : 'the tombstone is empty'),
+  },
   'raftstore/persisted-before-send': {
     rule: 'A store sends a promise only after it is on disk.',
     found: (f) => `it promised ${f('promised')}, and its disk has ${f('durable')}`,

@@ -51,6 +51,10 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
     found: (f, holds) =>
       holds ? `reads have gone up to ${f('maxTs')}` : `it ignores the reads up to ${f('maxTs')}`,
   },
+  'txn/max-ts-synced': {
+    rule: 'A new leader gets a timestamp from PD before it computes any commit_ts.',
+    found: (_, holds) => (holds ? 'PD has answered' : 'PD has not answered yet'),
+  },
   'txn/primary-first': {
     rule: 'A client commits the primary first, because its record decides the fate of all the other keys.',
     found: (_, holds) => (holds ? 'the primary comes first' : 'the primary is not committed yet'),

@@ -23,7 +23,14 @@ export const STORE_MUTATIONS: Readonly<Record<string, Verdict['rule']>> = {
 };
 
 /** The rules of this chapter that can be broken by their own names. */
-export const STORE_RULES: readonly Verdict['rule'][] = [...new Set(Object.values(STORE_MUTATIONS))];
+export const STORE_RULES: readonly Verdict['rule'][] = [
+  ...new Set(Object.values(STORE_MUTATIONS)),
+  'raftstore/tombstone-keeps-id',
+];
+
+/** Does the tombstone of a peer that never learned its Region name that peer? Without a name it refuses no older peer. */
+export const tombstoneKeepsId = (broken: readonly string[]): boolean =>
+  !broken.includes('raftstore/tombstone-keeps-id');
 
 /** The verdict, unless its rule is switched off, in which case it permits everything. */
 export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {

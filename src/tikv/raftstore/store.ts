@@ -354,7 +354,7 @@ export class Store {
     const { regionId, me } = peer;
     peer.destroy(reason);
     this.#peers.delete(regionId);
-    this.#burials.bury(regionId, me);
+    this.#burials.bury(regionId, me, this.#options.broken.rules);
   }
 
   /** Peers that have heard of no leader for so long that they may have been forgotten. */

@@ -5,6 +5,7 @@ import type { RegionId } from '../ids.ts';
 import { unknownRegion } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
 import type { Peer, Region } from './region.ts';
+import { tombstoneKeepsId } from './rules.ts';
 import { stageClear } from './stale-data.ts';
 
 export type SavedBurials = readonly (readonly [RegionId, number])[];
@@ -25,10 +26,11 @@ export class Burials {
   }
 
   /** Leaves a tombstone of this peer and takes its data away. */
-  bury(regionId: RegionId, me: Peer): void {
+  bury(regionId: RegionId, me: Peer, broken: readonly string[]): void {
     const kept = this.#engines.regionState(regionId);
     const region = kept?.region ?? unknownRegion(regionId);
     if (this.#engines.applyState(regionId) !== null) return this.#write(region, true);
+    if (!tombstoneKeepsId(broken)) return this.#write(unknownRegion(regionId), false);
     // One that never learned its Region leaves its id, so that it does not come back.
     const others = region.peers.filter(({ storeId }) => storeId !== me.storeId);
     this.#write({ ...region, peers: [...others, me] }, false);

@@ -12,6 +12,7 @@ import type { TxnError } from './error.ts';
 import { prewriteKey } from './prewrite-key.ts';
 import type { CommitKind } from './prewrite-key.ts';
 import type { PrewriteRequest } from './request.ts';
+import { waitsForMaxTs } from './rules.ts';
 import type { Done, Work } from './work.ts';
 
 interface Progress {
@@ -24,7 +25,7 @@ interface Progress {
 
 export function prewrite(work: Work, request: PrewriteRequest): Done {
   const isComputed = request.useAsyncCommit || request.tryOnePc;
-  if (isComputed && !work.context.isMaxTsSynced) {
+  if (isComputed && !work.context.isMaxTsSynced && waitsForMaxTs(work.context.broken)) {
     return reject(work, request, [{ kind: 'MaxTimestampNotSynced', startTs: request.startTs }]);
   }
   const progress: Progress = {

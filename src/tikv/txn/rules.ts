@@ -136,6 +136,9 @@ export function minCommitTsAboveReads(maxTs: Ts, startTs: Ts, broken: Broken): V
   });
 }
 
+/** Does a new leader compute no commit_ts until PD has told it how far the old leader's reads may have gone? */
+export const waitsForMaxTs = (broken: Broken): boolean => !broken.includes('txn/max-ts-synced');
+
 /** Lost in memory, but nobody can have changed the key since: may the prewrite go on as if it were locked? */
 const AMEND_ALLOWED = unbreakable('txn/amend-allowed');
 export function amendAllowed(newest: WriteAt | null, key: Bytes, startTs: Ts): Verdict {

@@ -1,7 +1,7 @@
 // All lessons in their groups, and the challenges. Each lesson is the question that one can answer after it.
 
 import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
-import { CHALLENGES, COURSE, type Group } from '../../lessons/catalogue.ts';
+import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
 import { goToBank } from '../views/bank/open-bank.ts';
 import { Icon } from '../kit/icon.tsx';
 import { closeScene, openSceneNamed } from '../player/scene-player.ts';
@@ -78,6 +78,7 @@ export function Course() {
             />
           ))}
         </div>
+        <Sections progress={progress} />
         <More />
         <OwnLessons />
       </main>
@@ -132,6 +133,62 @@ function GroupColumn({ group, progress, next }: GroupProps) {
       })}
     </section>
   );
+}
+
+interface Section {
+  readonly title: string;
+  readonly about: string;
+  readonly cards: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly note: string;
+    readonly done: boolean;
+    readonly open: () => void;
+  }[];
+}
+
+const trackSections = (progress: Progress): Section[] =>
+  TRACKS.map(({ title, about, scenes }) => ({
+    title,
+    about,
+    cards: scenes.map((scene) => ({
+      id: scene.id,
+      title: inLanguage(scene.title),
+      note: `${scene.minutes ?? 5} min`,
+      done: isDone(progress, scene),
+      open: () => open(scene.id),
+    })),
+  }));
+
+/** What there is to do beside the course. */
+function Sections({ progress }: { progress: Progress }) {
+  return trackSections(progress).map(({ title, about, cards }) => (
+    <section key={title} className="course-group course-section" aria-label={title}>
+      <h2>
+        {title}
+        <small>
+          {cards.filter(({ done }) => done).length} of {cards.length}
+        </small>
+      </h2>
+      <p>{about}</p>
+      {cards.map((card) => (
+        <button
+          key={card.id}
+          type="button"
+          className="course-lesson"
+          data-state={card.done ? 'done' : 'open'}
+          onClick={card.open}
+        >
+          <span>{card.title}</span>
+          <small>
+            {card.done && <Icon name="check" />}
+            {card.note}
+            {card.done && <span className="unseen">, done</span>}
+          </small>
+        </button>
+      ))}
+    </section>
+  ));
 }
 
 /** What goes on from a lesson. */

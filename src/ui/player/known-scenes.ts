@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { Scene, SceneSource } from '../../lab/scene-format.ts';
 import { problemWords, readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { CHALLENGES, COURSE, SCENES } from '../../lessons/catalogue.ts';
+import { BUILT_IN, CHALLENGES, COURSE, SCENES, TRACKS } from '../../lessons/catalogue.ts';
 import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
@@ -12,7 +12,7 @@ import { useOwnScenes } from './own-scenes.ts';
 export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
   const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
   if (own !== undefined) return { ok: true, scene: own };
-  const source = [...SCENES, ...CHALLENGES].find((each) => each.id === id);
+  const source = BUILT_IN.find((each) => each.id === id);
   if (source !== undefined) return sceneOf(source);
   const known = SCENES.map((each) => each.id).join(', ');
   return refuse(`There is no scene \`${id.slice(0, 40)}\`. Use one of: ${known}.`);
@@ -49,6 +49,7 @@ function builtInGroups(): Known[] {
       title,
       scenes: readAll([...lessons, ...more]),
     })),
+    ...TRACKS.map(({ title, scenes }) => ({ title, scenes: readAll(scenes) })),
     { title: 'Challenges', scenes: readAll(CHALLENGES) },
   ];
 }

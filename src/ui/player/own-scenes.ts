@@ -4,7 +4,7 @@ import { create } from 'zustand';
 import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
-import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
+import { BUILT_IN } from '../../lessons/catalogue.ts';
 import { NO_ROOM, watchOtherTabs, type Item, type Unreadable } from '../session/memory.ts';
 import { showNote } from '../session/page-notes.ts';
 import { askToPersist } from '../session/persistence.ts';
@@ -41,7 +41,7 @@ const storedHere = new Set<string>();
 
 /** Stores it in place of an older one with its id. A built-in scene is not stored; a changed copy gets an id of its own. */
 export function keepScene(given: Scene): Scene {
-  const ours = [...SCENES, ...CHALLENGES].find(({ id }) => id === given.id);
+  const ours = BUILT_IN.find(({ id }) => id === given.id);
   const builtIn = ours === undefined ? null : readScene(ours);
   if (builtIn?.ok === true && isSame(builtIn.scene, given)) return given;
   const scene = ours === undefined ? given : { ...given, id: `my-${given.id}`.slice(0, 40) };

@@ -126,7 +126,7 @@ async function leaveHome(): Promise<void> {
   must(home, 'the visitor’s cluster').session.setVisible(false);
   setViewer({
     ...{ selection: null, tool: null, panelOpen: false, sheet: 'stage', said: null },
-    ...{ lessonTools: false, courseOpen: false, teaching: null },
+    ...{ lessonTools: false, courseOpen: false, teaching: null, rule: null },
   });
   const stopFrames = startFrames(on.session, source);
   playing = {

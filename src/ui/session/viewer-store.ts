@@ -121,6 +121,8 @@ export interface ViewerState {
   readonly lessonTools: boolean;
   /** The list of lessons is in place of the cluster. */
   readonly courseOpen: boolean;
+  /** The rule exercise that is in place of the cluster, by its id. */
+  readonly rule: string | null;
   /** A page for teachers is in place of the cluster. */
   readonly teaching: 'hand-ins' | 'class-links' | 'handouts' | null;
   /** Beside a lesson, or the plain cluster. */
@@ -157,6 +159,7 @@ export const useViewer = create<ViewerState>()(() => ({
   allTools: recall('localStorage', 'tools')?.['all'] === true,
   lessonTools: false,
   courseOpen: false,
+  rule: null,
   teaching: null,
   timelineOpen: false,
   theme: firstTheme(),

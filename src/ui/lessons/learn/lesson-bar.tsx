@@ -1,6 +1,6 @@
 // The bar above a lesson.
 
-import { COURSE } from '../../../lessons/catalogue.ts';
+import { COURSE, TRACKS } from '../../../lessons/catalogue.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { closeScene } from '../../player/scene-player.ts';
@@ -11,9 +11,10 @@ import { LearnBar } from './learn-bar.tsx';
 
 export function LessonBar() {
   const scene = useScene((state) => state.scene);
-  const group = COURSE.find(({ lessons, more }) =>
-    [...lessons, ...more].some(({ id }) => id === scene?.id),
-  );
+  const isOpen = ({ id }: { readonly id: string }): boolean => id === scene?.id;
+  const group =
+    COURSE.find(({ lessons, more }) => [...lessons, ...more].some(isOpen)) ??
+    TRACKS.find(({ scenes }) => scenes.some(isOpen));
   const { phone } = useScreenKind();
   const fromTable = useHandIns(({ runs }) => runs.length > 0);
   const isHandIn = useScene((state) => state.handIn !== null) && fromTable;

@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { isKeyPicture, type Ask, type Option, type Step } from '../../../lab/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
-import { SCENES } from '../../../lessons/catalogue.ts';
+import { SCENES, TRACKS } from '../../../lessons/catalogue.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -22,6 +22,7 @@ import { useScene, type SceneState } from '../../session/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
+import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
 import { setViewer } from '../../session/viewer-store.ts';
 import './learn.css';
@@ -114,6 +115,7 @@ function Words(state: SceneState) {
       <p className="lesson-say">
         <Terms>{step?.say ?? ''}</Terms>
       </p>
+      <StoryTools />
       <Onward state={state} />
     </>
   );
@@ -159,6 +161,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: strin
           </button>
         ))}
       </div>
+      {asking && <StoryTools />}
       {asking && (
         <div className="lesson-stays">
           <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
@@ -355,9 +358,10 @@ function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }
 }
 
 function Ended({ id, look }: { id: string; look: string }) {
-  const at = SCENES.findIndex((scene) => scene.id === id);
-  // A lesson of one's own is not in that order.
-  const next = at < 0 ? undefined : SCENES[at + 1];
+  const isThis = (scene: { readonly id: string }): boolean => scene.id === id;
+  // A lesson of one's own is in no order.
+  const order = [SCENES, ...TRACKS.map(({ scenes }) => scenes)].find((each) => each.some(isThis));
+  const next = order?.[order.findIndex(isThis) + 1];
   return (
     <button
       type="button"

@@ -1,0 +1,16 @@
+// The true stories, in the order in which a teacher would show them.
+
+import { changedPast } from './changed-past.ts';
+import { failedTransfer } from './failed-transfer.ts';
+import { forgottenPromise } from './forgotten-promise.ts';
+import { lateLetter } from './late-letter.ts';
+import { returningVoter } from './returning-voter.ts';
+import type { TrueStory } from './true-story.ts';
+
+export const STORIES: readonly TrueStory[] = [
+  forgottenPromise,
+  lateLetter,
+  failedTransfer,
+  changedPast,
+  returningVoter,
+];

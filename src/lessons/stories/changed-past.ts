@@ -1,0 +1,98 @@
+// A new leader computes an async commit's timestamp without knowing the reads that the old leader served.
+
+import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';
+import type { TrueStory } from './true-story.ts';
+
+const GUARD = 'txn/max-ts-synced';
+
+export const changedPast: TrueStory = {
+  guard: GUARD,
+  clue: { step: 'half', about: 'c2' },
+  reports: [
+    { name: 'tikv/tikv#8468', address: 'https://github.com/tikv/tikv/pull/8468' },
+    { name: 'tikv/tikv#8508', address: 'https://github.com/tikv/tikv/pull/8508' },
+  ],
+  scene: {
+    format: 'loom/1',
+    id: 'story-reader',
+    title: 'The reader whose past changed',
+    minutes: 7,
+    seed: 1,
+    ...BANK,
+    script: [
+      {
+        ...TWO_REGIONS,
+        do: [`mutate ${GUARD} on`, ...(TWO_REGIONS.do ?? [])],
+        title: 'One snapshot shows half a transfer.',
+        say: 'A reader adds up two accounts and gets 30 too much, although the stored total is right. We start with 100 each for ann and bob.',
+      },
+      {
+        id: 'begin',
+        do: ['hold kv-prewrite from c1', 'c1: move 30 ann bob async as B'],
+        until: "txn('B').phase == 'locking'",
+        highlight: ['client:c1'],
+        say: 'c1 moves 30 from ann to bob, with async commit: the store will compute the commit timestamp. The prewrite is slow.',
+      },
+      {
+        id: 'first-read',
+        do: ['c2: begin as R', 'c2: get ann'],
+        until: 'op(7).ended',
+        expect: ["op(7).value == '100'"],
+        highlight: ['client:c2'],
+        say: 'c2 takes a snapshot and reads ann from S1, the leader. There is no lock yet, and ann has 100.',
+      },
+      {
+        id: 'new-leader',
+        do: ['hold tso from s2', 'transfer-leader r1 s2'],
+        until: "leader('r1') == 's2'",
+        say: 'The leadership moves to S2, as it may at any time. S2’s requests to PD are slow today.',
+      },
+      {
+        id: 'commit',
+        do: ['release kv-prewrite from c1'],
+        until: "txn('B').phase == 'done'",
+        expect: ["txn('B').committed"],
+        highlight: ['client:c1'],
+        say: 'The prewrite finds S2, and the transfer commits. ann has 70, and bob has 130.',
+      },
+      {
+        id: 'half',
+        do: ['release all', 'c2: get bob'],
+        until: 'op(8).ended',
+        expect: ["op(8).value == '130'"],
+        highlight: ['client:c2'],
+        title: 'c2 counts 230.',
+        say: 'In the same snapshot in which ann had 100, c2 now reads 130 for bob. Look around before you name the cause.',
+      },
+      {
+        id: 'cause',
+        ask: {
+          question: 'Why does c2’s snapshot contain the transfer now?',
+          options: [
+            {
+              id: 'lock',
+              text: 'c2 ignored a lock',
+              why: 'There was no lock at either read. Compare the transfer’s commit timestamp with c2’s snapshot: S2 chose one that is not after it.',
+            },
+            { id: 'dated', text: 'The commit was dated too early' },
+            {
+              id: 'snapshot',
+              text: 'c2 took a new snapshot',
+              why: 'Both reads used the same timestamp. S2 put the commit inside that snapshot, because it did not know about the first read.',
+            },
+          ],
+          answer: "txn('B').commitTs <= txn('R').startTs ? 'dated' : 'lock'",
+          rule: 'A commit timestamp must be above every read that has been answered, by any leader.',
+        },
+        highlight: ['client:c2'],
+        title: 'S2 did not know about the read.',
+        say: 'A leader remembers its newest read as max_ts, and commits above it. That number is only in S1’s memory. So S2 dated the commit inside c2’s snapshot.',
+      },
+      {
+        id: 'guard',
+        title: 'The guard: ask PD first.',
+        say: 'A fresh timestamp from PD is above every read so far. A new leader in TiKV fetches one, and refuses async prewrites until it has arrived.',
+      },
+    ],
+  },
+};

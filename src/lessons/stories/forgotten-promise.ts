@@ -1,0 +1,109 @@
+// A store restarts and votes at once, while the old leader still trusts the lease that this store renewed.
+
+import { STILL_PD, type TrueStory } from './true-story.ts';
+
+const GUARD = 'raftstore/vote-after-start';
+
+export const forgottenPromise: TrueStory = {
+  guard: GUARD,
+  clue: { step: 'stale', about: 'c1' },
+  reports: [
+    { name: 'tikv/tikv#15035', address: 'https://github.com/tikv/tikv/issues/15035' },
+    { name: 'tikv/tikv#15085', address: 'https://github.com/tikv/tikv/pull/15085' },
+  ],
+  scene: {
+    format: 'loom/1',
+    id: 'story-witness',
+    title: 'The witness who forgot',
+    minutes: 7,
+    seed: 1,
+    cluster: {
+      stores: 3,
+      clients: 2,
+      config: { ...STILL_PD, 'client.lease-reads': true },
+    },
+    steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+    script: [
+      {
+        id: 'symptom',
+        do: [`mutate ${GUARD} on`, 'c1: put ann 1', 'c2: get ann'],
+        until: 'op(1).ended && op(2).ended && quiet()',
+        bind: { $start: 'now' },
+        expect: ["leader('r1') == 's1'"],
+        highlight: ['store:s1'],
+        title: 'A read returns old data.',
+        say: 'A write is confirmed, and a later read misses it. Every clock is right. We start with ann = 1. S1 leads, and may answer reads alone while its lease lasts.',
+      },
+      {
+        id: 'one-link',
+        do: ['cut s1 s2', 'cut s2 s1'],
+        until: "now > $start + 1200 && last('raftstore/lease-changed').until > now * 1000 + 800000",
+        highlight: ['store:s1', 'store:s3'],
+        say: 'S2 loses its link to S1. S3 still answers, and two of three are enough: S1 has just renewed its lease.',
+      },
+      {
+        id: 'restart',
+        do: ['cut s1 s3', 'cut s3 s1', 'cut c2 s1', 'kill s3', 'restart s3'],
+        until: '70ms',
+        highlight: ['store:s3'],
+        say: 'S3 restarts, and is back at once with its disk intact. From now on only c1 can reach S1.',
+      },
+      {
+        id: 'election',
+        do: ['campaign s2 r1'],
+        until: "peer('s2').role == 'leader'",
+        within: '500ms',
+        expect: ["leaders('r1').length == 2"],
+        highlight: ['store:s2', 'store:s3'],
+        say: 'S2 has not heard from a leader for a long time, so it asks for votes. It wins. S1 knows nothing about it.',
+      },
+      {
+        id: 'write',
+        do: ['c2: put ann 2'],
+        until: 'op(3).ended',
+        expect: ['op(3).ok'],
+        highlight: ['client:c2', 'store:s2'],
+        say: 'c2 writes ann = 2 through S2, and gets its confirmation.',
+      },
+      {
+        id: 'stale',
+        do: ['c1: get ann'],
+        until: 'op(4).ended',
+        expect: ["op(4).value == '1'"],
+        highlight: ['client:c1', 'store:s1'],
+        title: 'c1 reads ann = 1.',
+        say: 'The write of 2 was confirmed before this read began. Look around before you name the cause.',
+      },
+      {
+        id: 'cause',
+        ask: {
+          question: 'What let S1 answer with old data?',
+          options: [
+            {
+              id: 'expired',
+              text: 'S1 used an expired lease',
+              why: 'S1’s lease was still valid. It rested on S3, which should not have voted for anyone until the lease was over.',
+            },
+            { id: 'early', text: 'S3 voted too early' },
+            {
+              id: 'twice',
+              text: 'S3 voted twice in one term',
+              why: 'Votes are on disk, and S2 won a newer term. What S3 lost was only in memory: that it had just heard from a leader.',
+            },
+          ],
+          answer: "last('raftstore/lease-changed', e => e.node == 's1').until > now * 1000 ? 'early' : 'expired'",
+          rule: 'A lease is safe only while the followers that renewed it refuse to vote.',
+        },
+        highlight: ['store:s3'],
+        title: 'S3 forgot its promise.',
+        say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 voted at once, during S1’s lease.',
+      },
+      {
+        id: 'guard',
+        highlight: ['store:s3'],
+        title: 'The guard: wait after a start.',
+        say: 'A store cannot know what it promised before it went down. So TiKV now ignores vote requests for one election timeout after every start.',
+      },
+    ],
+  },
+};

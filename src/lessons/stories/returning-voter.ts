@@ -1,0 +1,112 @@
+// An empty tombstone overwrites that of a removed voter. A late vote request then creates that voter again.
+
+import { STILL_PD, type TrueStory } from './true-story.ts';
+
+const GUARD = 'raftstore/tombstone-keeps-id';
+
+export const returningVoter: TrueStory = {
+  guard: GUARD,
+  clue: { step: 'two-leaders', about: 's1' },
+  reports: [
+    { name: 'tikv/tikv#10533', address: 'https://github.com/tikv/tikv/issues/10533' },
+    { name: 'tikv/tikv#11457', address: 'https://github.com/tikv/tikv/pull/11457' },
+  ],
+  scene: {
+    format: 'loom/1',
+    id: 'story-voter',
+    title: 'The voter who came back from the grave',
+    minutes: 8,
+    seed: 1,
+    cluster: {
+      stores: 4,
+      config: { ...STILL_PD, 'replication.max-replicas': 3, 'schedule.replica-schedule-limit': 0 },
+    },
+    steer: [{ electionTimeout: { s2: '1100ms', s1: '1900ms', s3: '1900ms' } }],
+    script: [
+      {
+        id: 'symptom',
+        do: [`mutate ${GUARD} on`],
+        until: "leader('r1') == 's2' && quiet()",
+        bind: { $voter: "peer('s3').peer" },
+        highlight: ['store:s2'],
+        title: 'One Region has two leaders.',
+        say: 'Each has a majority behind it, and neither steps down. No disk loses anything. We start with voters on S1, S2 and S3, and S2 as the leader.',
+      },
+      {
+        id: 'joins',
+        do: ['isolate s1', 'add-peer r1 s4'],
+        until: '1200ms',
+        expect: ["peer('s4').applied > 5"],
+        highlight: ['store:s1', 'store:s4'],
+        say: 'S1 is cut off, and misses all that follows. S4 joins as a voter.',
+      },
+      {
+        id: 'leaves',
+        do: ['remove-peer r1 s3'],
+        until: '800ms',
+        expect: ["peer('s3') == null"],
+        highlight: ['store:s3'],
+        say: 'S3’s replica is removed. It leaves a tombstone, a note on disk that it is gone for good.',
+      },
+      {
+        id: 'learner',
+        do: ['hold snapshot-chunk', 'add-learner r1 s3'],
+        until: '800ms',
+        highlight: ['store:s3'],
+        say: 'Later S3 gets a new replica, a learner. It is empty, and waits for its snapshot.',
+      },
+      {
+        id: 'again',
+        do: ['remove-peer r1 s3'],
+        until: '500ms',
+        highlight: ['store:s3'],
+        say: 'The plan changes, and the learner is removed before it has any data.',
+      },
+      {
+        id: 'buried',
+        do: ['discard snapshot-chunk', 'release all'],
+        until: "count('raftstore/peer-destroyed') >= 2",
+        within: '60s',
+        highlight: ['store:s3'],
+        say: 'The learner finds out that it is no longer a member, and leaves a tombstone too.',
+      },
+      {
+        id: 'two-leaders',
+        do: ['heal', 'partition s1,s3|s2,s4'],
+        until: "leaders('r1').length == 2",
+        highlight: ['store:s1', 'store:s2'],
+        title: 'S1 and S2 both lead.',
+        say: 'S1 can reach S3 again, but nobody else. It asks for votes, and wins. Look around before you name the cause.',
+      },
+      {
+        id: 'cause',
+        ask: {
+          question: 'Where did S1’s second vote come from?',
+          options: [
+            {
+              id: 'learner',
+              text: 'From the learner on S3',
+              why: 'S1 never heard of the learner, which was gone anyway. It asked for the old voter, and S3 created that replica again.',
+            },
+            {
+              id: 'none',
+              text: 'S1 needed no second vote',
+              why: 'S1 still counts three voters, so it needs two votes. It asked S3 for the old voter, and S3 created that replica again.',
+            },
+            { id: 'ghost', text: 'From the voter that was removed' },
+          ],
+          answer: "peer('s3').peer == $voter && peer('s3').vote == 's1' ? 'ghost' : 'learner'",
+          rule: 'A replica that was removed must never come back: it has forgotten its log and its votes.',
+        },
+        highlight: ['store:s3'],
+        title: 'S3 created the old voter again.',
+        say: 'A store keeps one tombstone per Region. The learner knew no members, so its empty tombstone replaced the voter’s. Nothing told S3 that the voter was dead.',
+      },
+      {
+        id: 'guard',
+        title: 'The guard: sign the tombstone.',
+        say: 'In TiKV even an empty tombstone now names its peer. Peer ids only grow, so a message for that id or an older one creates nothing.',
+      },
+    ],
+  },
+};

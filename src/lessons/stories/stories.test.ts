@@ -1,0 +1,26 @@
+// Each true story does its harm with the guard off, and none with it on.
+
+import { expect, test } from 'vitest';
+import { whatIf } from '../../lab/what-if/what-if.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import { readScene } from '../../scenes/scene-reader.ts';
+import { STORIES } from './all.ts';
+
+test.each(STORIES.map((story) => [story.scene.id, story] as const))(
+  '%s violates an invariant, and only its guard prevents that',
+  async (_, { scene, guard, clue }) => {
+    const read = readScene(scene);
+    if (!read.ok) throw new Error(read.problem.message);
+    // The tools stay at hand while the question that follows the clue is open.
+    const clueAt = scene.script.findIndex(({ id }) => id === clue.step);
+    expect(scene.script[clueAt + 1]?.ask).toBeDefined();
+    const recording = (await playScene(read.scene)).lab.recording();
+    const index = recording.commands.findIndex(({ command }) =>
+      guard === null ? command.type === 'hold' : command.type === 'mutate' && command.rule === guard,
+    );
+    const { yours, other, sentence } = await whatIf(recording, { type: 'remove', index });
+    console.log(scene.id, sentence, yours.violations, other.violations);
+    expect(yours.violations).not.toEqual([]);
+    expect(other.violations).toEqual([]);
+  },
+);

@@ -1,0 +1,64 @@
+// What a true story adds to a lesson's words: the detective's tools once the harm is done, and at the end the run with the
+// guard and the real report.
+
+import { STORIES } from '../../../lessons/stories/all.ts';
+import type { TrueStory } from '../../../lessons/stories/true-story.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { useLive } from '../../session/live.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { select, setViewer } from '../../session/viewer-store.ts';
+
+export function StoryTools() {
+  const { scene, steps, phase } = useScene();
+  const story = STORIES.find((each) => each.scene.id === scene?.id);
+  if (story === undefined || phase !== 'standing') return null;
+  if (steps.length === story.scene.script.length) return <Ending story={story} />;
+  return steps.at(-1)?.id === story.clue.step ? <Tools about={story.clue.about} /> : null;
+}
+
+function Tools({ about }: { about: string }) {
+  const live = useLive();
+  const why = async (): Promise<void> => {
+    select({ type: 'node', node: about });
+    (await import('../../controls/console/ask-why.tsx')).askWhy(live);
+  };
+  return (
+    <div className="story-tools" role="group" aria-label="Detective’s tools">
+      <Button icon="help" onClick={() => void why()}>
+        Ask {nodeName(about)} why
+      </Button>
+      <Button icon="branch" onClick={() => setViewer({ whatIf: { at: live.source.shownAt() } })}>
+        What if
+      </Button>
+      <Button icon="list" onClick={() => setViewer({ panelOpen: true, selection: null })}>
+        What happened
+      </Button>
+    </div>
+  );
+}
+
+function Ending({ story: { guard, reports } }: { story: TrueStory }) {
+  const { source } = useLive();
+  const compare = (rule: string): void =>
+    setViewer({ whatIf: { at: source.shownAt(), command: { type: 'mutate', rule, on: true } } });
+  return (
+    <>
+      {guard !== null && (
+        <button type="button" className="big-button" onClick={() => compare(guard)}>
+          <Icon name="branch" />
+          <strong>See the same run with the guard</strong>
+        </button>
+      )}
+      <div className="lesson-rule story-reports">
+        <small>This really happened</small>
+        {reports.map(({ name, address }) => (
+          <a key={name} href={address} target="_blank" rel="noreferrer">
+            {name}
+          </a>
+        ))}
+      </div>
+    </>
+  );
+}
