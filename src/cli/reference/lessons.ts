@@ -1,7 +1,7 @@
 // The built-in lessons and challenges, the fields of a scene, and the glossary.
 
 import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
-import { CHALLENGES, COURSE, type Group } from '../../lessons/catalogue.ts';
+import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
 import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/words/terms.ts';
 import { SCENE_FIELDS } from '../../scenes/scene-fields.ts';
@@ -11,6 +11,9 @@ const ACRONYMS: ReadonlySet<string> = new Set(['pd', 'mvcc', 'gc']);
 
 export const lessonParts = (): Parts => ({
   ...Object.fromEntries(COURSE.map((group) => [group.title, lessonTable(group)])),
+  ...Object.fromEntries(
+    TRACKS.map(({ title, scenes }) => [title, lessonTable({ title, lessons: scenes, more: [] })]),
+  ),
   challenges: table(
     ['Challenge', 'Minutes', 'Task', 'Link'],
     CHALLENGES.map((source) => [

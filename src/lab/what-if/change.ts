@@ -9,6 +9,7 @@ import {
   nodeName,
   plural,
 } from '../../projections/state/format.ts';
+import { brokenName } from '../../projections/words/mutation-words.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Edit } from '../../sim/rebase.ts';
@@ -97,6 +98,10 @@ function deedOf(command: Command): Deed {
       return on('cut off', 'cut off', nodeName(command.node), 'cut');
     case 'request':
       return on('ask', 'asked', `${command.client} to ${requestWords(command.request)}`, 'request');
+    case 'mutate':
+      return command.on
+        ? on('break', 'broken', `the rule ${brokenName(command.rule)}`, 'broken rule')
+        : on('restore', 'restored', `the rule ${brokenName(command.rule)}`, 'restored rule');
     case 'power-cut':
       return on('reload', 'reloaded', 'the page');
     default:

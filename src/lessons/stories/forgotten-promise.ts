@@ -91,7 +91,8 @@ export const forgottenPromise: TrueStory = {
               why: 'Votes are on disk, and S2 won a newer term. What S3 lost was only in memory: that it had just heard from a leader.',
             },
           ],
-          answer: "last('raftstore/lease-changed', e => e.node == 's1').until > now * 1000 ? 'early' : 'expired'",
+          answer:
+            "last('raftstore/lease-changed', e => e.node == 's1').until > now * 1000 ? 'early' : 'expired'",
           rule: 'A lease is safe only while the followers that renewed it refuse to vote.',
         },
         highlight: ['store:s3'],

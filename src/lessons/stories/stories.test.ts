@@ -14,13 +14,14 @@ test.each(STORIES.map((story) => [story.scene.id, story] as const))(
     // The tools stay at hand while the question that follows the clue is open.
     const clueAt = scene.script.findIndex(({ id }) => id === clue.step);
     expect(scene.script[clueAt + 1]?.ask).toBeDefined();
-    const recording = (await playScene(read.scene)).lab.recording();
+    const recording = (await playScene(read.scene)).lab.conductor.recording();
     const index = recording.commands.findIndex(({ command }) =>
-      guard === null ? command.type === 'hold' : command.type === 'mutate' && command.rule === guard,
+      guard === null
+        ? command.type.startsWith('hold')
+        : command.type === 'mutate' && command.rule === guard,
     );
-    const { yours, other, sentence } = await whatIf(recording, { type: 'remove', index });
-    console.log(scene.id, sentence, yours.violations, other.violations);
-    expect(yours.violations).not.toEqual([]);
-    expect(other.violations).toEqual([]);
+    const { yours, other } = await whatIf(recording, { type: 'remove', index });
+    expect(yours.broken).not.toEqual([]);
+    expect(other.broken).toEqual([]);
   },
 );

@@ -1,7 +1,14 @@
 // What the learner has written and tried in each rule exercise. It is stored with every key press, one key per exercise.
 
 import { create } from 'zustand';
-import { isRecord, itemsOf, NO_ROOM, parseJson, remember, watchOtherTabs } from '../session/memory.ts';
+import {
+  isRecord,
+  itemsOf,
+  NO_ROOM,
+  parseJson,
+  remember,
+  watchOtherTabs,
+} from '../session/memory.ts';
 import { showNote } from '../session/page-notes.ts';
 import { askToPersist } from '../session/persistence.ts';
 
