@@ -30,7 +30,7 @@ export const lateLetter: TrueStory = {
         until: '1500ms',
         expect: ["leader('r1') == 's1'"],
         highlight: ['store:s1', 'store:s2'],
-        say: 'S1 is asked to hand its leadership to S2. Nothing comes of it, so S1 gives up and keeps leading.',
+        say: 'S1 is asked to hand its leadership to S2. S2 does not take over, so S1 gives up and keeps leading.',
       },
       {
         id: 'renewed',
