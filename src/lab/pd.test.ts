@@ -158,9 +158,6 @@ describe('asking PD', () => {
     ['scheduler resume evict-leader', /scheduler add evict-leader-scheduler/],
     ['scheduler add evict-leader', /needs a store/],
     ['scheduler add shuffle', /There is no scheduler `shuffle`/],
-    ['operator add merge-region r1 r2', /cannot merge/],
-    ['operator add merge 1 2', /cannot merge/],
-    ['merge r1 r2', /cannot merge/],
     ['unsafe remove-failed-stores 1,2', /no unsafe recovery/],
     ['config set pd.max-store-down-time 20s', 'command'],
     [

@@ -4,6 +4,7 @@ import { CORRECTIONS } from '../tikv/editions.ts';
 import { MUTATIONS } from '../tikv/raft/mutations.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
 import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/rules.ts';
+import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 
@@ -14,6 +15,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...Object.keys(TXN_MUTATIONS),
   ...RULE_IDS,
   ...STORE_RULES,
+  ...MERGE_RULES,
   ...PD_RULES,
   ...Object.values(TXN_MUTATIONS),
   'txn/max-ts-synced',

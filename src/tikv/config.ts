@@ -163,6 +163,15 @@ export const SETTINGS = {
     'How often a leader checks whether its Region is too large.',
     [10, 3_600_000],
   ),
+  'raftstore.merge-max-log-gap': count(
+    [10, 10],
+    'A leader begins a merge only if no replica lacks more entries than this.',
+  ),
+  'raftstore.merge-check-tick-interval': ms(
+    [200, 2000],
+    'How often a frozen replica checks whether its merge can be committed or must be rolled back.',
+    [10, 3_600_000],
+  ),
   'raftstore.hibernate-regions': flag(false, true, 'Idle Regions hibernate: their timers stop.'),
   'raftstore.right-derive-when-split': flag(
     true,
@@ -237,6 +246,25 @@ export const SETTINGS = {
     [1, 4],
     'How many operators move hot Regions at the same time. 0 turns this off.',
     [0, 1000],
+  ),
+  'schedule.merge-schedule-limit': count(
+    [8, 8],
+    'How many operators merge Regions at the same time. Each merge takes two.',
+    [0, 1000],
+  ),
+  'schedule.max-merge-region-keys': count(
+    [0, 540_000],
+    'PD merges a Region with at most this many keys into a neighbor. 0 turns this off.',
+    [0, 100_000_000],
+  ),
+  'schedule.max-merge-region-size': bytes(
+    [432, 56623104],
+    'PD merges a Region only if it holds at most this much data. (PD counts MiB.)',
+  ),
+  'schedule.split-merge-interval': ms(
+    [60_000, 3_600_000],
+    'PD does not merge a Region for this long after its split, or after PD started.',
+    [0, 36_000_000],
   ),
   'schedule.hot-region-cache-hits-threshold': count(
     [2, 3],

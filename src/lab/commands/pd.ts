@@ -89,6 +89,10 @@ const request = describe<PdCommand>(
       },
       printSplit,
     ),
+    'merge-region': entry(
+      { region, target: region },
+      (asked) => `merge r${asked.region} r${asked.target}`,
+    ),
     'scatter-region': entry({ region }, (asked) => `operator add scatter-region r${asked.region}`),
     'remove-operator': entry({ region }, (asked) => `operator remove r${asked.region}`),
     'add-scheduler': ofScheduler('add'),

@@ -10,7 +10,6 @@ import { OUTSIDE } from '../commands/outside.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
-import { NO_MERGE } from '../verbs/pd-operators.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
@@ -53,8 +52,6 @@ const LONGEST = 24;
 
 /** pd-ctl commands that people may well try, and why Loom does not have them. */
 const NOT_HERE: ReadonlyMap<string, string> = new Map([
-  ['merge', NO_MERGE],
-  ['merge-region', NO_MERGE],
   [
     'unsafe',
     'Loom has no unsafe recovery. TiKV can rebuild a Region from its remaining replicas (unsafe remove-failed-stores). Here a killed store still has its disk, so start it again: restart s1',

@@ -3,6 +3,7 @@
 
 import { byType, type ByType } from '../../base/by-type.ts';
 import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
+import { mergeStepOf } from '../../tikv/pd/operator.ts';
 import type { OperatorStatus, OperatorStep, PeerAt } from '../../tikv/pd/operator-types.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
 import { clock } from '../../projections/state/format.ts';
@@ -30,11 +31,14 @@ const STEPS: ByType<OperatorStep, string> = {
   RemovePeer: (step) => `remove peer on store ${step.fromStore}`,
   ChangePeerV2Enter: (step) => `use joint consensus${changes(step)}`,
   ChangePeerV2Leave: (step) => `leave joint state${changes(step)}`,
+  MergeRegion: (step) => `merge region ${step.from.id} into region ${step.to.id}`,
   SplitRegion: (step) => `split region with policy ${step.policy.toUpperCase()}`,
 };
 
 /** `mv peer: store [1] to [4]` */
 function brief({ regionId, steps }: OperatorState['plan']): string {
+  const merge = mergeStepOf({ steps });
+  if (merge !== null) return `merge: region ${merge.from.id} to ${merge.to.id}`;
   const list = (stores: readonly StoreId[]) => `[${stores.join(',')}]`;
   const added = steps.flatMap((step) => (step.type === 'AddLearner' ? [step.toStore] : []));
   const gone = steps.flatMap((step) => (step.type === 'RemovePeer' ? [step.fromStore] : []));

@@ -101,7 +101,7 @@ export const storesIn = ({ pd }: World, wanted: string | null): StoreId[] =>
     .map(({ id }) => id);
 
 /** What `operator show` may be narrowed to. */
-export const OPERATOR_WORDS = ['admin', 'leader', 'region', 'waiting'] as const;
+export const OPERATOR_WORDS = ['admin', 'leader', 'region', 'merge', 'waiting'] as const;
 export type OperatorWord = (typeof OPERATOR_WORDS)[number];
 
 /** None ever waits here: operators start at once. */

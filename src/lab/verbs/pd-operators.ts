@@ -19,9 +19,6 @@ import { historyText, operatorsText, operatorText, schedulersText } from '../pd-
 import { asks, knows, numberOf, storeOf } from './pd-answers.ts';
 import type { Action } from './verb.ts';
 
-export const NO_MERGE =
-  'Loom cannot merge Regions yet, only split them. In TiKV, PD can merge them.';
-
 const OPERATORS = [
   'transfer-leader',
   'add-peer',
@@ -30,6 +27,7 @@ const OPERATORS = [
   'transfer-peer',
   'transfer-region',
   'split-region',
+  'merge-region',
   'scatter-region',
 ] as const;
 
@@ -40,9 +38,6 @@ export function operator(args: Args): Action {
   if (word === 'show' || args.done) return shown(args);
   if (word === 'check')
     return knows(args.isPdCtl ? operatorStatusJson : operatorText, args.region());
-  const wanted = args.peek();
-  if (wanted === 'merge-region' || wanted === 'merge')
-    throw new LineProblem(NO_MERGE, args.place());
   const type = args.oneOf(OPERATORS, 'an operator');
   const region = args.region();
   switch (type) {
@@ -52,6 +47,8 @@ export function operator(args: Args): Action {
       return asks({ type, region, peers: targets(args) });
     case 'split-region':
       return splitRegion(args, region);
+    case 'merge-region':
+      return asks({ type, region, target: args.region() });
     case 'scatter-region':
       return asks({ type, region });
     default:

@@ -70,7 +70,7 @@ export const PD_VERBS: readonly Verb[] = [
   {
     aliases: ['operators'],
     usage:
-      'operator show [KIND] | history | add transfer-leader|add-peer|add-learner|remove-peer REGION STORE | add transfer-peer REGION FROM TO | add transfer-region REGION STORE ROLE… | add split-region REGION [--keys KEY] | add scatter-region REGION | check [REGION] | remove REGION',
+      'operator show [KIND] | history | add transfer-leader|add-peer|add-learner|remove-peer REGION STORE | add transfer-peer REGION FROM TO | add transfer-region REGION STORE ROLE… | add split-region REGION [--keys KEY] | add merge-region REGION REGION | add scatter-region REGION | check [REGION] | remove REGION',
     what: 'Asks PD to change a Region, shows what PD is doing, or cancels it.',
     example: 'operator add transfer-leader r1 s2',
     read: operator,
@@ -89,6 +89,13 @@ export const PD_VERBS: readonly Verb[] = [
     what: 'Asks PD to split a Region in the middle, or at a key.',
     example: 'split m',
     read: split,
+  },
+  {
+    aliases: ['merge-region'],
+    usage: 'merge REGION REGION',
+    what: 'Asks PD to merge the first Region into the second, which must be next to it.',
+    example: 'merge r1001 r1',
+    read: (args) => asks({ type: 'merge-region', region: args.region(), target: args.region() }),
   },
   {
     aliases: ['scale-out'],

@@ -80,6 +80,10 @@ const REQUESTS: RequestTable = {
     does: `split ${region === null ? 'the Region' : `Region ${region}`}${key === undefined ? '' : ` at ${textOf(key)}`}`,
     mark: region === null ? 'split' : `split R${region}`,
   }),
+  'merge-region': ({ region, target }) => ({
+    does: `merge Region ${region} into Region ${target}`,
+    mark: `merge R${region}`,
+  }),
   'scatter-region': ({ region }) => ({
     does: `scatter Region ${region}`,
     mark: `scatter R${region}`,

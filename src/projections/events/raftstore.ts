@@ -1,7 +1,7 @@
-// Regions on their stores: proposals, reads, members, splits, sleep.
+// Regions on their stores: proposals, reads, members, splits, merges, sleep.
 
 import { storeNode } from '../../tikv/ids.ts';
-import { listed, nodeName } from '../state/format.ts';
+import { listed, nodeName, plural } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { regionErrorWords } from '../words/region-error-words.ts';
 import { elects, lineOf, replicates, serves, type LinesTable } from './table.ts';
@@ -63,6 +63,25 @@ export const raftstore = {
     const parts = listed(regions.map(({ id }) => String(id)));
     return replicates(scene, 'commit', `split Region ${region} into Regions ${parts}`);
   },
+  'raftstore/merge-prepared': ({ region, target }, scene) =>
+    replicates(scene, 'commit', `froze Region ${region} to merge it into Region ${target.id}`),
+  'raftstore/merge-catching-up': ({ region, target, missing, commit }, scene) => {
+    const what =
+      missing === 0
+        ? `learned from Region ${target} that entry ${commit} of Region ${region} is committed`
+        : `took ${plural(missing, 'missing entry', 'missing entries')} of Region ${region} from the log of Region ${target}`;
+    return replicates(scene, 'append', what);
+  },
+  'raftstore/region-merged': ({ region, source }, scene) =>
+    replicates(scene, 'commit', `merged Region ${source.id} into Region ${region}`),
+  'raftstore/merge-doubted': ({ region, target }, scene) =>
+    replicates(
+      scene,
+      'refused',
+      `asked to roll back the merge of Region ${region}: Region ${target} has changed`,
+    ),
+  'raftstore/merge-rolled-back': ({ region }, scene) =>
+    replicates(scene, 'commit', `rolled back the merge: Region ${region} is serving again`),
 } satisfies LinesTable<'raftstore'>;
 
 const CHANGES: Readonly<Record<string, string>> = {
@@ -78,16 +97,23 @@ const changeWords = (detail: string): string =>
     (_, sign: string, store: string, more: string) => `S${store} ${CHANGES[sign]}${more && ', '}`,
   );
 
+/** The journal writes a Region as `r5`. */
+const regionsIn = (detail: string): string => detail.replace(/\br(\d+)/, 'Region $1');
+
 const PROPOSED: Readonly<Record<string, (detail: string) => string>> = {
   'change-peer': (detail) => `a membership change (${changeWords(detail)})`,
   'compact-log': () => 'to compact the log',
   'batch-split': () => 'to split the Region',
+  'prepare-merge': (detail) => `to freeze the Region and merge it ${regionsIn(detail)}`,
+  'commit-merge': (detail) => `to take over ${regionsIn(detail)}`,
+  'rollback-merge': () => 'to roll back the merge',
 };
 
 const ORDERS = {
   'change-peer': (detail: string) => `to change the members: ${changeWords(detail)}`,
   'transfer-leader': (store: string) => `to transfer leadership to ${nodeName(store)}`,
   split: () => 'to split the Region',
+  merge: (target: string) => `to merge the Region into ${regionsIn(target)}`,
 } as const;
 
 const WAKES = {
@@ -121,4 +147,5 @@ const DESTROYED = {
   replaced: 'a newer replica takes its place',
   told: 'the other members say that it was removed',
   forgotten: 'PD says that it was removed',
+  merged: 'the Region was merged into another',
 } as const;

@@ -5,6 +5,7 @@ import { textOf, type Bytes } from '../../base/bytes.ts';
 import { countWhile } from '../../base/sorted.ts';
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { decodeBytes, RAW_PREFIX, TXN_PREFIX } from '../../tikv/mvcc/key.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import { canDecide, isAlive, storesOf } from './questions.ts';
 import type { Replica } from '../state/raft.ts';
@@ -139,6 +140,8 @@ export function holdsUnsplit(replica: Replica | undefined, region: MappedRegion)
   if (range === null || range === undefined) return false;
   return (
     range.epoch.version < region.region.epoch.version &&
+    // A replica that has not applied a merge lacks keys instead.
+    (replica?.region !== region.id || covers(range, region.region)) &&
     range.startKey <= region.region.startKey &&
     (range.endKey === '' || region.region.startKey < range.endKey)
   );

@@ -119,6 +119,31 @@ export function noteSplit(
   put(world, at, { type: 'splits', before, after, region, keys, bySize }, earlier);
 }
 
+/** Call before the step is folded. Only the first store that applies it counts. */
+export function noteMerge(
+  world: World,
+  at: Micros,
+  event: Extract<
+    RaftstoreEvent,
+    { type: 'raftstore/region-merged' | 'raftstore/merge-rolled-back' }
+  >,
+): void {
+  const { region: target, to } = event;
+  const known = world.regions[target]?.region;
+  if (known === undefined || !isNewer(to, known)) return;
+  if (event.type === 'raftstore/merge-rolled-back') {
+    const words = `The merge was rolled back. Region ${to.id} is serving again`;
+    return putSingle(world, at, 'merge-rolled-back', words);
+  }
+  const after = Object.keys(world.regions).length - 1;
+  put(
+    world,
+    at,
+    { type: 'merges', source: event.source.id, target, after },
+    openItem(world, 'merges'),
+  );
+}
+
 /** Call before the event is folded. */
 export function notePd(world: World, at: Micros, event: PdEvent): void {
   if (event.type === 'pd/command-refused')
@@ -139,6 +164,8 @@ export function notePd(world: World, at: Micros, event: PdEvent): void {
 }
 
 function moveKind({ steps }: OperatorPlan): 'replica-moves' | 'leader-moves' | null {
+  // The merge itself is the news.
+  if (steps.some(({ type }) => type === 'MergeRegion')) return null;
   if (steps.some(({ type }) => type === 'AddLearner' || type === 'RemovePeer'))
     return 'replica-moves';
   return steps.some(({ type }) => type === 'TransferLeader') ? 'leader-moves' : null;

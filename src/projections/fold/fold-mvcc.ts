@@ -205,3 +205,16 @@ export function foldSplitVersions(
     );
   for (const part of skipped) foldRemoved(world, node, part);
 }
+
+/** A store has applied CommitMerge: the keys of the source are the target's from here on. */
+export function foldMergedVersions(
+  world: World,
+  node: NodeId,
+  { region, source }: Extract<RaftstoreEvent, { type: 'raftstore/region-merged' }>,
+): void {
+  const all = world.transactions.versions[node] ?? [];
+  if (all.some((rows) => rows.region === source.id))
+    ownVersions(world)[node] = all.map((rows) =>
+      rows.region === source.id ? { ...rows, region } : rows,
+    );
+}

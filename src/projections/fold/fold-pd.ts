@@ -6,6 +6,7 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { dropMergeOrders } from './fold-merge.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
@@ -174,6 +175,7 @@ export function foldPdKilled(world: World, at: Micros): void {
 export function foldPdDown(world: World): void {
   const pd = own(world, world, 'pd');
   pd.operators = {};
+  dropMergeOrders(world, world.at);
   for (const { before } of pd.unsynced.toReversed())
     if ('id' in before) own(world, pd, 'stores')[before.id] = before;
     else Object.assign(pd, before);

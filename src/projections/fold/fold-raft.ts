@@ -27,6 +27,7 @@ import {
   putReplica,
 } from './fold-region.ts';
 import { majoritiesOf, membersFrom, membersOf, votersIn } from '../state/membership.ts';
+import { isMergedAway } from './fold-merge.ts';
 import { own, ownNode, ownReplica, type Own } from '../state/copy-on-write.ts';
 import type { Campaign, LogWindow, Replica, Role, VoteAnswer } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
@@ -100,6 +101,7 @@ function startPeer(world: World, at: Micros, store: NodeId, event: PeerStarted):
     commit,
     applied,
     disk: { term, vote, lastIndex, lastTerm },
+    ...(event.mergingInto !== undefined && { mergingInto: event.mergingInto }),
   });
   termSpan(world, { region: region.id, term, at });
 }
@@ -108,6 +110,7 @@ function rememberRegion(world: World, region: Region, applied: number): void {
   const regions = own(world, world, 'regions');
   const known = regions[region.id];
   if (known === undefined) {
+    if (isMergedAway(world, region)) return;
     const whole = applied <= RAFT_INIT_LOG_INDEX;
     regions[region.id] = { region, applied, data: [], whole };
   } else if (isNewer(region, known.region)) {

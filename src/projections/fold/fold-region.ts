@@ -86,8 +86,13 @@ export function foldReplica(
   switch (event.type) {
     case 'raftstore/log-compacted':
       return compactLog(own(world, replica, 'log'), event.firstIndex);
+    case 'raftstore/merge-prepared':
+    case 'raftstore/merge-rolled-back':
+    case 'raftstore/region-merged':
     case 'raftstore/region-changed': {
       replica.described = event.to;
+      if (event.type === 'raftstore/merge-prepared') replica.mergingInto = event.target.id;
+      if (event.type === 'raftstore/merge-rolled-back') replica.mergingInto = undefined;
       const known = world.regions[event.region];
       if (known !== undefined && isNewer(event.to, known.region))
         own(world, world, 'regions')[event.region] = { ...known, region: event.to };
@@ -143,6 +148,7 @@ function install(
   { index, term, to }: Extract<RaftstoreEvent, { type: 'raftstore/snapshot-installed' }>,
 ): void {
   replica.installing = null;
+  if (replica.mergingInto !== undefined) replica.mergingInto = undefined;
   replica.described = to;
   if (replica.log.lastIndex <= index) replica.log = emptyLog(index + 1);
   else compactLog(own(world, replica, 'log'), index + 1);

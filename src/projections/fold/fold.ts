@@ -9,13 +9,22 @@ import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts'
 import {
   foldDestroyed,
   foldInstalled,
+  foldMergedVersions,
   foldRemoved,
   foldSplitVersions,
   foldTimestamps,
   foldVersions,
 } from './fold-mvcc.ts';
 import { foldAbandoned, foldTransactions, foldTxnKeys } from './fold-transactions.ts';
-import { noteClient, noteCommand, noteElection, notePd, noteSplit } from './fold-history.ts';
+import {
+  noteClient,
+  noteCommand,
+  noteElection,
+  noteMerge,
+  notePd,
+  noteSplit,
+} from './fold-history.ts';
+import { foldMerge, foldMergeOrder } from './fold-merge.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
 import {
   foldLateRefusal,
@@ -60,11 +69,16 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
   },
   raftstore(world, at, { node }, event) {
     if (event.type === 'raftstore/region-split') noteSplit(world, at, event);
-    foldRaftstore(world, at, node, event);
     const { type } = event;
+    if (type === 'raftstore/region-merged' || type === 'raftstore/merge-rolled-back')
+      noteMerge(world, at, event);
+    foldMerge(world, at, node, event);
+    foldRaftstore(world, at, node, event);
     if (type === 'raftstore/read-served') foldServed(world, node, event);
     if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);
-    if (type === 'raftstore/peer-destroyed') foldRemoved(world, node, event.region);
+    if (type === 'raftstore/peer-destroyed' && event.reason !== 'merged')
+      foldRemoved(world, node, event.region);
+    if (type === 'raftstore/region-merged') foldMergedVersions(world, node, event);
     if (type === 'raftstore/region-split') foldSplitVersions(world, node, event);
     if (type === 'raftstore/order-received') foldOrder(world, node, event);
     if (type === 'raftstore/admin-refused') foldLateRefusal(world, node, event);
@@ -92,6 +106,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
   },
   pd(world, at, _id, event) {
     notePd(world, at, event);
+    foldMergeOrder(world, at, event);
     foldPd(world, at, event);
     foldTimestamps(world, event);
     if (event.type === 'pd/region-answered') foldLookup(world, at, event.to);

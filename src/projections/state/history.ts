@@ -18,6 +18,7 @@ export type Topic =
   | 'unknown'
   | 'answer'
   | 'refusal'
+  | 'merge-rolled-back'
   | 'store-down'
   | 'store-empty';
 
@@ -43,6 +44,14 @@ export type HistoryFacts =
       readonly keys: readonly string[];
       /** PD ordered none of them. */
       readonly bySize: boolean;
+    }
+  | {
+      readonly type: 'merges';
+      /** The newest: the Region that went away, and the one that took over. */
+      readonly source: RegionId;
+      readonly target: RegionId;
+      /** Regions in the cluster afterward. */
+      readonly after: number;
     }
   | {
       readonly type: 'replica-moves' | 'leader-moves';

@@ -1,8 +1,9 @@
-// What the timeline shows: who led when, which writes ended how, which faults were made, when Regions split.
+// What the timeline shows: who led when, which writes ended how, which faults were made, when Regions split and merged.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Command } from '../../sim/command.ts';
+import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 
 export interface Timeline {
@@ -12,6 +13,7 @@ export interface Timeline {
   readonly writes: readonly WriteMark[];
   readonly faults: readonly FaultMark[];
   readonly splits: readonly SplitMark[];
+  readonly merges: readonly MergeMark[];
 }
 
 /** A term, from the first moment that anybody was in it. It ends where the next one begins. */
@@ -56,6 +58,25 @@ export interface SplitMark {
   /** The Region before, and its left and right parts. */
   readonly before: Region;
   readonly parts: readonly [left: Region, right: Region];
+}
+
+/** One attempt to merge, from PD's order on. Each time is that of the first store, and null until then. */
+export interface MergeMark {
+  readonly at: Micros;
+  /** The Region that goes away, and the one that takes over, before it does. */
+  readonly source: Region;
+  readonly target: Region;
+  /** Null if no operator was running. */
+  readonly reason: OperatorReason | null;
+  /** Replicas of the source that have to move to the target's stores first. */
+  readonly moves: readonly { readonly from: NodeId; readonly to: NodeId }[];
+  readonly linedUpAt: Micros | null;
+  readonly frozenAt: Micros | null;
+  /** Of CommitMerge, in the target's log. */
+  readonly index: number | null;
+  readonly mergedAt: Micros | null;
+  /** The last replica of the source is gone. Without `mergedAt`: the merge was rolled back, or never froze its source. */
+  readonly endedAt: Micros | null;
 }
 
 /** A command that broke, healed or changed something. */

@@ -45,6 +45,10 @@ export function itemText(item: HistoryItem): string {
       return item.before === 1 && item.bySize
         ? `Writes split 1 Region into ${commas(item.after)}.`
         : `Splits took the cluster from ${plural(item.before, 'Region')} to ${commas(item.after)}.`;
+    case 'merges':
+      return count === 1
+        ? `Region ${item.source} merged into Region ${item.target}.`
+        : `${commas(count)} merges left ${plural(item.after, 'Region')}. The last was Region ${item.source} into Region ${item.target}.`;
     case 'replica-moves':
       if (item.each !== null)
         return `PD evened out the stores: ${plural(item.each, 'replica')} each.`;

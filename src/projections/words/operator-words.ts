@@ -8,6 +8,7 @@ import type {
   OperatorStep,
   PeerAt,
 } from '../../tikv/pd/operator-types.ts';
+import { mergeStepOf } from '../../tikv/pd/operator.ts';
 import type { KeyRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import type { OperatorState, withoutRoom } from '../state/pd.ts';
 import { keyText } from '../facts/region-map.ts';
@@ -17,6 +18,9 @@ const store = (id: StoreId): string => nodeName(storeNode(id));
 
 /** After `PD will`, the steps as one plan: `move the replica of Region 5 from S1 to S4`. */
 export function planWords(region: RegionId, steps: readonly OperatorStep[]): string {
+  const merge = mergeStepOf({ steps });
+  if (merge !== null && steps.length > 1)
+    return `${planWords(region, steps.slice(0, -1))}, then ${STEPS.MergeRegion(merge, region)}`;
   const added = steps.flatMap((step) => (step.type === 'AddLearner' ? [store(step.toStore)] : []));
   const gone = steps.flatMap((step) => (step.type === 'RemovePeer' ? [store(step.fromStore)] : []));
   const replicas = (stores: readonly string[]) => (stores.length === 1 ? 'replica' : 'replicas');
@@ -46,6 +50,10 @@ const STEPS: ByType<OperatorStep, string, [region: RegionId]> = {
       ? `move Region ${region} to a joint configuration to ${changeWords(step)}`
       : `${changeWords(step)} in Region ${region}`,
   ChangePeerV2Leave: (_, region) => `let Region ${region} leave the joint configuration`,
+  MergeRegion: ({ from, to, isPassive }) =>
+    isPassive
+      ? `keep Region ${to.id} unchanged until it has taken over Region ${from.id}`
+      : `merge Region ${from.id} into Region ${to.id}`,
   SplitRegion: ({ policy, keys }, region) =>
     policy === 'usekey' && keys.length > 0
       ? `split Region ${region} at ${listed(keys.map(keyText))}`
@@ -79,6 +87,10 @@ const DONE: ByType<OperatorStep, string, [region: RegionId]> = {
       ? `Region ${region} entered a joint configuration`
       : `Region ${region} ${changeWords(step, 'd')}`,
   ChangePeerV2Leave: (_, region) => `Region ${region} left the joint configuration`,
+  MergeRegion: ({ from, to, isPassive }) =>
+    isPassive
+      ? `Region ${to.id} took over the keys of Region ${from.id}`
+      : `Region ${from.id} was merged into Region ${to.id}`,
   SplitRegion: (_, region) => `Region ${region} was split`,
 };
 
@@ -107,6 +119,8 @@ const REASONS: ByType<OperatorReason, string> = {
   'grant-leader': ({ store: id }) => `${store(id)} must lead every Region that it holds`,
   role: ({ store: id, role }) => `a placement rule makes ${store(id)} a ${role}`,
   'rule-bounds': ({ groups }) => `the rules or labels of ${listed(groups)} begin or end there`,
+  small: ({ keys }) =>
+    keys === 0 ? 'the source is empty' : `the source has only ${plural(keys, 'key')}`,
   joint: () => 'it is still in a joint configuration',
   learner: ({ store: id }) => `the learner on ${store(id)} has caught up`,
 };

@@ -308,6 +308,7 @@ const ERRORS: Readonly<Partial<Record<Extract<CallError, { type: 'refused' }>['e
     ServerIsBusy: 'the store is busy',
     DiskFull: 'the disk is full',
     RegionNotInitialized: 'the replica has no data yet',
+    ProposalInMergingMode: 'the Region is being merged',
     ReadIndexNotReady: 'the leader cannot read yet',
     KeyIsLocked: 'another transaction holds a lock',
     TxnNotFound: 'the transaction that holds the lock is not known yet',

@@ -21,6 +21,7 @@ const ERRORS: ByType<RegionError, string> = {
   RaftEntryTooLarge: ({ size, limit }) =>
     `the entry has ${commas(size)} bytes, and the limit is ${commas(limit)}`,
   RegionNotInitialized: ({ regionId }) => `its replica of Region ${regionId} has no data yet`,
+  ProposalInMergingMode: ({ regionId }) => `Region ${regionId} is frozen for a merge`,
   ReadIndexNotReady: ({ reason }) => `it cannot read yet: ${reason}`,
   UndeterminedResult: ({ why }) => `outcome unknown, because ${doubtWords(why)}`,
 };

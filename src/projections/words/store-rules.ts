@@ -50,6 +50,26 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A store takes a snapshot only if it includes its own peer, brings something new, and overlaps no other Region.',
     found: (_, holds) => (holds ? 'it does' : 'it does not'),
   },
+  'raftstore/merge-freezes-source': {
+    rule: 'After PrepareMerge, the source of a merge rejects reads and writes, because its target takes over only the log up to there.',
+    found: (_, holds) => (holds ? 'it is not merging' : 'it is frozen'),
+  },
+  'raftstore/merge-suspects-lease': {
+    rule: 'A leader stops trusting its lease as soon as PrepareMerge is committed, because other stores can finish the merge without it.',
+    found: (_, holds) => (holds ? 'no PrepareMerge is committed' : 'PrepareMerge is committed'),
+  },
+  'raftstore/merge-catches-up': {
+    rule: 'A store applies CommitMerge only after its replica of the source has applied everything up to PrepareMerge.',
+    found: (f) => `it applied up to ${f('applied')}, and PrepareMerge is entry ${f('commit')}`,
+  },
+  'raftstore/merge-rollback-quorum': {
+    rule: 'A merge is rolled back only if a majority of the source’s replicas have seen the target change.',
+    found: (_, holds) => (holds ? 'a majority has' : 'no majority has'),
+  },
+  'raftstore/merge-syncs-max-ts': {
+    rule: 'After a merge, the leader gets a fresh timestamp before it computes commit timestamps, because another store may have served later reads.',
+    found: (_, holds) => (holds ? 'it has one' : 'it waits for PD'),
+  },
   'pd/liveness-by-heartbeat': {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),

@@ -7,7 +7,15 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RecordOf } from './record-of.ts';
 
+/** Each gives the Region a new epoch on one store. */
+export const MERGE_EVENTS = [
+  'raftstore/merge-prepared',
+  'raftstore/merge-rolled-back',
+  'raftstore/region-merged',
+] as const;
+
 export const RANGE_EVENTS = [
+  ...MERGE_EVENTS,
   'raftstore/peer-started',
   'raftstore/region-changed',
   'raftstore/region-split',
@@ -60,6 +68,7 @@ type EffectPrinter = Extract<
   {
     type:
       | 'raftstore/peer-started'
+      | (typeof MERGE_EVENTS)[number]
       | 'raftstore/region-changed'
       | 'raftstore/region-split'
       | 'raftstore/snapshot-installed';

@@ -5,6 +5,7 @@ import { storeNode } from '../../tikv/ids.ts';
 import type { Region, RegionEpoch } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import { partOf } from '../../tikv/raftstore/apply.ts';
+import { MERGE_EVENTS } from './atlas.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 
 type Epochs = Map<number, { readonly epoch: RegionEpoch; readonly by: RecordId }>;
@@ -23,6 +24,7 @@ export function epochMonotonic(): Judge {
     reads: [
       'raftstore/peer-started',
       'raftstore/region-changed',
+      ...MERGE_EVENTS,
       'raftstore/region-split',
       'raftstore/snapshot-installed',
       'network/sent',

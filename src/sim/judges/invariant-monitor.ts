@@ -22,6 +22,7 @@ import { onlyGarbage } from './garbage.ts';
 import { leaseExclusivity } from './leases.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
 import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
+import { mergeHandover } from './merges.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
 import { durableAck, persistBeforeReply } from './promises.ts';
 import {
@@ -69,6 +70,7 @@ export function allJudges(): Judge[] {
     epochMonotonic(),
     routeMonotonic(),
     splitConservation(),
+    mergeHandover(),
     keyInRegion(),
     noZombie(),
     peerIdentity(),

@@ -6,7 +6,7 @@ import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
-import { Atlas, RANGE_EVENTS } from './atlas.ts';
+import { Atlas, MERGE_EVENTS, RANGE_EVENTS } from './atlas.ts';
 import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
 import type { RecordOf } from './record-of.ts';
 
@@ -110,6 +110,7 @@ export function epochRange(): Judge {
     reads: [
       'raftstore/peer-started',
       'raftstore/region-changed',
+      ...MERGE_EVENTS,
       'raftstore/region-split',
       'raftstore/snapshot-installed',
       'pd/bootstrapped',

@@ -201,6 +201,7 @@ export class Calls {
         yield* this.backOff('regionNotInitialized', refused(error.type));
         return true;
       case 'ReadIndexNotReady':
+      case 'ProposalInMergingMode':
         yield* this.backOff('regionScheduling', refused(error.type));
         return true;
       case 'KeyNotInRegion':

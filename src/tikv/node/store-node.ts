@@ -187,6 +187,7 @@ export class StoreNode implements Node {
       this.#txn.onSplit(parent, regions);
       this.#pd.reportSplit(regions);
     }
+    for (const regionId of this.#store.merges.takeGrown()) this.#txn.onMerge(regionId);
     const touched = this.#store.takeTouched();
     this.#pd.follow(touched);
     for (const regionId of touched) {

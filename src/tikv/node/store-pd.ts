@@ -228,6 +228,7 @@ type Transfer = Extract<PdOrder['order'], { type: 'TransferLeader' }>;
 function wantedOf(order: PdOrder['order']): OrderedAdmin['wanted'] {
   if (order.type === 'ChangePeerV2') return { type: 'change-peer', changes: order.changes };
   if (order.type === 'TransferLeader') return { type: 'transfer-leader', to: transferees(order) };
+  if (order.type === 'Merge') return { type: 'merge', target: order.target };
   return { type: 'split', policy: order.policy, keys: order.keys };
 }
 
@@ -235,6 +236,7 @@ function orderWords(order: PdOrder['order']): string {
   if (order.type === 'ChangePeerV2')
     return adminWords({ type: 'change-peer', changes: order.changes });
   if (order.type === 'SplitRegion') return order.policy;
+  if (order.type === 'Merge') return `r${order.target.id}`;
   return transferees(order)
     .map((store) => `s${store}`)
     .join(' or ');

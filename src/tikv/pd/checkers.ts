@@ -1,8 +1,9 @@
 // Checks whether a Region needs a repair, in this order: a joint configuration that it is stuck in, placement rules
-// that begin or end inside its range, and its replicas.
+// that begin or end inside its range, and its replicas. A Region that needs none may be merged.
 // (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
 import type { StoreId } from '../ids.ts';
+import { checkMerge } from './merge-checker.ts';
 import { isJoint } from './operator.ts';
 import type { OperatorStep, PeerAt } from './operator-types.ts';
 import { boundsInside, type KeyRange } from './placement-rules.ts';
@@ -18,7 +19,7 @@ export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | n
   if (known.leader === null || view.operators.has(known.region.id)) return null;
   if (view.isOutOfReach(known)) return null;
   if (isJoint(known.region)) return leaveJoint(view, known);
-  const repair = repairOf(view, known);
+  const repair = repairOf(view, known) ?? checkMerge(view, known);
   return repair?.desc === view.pausedOn(known) ? null : repair;
 }
 

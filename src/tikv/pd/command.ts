@@ -86,6 +86,8 @@ export type PdCommand =
       /** Which of the two key spaces the keys are of. */
       readonly space: 'raw' | 'txn';
     }
+  /** `region` goes away, and `target` takes over its keys. */
+  | { readonly type: 'merge-region'; readonly region: RegionId; readonly target: RegionId }
   | { readonly type: 'scatter-region'; readonly region: RegionId }
   | { readonly type: 'remove-operator'; readonly region: RegionId }
   | SchedulerCommand

@@ -5,7 +5,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
-import type { Micros, PeerId, StoreId } from '../ids.ts';
+import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
 import { checkRegion } from './checkers.ts';
 import { operatorFor, type OperatorCommand } from './handler.ts';
@@ -52,6 +52,8 @@ export class Coordinator {
   #patrolFrom: Bytes;
   #bootedAt: Micros;
   #isPrepared: boolean;
+  /** When each Region was last split, until it may be merged again. (PD: splitCache) */
+  readonly #splits: Map<RegionId, Micros>;
 
   constructor(parts: CoordinatorParts, saved?: SavedCoordinator) {
     this.#parts = parts;
@@ -65,6 +67,7 @@ export class Coordinator {
     this.#schedulers = new Schedulers(saved?.schedulers);
     this.#patrolFrom = saved?.patrolFrom ?? '';
     this.#bootedAt = saved?.bootedAt ?? parts.sink.now;
+    this.#splits = new Map(saved?.splits);
     this.#isPrepared = saved?.isPrepared ?? false;
   }
 
@@ -120,6 +123,7 @@ export class Coordinator {
       operators: this.operators.operators,
       setbacks: this.operators.setbacks,
       broken: this.#parts.broken.rules,
+      splitAt: (region) => this.#splits.get(region) ?? this.#bootedAt,
       placement,
       limits,
       isEvicted: runsFor('evict-leader-scheduler'),
@@ -130,6 +134,14 @@ export class Coordinator {
   /** The operator that a person wants; a text: why it cannot be. */
   operatorFor(command: OperatorCommand): Proposal | string {
     return operatorFor(this.view(), command, this.#scatterer);
+  }
+
+  /** These Regions are the parts of a split. (PD: RecordRegionSplit) */
+  noteSplit(regions: readonly RegionId[]): void {
+    const { sink, settings } = this.#parts;
+    const interval = microsOf(settings['schedule.split-merge-interval']);
+    for (const [id, at] of this.#splits) if (sink.now - at >= interval) this.#splits.delete(id);
+    for (const id of regions) this.#splits.set(id, sink.now);
   }
 
   onHeartbeat(known: KnownRegion): void {
@@ -209,6 +221,7 @@ export class Coordinator {
       patrolFrom: this.#patrolFrom,
       bootedAt: this.#bootedAt,
       isPrepared: this.#isPrepared,
+      splits: [...this.#splits],
     };
   }
 }

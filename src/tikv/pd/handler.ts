@@ -7,6 +7,7 @@ import { encodeRawKey } from '../raftstore/raw-codec.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { StoreId } from '../ids.ts';
 import type { PdCommand, RegionTarget } from './command.ts';
+import { mergeFor } from './merge-checker.ts';
 import type { TargetPeer } from './operator-builder.ts';
 import { rulesLetLead } from './placement.ts';
 import type { RuleRole } from './placement-rules.ts';
@@ -27,6 +28,7 @@ export type OperatorCommand = Extract<
       | 'transfer-peer'
       | 'transfer-region'
       | 'split-region'
+      | 'merge-region'
       | 'scatter-region';
   }
 >;
@@ -58,6 +60,8 @@ export function operatorFor(
       return moveFor(view, known, command);
     case 'transfer-region':
       return placeFor(view, known, command.peers);
+    case 'merge-region':
+      return mergeFor(view, known, command.target);
     case 'scatter-region':
       return scatterer.scatter(view, known);
   }

@@ -157,6 +157,7 @@ export type RegionOrder =
   | { readonly type: 'ChangePeerV2'; readonly changes: readonly OrderedChange[] }
   /** `peers`: any of them will do, and the leader takes the one that has most of the log. */
   | { readonly type: 'TransferLeader'; readonly peer: Peer; readonly peers?: readonly Peer[] }
+  | { readonly type: 'Merge'; readonly target: Region }
   | {
       readonly type: 'SplitRegion';
       /** `approximate` and `scan` leave the key to the store; `usekey` says them. */

@@ -11,6 +11,7 @@ import type { PdOrder, PdResponse } from './message.ts';
 import {
   confVerChanged,
   deadEnd,
+  mergeStepOf,
   missesItsKeys,
   orderOf,
   stepFinished,
@@ -91,14 +92,29 @@ export class OperatorController {
 
   /** Starts it, or says why it cannot be. */
   add(proposal: Proposal): string | null {
+    const merge = mergeStepOf(proposal);
+    if (merge === null) return this.#start(proposal);
+    const steps = [{ ...merge, isPassive: true }];
+    const kinds = proposal.kinds.filter((kind) => kind === 'admin' || kind === 'merge');
+    const passive = { ...proposal, regionId: merge.to.id, kinds, steps };
+    return this.#blocker(passive) ?? this.#start(proposal) ?? this.#start(passive);
+  }
+
+  /** Why the Region's present operator does not make way; null if it does, or there is none. */
+  #blocker(proposal: Proposal): string | null {
+    const old = this.#operators.get(proposal.regionId);
+    const level = (of: Pick<OperatorPlan, 'priority'>) => PRIORITIES.indexOf(of.priority);
+    return old !== undefined && level(proposal) <= level(old)
+      ? `Region ${proposal.regionId} already has an operator: ${old.desc}. Wait for it, or: operator remove ${proposal.regionId}`
+      : null;
+  }
+
+  #start(proposal: Proposal): string | null {
     const { sink, regions } = this.#parts;
     const known = regions().byId(proposal.regionId);
     if (known === null) return `PD knows no Region ${proposal.regionId}.`;
     const old = this.#operators.get(proposal.regionId);
-    const level = (of: Pick<OperatorPlan, 'priority'>) => PRIORITIES.indexOf(of.priority);
-    if (old !== undefined && level(proposal) <= level(old))
-      return `Region ${proposal.regionId} already has an operator: ${old.desc}. Wait for it, or: operator remove ${proposal.regionId}`;
-    const full = this.#exceeded(proposal, known);
+    const full = this.#blocker(proposal) ?? this.#exceeded(proposal, known);
     if (full !== null) return full;
     const plan: OperatorPlan = {
       ...proposal,
@@ -209,6 +225,8 @@ export class OperatorController {
     for (const [id, { forgottenAt }] of this.#setbacks)
       if (forgottenAt <= sink.now || !this.#wantsProgress) this.#setbacks.delete(id);
     for (const operator of [...this.#operators.values()]) {
+      // The other half of its merge has ended it.
+      if (!this.#operators.has(operator.regionId)) continue;
       const known = regions().byId(operator.regionId);
       if (known === null) this.#end(operator, 'CANCELED', 'the Region is gone');
       else if (this.#wantsProgress && this.#givesUp(operator, known, passed)) continue;
@@ -223,6 +241,7 @@ export class OperatorController {
     const { settings, sink } = this.#parts;
     const place = { now: sink.now, settings, stores: this.#parts.stores() };
     const step = operator.steps[operator.step];
+    if (step?.type === 'MergeRegion' && step.isPassive) return false;
     if (step === undefined || isCopying(step, known, place)) {
       this.#waits.delete(regionId);
       return false;
@@ -253,6 +272,21 @@ export class OperatorController {
     this.#waits.delete(regionId);
     const { sink } = this.#parts;
     sink.emit({ type: 'pd/operator-ended', operator: id, regionId, desc, status, why });
+    this.#endOtherHalf(operator, status);
+  }
+
+  /** The two operators of a merge end together. (PD: removeRelatedMergeOperator) */
+  #endOtherHalf(ended: Operator, status: Ending): void {
+    const merge = mergeStepOf(ended);
+    if (merge === null) return;
+    const other = this.#operators.get(merge.isPassive ? merge.from.id : merge.to.id);
+    if (other?.id !== ended.id + (merge.isPassive ? -1 : 1)) return;
+    if (status !== 'SUCCESS')
+      return this.#end(other, 'CANCELED', `the operator of Region ${ended.regionId} ended`);
+    const { id: operator, regionId, steps } = other;
+    for (let { step } = other; step < steps.length; step++)
+      this.#parts.sink.emit({ type: 'pd/operator-step-finished', operator, regionId, step });
+    this.#end(other, status, null);
   }
 
   save() {

@@ -4,7 +4,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
-import type { RegionEpoch } from '../raftstore/region.ts';
+import type { Region, RegionEpoch } from '../raftstore/region.ts';
 
 export type OperatorStatus =
   | 'CREATED'
@@ -37,6 +37,13 @@ export type OperatorStep =
       readonly promote: readonly PeerAt[];
       readonly demote: readonly PeerAt[];
     }
+  /** Both Regions as they were when PD planned it. The target's step is passive: it only waits. */
+  | {
+      readonly type: 'MergeRegion';
+      readonly from: Region;
+      readonly to: Region;
+      readonly isPassive: boolean;
+    }
   | {
       readonly type: 'SplitRegion';
       readonly policy: 'approximate' | 'scan' | 'usekey';
@@ -45,7 +52,14 @@ export type OperatorStep =
     };
 
 /** Whose limit it counts against, and what it moves. */
-export type OperatorKind = 'admin' | 'leader' | 'region' | 'replica' | 'hot-region' | 'split';
+export type OperatorKind =
+  | 'admin'
+  | 'leader'
+  | 'region'
+  | 'replica'
+  | 'hot-region'
+  | 'split'
+  | 'merge';
 
 export type OperatorPriority = 'low' | 'medium' | 'high' | 'urgent';
 
@@ -91,6 +105,8 @@ export type OperatorReason =
       readonly toScore: number;
     }
   | { readonly type: 'evict-leader' | 'grant-leader'; readonly store: StoreId }
+  /** The source of a merge holds no more than this. */
+  | { readonly type: 'small'; readonly keys: number; readonly size: number }
   /** A joint configuration that nobody has left. */
   | { readonly type: 'joint' }
   /** A learner that nobody has promoted. */

@@ -2,6 +2,7 @@
 // it cannot continue. (PD: pkg/schedule/operator/step.go, operator.go)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { covers } from '../raftstore/merge.ts';
 import { peerOn, regionHolds, type Peer, type Region } from '../raftstore/region.ts';
 import type { OrderedChange, RegionOrder } from './message.ts';
 import type { Operator, OperatorStep, PeerAt } from './operator-types.ts';
@@ -15,6 +16,14 @@ type Transfer = Extract<OperatorStep, { type: 'TransferLeader' }>;
 /** The stores that may take the leadership over. */
 const targetsOf = ({ toStore, toStores }: Transfer): readonly StoreId[] => toStores ?? [toStore];
 
+export type MergeStep = Extract<OperatorStep, { type: 'MergeRegion' }>;
+
+/** Null for an operator that is no half of a merge. */
+export function mergeStepOf({ steps }: Pick<Operator, 'steps'>): MergeStep | null {
+  const last = steps.at(-1);
+  return last?.type === 'MergeRegion' ? last : null;
+}
+
 type Joint = Extract<OperatorStep, { type: 'ChangePeerV2Enter' | 'ChangePeerV2Leave' }>;
 
 /** An operator may take as long as all of its steps together. (PD: OpStep Timeout) */
@@ -23,6 +32,8 @@ export const timeoutOf = ({ steps }: Pick<Operator, 'steps'>): Micros =>
 
 function stepTimeout(step: OperatorStep): Micros {
   if (step.type === 'AddLearner') return SLOW_STEP;
+  // It ends with the source's operator.
+  if (step.type === 'MergeRegion' && step.isPassive) return Infinity;
   return 'promote' in step ? FAST_STEP * (step.promote.length + step.demote.length + 1) : FAST_STEP;
 }
 
@@ -55,6 +66,8 @@ export function stepFinished(step: OperatorStep, operator: Operator, known: Know
       return !isJoint(region) && demoted(region, step);
     case 'SplitRegion':
       return region.epoch.version > operator.regionEpoch.version;
+    case 'MergeRegion':
+      return step.isPassive && covers(region, step.from);
   }
 }
 
@@ -79,6 +92,8 @@ function changedBy(step: OperatorStep, region: Region): number {
     case 'TransferLeader':
     case 'SplitRegion':
       return 0;
+    case 'MergeRegion':
+      return Number(!step.isPassive && region.epoch.version > step.from.epoch.version);
     case 'AddLearner':
       return Number(peerAt(region, { storeId: step.toStore, peerId: step.peerId }) !== undefined);
     case 'PromoteLearner':
@@ -129,7 +144,18 @@ export function stepProblem(
         : null;
     case 'SplitRegion':
       return null;
+    case 'MergeRegion':
+      return mergeProblem(step, region);
   }
+}
+
+/** PrepareMerge raises the source's version by one, and RollbackMerge by another. */
+function mergeProblem({ from, to, isPassive }: MergeStep, region: Region): string | null {
+  const planned = isPassive ? to : from;
+  const changes = region.epoch.version - planned.epoch.version;
+  if (!covers(region, planned) || !covers(planned, region) || (isPassive && changes > 0))
+    return `Region ${region.id} has changed in the meantime`;
+  return changes > 1 ? 'the merge was rolled back' : null;
 }
 
 /**
@@ -197,6 +223,10 @@ export function orderOf(step: OperatorStep, region: Region): RegionOrder | null 
       return change();
     case 'SplitRegion':
       return { type: 'SplitRegion', policy: step.policy, keys: step.keys };
+    case 'MergeRegion':
+      return step.isPassive || region.epoch.version > step.from.epoch.version
+        ? null
+        : { type: 'Merge', target: step.to };
   }
 }
 

@@ -236,6 +236,7 @@ export class PlacementDriver {
       const [regionId = 0, ...peerIds] = this.#ids.take(1 + region.peers.length);
       return { regionId, peerIds };
     });
+    this.#cluster.coordinator.noteSplit([region.id, ...ids.map(({ regionId }) => regionId)]);
     this.#sink.emit({ type: 'pd/split-ids-given', regionId: region.id, ids });
     return { answer: { type: 'ask-batch-split', ids }, write: this.#lastWrite };
   }

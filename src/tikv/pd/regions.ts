@@ -134,6 +134,12 @@ export class RegionTree {
     return null;
   }
 
+  /** The last Region that begins below an encoded key. */
+  before(key: Bytes): KnownRegion | null {
+    if (key !== '') for (const [, id] of this.#byKey.reverseRange('', key)) return this.byId(id);
+    return null;
+  }
+
   /** In key order, from the one that holds `startKey` (or follows it) up to `endKey` (empty: no end). */
   scan(startKey: Bytes, endKey: Bytes, limit: number): KnownRegion[] {
     if (startKey === '' && endKey === '') return this.all().slice(0, limit);

@@ -68,6 +68,7 @@ export function stuckReason(
     if (step.type === 'TransferLeader') return `${name} has not taken over the leadership`;
   }
   if (step.type === 'SplitRegion') return `${leader} has not split the Region`;
+  if (step.type === 'MergeRegion') return `Region ${step.to.id} has not taken over the keys`;
   const [silent] = known.down;
   const hint = silent === undefined ? '' : `, and S${silent.peer.storeId} does not answer it`;
   return `${leader} has not changed the members${hint}`;

@@ -31,6 +31,7 @@ export interface ViewParts {
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly setbacks: Setbacks;
+  readonly splitAt: (region: RegionId) => Micros;
   /** Rules that are switched off. */
   readonly broken: readonly string[];
 }
@@ -58,6 +59,8 @@ export class ClusterView {
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly broken: readonly string[];
+  /** When the Region was last split, or else when PD started. */
+  readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
   readonly #setbacks: Setbacks;
   readonly #influence: Influence;
@@ -77,6 +80,7 @@ export class ClusterView {
     this.isEvicted = parts.isEvicted;
     this.isGranted = parts.isGranted;
     this.limits = parts.limits;
+    this.splitAt = parts.splitAt;
     this.broken = parts.broken;
     this.#setbacks = parts.setbacks;
     this.all = parts.regions.all();

@@ -6,6 +6,13 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { StoreId } from '../ids.ts';
 import type { ConfChangeType, ConfChangeV2 } from '../raft/conf-change.ts';
 import { sized, varint, type ByteReader } from './byte-codec.ts';
+import {
+  decodeMerge,
+  encodeMerge,
+  isMergeCommand,
+  mergeWords,
+  type MergeCommand,
+} from './merge.ts';
 import { decodePeer, encodePeer } from './region-codec.ts';
 import type { Peer } from './region.ts';
 import type { SplitRequest } from './split.ts';
@@ -17,6 +24,7 @@ export interface PeerChange {
 
 /** What an entry carries. */
 export type AdminCommand =
+  | MergeCommand
   /** Entries up to `compactIndex` are given up. */
   | { readonly type: 'compact-log'; readonly compactIndex: number; readonly compactTerm: number }
   /** None: leave the joint configuration; one: a simple change; two or more: enter a joint configuration. */
@@ -64,8 +72,10 @@ const TYPES: readonly ConfChangeType[] = ['AddNode', 'RemoveNode', 'AddLearnerNo
 const COMPACT_LOG = 1;
 const CHANGE_PEER = 2;
 const BATCH_SPLIT = 3;
+const MERGE = 16;
 
 export function encodeAdmin(command: AdminCommand): Bytes {
+  if (isMergeCommand(command)) return varint(MERGE) + encodeMerge(command);
   if (command.type === 'compact-log')
     return varint(COMPACT_LOG) + varint(command.compactIndex) + varint(command.compactTerm);
   if (command.type === 'batch-split') {
@@ -92,6 +102,7 @@ function decodeSplit(reader: ByteReader): SplitRequest {
 
 export function decodeAdmin(reader: ByteReader): AdminCommand {
   const kind = reader.varint();
+  if (kind === MERGE) return decodeMerge(reader);
   if (kind === COMPACT_LOG) {
     const compactIndex = reader.varint();
     return { type: 'compact-log', compactIndex, compactTerm: reader.varint() };
@@ -111,6 +122,7 @@ export function decodeAdmin(reader: ByteReader): AdminCommand {
 
 /** `+s4 -s1`: the command in a few words. */
 export function adminWords(command: AdminCommand): string {
+  if (isMergeCommand(command)) return mergeWords(command);
   if (command.type === 'compact-log') return `compact to ${command.compactIndex}`;
   if (command.type === 'batch-split')
     return `+${command.requests.map(({ newRegionId }) => `r${newRegionId}`).join(' +')}`;

@@ -41,7 +41,10 @@ export function admit(context: RequestContext, here: Here): Admission {
     return no({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
   if (!termRecent(context.term, peer.term).holds) return no({ type: 'StaleCommand' });
   const current = epochCurrent(context.regionEpoch, peer.region.epoch);
-  if (unlessBroken(current, here.broken).holds) return { ok: true, peer };
+  if (unlessBroken(current, here.broken).holds)
+    return peer.merge.isFrozen
+      ? no({ type: 'ProposalInMergingMode', regionId })
+      : { ok: true, peer };
   const currentRegions = withSiblings(peer.region, context.regionEpoch.version, here);
   return no({ type: 'EpochNotMatch', currentRegions });
 }

@@ -12,13 +12,15 @@ import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import { entryDigest, type Entry } from '../raft/entry.ts';
 import type { AdminCommand, PeerChange } from './admin-command.ts';
+import { applyMerge, type MergeExec } from './apply-merge.ts';
 import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
 import type { Engines, RaftApplyState } from './engines.ts';
 import type { DescribedEntry, RaftstoreEvent } from './event.ts';
+import { isMergeCommand, type CommitMerge, type MergeCommand } from './merge.ts';
 import type { RegionError } from './message.ts';
-import { peerOn, regionHolds, type Region, type RegionEpoch } from './region.ts';
+import { peerOn, regionHolds, sameEpoch, type Region, type RegionEpoch } from './region.ts';
 import { confVerCurrent, epochCurrent, unlessBroken } from './rules.ts';
 import { regionsAfterSplit } from './split.ts';
 
@@ -51,6 +53,7 @@ export interface ApplyResult {
 }
 
 export type Exec =
+  | MergeExec
   | { readonly type: 'log-compacted'; readonly index: number; readonly write: number }
   | {
       readonly type: 'peers-changed';
@@ -124,6 +127,7 @@ export class Applier {
   readonly #observer: ApplyObserver;
   readonly #broken: { readonly rules: readonly string[] };
   readonly #peerWithoutData: (regionId: RegionId) => PeerId | null;
+  readonly #merges: { isReady(command: CommitMerge): boolean };
   /** Within `apply`: how far it has come. */
   #state: RaftApplyState = UNINITIALIZED_APPLY_STATE;
 
@@ -136,8 +140,10 @@ export class Applier {
     readonly broken: { readonly rules: readonly string[] };
     /** The peer of a Region that a message has made on this store and that knows nothing yet; null: there is none. */
     readonly peerWithoutData: (regionId: RegionId) => PeerId | null;
+    readonly merges: { isReady(command: CommitMerge): boolean };
   }) {
     const { engines, regionId } = options;
+    this.#merges = options.merges;
     this.#sink = options.sink;
     this.#engines = engines;
     this.#regionId = regionId;
@@ -161,8 +167,9 @@ export class Applier {
     return this.#stats;
   }
 
-  /** Applies a round of committed entries; one result for each. What follows a membership change or a split is left
-   * out: that has to be on the disk first. `persisted`: how far the log is durable, which a restart may rely on. */
+  /** Applies a round of committed entries; one result for each. What follows a change of the Region is left out:
+   * that has to be on the disk first. So is a CommitMerge whose source is not ready, and all after it.
+   * `persisted`: how far the log is durable, which a restart may rely on. */
   apply(entries: readonly Entry[], persisted: number): readonly ApplyResult[] {
     if (entries.length === 0) return NONE;
     this.#state = must(this.#engines.applyState(this.#regionId), 'the apply state of the Region');
@@ -172,6 +179,7 @@ export class Applier {
       const next = this.#state.appliedIndex + 1;
       if (entry.index !== next)
         throw new AssertionFailed(`entry ${entry.index} is committed where ${next} is due`);
+      if (this.#waitsForSource(entry)) break;
       const { index, term } = entry;
       const commitIndex = Math.min(index, persisted);
       const { truncatedState } = this.#state;
@@ -180,6 +188,7 @@ export class Applier {
       results = pushed(results, result);
       if (isSlow(result.exec)) break;
     }
+    if (results.length === 0) return results;
     const isPlain = results.every((result) => result === DONE);
     const write = this.#engines.writeApplied(
       this.#regionId,
@@ -192,6 +201,14 @@ export class Applier {
         ? { ...result, exec: { ...result.exec, write } }
         : result,
     );
+  }
+
+  #waitsForSource(entry: Entry): boolean {
+    if (entry.data === '') return false;
+    const { epoch, admin } = commandOf(entry);
+    if (admin?.type !== 'commit-merge') return false;
+    const isCurrent = sameEpoch(epoch, this.#engines.region(this.#regionId).epoch);
+    return isCurrent && !this.#merges.isReady(admin);
   }
 
   #applyEntry(entry: Entry): ApplyResult {
@@ -215,6 +232,7 @@ export class Applier {
     const { epoch, ops, admin } = commandOf(entry);
     if (admin?.type === 'compact-log') return this.#compact(admin.compactIndex, admin.compactTerm);
     if (admin?.type === 'batch-split') return this.#split(epoch, admin);
+    if (admin !== undefined && isMergeCommand(admin)) return this.#merge(epoch, admin);
     if (admin !== undefined) return this.#changePeers(epoch, admin.changes);
     const current = unlessBroken(epochCurrent(epoch, region.epoch), this.#broken.rules);
     if (!current.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
@@ -233,6 +251,8 @@ export class Applier {
   #compact(index: number, term: number): ApplyResult {
     const firstIndex = this.#state.truncatedState.index + 1;
     if (index < firstIndex || index >= this.#state.appliedIndex) return DONE;
+    // CommitMerge may have to carry these entries.
+    if (this.#engines.regionState(this.#regionId)?.state === 'Merging') return DONE;
     this.#state = { ...this.#state, truncatedState: { index, term } };
     const region = this.#regionId;
     this.#sink.emit({
@@ -289,6 +309,15 @@ export class Applier {
     );
     this.measure();
     return { error: null, exec: { type: 'region-split', regions, skipped, write } };
+  }
+
+  #merge(epoch: RegionEpoch, command: MergeCommand): ApplyResult {
+    const [engines, regionId] = [this.#engines, this.#regionId];
+    const exec = applyMerge({ engines, regionId, state: this.#state }, epoch, command);
+    if (exec === null)
+      return { error: { type: 'EpochNotMatch', currentRegions: [engines.region(regionId)] } };
+    if (exec.type === 'region-merged') this.measure();
+    return { error: null, exec };
   }
 
   /** Whether the Region was here before, or another of its peers is being created. */

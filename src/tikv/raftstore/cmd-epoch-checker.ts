@@ -1,4 +1,4 @@
-// A leader that has proposed a split or a membership change knows that the epoch will change before its next proposal
+// A leader that has proposed a split, a merge or a membership change knows that the epoch will change before its next proposal
 // is applied. A request that depends on that half of the epoch stays out of the log. It waits for the change, and is
 // then rejected with the new Regions. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
 
@@ -11,18 +11,28 @@ export interface EpochHalves {
   readonly confVer: boolean;
 }
 
-/** What an admin command depends on, and what it changes. (util.rs admin_cmd_epoch_lookup) */
-export function epochNeeds(type: AdminCommand['type']): EpochHalves {
-  if (type === 'batch-split') return { version: true, confVer: true };
-  return { version: false, confVer: type === 'change-peer' };
-}
+const NEITHER: EpochHalves = { version: false, confVer: false };
+const VERSION: EpochHalves = { version: true, confVer: false };
+const CONF_VER: EpochHalves = { version: false, confVer: true };
+const BOTH: EpochHalves = { version: true, confVer: true };
 
-function epochChanges(type: AdminCommand['type']): EpochHalves {
-  return { version: type === 'batch-split', confVer: type === 'change-peer' };
-}
+/** What each admin command depends on, and what it changes. (util.rs admin_cmd_epoch_lookup) */
+const EPOCHS: Readonly<
+  Record<AdminCommand['type'], readonly [needs: EpochHalves, changes: EpochHalves]>
+> = {
+  'compact-log': [NEITHER, NEITHER],
+  'change-peer': [CONF_VER, CONF_VER],
+  'batch-split': [BOTH, VERSION],
+  'prepare-merge': [BOTH, BOTH],
+  'commit-merge': [BOTH, VERSION],
+  'rollback-merge': [BOTH, VERSION],
+};
+
+export const epochNeeds = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][0];
+const epochChanges = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][1];
 
 /** Reads and writes care for the range alone. */
-export const NEEDS_OF_WRITES: EpochHalves = { version: true, confVer: false };
+export const NEEDS_OF_WRITES: EpochHalves = VERSION;
 
 interface Proposed {
   readonly type: AdminCommand['type'];
@@ -71,10 +81,10 @@ export class CmdEpochChecker {
     );
   }
 
-  /** A split at or below this committed index is not applied yet. */
-  splits(committed: number, term: number): boolean {
-    const isDue = ({ type, index }: Proposed) => type === 'batch-split' && index <= committed;
-    return term === this.#term && this.#proposed.some(isDue);
+  /** Such a command at or below this committed index is not applied yet. */
+  commits(type: AdminCommand['type'], committed: number, term: number): boolean {
+    if (this.#proposed.length === 0 || term !== this.#term) return false;
+    return this.#proposed.some((each) => each.type === type && each.index <= committed);
   }
 
   /** Everything up to `index` is applied: those who waited for it. */

@@ -21,6 +21,7 @@ import { CFS, KvEngine, type KvOp } from '../kv/engine.ts';
 import type { Sink } from '../outbox.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { HardState } from '../raft/message.ts';
+import type { MergeState } from './merge.ts';
 import type { Region } from './region.ts';
 
 /** What a peer remembers of Raft. (raft_serverpb: RaftLocalState) */
@@ -43,12 +44,16 @@ export interface RaftApplyState {
 }
 
 /**
- * `Applying`: a snapshot is being installed. `Tombstone`: the peer is gone for good. `Merging` comes with merges.
+ * `Applying`: a snapshot is being installed. `Tombstone`: the peer is gone for good. `Merging`: it is the frozen source of a merge.
  * (raft_serverpb: RegionLocalState)
  */
 export interface RegionLocalState {
-  readonly state: 'Normal' | 'Applying' | 'Tombstone';
+  readonly state: 'Normal' | 'Applying' | 'Merging' | 'Tombstone';
   readonly region: Region;
+  /** Only while it is `Merging`. */
+  readonly mergeState?: MergeState;
+  /** In the tombstone of a source: the target as it was before the merge. */
+  readonly mergedInto?: Region;
 }
 
 /** What a store's disk says of its Regions, for readers that do not boot from it. A damaged row may still be plain data. */
@@ -66,6 +71,8 @@ export interface StoreIdent {
 export interface KvWrite {
   readonly applyState?: readonly [RegionId, RaftApplyState | null];
   readonly regionState?: readonly [RegionId, RegionLocalState];
+  /** The sources of a merge, which end in the write that gives their keys to the target. */
+  readonly tombstones?: readonly RegionLocalState[];
   /** Regions that a split has made: each begins with an empty log. */
   readonly children?: readonly { readonly region: Region; readonly applyState: RaftApplyState }[];
   /** What the raft engine will hold once a snapshot is installed: it outlives a power loss between the two engines. */
@@ -207,6 +214,8 @@ export class Engines {
       ops.push(rowOp('snap_raft_state', regionId, state));
     }
     if (write.regionState !== undefined) ops.push(this.#setRegionState(...write.regionState));
+    for (const state of write.tombstones ?? NONE)
+      ops.push(this.#setRegionState(state.region.id, state));
     for (const { region, applyState } of write.children ?? NONE) {
       ops.push(this.#setRegionState(region.id, { state: 'Normal', region }));
       ops.push(this.#setApplyState(region.id, applyState));

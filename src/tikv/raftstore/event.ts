@@ -79,6 +79,8 @@ export type RaftstoreEvent =
       readonly lastIndex: number;
       /** The log as read from disk. */
       readonly log: readonly DescribedEntry[];
+      /** Only for the frozen source of a merge: its target. */
+      readonly mergingInto?: RegionId;
     }
   /** The leader appended a client’s command to its log. `request` is the client’s id for the call. */
   | {
@@ -200,11 +202,52 @@ export type RaftstoreEvent =
       readonly regions: readonly Region[];
       readonly skipped: readonly RegionId[];
     }
+  // Merges
+  /** A replica applied PrepareMerge. It is frozen until `target` takes its keys over, or the merge is rolled back. */
+  | {
+      readonly type: 'raftstore/merge-prepared';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly to: Region;
+      readonly target: Region;
+    }
+  /** The target’s CommitMerge completed the source’s log up to `commit`. `missing` entries were new to it. */
+  | {
+      readonly type: 'raftstore/merge-catching-up';
+      readonly region: RegionId;
+      readonly target: RegionId;
+      readonly commit: number;
+      readonly missing: number;
+    }
+  /** A replica applied CommitMerge, and holds the keys of `source` too. `commit` is the index of its PrepareMerge. */
+  | {
+      readonly type: 'raftstore/region-merged';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly from: Region;
+      readonly source: Region;
+      readonly commit: number;
+      readonly to: Region;
+    }
+  /** A frozen replica found that the target has changed on its store, and asks for a rollback. */
+  | {
+      readonly type: 'raftstore/merge-doubted';
+      readonly region: RegionId;
+      readonly target: RegionId;
+    }
+  /** A replica applied RollbackMerge for the PrepareMerge in entry `commit`, and serves again. */
+  | {
+      readonly type: 'raftstore/merge-rolled-back';
+      readonly region: RegionId;
+      readonly index: number;
+      readonly commit: number;
+      readonly to: Region;
+    }
   /** The leader got an operator step from PD. `refused` is null if it accepted the step. */
   | {
       readonly type: 'raftstore/order-received';
       readonly region: RegionId;
-      readonly order: 'change-peer' | 'transfer-leader' | 'split';
+      readonly order: 'change-peer' | 'transfer-leader' | 'split' | 'merge';
       readonly detail: FixedText;
       readonly refused: FixedText | null;
     }
@@ -231,7 +274,7 @@ export type RaftstoreEvent =
       readonly type: 'raftstore/peer-destroyed';
       readonly region: RegionId;
       readonly peer: PeerId;
-      readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten';
+      readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged';
     }
   // Snapshots
   /** The leader began to build a snapshot for the peer `to`. It is ready after `microseconds`. */

@@ -28,6 +28,8 @@ export interface RaftMessage {
     | 'wake-up'
     | 'check-stale-peer'
     | 'check-stale-peer-response'
+    /** `message.index` names the PrepareMerge. */
+    | 'want-rollback-merge'
     | 'snapshot-precheck'
     | 'snapshot-precheck-passed'
     | 'snapshot-precheck-refused';
@@ -35,6 +37,8 @@ export interface RaftMessage {
   readonly checkPeers?: readonly Peer[];
   /** The receiver's peer is gone from the Region; `message` says nothing. */
   readonly isTombstone?: true;
+  /** With `isTombstone`: the Region was merged into this one, which may still need the receiver's data. */
+  readonly mergeTarget?: Region;
 }
 
 /**
@@ -160,6 +164,7 @@ export type RegionError =
   | { readonly type: 'DiskFull'; readonly storeIds: readonly StoreId[] }
   | { readonly type: 'RaftEntryTooLarge'; readonly size: number; readonly limit: number }
   | { readonly type: 'RegionNotInitialized'; readonly regionId: RegionId }
+  | { readonly type: 'ProposalInMergingMode'; readonly regionId: RegionId }
   | { readonly type: 'ReadIndexNotReady'; readonly reason: FixedText }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 

@@ -51,6 +51,7 @@ export interface AdministeredPeer {
   readonly admin: PeerAdmin;
   readonly epochChecker: CmdEpochChecker;
   readonly heartbeats: PeerHeartbeats;
+  readonly merge: { readonly isFrozen: boolean };
   propose(data: Bytes, tag: number): Place;
   proposeChange(changes: readonly PeerChange[], context: Bytes): Place;
   urge(index: number): void;
@@ -156,17 +157,18 @@ export class PeerAdmin {
   #proposeCompaction(compactIndex: number): string | null {
     const compactTerm = this.#peer.storage.term(compactIndex);
     const admin: AdminCommand = { type: 'compact-log', compactIndex, compactTerm };
-    return this.#propose(admin);
+    return this.propose(admin);
   }
 
   /** Null, or why not. */
-  #propose(admin: AdminCommand): string | null {
+  propose(admin: AdminCommand): string | null {
     const peer = this.#peer;
+    if (peer.merge.isFrozen && admin.type !== 'rollback-merge') return 'the Region is being merged';
     const conflict = peer.epochChecker.conflict(epochNeeds(admin.type), peer.term);
     if (conflict !== null) return `entry ${conflict} will change the Region first`;
-    // Members may change on a full disk: that may bring room.
-    const full =
-      admin.type === 'change-peer' ? null : this.#disk.refuses(peer, 'AllowedOnAlmostFull');
+    // Members may change on a full disk: that may bring room. And a frozen Region must get to the end of its merge.
+    const isVital = ['change-peer', 'commit-merge', 'rollback-merge'].includes(admin.type);
+    const full = isVital ? null : this.#disk.refuses(peer, 'AllowedOnAlmostFull');
     if (full !== null)
       return `the disk of ${full.storeIds.map((id) => `S${id}`).join(' and ')} is full`;
     const data = encodeCommand({ epoch: peer.region.epoch, ops: [], admin });
@@ -221,7 +223,7 @@ export class PeerAdmin {
       other.id !== peer.peerId && peer.heartbeats.silence(other, this.#sink.now) > this.#patience();
     const problem = changeProblem({ region, leader, changes, tracker, firstIndex, isSilent });
     if (problem !== null) return problem;
-    return this.#propose({ type: 'change-peer', changes });
+    return this.propose({ type: 'change-peer', changes });
   }
 
   /** A peer that has been silent for twice the longest election timeout counts as lost. */
@@ -237,7 +239,7 @@ export class PeerAdmin {
     const { isLeader, installing, isSplitting, region, storage, stats } = this.#peer;
     const limits = splitLimits(this.#settings);
     const { bytes: size, versions: count } = stats;
-    if (!isLeader || installing || isSplitting) return;
+    if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
     if (size < limits.maxSize && count < limits.maxKeys) return;
     // A split would make the snapshot useless; but one that takes so long may need a smaller Region.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
@@ -290,7 +292,7 @@ export class PeerAdmin {
       newRegionId: regionId,
       newPeerIds: peerIds,
     }));
-    return this.#propose({ type: 'batch-split', requests, rightDerive });
+    return this.propose({ type: 'batch-split', requests, rightDerive });
   }
 
   // ---- leadership --------------------------------------------------------------------------------------------

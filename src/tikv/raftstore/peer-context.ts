@@ -10,8 +10,9 @@ import type { Config } from '../raft/config.ts';
 import type { Entry } from '../raft/entry.ts';
 import type { Message } from '../raft/message.ts';
 import type { ApplyObserver, SlowExec } from './apply.ts';
-import type { Engines } from './engines.ts';
+import type { Engines, RegionLocalState } from './engines.ts';
 import type { RaftstoreEvent } from './event.ts';
+import type { CommitMerge } from './merge.ts';
 import type { RaftMessage, RegionError, SnapshotMessage } from './message.ts';
 import type { Peer, Region } from './region.ts';
 import type { Verdict } from './rules.ts';
@@ -76,6 +77,27 @@ export interface PeerOptions {
   readonly splitAsks: SplitAsk[];
   /** Splits that are on the disk here, for the store to bring the new peers up. */
   readonly splits: RegionSplit[];
+  readonly merges: MergeDesk;
+}
+
+/** What a peer needs of its store in a merge, because only the store sees both Regions. */
+export interface MergeDesk {
+  /** Has the store look at this Region's part in a merge before the step ends. */
+  note(regionId: RegionId): void;
+  /** Whether the source on this store has applied all that the target must find. */
+  isReady(command: CommitMerge): boolean;
+  /** The write that ends the source is under way. */
+  stop(source: RegionId): void;
+  /** That write is durable. */
+  finish(target: RegionId, source: Region): void;
+  /** False while a source under the target's snapshot waits for a write of its own. */
+  mayReplaceSources(target: Region, snapshot: Region): boolean;
+  /** Destroys those sources. `install` must put their tombstones into the snapshot's first write. */
+  replaceSources<T>(
+    target: Region,
+    snapshot: Region,
+    install: (tombstones: readonly RegionLocalState[]) => T,
+  ): T;
 }
 
 /** A split that needs ids of new Regions. */
@@ -114,7 +136,7 @@ export interface Compacted {
   readonly index: number;
 }
 
-/** A membership change or a split that is applied and on its way to the disk: until it is there, nobody may see it. */
+/** A change of the Region that is applied and on its way to the disk: until it is there, nobody may see it. */
 export interface Changing {
   readonly entry: Entry;
   readonly exec: SlowExec;
@@ -125,4 +147,4 @@ export interface Changing {
 }
 
 /** Why a peer has to go. */
-export type Doom = 'removed' | 'replaced' | 'told' | 'forgotten';
+export type Doom = 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged';

@@ -30,6 +30,7 @@ export interface ReadingPeer {
   readonly term: number;
   readonly applied: number;
   readonly isSplitting: boolean;
+  readonly merge: { readonly distrustsLease: boolean };
   /** When its newest proposal was made; null: none waits. */
   readonly proposedAt: Micros | null;
   propose(data: Bytes, tag: number): object | null;
@@ -105,6 +106,8 @@ export class PeerReads {
   #leaderProblem(): RegionError | null {
     if (this.#peer.isSplitting)
       return { type: 'ReadIndexNotReady', reason: 'it is splitting the Region' };
+    if (this.#peer.merge.distrustsLease)
+      return { type: 'ReadIndexNotReady', reason: 'it is merging the Region' };
     // Raft would drop the request in silence.
     return this.#knowsCommitted() ? null : { type: 'StaleCommand' };
   }
@@ -266,14 +269,20 @@ export class PeerReads {
 
   /** What was sent then is confirmed by a majority. */
   renewLease(sentAt: Micros): void {
-    const { isLeader, isSplitting } = this.#peer;
-    if (isLeader && !isSplitting && this.#lease.renew(sentAt, this.#maxLease())) this.#tellLease();
+    const { isLeader, isSplitting, merge } = this.#peer;
+    if (!isLeader || isSplitting || merge.distrustsLease) return;
+    if (this.#lease.renew(sentAt, this.#maxLease())) this.#tellLease();
   }
 
   /** Leadership is being handed over. */
   suspectLease(): void {
     this.#lease.suspect(this.#options.sink.now, this.#maxLease());
     this.#tellLease();
+  }
+
+  /** Runs before a Ready's messages leave, so that nobody hears of a committed PrepareMerge while the lease is good. */
+  watchMerge(): void {
+    if (this.#lease.bound?.type === 'valid' && this.#peer.merge.distrustsLease) this.suspectLease();
   }
 
   expireLease(): void {
@@ -288,6 +297,7 @@ export class PeerReads {
     const advance = Math.floor(max / 4);
     const { now } = this.#options.sink;
     const { isLeader, proposedAt } = this.#peer;
+    if (this.#peer.merge.distrustsLease) return;
     if (!isLeader || !this.#lease.ending(now, advance) || !this.#knowsCommitted()) return;
     const covers = (at: Micros | null) => at !== null && at + max > now + advance;
     if (covers(this.#queue.latestAt) || covers(proposedAt)) return;

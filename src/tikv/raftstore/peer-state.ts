@@ -18,6 +18,7 @@ import type { RaftstoreEvent } from './event.ts';
 import { learnRemoval, revealsRemovalEarly } from './safe-removal.ts';
 import type { RaftMessage, RegionError, WriteDoubt } from './message.ts';
 import { unknownRegion } from './bootstrap.ts';
+import { covers, spanning } from './merge.ts';
 import { PeerStorage } from './peer-storage.ts';
 import { PeerAdmin } from './peer-admin.ts';
 import {
@@ -28,6 +29,7 @@ import {
   type Unpersisted,
 } from './peer-context.ts';
 import { PeerHeartbeats } from './peer-heartbeats.ts';
+import { PeerMerge } from './peer-merge.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
@@ -63,6 +65,7 @@ export abstract class PeerState {
   protected readonly proposals: ProposalQueue;
   readonly reads: PeerReads;
   readonly admin: PeerAdmin;
+  readonly merge: PeerMerge;
   readonly epochChecker: CmdEpochChecker;
   readonly hibernation: Hibernation;
   readonly stale: StaleCheck;
@@ -100,6 +103,7 @@ export abstract class PeerState {
     this.proposals = new ProposalQueue(state?.proposals);
     this.reads = new PeerReads(this, options, state?.reads);
     this.admin = new PeerAdmin(this, options, state?.admin);
+    this.merge = new PeerMerge(this, options, state?.merge);
     this.epochChecker = new CmdEpochChecker(state?.epochs);
     this.hibernation = new Hibernation(this, options.settings, state?.hibernation);
     this.others = new Map((state?.others ?? []).map((peer) => [peer.id, peer]));
@@ -156,9 +160,12 @@ export abstract class PeerState {
   /** Whose keys no other Region may take here: also those that a snapshot brings. (pending_snapshot_regions) */
   get claimed(): Region {
     const { snapshot } = this.raw.raft.log.unstable;
-    return snapshot === null || this.storage.initialized
-      ? (this.changing?.before ?? this.storage.region)
-      : decodeSnapshotData(snapshot.data).region;
+    const { region, initialized } = this.storage;
+    const held =
+      this.changing?.exec.type === 'region-merged' ? region : (this.changing?.before ?? region);
+    if (snapshot === null) return held;
+    const coming = decodeSnapshotData(snapshot.data).region;
+    return !initialized ? coming : covers(held, coming) ? held : spanning(held, coming);
   }
 
   get me(): Peer {
@@ -182,7 +189,8 @@ export abstract class PeerState {
 
   /** A split is committed and not applied. The new Regions may soon have leaders elsewhere. (is_splitting) */
   get isSplitting(): boolean {
-    return this.isLeader && this.epochChecker.splits(this.raw.raft.log.committed, this.term);
+    const { committed } = this.raw.raft.log;
+    return this.isLeader && this.epochChecker.commits('batch-split', committed, this.term);
   }
 
   /** The peer that leads, as far as this one knows. */
@@ -266,7 +274,7 @@ export abstract class PeerState {
   /** Nothing is under way beside Raft. */
   get calm(): boolean {
     const isWriting = this.changing !== null || this.unpersisted.length > 0;
-    return !this.waits && !isWriting && this.storage.initialized;
+    return !this.waits && !isWriting && this.storage.initialized && !this.merge.isUnderWay;
   }
 
   /** False while a membership change is on its way to the disk, and must not be reported yet. */
@@ -304,6 +312,7 @@ export abstract class PeerState {
         .log(this.regionId)
         .filter(({ index }) => index >= this.storage.firstIndex())
         .map(this.options.observer.describe),
+      ...(this.merge.state && { mergingInto: this.merge.state.target.id }),
     });
   }
 
@@ -408,11 +417,15 @@ export abstract class PeerState {
 
   /** Destroys the peer and answers every waiting request. Its store then removes the peer. */
   destroy(reason: Doom): void {
+    this.abandon(reason);
+    this.tell({ type: 'raftstore/peer-destroyed', peer: this.peerId, reason });
+  }
+
+  abandon(reason: Doom): void {
     this.fate = reason;
     this.leaveOpen(this.proposals.clear(), 'peer-removed');
     this.refuse(this.epochChecker.leave(-1), { type: 'RegionNotFound', regionId: this.regionId });
     this.reads.dropAll();
-    this.tell({ type: 'raftstore/peer-destroyed', peer: this.peerId, reason });
   }
 
   /** Sends a message of its own among those of Raft: it leaves with the next Ready, after the term that it names. */
@@ -467,6 +480,8 @@ export abstract class PeerState {
       // As if it were lost: a heartbeat's answer brings it again.
       if (this.isLeader && !disk.takesEntries(toPeer.storeId, this) && message.entries.length > 0)
         continue;
+      if (msgType === 'MsgSnapshot')
+        this.merge.sentSnapshot = message.snapshot?.metadata.index ?? 0;
       if (msgType === 'MsgSnapshot') snapshots.send(envelope);
       else sink.send(storeNode(toPeer.storeId), envelope);
     }
@@ -491,6 +506,7 @@ export abstract class PeerState {
       proposals: this.proposals.save(),
       reads: this.reads.save(),
       admin: this.admin.save(),
+      merge: this.merge.save(),
       storage: this.storage.save(),
       me: this.self,
       others: [...this.others.values()],

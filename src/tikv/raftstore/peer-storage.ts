@@ -14,6 +14,7 @@ import {
   unknownRegion,
 } from './bootstrap.ts';
 import type { Engines, RaftApplyState, RaftLocalState, RegionRows } from './engines.ts';
+import type { MergeState } from './merge.ts';
 import type { PeerRole, Region } from './region.ts';
 import { snapshotValid } from './rules.ts';
 
@@ -52,6 +53,10 @@ export class PeerStorage implements Storage {
   /** False for a peer that was made by a message and has had no snapshot yet. */
   get initialized(): boolean {
     return this.region.peers.length > 0;
+  }
+
+  get mergeState(): MergeState | null {
+    return this.#rows.region_state?.mergeState ?? null;
   }
 
   get applyState(): RaftApplyState {

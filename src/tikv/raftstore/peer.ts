@@ -10,7 +10,7 @@ import { decodeConfChange } from '../raft/conf-change.ts';
 import { type Entry } from '../raft/entry.ts';
 import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
-import { isOfALeader, type SoftState } from '../raft/message.ts';
+import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
@@ -18,7 +18,7 @@ import { SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.
 import { type ReadMode } from './peer-reads.ts';
 import { peerOn, standingOf } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
-import { collectData, encodeSnapshotData } from './snapshot-data.ts';
+import { collectData, decodeSnapshotData, encodeSnapshotData } from './snapshot-data.ts';
 import {
   beginInstall,
   clearLog,
@@ -27,6 +27,7 @@ import {
   type Installing,
 } from './snapshot-install.ts';
 
+import type { MergeExec } from './apply-merge.ts';
 import type { ApplyResult, SlowExec } from './apply.ts';
 import { PeerState } from './peer-state.ts';
 
@@ -52,6 +53,7 @@ export class PeerFsm extends PeerState {
       if (recovery === 0) this.#installStep(exchangeData(this.place(), this.installation));
       return;
     }
+    if (this.merge.isUnderWay) this.options.merges.note(this.regionId);
     const { voters, votersOutgoing } = confStateOf(this.region);
     if (voters.length === 1 && votersOutgoing.length === 0 && voters[0] === this.peerId)
       this.campaign();
@@ -61,7 +63,9 @@ export class PeerFsm extends PeerState {
   tick(): void {
     if (this.hibernation.asleep) return;
     // While a snapshot is being installed, the peer neither misses its leader nor campaigns. (on_raft_base_tick)
-    if (this.installing || this.raw.raft.log.unstable.snapshot !== null) return;
+    if (this.installing) return;
+    const { snapshot } = this.raw.raft.log.unstable;
+    if (snapshot !== null) return this.#mayInstall(snapshot) ? this.handleReady() : undefined;
     this.raw.tick();
     if (this.isLeader) this.stale.heard();
     else this.stale.silent(this.options.sink.now);
@@ -93,6 +97,7 @@ export class PeerFsm extends PeerState {
       if (this.hibernation.onRequest(fromPeer.id)) this.tellBeside(fromPeer, 'hibernate-response');
     } else if (extra === 'hibernate-response') this.hibernation.onResponse(fromPeer.id);
     else if (extra === 'check-stale-peer-response') this.learnFromTombstone(envelope);
+    else if (extra === 'want-rollback-merge') this.merge.onWantRollback(envelope);
     else if (extra === 'snapshot-precheck') {
       const passed = this.options.snapshots.reserve(this.regionId);
       this.tellBeside(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
@@ -226,14 +231,15 @@ export class PeerFsm extends PeerState {
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
       // A snapshot is taken up when all writes before it are durable.
-      const arrived = this.raw.raft.log.unstable.snapshot !== null;
-      if (arrived && (this.unpersisted.length > 0 || this.changing !== null)) break;
+      const { snapshot } = this.raw.raft.log.unstable;
+      if (snapshot !== null && !this.#mayInstall(snapshot)) break;
       const ready = this.raw.ready();
       if (ready.ss !== undefined) this.#changeRole(ready.ss);
+      this.reads.watchMerge();
       this.send(ready.messages);
       this.reads.confirm(ready.readStates);
       if (ready.snapshot !== undefined) {
-        this.#install(ready);
+        this.#install(ready, ready.snapshot);
         this.tellRaftEvents();
         break;
       }
@@ -250,8 +256,17 @@ export class PeerFsm extends PeerState {
 
   // ---- snapshots ---------------------------------------------------------------------------------------------
 
-  #install(ready: Ready): void {
-    const at = beginInstall(this.place(), ready);
+  #mayInstall({ data }: Snapshot): boolean {
+    if (this.unpersisted.length > 0 || this.changing !== null) return false;
+    return this.options.merges.mayReplaceSources(this.region, decodeSnapshotData(data).region);
+  }
+
+  #install(ready: Ready, { data }: Snapshot): void {
+    const { region } = decodeSnapshotData(data);
+    const at = this.options.merges.replaceSources(this.region, region, (tombstones) =>
+      beginInstall(this.place(), ready, tombstones),
+    );
+    this.merge.held = null;
     this.tellEntries(ready.entries);
     this.compacted = [];
     this.leaveOpen(this.proposals.takeUpTo(at.index), 'snapshot-installed');
@@ -319,7 +334,8 @@ export class PeerFsm extends PeerState {
   /** The time is over: the snapshot is of the newest applied state. */
   generateSnapshot(to: PeerId): void {
     if (!this.storage.generating) return;
-    if (!this.isLeader || this.waits || this.changing !== null)
+    // A snapshot cannot say that its Region is frozen.
+    if (!this.isLeader || this.waits || this.changing !== null || this.merge.state !== null)
       return this.storage.snapshotMade(null);
     const { region } = this;
     const { appliedIndex: index, commitTerm: term } = this.storage.applyState;
@@ -404,9 +420,10 @@ export class PeerFsm extends PeerState {
       this.urgentIndex = null;
       this.raw.setSkipBcastCommit(true);
     }
-    if (this.changing !== null) this.changing.rest.push(...entries);
-    if (this.changing !== null) return this.reads.serve();
-    const { results } = this.options;
+    const queue = this.changing?.rest ?? this.merge.held;
+    queue?.push(...entries);
+    if (queue !== null) return this.reads.serve();
+    const { results, merges } = this.options;
     const before = this.region;
     const outcomes = this.applier.apply(entries, this.raw.raft.log.persisted);
     for (let i = 0; i < outcomes.length; i++) {
@@ -418,6 +435,7 @@ export class PeerFsm extends PeerState {
       if (exec?.type === 'log-compacted') this.compacted.push(exec);
       else if (exec !== undefined)
         this.changing = { entry, exec, before, rest: entries.slice(i + 1) };
+      if (exec?.type === 'region-merged') merges.stop(exec.source.id);
       if (own === null) continue;
       if (entry.term === this.term) this.reads.renewLease(own.at);
       if (own.tag === 0) continue;
@@ -427,7 +445,20 @@ export class PeerFsm extends PeerState {
           : { type: 'refused', tag: own.tag, error },
       );
     }
-    if (this.changing === null) this.#tellApplied();
+    if (this.changing !== null) return;
+    if (outcomes.length < entries.length) {
+      this.merge.held = entries.slice(outcomes.length);
+      merges.note(this.regionId);
+    }
+    this.#tellApplied();
+  }
+
+  /** The source of a CommitMerge is ready. */
+  applyHeld(): void {
+    const { held } = this.merge;
+    this.merge.held = null;
+    this.#apply(held ?? NONE);
+    this.handleReady();
   }
 
   /** Raft learns how far the state machine has come. */
@@ -443,13 +474,14 @@ export class PeerFsm extends PeerState {
     this.reads.serve();
   }
 
-  /** A membership change or a split is on the disk: now it counts. */
+  /** A change of the Region is on the disk: now it counts. */
   #endChange(): void {
     if (this.changing === null) return;
     const { changing } = this;
     this.changing = null;
     if (changing.exec.type === 'region-split') this.#endSplit(changing, changing.exec);
-    else this.#endPeerChange(changing, changing.exec);
+    else if (changing.exec.type === 'peers-changed') this.#endPeerChange(changing, changing.exec);
+    else this.#endMergeStep(changing, changing.exec);
     this.fate ??= this.condemned;
     if (this.fate !== null) return this.touch();
     this.#tellApplied();
@@ -471,6 +503,20 @@ export class PeerFsm extends PeerState {
     else if (me.role === 'Learner' && raft.role === 'Leader') becomeFollower(raft, this.term, 0);
     // A new peer is made by a first heartbeat: no need to let it wait.
     else if (this.isLeader && changes.some(({ type }) => type !== 'RemoveNode')) this.raw.ping();
+  }
+
+  #endMergeStep({ entry: { index }, before: from }: Changing, exec: MergeExec): void {
+    const { merges } = this.options;
+    const [to, { commit }] = [this.region, exec];
+    if (exec.type === 'merge-prepared') {
+      this.merge.prepared();
+      this.tell({ type: 'raftstore/merge-prepared', index, to, target: exec.target });
+      merges.note(this.regionId);
+    } else if (exec.type === 'region-merged') {
+      merges.finish(this.regionId, exec.source);
+      this.tell({ type: 'raftstore/region-merged', index, from, source: exec.source, commit, to });
+    } else this.tell({ type: 'raftstore/merge-rolled-back', index, commit, to });
+    this.touch();
   }
 
   #endSplit({ entry, before }: Changing, { regions, skipped }: ExecOf<'region-split'>): void {

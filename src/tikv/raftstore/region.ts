@@ -27,6 +27,9 @@ export interface Region {
   readonly peers: readonly Peer[];
 }
 
+export const sameEpoch = (a: RegionEpoch, b: RegionEpoch): boolean =>
+  a.version === b.version && a.confVer === b.confVer;
+
 /** True if `key` (encoded) lies in the Region. */
 export function regionHolds(region: Region, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);

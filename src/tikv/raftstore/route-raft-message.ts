@@ -7,13 +7,14 @@ import { newMessage, type Snapshot } from '../raft/message.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
 import type { RegionLocalState } from './engines.ts';
 import type { RaftMessage } from './message.ts';
-import { peerOn, regionsOverlap, type Region } from './region.ts';
+import { peerById, peerOn, regionsOverlap, type Region } from './region.ts';
 import { createsPeer, epochStale, snapshotAcceptable, type Verdict } from './rules.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 
 export type WayIn =
   | { readonly type: 'take' | 'drop' | 'tell-gone' | 'tell-members' | 'park' }
   | { readonly type: 'destroy'; readonly why: 'told' | 'replaced' }
+  | { readonly type: 'merged' | 'tell-merged'; readonly target: Region }
   | { readonly type: 'create'; readonly verdict: Verdict };
 
 const TAKE: WayIn = { type: 'take' };
@@ -28,6 +29,8 @@ const TELL_MEMBERS: WayIn = { type: 'tell-members' };
 export function wayToPeer(envelope: RaftMessage, region: Region, peer: PeerId): WayIn {
   const { regionEpoch, fromPeer, toPeer } = envelope;
   if (envelope.isTombstone === true) {
+    const { mergeTarget: target } = envelope;
+    if (target !== undefined) return toPeer.id === peer ? { type: 'merged', target } : DROP;
     const newer = epochStale(region.epoch, regionEpoch);
     return newer && toPeer.id === peer ? { type: 'destroy', why: 'told' } : DROP;
   }
@@ -53,6 +56,9 @@ export function wayToNobody(
   if (kept !== null) {
     const { region } = kept;
     if (kept.state !== 'Tombstone') return notYet;
+    const { mergedInto: target } = kept;
+    if (target !== undefined && peerById(region, fromPeer.id) !== undefined)
+      return asksWhetherMember(envelope) ? { type: 'tell-merged', target } : DROP;
     if (epochStale(regionEpoch, region.epoch)) {
       if (peerOn(region, fromPeer.storeId) === undefined) return TELL_GONE;
       return asksWhetherMember(envelope) ? TELL_MEMBERS : DROP;
@@ -116,9 +122,11 @@ export function snapshotVerdict(
   snapshot: Snapshot,
   peer: { readonly regionId: RegionId; readonly peerId: PeerId; readonly region: Region },
   regions: readonly Region[],
+  sourcesUnder: (snapshot: Region) => readonly { readonly regionId: RegionId }[] = () => [],
 ): Verdict {
   const { region } = decodeSnapshotData(snapshot.data);
-  const others = regions.filter(({ id }) => id !== peer.regionId);
+  const replaced = [peer, ...sourcesUnder(region)].map(({ regionId }) => regionId);
+  const others = regions.filter(({ id }) => !replaced.includes(id));
   return snapshotAcceptable({
     member: region.peers.some(({ id }) => id === peer.peerId),
     stale: epochStale(region.epoch, peer.region.epoch),

@@ -10,7 +10,7 @@ import { must } from '../../base/assert.ts';
 import type { RegionId } from '../ids.ts';
 import type { Message } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
-import type { Engines } from './engines.ts';
+import type { Engines, RegionLocalState } from './engines.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import type { Region } from './region.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
@@ -37,7 +37,11 @@ interface Place {
 }
 
 /** The first write; in memory the snapshot has taken the place of the log from here on. */
-export function beginInstall({ engines, storage, regionId }: Place, ready: Ready): Installing {
+export function beginInstall(
+  { engines, storage, regionId }: Place,
+  ready: Ready,
+  tombstones: readonly RegionLocalState[] = [],
+): Installing {
   const { data, metadata } = must(ready.snapshot, 'the snapshot of the Ready');
   const { index, term } = metadata;
   const { region } = decodeSnapshotData(data);
@@ -53,6 +57,7 @@ export function beginInstall({ engines, storage, regionId }: Place, ready: Ready
   const write = engines.writeKv(
     {
       regionState: [regionId, { state: 'Applying', region }],
+      tombstones,
       applyState: [regionId, applyState],
       snapRaftState: [
         regionId,

@@ -1,4 +1,4 @@
-// What a person or PD asks of a Region besides reading and writing: members, leadership, the log, splits.
+// What a person or PD asks of a Region besides reading and writing: members, leadership, the log, splits, merges.
 // (TiKV: fsm/peer.rs pre_propose_raft_command for admin commands; worker/pd.rs schedule_heartbeat_receiver)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -6,9 +6,10 @@ import type { AdminRequest, PeerChange, WantedSplit } from './admin-command.ts';
 import { newPeers } from './change-peer.ts';
 import type { PeerFsm } from './peer.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
-import { peerOn, type RegionEpoch } from './region.ts';
+import { peerOn, type Region, type RegionEpoch } from './region.ts';
 import { epochStale } from './rules.ts';
 import type { NewRegionIds } from './split.ts';
+import type { StoreMerges } from './store-merges.ts';
 
 /** What PD wants of a peer that leads. */
 export interface OrderedAdmin {
@@ -19,16 +20,24 @@ export interface OrderedAdmin {
     | { readonly type: 'change-peer'; readonly changes: readonly PeerChange[] }
     /** To any of these: the one that has most of the log. */
     | { readonly type: 'transfer-leader'; readonly to: readonly StoreId[] }
+    | { readonly type: 'merge'; readonly target: Region }
     | ({ readonly type: 'split' } & WantedSplit);
 }
 
 export class StoreAdmin {
   readonly #sink: PeerSink;
   readonly #peers: ReadonlyMap<RegionId, PeerFsm>;
+  readonly #merges: StoreMerges;
   /** After each of these the store looks what its peers have left for it to do. */
   readonly #sweep: () => void;
 
-  constructor(sink: PeerSink, peers: ReadonlyMap<RegionId, PeerFsm>, sweep: () => void) {
+  constructor(
+    sink: PeerSink,
+    peers: ReadonlyMap<RegionId, PeerFsm>,
+    merges: StoreMerges,
+    sweep: () => void,
+  ) {
+    this.#merges = merges;
     this.#sink = sink;
     this.#peers = peers;
     this.#sweep = sweep;
@@ -57,6 +66,8 @@ export class StoreAdmin {
     if (peer === undefined) return `the store has no replica of Region ${regionId}`;
     if (peer.installing) return 'a snapshot is being installed';
     peer.wake('request');
+    if (request.type === 'request-snapshot' && peer.merge.state !== null)
+      return 'the Region is being merged';
     if (request.type === 'request-snapshot') return peer.requestSnapshot();
     if (!peer.isLeader) return 'it is not the leader of the Region';
     if (request.type === 'compact-log') return peer.admin.compact(request.index);
@@ -81,7 +92,7 @@ export class StoreAdmin {
     if (peer.peerId !== order.peerId) return 'the order is for another peer';
     if (!peer.isLeader) return 'it is not the leader of the Region';
     peer.wake('request');
-    const reason = orderProblem(peer, order);
+    const reason = orderProblem(peer, order, this.#merges);
     this.#sweep();
     return reason;
   }
@@ -93,12 +104,17 @@ function furthest({ region, raw }: PeerFsm, stores: readonly StoreId[]): StoreId
   return stores.reduce((best, store) => (matched(store) > matched(best) ? store : best));
 }
 
-function orderProblem(peer: PeerFsm, { epoch, wanted }: OrderedAdmin): string | null {
+function orderProblem(
+  peer: PeerFsm,
+  { epoch, wanted }: OrderedAdmin,
+  merges: StoreMerges,
+): string | null {
   if (peer.installing) return 'a snapshot is being installed';
   if (wanted.type === 'change-peer') return peer.admin.changePeersAt(wanted.changes, epoch);
   if (wanted.type === 'transfer-leader')
     return peer.admin.transferLeader(furthest(peer, wanted.to));
-  return epochStale(epoch, peer.region.epoch)
-    ? 'the Region has changed in the meantime'
+  if (epochStale(epoch, peer.region.epoch)) return 'the Region has changed in the meantime';
+  return wanted.type === 'merge'
+    ? merges.prepare(peer, wanted.target)
     : peer.admin.wantSplit(wanted);
 }

@@ -40,6 +40,7 @@ import { snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
 import { StoreAdmin } from './store-admin.ts';
+import { StoreMerges } from './store-merges.ts';
 import { statsOf } from './store-stats.ts';
 import { StoreSplits } from './store-splits.ts';
 import {
@@ -92,6 +93,7 @@ export class Store {
   readonly #splitAsks = newList<SplitAsk>();
   readonly #splits = newList<RegionSplit>();
   readonly admin: StoreAdmin;
+  readonly merges: StoreMerges;
   readonly #after: StoreSplits;
   readonly #snapshots: SnapshotStreams;
   /** Regions of which PD has to be asked whether this store is still a member. */
@@ -104,7 +106,9 @@ export class Store {
     this.#options = options;
     this.#tick = microsOf(options.settings['raftstore.raft-base-tick-interval']);
     this.#burials = new Burials(options.engines, state?.burials);
-    this.admin = new StoreAdmin(options.sink, this.#peers, () => this.#sweep());
+    const shared = { peers: this.#peers, burials: this.#burials, touched: this.#touched };
+    this.merges = new StoreMerges(options, shared, state?.merges);
+    this.admin = new StoreAdmin(options.sink, this.#peers, this.merges, () => this.#sweep());
     this.#snapshots = new SnapshotStreams(options, state?.snapshots);
     const { engines } = options;
     const create = (regionId: RegionId) => this.#bringUp(regionId);
@@ -143,6 +147,7 @@ export class Store {
       peer.start(recovery);
     }
     clearStaleData(engines);
+    this.merges.sweep();
     sink.timer(TICK_TIMER, sink.now + firstTickIn);
     for (const timer of [LOG_GC_TIMER, LEASE_TIMER, STALE_TIMER, SPLIT_TIMER] as const)
       this.#setTimer(timer);
@@ -173,6 +178,7 @@ export class Store {
       touched: this.#touched,
       splitAsks: this.#splitAsks,
       splits: this.#splits,
+      merges: this.merges,
       snapshots: this.#snapshots,
       peerWithoutData: this.#peerWithoutData,
     };
@@ -210,7 +216,7 @@ export class Store {
     } else if (name.startsWith(SNAPSHOT_TIMER)) {
       const [regionId, to] = name.slice(SNAPSHOT_TIMER.length).split('/').map(Number);
       this.#peers.get(regionId ?? 0)?.generateSnapshot(to ?? 0);
-    } else if (!this.#snapshots.onTimer(name)) return false;
+    } else if (!this.#snapshots.onTimer(name) && !this.merges.onTimer(name)) return false;
     this.#sweep();
     return true;
   }
@@ -240,6 +246,9 @@ export class Store {
     if (way.type === 'tell-gone') this.#tell(envelope, known && goneMessage(envelope, known));
     else if (way.type === 'tell-members')
       this.#tell(envelope, known && membersMessage(envelope, known));
+    else if (way.type === 'tell-merged')
+      this.#tell(envelope, known && { ...goneMessage(envelope, known), mergeTarget: way.target });
+    else if (way.type === 'merged' && peer !== undefined) this.merges.onMerged(peer, way.target);
     else if (way.type === 'destroy' && peer !== undefined) {
       if (!peer.condemn(way.why)) this.#destroy(peer, way.why);
     } else if (way.type === 'park') this.#after.park(envelope);
@@ -290,7 +299,9 @@ export class Store {
     if (!unlessBroken(voteTaken, broken.rules).holds) return;
     if (message.snapshot !== undefined) {
       const { regionId: region } = peer;
-      const verdict = snapshotVerdict(message.snapshot, peer, this.#regions());
+      const verdict = snapshotVerdict(message.snapshot, peer, this.#regions(), (coming) =>
+        this.merges.sourcesUnder(peer.region, coming),
+      );
       const { index } = message.snapshot.metadata;
       if (!unlessBroken(verdict, broken.rules).holds)
         return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
@@ -304,6 +315,7 @@ export class Store {
 
   /** What peers have left for their store to do. */
   #sweep(): void {
+    this.merges.sweep();
     const reports = this.#snapshots.takeReports();
     if (reports.length + this.#splits.length + this.#touched.length > 0) this.#followUp(reports);
   }
@@ -492,6 +504,7 @@ export class Store {
       results: [...this.#results],
       burials: this.#burials.save(),
       splits: this.#after.save(),
+      merges: this.merges.save(),
       snapshots: this.#snapshots.save(),
     };
   }

@@ -38,10 +38,11 @@ export class Burials {
 
   #write(region: Region, withData: boolean): void {
     const { id } = region;
+    const { mergedInto } = this.#engines.regionState(id) ?? {};
     if (withData) stageClear(this.#engines, region);
     const write = this.#engines.writeKv(
       {
-        regionState: [id, { state: 'Tombstone', region }],
+        regionState: [id, { state: 'Tombstone', region, ...(mergedInto && { mergedInto }) }],
         applyState: [id, null],
         snapRaftState: [id, null],
       },

@@ -56,6 +56,14 @@ export class MaxTsSync {
     return 'won';
   }
 
+  /** If this store leads the Region, it needs a fresh timestamp as a new leader does. */
+  syncAgain(regionId: RegionId): void {
+    const led = this.#led.get(regionId);
+    if (led === undefined) return;
+    led.call = this.#nextCall();
+    this.#ask();
+  }
+
   /** Asked again, a call keeps its id: whichever answer comes first counts. */
   #ask(): void {
     const open = [...this.#led.values()].filter(({ call }) => call !== 0);

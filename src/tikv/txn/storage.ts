@@ -223,6 +223,11 @@ export class TxnStorage {
         );
   }
 
+  /** A Region has taken over keys whose reads another store may have served. */
+  onMerge(regionId: RegionId): void {
+    this.#maxTs.syncAgain(regionId);
+  }
+
   /** Whose circles of waiting this store asks about, or answers. */
   get deadlocks(): DeadlockDetection {
     return this.#deadlocks;

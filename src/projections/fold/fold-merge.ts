@@ -1,0 +1,162 @@
+// Merges: a Region leaves the world with the first store that merges it, and its replicas leave one by one.
+
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { PdEvent } from '../../tikv/pd/event.ts';
+import { mergeStepOf } from '../../tikv/pd/operator.ts';
+import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import { own } from '../state/copy-on-write.ts';
+import { addMark, type MergeMark } from '../state/timeline.ts';
+import type { World } from '../state/world.ts';
+
+const marksOf = (world: World) => own(world, own(world, world, 'timeline'), 'merges');
+
+/** Changes the newest merge of this source, unless that has ended. */
+function change(world: World, source: RegionId, how: (mark: MergeMark) => Partial<MergeMark>) {
+  const { merges } = world.timeline;
+  const place = merges.findLastIndex((mark) => mark.source.id === source);
+  const mark = merges[place];
+  if (mark?.endedAt === null) marksOf(world)[place] = { ...mark, ...how(mark) };
+}
+
+function begin(
+  world: World,
+  at: Micros,
+  known: Pick<MergeMark, 'source' | 'target'> & Partial<MergeMark>,
+) {
+  addMark(marksOf(world), {
+    at,
+    reason: null,
+    moves: [],
+    linedUpAt: at,
+    frozenAt: null,
+    index: null,
+    mergedAt: null,
+    endedAt: null,
+    ...known,
+  });
+}
+
+const isOpen = ({ timeline }: World, source: RegionId): boolean =>
+  timeline.merges.findLast((mark) => mark.source.id === source)?.endedAt === null;
+
+/** Call before the event is folded. */
+export function foldMergeOrder(world: World, at: Micros, event: PdEvent): void {
+  if (!('operator' in event)) return;
+  const plan =
+    event.type === 'pd/operator-created'
+      ? event.operator
+      : world.pd.operators[event.operator]?.plan;
+  const merge = plan === undefined ? null : mergeStepOf(plan);
+  if (plan === undefined || merge === null || merge.isPassive) return;
+  const { from: source, to: target } = merge;
+  const { steps, reason } = plan;
+  if (event.type === 'pd/operator-created') {
+    // PD may order a merge again that the stores are still busy with.
+    change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+    if (isOpen(world, source.id) || world.regions[source.id] === undefined) return;
+    const lacking = (a: Region, b: Region) =>
+      a.peers.filter(({ storeId }) => b.peers.every((peer) => peer.storeId !== storeId));
+    const heirs = lacking(target, source);
+    const moves = lacking(source, target).flatMap(({ storeId }, i) => {
+      const heir = heirs[i];
+      return heir === undefined ? [] : [{ from: storeNode(storeId), to: storeNode(heir.storeId) }];
+    });
+    begin(world, at, { source, target, reason, moves, linedUpAt: steps.length > 1 ? null : at });
+  } else if (event.type === 'pd/operator-step-finished' && event.step === steps.length - 2)
+    change(world, source.id, () => ({ linedUpAt: at }));
+  else if (event.type === 'pd/operator-ended')
+    change(world, source.id, ({ frozenAt }) => (frozenAt === null ? { endedAt: at } : {}));
+}
+
+/** PD's operators are gone with its memory. */
+export function dropMergeOrders(world: World, at: Micros): void {
+  for (const { source, frozenAt, endedAt } of world.timeline.merges)
+    if (frozenAt === null && endedAt === null) change(world, source.id, () => ({ endedAt: at }));
+}
+
+/** Call before the event is folded. Only the first store that applies a step counts. */
+export function foldMerge(world: World, at: Micros, store: NodeId, event: RaftstoreEvent): void {
+  switch (event.type) {
+    case 'raftstore/merge-prepared':
+      if (isNews(world, event.to)) freeze(world, at, event.to, event.target);
+      return;
+    case 'raftstore/admin-proposed':
+      if (event.command === 'commit-merge')
+        change(world, Number(event.detail.slice(1)), ({ index, mergedAt }) => ({
+          index: mergedAt === null ? event.index : index,
+        }));
+      return;
+    case 'raftstore/merge-rolled-back':
+      if (isNews(world, event.to)) change(world, event.region, () => ({ endedAt: at }));
+      return;
+    case 'raftstore/region-merged':
+      if (isNews(world, event.to)) change(world, event.source.id, () => ({ index: event.index }));
+      return takeOver(world, at, event.to);
+    // A store that lost its power may have stored a step that it never told.
+    case 'raftstore/peer-started': {
+      const { region, mergingInto = 0 } = event;
+      const target = world.regions[mergingInto]?.region;
+      if (target !== undefined && isNews(world, region)) freeze(world, at, region, target);
+      else if (isNews(world, region))
+        change(world, region.id, ({ frozenAt }) => (frozenAt === null ? {} : { endedAt: at }));
+      return takeOver(world, at, region);
+    }
+    case 'raftstore/peer-destroyed':
+      return leave(world, at, store, event.region);
+    case 'raftstore/store-started':
+      for (const { region } of Object.values(world.replicas[store] ?? {}))
+        if (!event.regions.includes(region)) leave(world, at, store, region);
+      return;
+    default:
+  }
+}
+
+const isNews = ({ regions }: World, { id, epoch }: Region): boolean =>
+  epoch.version > (regions[id]?.region.epoch.version ?? Infinity);
+
+function freeze(world: World, at: Micros, source: Region, target: Region): void {
+  if (!isOpen(world, source.id)) begin(world, at, { source, target });
+  change(world, source.id, ({ linedUpAt }) => ({
+    source,
+    target,
+    linedUpAt: linedUpAt ?? at,
+    frozenAt: at,
+  }));
+}
+
+/** The older Regions inside this one are gone, and their data is its own. */
+function takeOver(world: World, at: Micros, region: Region): void {
+  const known = world.regions[region.id];
+  if (known === undefined || !isNews(world, region) || covers(known.region, region)) return;
+  const parts = Object.values(world.regions).filter(
+    ({ region: part }) => part.epoch.version < region.epoch.version && covers(region, part),
+  );
+  const data = parts
+    .toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1))
+    .flatMap((part) => part.data);
+  const regions = own(world, world, 'regions');
+  for (const { region: part } of parts) {
+    if (part.id === region.id) continue;
+    delete regions[part.id];
+    change(world, part.id, () => ({ mergedAt: at }));
+  }
+  regions[region.id] = { ...known, region, data, whole: parts.every(({ whole }) => whole) };
+}
+
+/** The merge ends with the last replica of its source. */
+function leave(world: World, at: Micros, store: NodeId, region: RegionId): void {
+  if (world.regions[region] !== undefined) return;
+  const isLeft = Object.entries(world.replicas).some(
+    ([other, replicas]) => other !== store && replicas[region]?.initialized === true,
+  );
+  if (!isLeft) change(world, region, () => ({ endedAt: at }));
+}
+
+/** A store that missed a merge starts a replica of a Region that no longer exists. */
+export const isMergedAway = ({ regions, timeline }: World, region: Region): boolean =>
+  timeline.merges.some(({ source, mergedAt }) => source.id === region.id && mergedAt !== null) ||
+  Object.values(regions).some(
+    ({ region: other }) => other.epoch.version > region.epoch.version && covers(other, region),
+  );

@@ -1,0 +1,107 @@
+// Invariant merge-handover: the keys of a merge's source have one owner at every moment, and reach the target whole.
+
+import type { RegionId } from '../../tikv/ids.ts';
+import type { RecordId } from '../record-id.ts';
+import { called, judgeOf, replicaKey, type Finding, type Judge } from './judge.ts';
+import type { RecordOf } from './record-of.ts';
+
+type Merged = RecordOf<'raftstore/region-merged'>;
+
+export function mergeHandover(): Judge {
+  /** By replica: where it applied PrepareMerge. */
+  const frozen = new Map<number, RecordId>();
+  /** By source: the first store's CommitMerge, and the newest RollbackMerge. `commit` names the PrepareMerge. */
+  const merged = new Map<RegionId, { commit: number; target: RegionId; by: RecordId }>();
+  const rolledBack = new Map<RegionId, { commit: number; by: RecordId }>();
+
+  const bothEnds = (region: RegionId): Finding | null => {
+    const [one, other] = [merged.get(region), rolledBack.get(region)];
+    if (one === undefined || one.commit !== other?.commit) return null;
+    return {
+      text: `${called(one.by.node)} merged Region ${region} into Region ${one.target}, but ${called(other.by.node)} rolled the same merge back.`,
+      facts: { region, target: one.target, commit: one.commit },
+      witnesses: [one.by, other.by],
+    };
+  };
+
+  return judgeOf({
+    id: 'inv:merge-handover',
+    name: 'merge-handover',
+    says: 'A merge is either committed or rolled back. Its target gets every write of the source, which serves nothing afterward.',
+    reads: [
+      'raftstore/merge-prepared',
+      'raftstore/merge-rolled-back',
+      'raftstore/region-merged',
+      'raftstore/peer-started',
+      'raftstore/snapshot-installed',
+      'raftstore/proposed',
+      'raftstore/read-served',
+    ],
+    memory: { frozen, merged, rolledBack },
+    find({ event, id }) {
+      const { node } = id;
+      switch (event.type) {
+        case 'raftstore/merge-prepared':
+          frozen.set(replicaKey(event.region, node), id);
+          return null;
+        case 'raftstore/peer-started':
+          if (event.mergingInto === undefined) frozen.delete(replicaKey(event.region.id, node));
+          else frozen.set(replicaKey(event.region.id, node), id);
+          return null;
+        case 'raftstore/snapshot-installed':
+          frozen.delete(replicaKey(event.region, node));
+          return null;
+        case 'raftstore/merge-rolled-back':
+          frozen.delete(replicaKey(event.region, node));
+          if (event.commit > (rolledBack.get(event.region)?.commit ?? 0))
+            rolledBack.set(event.region, { commit: event.commit, by: id });
+          return bothEnds(event.region);
+        case 'raftstore/region-merged': {
+          const { source, commit, region: target } = event;
+          if (!merged.has(source.id)) merged.set(source.id, { commit, target, by: id });
+          const wasFrozen = frozen.delete(replicaKey(source.id, node));
+          return bothEnds(source.id) ?? incomplete({ event, id }, wasFrozen);
+        }
+        case 'raftstore/proposed': {
+          const by = frozen.size === 0 ? undefined : frozen.get(replicaKey(event.region, node));
+          if (by === undefined) return null;
+          return {
+            text: `${called(node)} took a write as entry ${event.index} of Region ${event.region} after PrepareMerge, so the merge does not carry it.`,
+            facts: { node, region: event.region, index: event.index },
+            witnesses: [by],
+          };
+        }
+        case 'raftstore/read-served': {
+          // A read that asked a majority began before the merge, however late it is answered.
+          const taken = event.path === 'local' ? merged.get(event.region) : undefined;
+          if (taken === undefined) return null;
+          return {
+            text: `${called(node)} answered a read from its lease on Region ${event.region}, which ${called(taken.by.node)} had already merged into Region ${taken.target}.`,
+            facts: { node, region: event.region, target: taken.target },
+            witnesses: [taken.by],
+          };
+        }
+      }
+    },
+  });
+}
+
+function incomplete(
+  { event, id }: Pick<Merged, 'event' | 'id'>,
+  wasFrozen: boolean,
+): Finding | null {
+  const { from, source, to, commit } = event;
+  const [left, right] = from.startKey < source.startKey ? [from, source] : [source, from];
+  const isUnion =
+    left.endKey === right.startKey && to.startKey === left.startKey && to.endKey === right.endKey;
+  const isNewer = to.epoch.version > Math.max(from.epoch.version, source.epoch.version);
+  if (wasFrozen && isUnion && isNewer) return null;
+  const fault = wasFrozen
+    ? 'but the result is not exactly the two ranges in a newer version'
+    : `before it had applied the source’s log up to entry ${commit}`;
+  return {
+    text: `${called(id.node)} merged Region ${source.id} into Region ${to.id} ${fault}.`,
+    facts: { node: id.node, region: to.id, source: source.id, commit },
+    witnesses: [],
+  };
+}

@@ -1,0 +1,120 @@
+// Merges: which small Region joins which neighbor, and the pair of operators that does it. The source's operator first
+// puts its replicas on the target's stores. The target's operator only waits, which keeps other operators away.
+// (PD: pkg/schedule/checker/merge_checker.go, operator/create_operator.go CreateMergeRegionOperator)
+
+import { microsOf } from '../config.ts';
+import type { RegionId } from '../ids.ts';
+import { areAdjacent, areOnSameStores, spanning } from '../raftstore/merge.ts';
+import { isJoint } from './operator.ts';
+import type { OperatorStep } from './operator-types.ts';
+import { boundsInside } from './placement-rules.ts';
+import { isProposal, presentPeers, propose, type Proposal } from './proposal.ts';
+import type { KnownRegion } from './regions.ts';
+import { isMember } from './stores.ts';
+import type { ClusterView } from './view.ts';
+
+/** A target may be this many times as large as a Region that is due for a split. (maxTargetRegionFactor) */
+const TARGET_FACTOR = 4;
+
+/** The merge that a small Region is due for; null: none. */
+export function checkMerge(view: ClusterView, known: KnownRegion): Proposal | null {
+  const { settings } = view;
+  const maxKeys = settings['schedule.max-merge-region-keys'];
+  if (maxKeys === 0 || view.count('merge') >= settings['schedule.merge-schedule-limit'])
+    return null;
+  const { size, keys } = known.flow;
+  // A size of 0 has not been reported yet.
+  if (size === 0 || size > settings['schedule.max-merge-region-size'] || keys > maxKeys)
+    return null;
+  if (!mayMerge(view, known)) return null;
+  const [target] = neighborsOf(view, known)
+    .filter((other) => mayMerge(view, other) && mayJoin(view, known, other))
+    .toSorted((a, b) => a.flow.size - b.flow.size);
+  if (target === undefined || isTooLarge(view, known, target)) return null;
+  const reason = { type: 'small', keys, size } as const;
+  const made = mergeProposal(view, known, target, { desc: 'merge-region', reason });
+  return isProposal(made) ? made : null;
+}
+
+/** The next one first, which wins a tie. */
+function neighborsOf({ regions }: ClusterView, { region }: KnownRegion): KnownRegion[] {
+  const next = region.endKey === '' ? null : regions.byKey(region.endKey);
+  return [next, regions.before(region.startKey)].filter(
+    (other): other is KnownRegion => other !== null && areAdjacent(region, other.region),
+  );
+}
+
+function mayMerge(view: ClusterView, known: KnownRegion): boolean {
+  const interval = microsOf(view.settings['schedule.split-merge-interval']);
+  if (view.now - view.splitAt(known.region.id) < interval || known.flow.size === 0) return false;
+  const isCalm = view.isHealthy(known) && !view.isHot(known) && !view.isPinned(known);
+  return isCalm && view.isReplicated(known);
+}
+
+/** No rule or label ends between the two, and the source would not move to a store that is being emptied. */
+function mayJoin(view: ClusterView, { region }: KnownRegion, { region: other }: KnownRegion) {
+  const { rules, pinned = [] } = view.placement;
+  if (boundsInside([...rules, ...pinned], spanning(region, other)).length > 0) return false;
+  return other.peers.every(({ storeId }) => {
+    const store = view.stores.get(storeId);
+    const isShared = region.peers.some((peer) => peer.storeId === storeId);
+    return store !== undefined && (isMember(store) || isShared);
+  });
+}
+
+/** Also where the result would be split at once, and leave a part that is small enough to be merged again. */
+function isTooLarge({ settings }: ClusterView, { flow }: KnownRegion, target: KnownRegion) {
+  const leavesSmallPart = (sum: number, of: 'size' | 'keys') => {
+    const rest = sum % settings[`coprocessor.region-split-${of}`];
+    const isSmall = rest !== 0 && rest <= settings[`schedule.max-merge-region-${of}`];
+    return isSmall && sum >= settings[`coprocessor.region-max-${of}`];
+  };
+  return (['size', 'keys'] as const).some(
+    (of) =>
+      target.flow[of] > TARGET_FACTOR * settings[`coprocessor.region-max-${of}`] ||
+      leavesSmallPart(flow[of] + target.flow[of], of),
+  );
+}
+
+/** The merge that a person wants; a text: why it cannot be. (PD: AddMergeRegionOperator) */
+export function mergeFor(view: ClusterView, source: KnownRegion, id: RegionId): Proposal | string {
+  const target = view.regions.byId(id);
+  if (target === null) return `PD knows no Region ${id}.`;
+  if (!areAdjacent(source.region, target.region)) {
+    const beside = neighborsOf(view, source).map(({ region }) => `Region ${region.id}`);
+    const remedy =
+      beside.length === 0 ? 'It has no neighbor.' : `Choose ${beside.toReversed().join(' or ')}.`;
+    return `Region ${source.region.id} can merge only into a Region next to it. ${remedy}`;
+  }
+  for (const known of [source, target]) {
+    const { region, pending, down } = known;
+    if (isJoint(region)) return `Region ${region.id} is in a joint configuration`;
+    if (pending.length + down.length > 0)
+      return `A replica of Region ${region.id} lags behind or does not answer. Wait until it has caught up.`;
+    if (!view.isReplicated(known))
+      return `Region ${region.id} does not have the replicas that PD wants. Wait until PD has repaired it.`;
+  }
+  const reason = { type: 'asked' } as const;
+  return mergeProposal(view, source, target, { desc: 'admin-merge-region', reason });
+}
+
+function mergeProposal(
+  view: ClusterView,
+  source: KnownRegion,
+  target: KnownRegion,
+  { desc, reason }: Pick<Proposal, 'desc' | 'reason'>,
+): Proposal | string {
+  const [from, to] = [source.region, target.region];
+  const isAsked = reason.type === 'asked';
+  const priority = isAsked ? 'urgent' : 'medium';
+  const kinds = isAsked ? (['admin', 'merge'] as const) : (['merge'] as const);
+  const merge: OperatorStep = { type: 'MergeRegion', from, to, isPassive: false };
+  if (source.leader === null) return `PD knows no leader of Region ${from.id}.`;
+  if (areOnSameStores(from, to))
+    return { regionId: from.id, desc, kinds, priority, reason, steps: [merge] };
+  const wish = { peers: presentPeers(to), leader: null };
+  const moves = propose(view, source, wish, { desc, kind: kinds[0], priority, reason });
+  if (!isProposal(moves)) return moves;
+  const all = [...new Set([...kinds, ...moves.kinds])];
+  return { ...moves, kinds: all, steps: [...moves.steps, merge] };
+}

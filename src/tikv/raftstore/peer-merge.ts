@@ -1,0 +1,208 @@
+// One replica's part in a merge. As the source, it checks and proposes PrepareMerge, counts the peers that want to roll
+// back, and takes the entries that CommitMerge carries. As the target, it holds its entries until the source is ready.
+// store-merges.ts brings the two together.
+// (TiKV: peer.rs pre_propose_prepare_merge, maybe_append_merge_entries; fsm/peer.rs on_check_merge)
+
+import { storeNode, type PeerId } from '../ids.ts';
+import { commitTo } from '../raft/commit-rule.ts';
+import { isConfChange, payloadSize, type Entry } from '../raft/entry.ts';
+import { newMessage } from '../raft/message.ts';
+import { becomeFollower } from '../raft/raft.ts';
+import { writeEntries } from '../raft/write-log.ts';
+import { commandOf } from './command.ts';
+import type { RaftMessage } from './message.ts';
+import { mayRollBack, servesRequests, trustsLease } from './merge-rules.ts';
+import { areAdjacent, areOnSameStores, type CommitMerge, type MergeState } from './merge.ts';
+import type { AdministeredPeer } from './peer-admin.ts';
+import type { PeerOptions } from './peer-context.ts';
+import { isJoint } from './peer-storage.ts';
+import type { Region } from './region.ts';
+
+type Saved = ReturnType<PeerMerge['save']>;
+
+export class PeerMerge {
+  readonly #peer: AdministeredPeer;
+  readonly #options: PeerOptions;
+  /** Committed entries of a target, from a CommitMerge on whose source is not ready. (WaitSourceMergeState) */
+  held: Entry[] | null;
+  /** The target as it was before the merge, once a source knows that CommitMerge is committed. */
+  mergedInto: Region | null;
+  /** Peers that have seen the target change. Only a leader hears from others. (want_rollback_merge_peers) */
+  #wantRollback: readonly PeerId[];
+  /** The index of the newest snapshot that this peer has sent. (last_sent_snapshot_idx) */
+  sentSnapshot: number;
+
+  constructor(peer: AdministeredPeer, options: PeerOptions, saved?: Saved) {
+    this.#peer = peer;
+    this.#options = options;
+    this.held = saved?.held?.slice() ?? null;
+    this.mergedInto = saved?.mergedInto ?? null;
+    this.#wantRollback = saved?.wantRollback ?? [];
+    this.sentSnapshot = saved?.sentSnapshot ?? 0;
+  }
+
+  /** Not null from when PrepareMerge is on the disk, until a rollback is applied. */
+  get state(): MergeState | null {
+    const { storage, region } = this.#peer;
+    // While the write is under way, the peer still reports the Region as it was before.
+    return storage.mergeState !== null && storage.region.epoch.version === region.epoch.version
+      ? storage.mergeState
+      : null;
+  }
+
+  /** It rejects reads, writes and every admin command but RollbackMerge. */
+  get isFrozen(): boolean {
+    return this.state !== null && !servesRequests(true, this.#options.broken.rules);
+  }
+
+  /** A leader's PrepareMerge is committed, and no rollback is applied. (is_merging) */
+  get distrustsLease(): boolean {
+    const { epochChecker, raw, term } = this.#peer;
+    const isCommitted =
+      this.state !== null || epochChecker.commits('prepare-merge', raw.raft.log.committed, term);
+    return isCommitted && !trustsLease(true, this.#options.broken.rules);
+  }
+
+  get isUnderWay(): boolean {
+    return this.held !== null || this.mergedInto !== null || this.state !== null;
+  }
+
+  // ---- PrepareMerge ------------------------------------------------------------------------------------------
+
+  /** Proposes to merge into `target`, which this store has in just that state. Null, or why not. */
+  prepare(target: Region): string | null {
+    const { region, appliedOwnTerm, raw, admin } = this.#peer;
+    if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
+    if (isJoint(region)) return 'the Region is in a joint configuration: leave it first';
+    if (!areAdjacent(region, target)) return `Region ${target.id} is not adjacent`;
+    if (!areOnSameStores(region, target))
+      return `the replicas of Region ${target.id} are on other stores, or have other roles`;
+    const { log, tracker, id } = raw.raft;
+    const others = tracker.peers.filter((each) => each.id !== id);
+    if (others.some(({ state }) => state === 'Snapshot')) return 'a snapshot is under way';
+    const matched = Math.min(...tracker.peers.map((each) => each.matched));
+    const committed = Math.min(matched, log.committed, ...others.map((p) => p.committedIndex));
+    return (
+      this.#gapProblem(matched, committed) ??
+      admin.propose({ type: 'prepare-merge', minIndex: matched + 1, target })
+    );
+  }
+
+  /** What the slowest peer lacks has to fit into CommitMerge, and must not change the Region or its log. */
+  #gapProblem(matched: number, committed: number): string | null {
+    const { log } = this.#peer.raw.raft;
+    const { settings } = this.#options;
+    const last = log.lastIndex();
+    const gap = settings['raftstore.merge-max-log-gap'];
+    const isNear = last - matched <= gap && last - committed <= 2 * gap;
+    const entries = isNear && matched > 0 ? log.slice(committed + 1, last + 1) : null;
+    if (entries === null)
+      return `the log gap is too large: a replica has entry ${matched} of ${last}, and knows ${committed} as committed`;
+    if (matched < this.sentSnapshot)
+      return `a replica has not reached entry ${this.sentSnapshot}, where the log of another begins`;
+    const admin = entries.find(
+      (entry) => isConfChange(entry) || (entry.data !== '' && commandOf(entry).admin !== undefined),
+    );
+    if (admin !== undefined)
+      return `a replica does not know yet that the admin command in entry ${admin.index} is committed`;
+    return 10 * payloadSize(entries) > 9 * settings['raftstore.raft-entry-max-size']
+      ? 'the entries that a replica lacks are too large for one CommitMerge'
+      : null;
+  }
+
+  // ---- CommitMerge -------------------------------------------------------------------------------------------
+
+  /** The command for the target. `compacted`: this replica's log began with a snapshot above `minIndex`. */
+  commitCommand({ minIndex, commit }: MergeState): CommitMerge | 'behind' | 'compacted' {
+    const { raw, region } = this.#peer;
+    const { log } = raw.raft;
+    // A leader may have applied PrepareMerge ahead of its disk, and lost the entry with its power.
+    if (log.committed < commit) return 'behind';
+    const entries = log.slice(minIndex, commit + 1);
+    return entries === null
+      ? 'compacted'
+      : { type: 'commit-merge', source: region, commit, entries };
+  }
+
+  /** Completes the log from the target's entry, because the other replicas of this Region may be gone already. */
+  catchUp({ commit, entries }: CommitMerge, target: Region): void {
+    const peer = this.#peer;
+    const { raft } = peer.raw;
+    const { log } = raft;
+    this.mergedInto = target;
+    if (peer.installing || log.unstable.snapshot !== null) return;
+    const fresh = entries.filter(({ index }) => index > log.committed);
+    const [first] = fresh;
+    if (first === undefined || first.index > log.lastIndex() + 1) return;
+    const conflict = log.findConflict(fresh);
+    const missing = conflict === 0 ? [] : fresh.filter(({ index }) => index >= conflict);
+    this.#options.sink.emit({
+      type: 'raftstore/merge-catching-up',
+      region: peer.regionId,
+      target: target.id,
+      commit,
+      missing: missing.length,
+    });
+    const term = Math.max(raft.term, ...fresh.map((entry) => entry.term));
+    if (term > raft.term || (missing.length > 0 && raft.role !== 'Follower'))
+      becomeFollower(raft, term, 0);
+    writeEntries(raft, missing);
+    commitTo(raft, commit, 'merge');
+    peer.handleReady();
+  }
+
+  // ---- RollbackMerge -----------------------------------------------------------------------------------------
+
+  /** The target has changed on this store, so this replica would give the merge up. */
+  wantRollback({ commit, target }: MergeState): void {
+    const { peerId, isLeader, leader, me, region, regionId } = this.#peer;
+    const { sink } = this.#options;
+    if (this.#count(peerId))
+      sink.emit({ type: 'raftstore/merge-doubted', region: regionId, target: target.id });
+    if (isLeader) return this.#rollBack(commit);
+    if (leader === null) return;
+    sink.send(storeNode(leader.storeId), {
+      type: 'raft',
+      regionId,
+      fromPeer: me,
+      toPeer: leader,
+      regionEpoch: region.epoch,
+      message: { ...newMessage('MsgHup', leader.id), index: commit },
+      extra: 'want-rollback-merge',
+    });
+  }
+
+  onWantRollback({ fromPeer, message }: RaftMessage): void {
+    if (!this.#peer.isLeader || this.state?.commit !== message.index) return;
+    this.#count(fromPeer.id);
+    this.#rollBack(message.index);
+  }
+
+  /** True if that is news. */
+  #count(id: PeerId): boolean {
+    if (this.#wantRollback.includes(id)) return false;
+    this.#wantRollback = [...this.#wantRollback, id];
+    return true;
+  }
+
+  #rollBack(commit: number): void {
+    const { raw, appliedOwnTerm, admin } = this.#peer;
+    const majority = raw.raft.tracker.hasQuorum((id) => this.#wantRollback.includes(id));
+    if (appliedOwnTerm && mayRollBack(majority, this.#options.broken.rules))
+      admin.propose({ type: 'rollback-merge', commit });
+  }
+
+  /** A new merge begins: what peers wanted of an earlier one no longer counts. */
+  prepared(): void {
+    this.#wantRollback = [];
+  }
+
+  save() {
+    return {
+      held: this.held?.slice() ?? null,
+      mergedInto: this.mergedInto,
+      wantRollback: this.#wantRollback,
+      sentSnapshot: this.sentSnapshot,
+    };
+  }
+}

@@ -1,0 +1,254 @@
+// Each store merges its own two replicas. A frozen source looks at the target beside it, and has it propose CommitMerge
+// or asks for a rollback. A target that applies CommitMerge waits for the source beside it. A source that missed the
+// merge goes when its target no longer needs it.
+// (TiKV: fsm/peer.rs on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge, on_merge_result)
+
+import { drain, newList } from '../../base/lists.ts';
+import { microsOf, type Settings } from '../config.ts';
+import type { RegionId, StoreId } from '../ids.ts';
+import { commandOf } from './command.ts';
+import type { Engines, RegionLocalState } from './engines.ts';
+import { keepsMaxTs, sourceCaughtUp } from './merge-rules.ts';
+import type { CommitMerge, MergeState } from './merge.ts';
+import type { MergeDesk, PeerSink } from './peer-context.ts';
+import type { PeerFsm } from './peer.ts';
+import { peerOn, regionsOverlap, sameEpoch, type Region } from './region.ts';
+import { epochStale } from './rules.ts';
+import type { Burials } from './tombstones.ts';
+
+/** It runs only while a merge is under way on the store. */
+const CHECK_TIMER = 'merge-check';
+
+type Saved = ReturnType<StoreMerges['save']>;
+
+interface Parts {
+  readonly sink: PeerSink;
+  readonly engines: Engines;
+  readonly storeId: StoreId;
+  readonly settings: Settings;
+  readonly broken: { readonly rules: readonly string[] };
+}
+
+interface MergingStore {
+  readonly peers: Map<RegionId, PeerFsm>;
+  readonly burials: Burials;
+  readonly touched: RegionId[];
+}
+
+export class StoreMerges implements MergeDesk {
+  readonly #parts: Parts;
+  readonly #store: MergingStore;
+  /** Regions whose part in a merge has to be looked at in this step. */
+  readonly #noted = newList<RegionId>();
+  /** Regions that have grown under a leader on this store, which needs a fresh timestamp. */
+  readonly #grown = newList<RegionId>();
+  #isTicking: boolean;
+
+  constructor(parts: Parts, store: MergingStore, saved?: Saved) {
+    this.#parts = parts;
+    this.#store = store;
+    this.#noted.push(...(saved?.noted ?? []));
+    this.#grown.push(...(saved?.grown ?? []));
+    this.#isTicking = saved?.isTicking ?? false;
+  }
+
+  /** Asks the leader of the source to begin. Null, or why not. (check_merge_proposal) */
+  prepare(source: PeerFsm, target: Region): string | null {
+    const local = this.#store.peers.get(target.id);
+    if (local?.storage.initialized !== true)
+      return `the store has no replica of Region ${target.id}`;
+    if (!sameEpoch(local.region.epoch, target.epoch))
+      return `the store knows Region ${target.id} in another epoch`;
+    if (local.merge.state !== null) return `Region ${target.id} is being merged itself`;
+    return source.merge.prepare(local.region);
+  }
+
+  // ---- looking ---------------------------------------------------------------------------------------------
+
+  note(regionId: RegionId): void {
+    if (!this.#noted.includes(regionId)) this.#noted.push(regionId);
+  }
+
+  /** The end of a step. */
+  sweep(): void {
+    while (this.#noted.length > 0) {
+      const peer = this.#store.peers.get(this.#noted.shift() ?? 0);
+      if (peer === undefined || peer.doom !== null || !peer.merge.isUnderWay) continue;
+      this.#look(peer);
+      if (this.#isTicking) continue;
+      const { sink, settings } = this.#parts;
+      this.#isTicking = true;
+      sink.timer(CHECK_TIMER, sink.now + microsOf(settings['raftstore.merge-check-tick-interval']));
+    }
+  }
+
+  /** True if the timer belongs to merges. */
+  onTimer(name: string): boolean {
+    if (name !== CHECK_TIMER) return false;
+    this.#isTicking = false;
+    for (const peer of this.#store.peers.values())
+      if (peer.merge.isUnderWay) this.note(peer.regionId);
+    return true;
+  }
+
+  #look(peer: PeerFsm): void {
+    if (peer.merge.held !== null) this.#serveTarget(peer);
+    const { mergedInto, state } = peer.merge;
+    if (mergedInto !== null) this.#awaitTarget(peer, mergedInto);
+    else if (state !== null) this.#offer(peer, state);
+  }
+
+  // ---- the source ------------------------------------------------------------------------------------------
+
+  #offer(source: PeerFsm, state: MergeState): void {
+    const { target: expected } = state;
+    const target = this.#store.peers.get(expected.id);
+    if (this.#hasMovedOn(expected)) return source.merge.wantRollback(state);
+    if (target === undefined || !sameEpoch(target.region.epoch, expected.epoch)) return;
+    // Only the target's leader can propose. That it cannot just now is no reason to roll back.
+    if (!target.isLeader) return target.disturb();
+    if (!target.appliedOwnTerm) return;
+    const command = source.merge.commitCommand(state);
+    if (command === 'compacted') this.#handOver(target);
+    else if (command !== 'behind') target.admin.propose(command);
+  }
+
+  /** This store lacks entries that CommitMerge must carry, so the next one has to lead the target. */
+  #handOver({ region, admin }: PeerFsm): void {
+    const voters = region.peers.filter(({ role }) => role === 'Voter');
+    const mine = voters.findIndex(({ storeId }) => storeId === this.#parts.storeId);
+    const next = voters[(mine + 1) % voters.length];
+    if (next !== undefined) admin.transferLeader(next.storeId);
+  }
+
+  /** The target's replica on this store is past the expected epoch, or gone, so it applies no CommitMerge from now on. */
+  #hasMovedOn(expected: Region): boolean {
+    const { engines, storeId } = this.#parts;
+    const wanted = peerOn(expected, storeId)?.id ?? 0;
+    const peer = this.#store.peers.get(expected.id);
+    if (peer !== undefined)
+      return peer.peerId > wanted || epochStale(expected.epoch, peer.region.epoch);
+    const buried = engines.regionState(expected.id)?.region;
+    if (buried === undefined) return false;
+    return epochStale(expected.epoch, buried.epoch) || (peerOn(buried, storeId)?.id ?? 0) >= wanted;
+  }
+
+  /** A tombstone of the source says that the merge is committed. */
+  onMerged(source: PeerFsm, target: Region): void {
+    source.merge.mergedInto = target;
+    this.note(source.regionId);
+  }
+
+  /** The source stays as long as its target may reach CommitMerge through the log, be it after a split that creates it. */
+  #awaitTarget(source: PeerFsm, expected: Region): void {
+    const { peers } = this.#store;
+    const target = peers.get(expected.id);
+    if (target !== undefined && target.merge.held !== null) this.#resume(target);
+    if (!peers.has(source.regionId) || !source.settled || source.installing) return;
+    const mayCome = ({ claimed, regionId }: PeerFsm) =>
+      regionId !== source.regionId &&
+      claimed.peers.length > 0 &&
+      (regionId === expected.id ||
+        (regionsOverlap(claimed, expected) && claimed.epoch.version < expected.epoch.version));
+    if (!this.#hasMovedOn(expected) && [...peers.values()].some(mayCome)) return;
+    this.#destroy(source);
+  }
+
+  #destroy(source: PeerFsm): void {
+    source.destroy('merged');
+    this.#remove(source);
+    this.#store.burials.bury(source.regionId, source.me);
+  }
+
+  #remove({ regionId }: PeerFsm): void {
+    const { peers, touched } = this.#store;
+    peers.delete(regionId);
+    if (!touched.includes(regionId)) touched.push(regionId);
+  }
+
+  // ---- the target ------------------------------------------------------------------------------------------
+
+  #awaited({ merge }: PeerFsm): CommitMerge | null {
+    const entry = merge.held?.[0];
+    const admin = entry === undefined ? undefined : commandOf(entry).admin;
+    return admin?.type === 'commit-merge' ? admin : null;
+  }
+
+  #serveTarget(target: PeerFsm): void {
+    const command = this.#awaited(target);
+    if (command === null) return;
+    const source = this.#store.peers.get(command.source.id);
+    // The source was given up while this replica had no data, and then an older snapshot came. A newer one has its keys.
+    if (source?.storage.initialized !== true) return void target.requestSnapshot();
+    source.wake('message');
+    source.merge.catchUp(command, target.region);
+    this.#resume(target);
+  }
+
+  #resume(target: PeerFsm): void {
+    const command = this.#awaited(target);
+    if (command !== null && this.isReady(command)) target.applyHeld();
+  }
+
+  isReady({ source, commit }: CommitMerge): boolean {
+    const peer = this.#store.peers.get(source.id);
+    if (peer === undefined || !peer.storage.initialized || !peer.settled || peer.installing)
+      return false;
+    return sourceCaughtUp(peer.applied, commit, this.#parts.broken.rules);
+  }
+
+  stop(source: RegionId): void {
+    const peer = this.#store.peers.get(source);
+    if (peer === undefined) return;
+    peer.abandon('merged');
+    this.#remove(peer);
+  }
+
+  finish(target: RegionId, source: Region): void {
+    const { sink, storeId, broken } = this.#parts;
+    const me = peerOn(source, storeId);
+    if (me !== undefined) {
+      const { id: region } = source;
+      sink.emit({ type: 'raftstore/peer-destroyed', region, peer: me.id, reason: 'merged' });
+      this.#store.burials.bury(region, me);
+    }
+    if (!keepsMaxTs(true, broken.rules)) this.#grown.push(target);
+  }
+
+  takeGrown(): readonly RegionId[] {
+    return drain(this.#grown);
+  }
+
+  // ---- snapshots -------------------------------------------------------------------------------------------
+
+  /** A Region grows only by merges, so the older Regions in the keys that a snapshot adds to it were merged into it. */
+  sourcesUnder(target: Region, snapshot: Region): PeerFsm[] {
+    if (target.peers.length === 0) return [];
+    return [...this.#store.peers.values()].filter(
+      ({ claimed }) =>
+        claimed.peers.length > 0 &&
+        claimed.epoch.version < snapshot.epoch.version &&
+        regionsOverlap(claimed, snapshot) &&
+        !regionsOverlap(claimed, target),
+    );
+  }
+
+  mayReplaceSources(target: Region, snapshot: Region): boolean {
+    return this.sourcesUnder(target, snapshot).every((peer) => peer.settled && !peer.installing);
+  }
+
+  replaceSources<T>(
+    target: Region,
+    snapshot: Region,
+    install: (tombstones: readonly RegionLocalState[]) => T,
+  ): T {
+    const sources = this.sourcesUnder(target, snapshot);
+    const done = install(sources.map(({ region }) => ({ state: 'Tombstone', region })));
+    for (const source of sources) this.#destroy(source);
+    return done;
+  }
+
+  save() {
+    return { noted: [...this.#noted], grown: [...this.#grown], isTicking: this.#isTicking };
+  }
+}
