@@ -154,10 +154,17 @@ const sumOfAddress = ({ regionId, regionEpoch, fromPeer, toPeer }: Address): num
 };
 
 type UsualInEnvelope = 'type regionId regionEpoch fromPeer toPeer message';
-type RareInEnvelope = 'startKey endKey diskUsage extra checkPeers isTombstone';
+type RareInEnvelope = 'startKey endKey diskUsage extra checkPeers isTombstone mergeTarget';
 
 const ofEnvelope = (m: AllFields<Envelope, UsualInEnvelope | RareInEnvelope>): FieldHash => {
-  const rare = m.startKey ?? m.endKey ?? m.diskUsage ?? m.extra ?? m.checkPeers ?? m.isTombstone;
+  const rare =
+    m.startKey ??
+    m.endKey ??
+    m.diskUsage ??
+    m.extra ??
+    m.checkPeers ??
+    m.isTombstone ??
+    m.mergeTarget;
   if (rare !== undefined) return ofPlain(m, 'message');
   return ofFields(sumOfAddress(m) + mix(N.message, ofMessage(m.message)));
 };

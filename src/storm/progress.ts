@@ -28,11 +28,24 @@ export const operationsLeft = (world: World): string[] =>
 export const unfinished = (world: World): string[] => [
   ...operationsLeft(world),
   ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
+  ...mergesLeft(world),
   ...Object.values(world.pd.operators).map((each) => `progress:operators: ${named(each)} is left`),
   ...Object.values(world.pd.stores)
     .filter(({ state }) => state === 'Offline')
     .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
 ];
+
+/** Replicas on running stores that are still frozen, or whose Region was merged away. */
+const mergesLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
+  Object.values(replicas)
+    .flatMap((held) => Object.values(held))
+    .filter(({ region, mergingInto }) => mergingInto !== undefined || regions[region] === undefined)
+    .filter(({ store, initialized }) => initialized && nodes[store]?.status === 'up')
+    .filter(({ store }) => !isTombstone({ nodes, pd }, store))
+    .map(
+      ({ store, region }) =>
+        `progress:merges: ${store.toUpperCase()} has not finished the merge of Region ${region}`,
+    );
 
 /** Operators that make no progress although it has been calm since `calmSince`. A timeout would remove them, but far too late. */
 export const stalledOperators = (world: World, calmSince: Micros): string[] =>
@@ -80,7 +93,7 @@ const seatName = ({ role, constraints }: PlacementRule): string =>
   [role, ...constraints.map(({ key, op, value }) => `${key} ${op} ${value}`)].join(' ');
 
 /** PD does not let such a store start again, so what its disk holds stays as it is. */
-export const isTombstone = ({ nodes, pd }: World, store: NodeId): boolean =>
+export const isTombstone = ({ nodes, pd }: Pick<World, 'nodes' | 'pd'>, store: NodeId): boolean =>
   pd.stores[nodes[store]?.number ?? 0]?.state === 'Tombstone';
 
 /** The stores that exist and that PD may put replicas on. */

@@ -52,6 +52,7 @@ test('the shortcuts keep each optional field, even when it is the only one', () 
     diskUsage: 'AlmostFull',
     extra: 'wake-up',
     isTombstone: true,
+    mergeTarget: { id: 2, startKey: '', endKey: '', epoch: address.regionEpoch, peers: [] },
   });
   const contexts = variants<RequestContext>({ ...address, peer, term: 0 }, { read: 'lease' });
   const request = { type: 'raw-get', key: 'a' } as const;

@@ -3,6 +3,7 @@
 
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';
+import { mapRegions } from '../projections/facts/region-map.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Command } from '../sim/command.ts';
 import { nextStore } from '../sim/commands/nodes.ts';
@@ -149,6 +150,17 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
     const [key, space] = [pick(rng, keys), pick(rng, spaces)];
     return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
+  },
+  merges(scene) {
+    const { world, rng } = scene;
+    const map = mapRegions(world);
+    const place = Math.max(
+      0,
+      map.findIndex(({ id }) => id === scene.region),
+    );
+    const beside = [map[place - 1], map[place + 1]].flatMap((each) => each?.id ?? []);
+    if (beside.length === 0) return BLOWS.splits(scene);
+    return pd({ type: 'merge-region', region: map[place]?.id ?? 1, target: pick(rng, beside) });
   },
   members: (scene) => [[admin(nemesisOf(scene, 'raft'), scene.world, scene.region)]],
   operators: (scene) => pd(operator(scene)),

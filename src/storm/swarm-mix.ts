@@ -63,6 +63,7 @@ const ACTIONS = {
   transfers: { in: [R, P, T] },
   'stalled-transfers': { in: [R] },
   splits: { in: [T, G, P] },
+  merges: { in: [], percent: 35, late: true },
   members: { in: [R, P] },
   operators: { in: [P] },
   schedulers: { in: [P] },
@@ -90,6 +91,11 @@ const SETTINGS = {
   'small-regions': {
     in: [],
     settings: { 'coprocessor.region-split-keys': 8, 'coprocessor.region-max-keys': 12 },
+  },
+  'merge-checker': {
+    in: [],
+    late: true,
+    settings: { 'schedule.max-merge-region-keys': 3, 'schedule.split-merge-interval': 2000 },
   },
   'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
   'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },

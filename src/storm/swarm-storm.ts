@@ -32,6 +32,7 @@ import {
   type IngredientName,
   type Mix,
 } from './swarm-mix.ts';
+import { MERGE_STEPS, Merges } from './swarm-merges.ts';
 import { Shrinks } from './swarm-shrinks.ts';
 
 /** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
@@ -106,6 +107,8 @@ class SwarmStorm implements StormKind {
   readonly #tellers: Tellers | null;
   /** Null unless the storm drew `shrinking-regions`. */
   readonly #shrinks: Shrinks | null;
+  /** Null unless the storm drew `merges`. */
+  readonly #merges: Merges | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -128,6 +131,7 @@ class SwarmStorm implements StormKind {
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
+    this.#merges = this.#has('merges') ? new Merges(seed) : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
@@ -152,6 +156,7 @@ class SwarmStorm implements StormKind {
     for (const record of records) {
       this.#strikes.note(record);
       this.#tellers?.note(record);
+      this.#merges?.note(record);
       const wrong = this.#replicaReads.find(record);
       if (wrong !== null) this.#misrouted.push(wrong);
     }
@@ -174,6 +179,8 @@ class SwarmStorm implements StormKind {
       shrinks === null ? undefined : () => shrinks.isDue(world),
     );
     await shrinks?.act(storm);
+    for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
+      await conductor.give(command);
     if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
       if (status === 'down' && !strikes.isStruck(node) && !this.#lost.includes(node))
@@ -197,6 +204,7 @@ class SwarmStorm implements StormKind {
     strikes.wanted = [
       ...(conductor.now >= this.#strikeAt ? [pick(rng, frequent)] : []),
       ...(conductor.now >= this.#struckAt + 30_000 ? rare.filter(() => luck(rng, 300_000)) : []),
+      ...(this.#merges === null ? [] : [pick(rng, MERGE_STEPS)]),
     ];
   }
 

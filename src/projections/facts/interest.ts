@@ -105,8 +105,15 @@ export const INTERESTS: readonly InterestInfo[] = [
   {
     id: 'region',
     word: 'change of a Region',
-    means: 'A Region is split, or its members change',
-    sources: each('raftstore/region-changed', 'raftstore/region-split', 'raft/conf-changed'),
+    means: 'A Region is split or merged, or its members change',
+    sources: each(
+      'raftstore/region-changed',
+      'raftstore/region-split',
+      'raftstore/merge-prepared',
+      'raftstore/region-merged',
+      'raftstore/merge-rolled-back',
+      'raft/conf-changed',
+    ),
   },
 ];
 

@@ -43,7 +43,14 @@ export function traitsOf(message: Message): MessageTraits {
         beads = 0,
         sign = null,
       }: RaftTraits = message.isTombstone === true
-        ? ({ kind: 'append-answer', label: 'your replica was removed', sign: '−' } as const)
+        ? ({
+            kind: 'append-answer',
+            label:
+              message.mergeTarget === undefined
+                ? 'your replica was removed'
+                : 'the Region was merged',
+            sign: '−',
+          } as const)
         : message.extra === undefined
           ? raftTraits(message.message)
           : BESIDE[message.extra];
@@ -107,6 +114,7 @@ export function traitsOf(message: Message): MessageTraits {
 
 /** What peers say beside Raft. */
 const BESIDE = {
+  'want-rollback-merge': { kind: 'append-answer', label: 'roll the merge back' },
   'hibernate-request': { kind: 'heartbeat', label: 'may we hibernate?' },
   'hibernate-response': { kind: 'heartbeat', label: 'yes, hibernate' },
   'wake-up': { kind: 'heartbeat', label: 'wake up' },
@@ -259,6 +267,8 @@ function orderLabel({ order }: PdOrder): string {
   switch (order.type) {
     case 'TransferLeader':
       return `PD: transfer to S${order.peer.storeId}`;
+    case 'Merge':
+      return `PD: merge into R${order.target.id}`;
     case 'SplitRegion':
       return 'PD: split';
     case 'ChangePeerV2':

@@ -1,17 +1,16 @@
 // Why an operation took as long as it did, failed, or is still waiting: each store that it tried, and each transaction in its way.
 
-import type { JournalRecord } from '../../sim/record.ts';
 import type { CallError } from '../../tikv/client/failure.ts';
 import { PD_NODE, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { counted, nodeName } from '../state/format.ts';
 import { callErrorWords } from '../words/outcome-words.ts';
+import { whyChanged } from './merges.ts';
 import { fact, type Cause } from './cause.ts';
 import { isOf, lastElection, leaderLost, vacancy, whyTransfer } from './elections.ts';
 import { commitOf } from './entries.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { diskTroubles, FULL_DISK, linkTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
-import { whyOrdered, whySplit } from './scheduling.ts';
 import { during, last, type Span } from './search.ts';
 import { operationOfCall, requestOf, startOf } from './requests.ts';
 import { locksMet, whyFailed } from './transactions.ts';
@@ -170,6 +169,7 @@ export function refusal(
       case 'KeyNotInRegion':
       case 'RegionNotFound':
       case 'MismatchPeerId':
+      case 'ProposalInMergingMode':
         return whyChanged(asked, region, first);
       case 'RaftEntryTooLarge':
       case 'StoreNotMatch':
@@ -196,21 +196,6 @@ function whyNotLeader(
     // A store that is cut off from the leader cannot say who leads.
     ...(known ? linkTroubles(asked, { from: leader, to: member.store }, { from: at, to: at }) : []),
   ];
-}
-
-function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
-  const isOurs = ({ event }: { event: { region: RegionId } }): boolean => event.region === region;
-  const split = last(asked, 'raftstore/region-split', before, isOurs);
-  const changed = last(asked, 'raftstore/region-changed', before, isOurs);
-  if (split !== null && split.n > (changed?.n ?? -1))
-    return [fact(split, `Region ${region} had split`, () => whySplit(asked, split))];
-  return changed === null
-    ? []
-    : [
-        fact(changed, `The replicas of Region ${region} had changed`, () =>
-          whyOrdered(asked, region, changed),
-        ),
-      ];
 }
 
 /** A statement found no open transaction, because an earlier operation of its client failed or the client lost its memory. */

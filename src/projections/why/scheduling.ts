@@ -79,6 +79,14 @@ function behindReason(
             (command.type === 'pd' && command.request.type.endsWith('rules')),
         ),
       );
+    case 'small':
+      return commandCause(
+        lastCommand(
+          asked,
+          created,
+          (command) => command.type === 'config-set' && command.name.includes('merge'),
+        ),
+      );
     case 'joint':
     case 'learner':
       return whyOrdered(asked, created.event.operator.regionId, created);

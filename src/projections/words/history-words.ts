@@ -104,6 +104,9 @@ const EXPLANATIONS: Readonly<
   'store-empty': null,
   elections: 'A leader’s heartbeats keep the others from starting an election.',
   splits: 'Each part is a Region with its own log and leader. No data is copied.',
+  merges:
+    'Two Raft groups became one, which saves heartbeats and elections. The data stayed where it was.',
+  'merge-rolled-back': 'A merge holds only for the target as it was when the source froze.',
   'replica-moves': 'A new replica catches up before it votes, so the Region keeps working.',
   'leader-moves': 'Moving a leader copies no data: another replica takes over.',
   load: null,

@@ -109,7 +109,9 @@ export class TxnCluster {
         if (known === undefined || known.epoch.version < region.epoch.version)
           this.#regions.set(region.id, region);
       }
-    else if (event.type === 'raft/became-leader') {
+    else if (event.type === 'raftstore/region-merged') {
+      if (this.#regions.delete(event.source.id)) this.#regions.set(event.region, event.to);
+    } else if (event.type === 'raft/became-leader') {
       const known = this.#leaders.get(event.region);
       if (known === undefined || known.term < event.term)
         this.#leaders.set(event.region, { node, term: event.term });
@@ -150,6 +152,17 @@ export class TxnCluster {
   async split(key: string): Promise<void> {
     const cluster = await this.#cluster;
     await this.#split(cluster, key);
+    await cluster.run(MOMENT);
+  }
+
+  /** Removes the border at this key. */
+  async merge(key: string): Promise<void> {
+    const cluster = await this.#cluster;
+    const { id: target, startKey } = this.#regionOf(key);
+    const left = [...this.#regions.values()].find(({ endKey }) => endKey === startKey);
+    const { id: region } = must(left, `a Region before ${key}`);
+    await cluster.askPd({ type: 'merge-region', region, target });
+    await cluster.until(() => !this.#regions.has(region), 10_000);
     await cluster.run(MOMENT);
   }
 

@@ -137,6 +137,7 @@ const PAST: Claims = [
   ],
   [/^You asked PD to retire (S\d+)/, toPd('delete-store')],
   [/^You asked PD to keep (S\d+)/, toPd('cancel-delete-store')],
+  [/^You asked PD to merge /, toPd('merge-region')],
   [/^You asked PD to split /, toPd('split-region')],
   [
     /^PD refused\. (.+)\.$/,
@@ -205,6 +206,23 @@ const PAST: Claims = [
         at,
         (all) => all[0]?.before === count(before) && all.at(-1)?.after === count(after),
       ),
+  ],
+  [
+    /^(?:(\d+) merges left (\d+) Regions?\. The last was )?Region (\d+) (?:merged )?into Region (\d+)\.$/,
+    (f, [many = '1', left, source, target], at) =>
+      merged(f.merges, at, (all) => {
+        const newest = all.at(-1);
+        const isLeft = left === undefined || newest?.after === count(left);
+        const isNamed = newest?.source === count(source) && newest.region === count(target);
+        return all.length === count(many) && isLeft && isNamed;
+      }),
+  ],
+  [
+    /^The merge was rolled back\. Region (\d+) is serving again\.$/,
+    (f, [id], at) =>
+      f
+        .all('raftstore/merge-rolled-back')
+        .some((each) => each.at === at && each.event.region === count(id)),
   ],
   [
     /^PD moved Region (\d+) from (.+) to (.+)\.$/,

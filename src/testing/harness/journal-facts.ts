@@ -28,6 +28,7 @@ export class JournalFacts {
   readonly loads = new Set<string>();
   readonly storeStates = new Map<string, string>();
   /** Each split once, with the number of Regions before and after it. */
+  readonly merges: (Seen<unknown> & { region: number; source: number; after: number })[] = [];
   readonly splits: (Seen & { region: number; before: number; after: number })[] = [];
   /** Each finished operator, with the replicas on each store at that moment. */
   readonly moves: (Seen & { plan: OperatorPlan; counts: number[] })[] = [];
@@ -87,6 +88,13 @@ export class JournalFacts {
       for (const region of event.regions) this.#learn(region);
       const after = this.regions.size;
       if (after > before) this.splits.push({ ...seen, region: event.region, before, after });
+    }
+    if (event.type === 'raftstore/merge-prepared' || event.type === 'raftstore/merge-rolled-back')
+      this.#learn(event.to);
+    if (event.type === 'raftstore/region-merged' && this.regions.delete(event.source.id)) {
+      this.#learn(event.to);
+      const { region, source } = event;
+      this.merges.push({ ...seen, region, source: source.id, after: this.regions.size });
     }
     if (event.type === 'raftstore/peer-destroyed') this.roles.delete(`${node} ${event.region}`);
     if (event.type.startsWith('raft/became-') && 'term' in event && 'region' in event)

@@ -278,7 +278,7 @@ export class PdHarness {
     if (hand === undefined || hand.leader.id !== targetPeer.id) return;
     const { epoch, peers } = hand.region;
     if (epoch.confVer !== regionEpoch.confVer || epoch.version !== regionEpoch.version) return;
-    if (order.type === 'SplitRegion') return;
+    if (order.type === 'SplitRegion' || order.type === 'Merge') return;
     if (order.type === 'TransferLeader') {
       const to = peers.find(({ id }) => id === order.peer.id);
       if (to === undefined || !this.#alive(to)) return;

@@ -14,6 +14,7 @@ import { createNode, type NodeOptions } from '../../tikv/node/create-node.ts';
 import type { TikvEvent } from '../../tikv/node/event.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { DiskImage, Node, NodeInput } from '../../tikv/node/node.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { withSaves } from '../../storm/replays.ts';
 
@@ -142,6 +143,11 @@ export class TestCluster {
   /** What is asked of the peer of a Region on a store. */
   async admin(node: NodeId, request: AdminRequest, region = 1): Promise<void> {
     await this.#give({ type: 'admin', node, region, request });
+  }
+
+  /** What is asked of PD. */
+  async askPd(request: PdCommand): Promise<void> {
+    await this.#give({ type: 'pd', request });
   }
 
   /** Gives a store an input that no cluster made. */
