@@ -95,6 +95,7 @@ export const PD_VERBS: readonly Verb[] = [
     usage: 'merge REGION REGION',
     what: 'Asks PD to merge the first Region into the second, which must be next to it.',
     example: 'merge r1001 r1',
+    before: ['split m', 'wait 2s'],
     read: (args) => asks({ type: 'merge-region', region: args.region(), target: args.region() }),
   },
   {

@@ -5,7 +5,7 @@ import { storeNode, type Micros } from '../../tikv/ids.ts';
 import { storeOfPeer } from '../facts/region.ts';
 import { rpcName } from '../facts/rpc-name.ts';
 import { nodeName } from '../state/format.ts';
-import { whyChanged, whyFrozen, whyMerged, whyRolledBack } from './merges.ts';
+import { whyMergeStep } from './merges.ts';
 import { fact, type Cause } from './cause.ts';
 import {
   campaign,
@@ -52,7 +52,10 @@ const as = <T extends JournalRecord['event']['type']>(
   _event: { type: T },
 ): RecordOf<T> => record as RecordOf<T>;
 
-export function event(asked: Asked, record: JournalRecord): Cause[] {
+export const event = (asked: Asked, record: JournalRecord): Cause[] =>
+  whyMergeStep(asked, record) ?? otherEvent(asked, record);
+
+function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
   const { event: what, at, id } = record;
   switch (what.type) {
     case 'command/given':
@@ -106,18 +109,7 @@ export function event(asked: Asked, record: JournalRecord): Cause[] {
       return [refusal(asked, [as(record, what)])];
     case 'raftstore/region-split':
       return whySplit(asked, as(record, what));
-    case 'raftstore/merge-prepared':
-      return whyFrozen(asked, what.region, record);
-    case 'raftstore/merge-catching-up':
-      return whyMerged(asked, what.region, record);
-    case 'raftstore/region-merged':
-      return whyMerged(asked, what.source.id, record);
-    case 'raftstore/merge-doubted':
-      return whyChanged(asked, what.target, record);
-    case 'raftstore/merge-rolled-back':
-      return whyRolledBack(asked, what.region, record);
     case 'raftstore/peer-destroyed':
-      return (what.reason === 'merged' ? whyMerged : whyOrdered)(asked, what.region, record);
     case 'raftstore/region-changed':
     case 'raftstore/peer-created':
     case 'raftstore/order-received':

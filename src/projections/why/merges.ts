@@ -8,8 +8,29 @@ import type { Asked, RecordOf } from './reason.ts';
 import { whyOrdered, whySplit } from './scheduling.ts';
 import { last, latest } from './search.ts';
 
+/** Null for an event that is no step of a merge. */
+export function whyMergeStep(asked: Asked, record: JournalRecord): Cause[] | null {
+  const { event } = record;
+  switch (event.type) {
+    case 'raftstore/merge-prepared':
+      return whyFrozen(asked, event.region, record);
+    case 'raftstore/merge-catching-up':
+      return whyMerged(asked, event.region, record);
+    case 'raftstore/region-merged':
+      return whyMerged(asked, event.source.id, record);
+    case 'raftstore/merge-doubted':
+      return whyChanged(asked, event.target, record);
+    case 'raftstore/merge-rolled-back':
+      return whyRolledBack(asked, event.region, record);
+    case 'raftstore/peer-destroyed':
+      return event.reason === 'merged' ? whyMerged(asked, event.region, record) : null;
+    default:
+      return null;
+  }
+}
+
 /** The newest PrepareMerge of a source before that record, and the order behind it. */
-export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const proposed = last(
     asked,
     'raftstore/admin-proposed',
@@ -23,7 +44,7 @@ export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord)
 }
 
 /** The CommitMerge that took the source over, and the freeze behind it. */
-export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const proposed = last(
     asked,
     'raftstore/admin-proposed',
@@ -37,7 +58,7 @@ export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord)
 }
 
 /** A rollback follows from a change of the target. */
-export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
+function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const doubted = last(
     asked,
     'raftstore/merge-doubted',

@@ -17,6 +17,7 @@ const BROKEN: Readonly<Record<string, string>> = {
   'lease-exclusivity': 'An old leader still answers reads',
   'read-index': 'A read missed a confirmed write',
   'durable-ack': 'The client heard “saved” too early',
+  'merge-handover': 'A merge left keys with two owners, or lost a write',
   'no-overlap': 'One key is in two Regions',
   'leaders-disjoint': 'Two Regions serve the same key',
   'epoch-range': 'Stores disagree about a Region’s range',

@@ -46,6 +46,9 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/tombstone-keeps-id':
     'Otherwise a late vote request could bring back an older replica that was removed.',
   'raftstore/snapshot-acceptable': 'Two Regions on one store must never hold the same key.',
+  'raftstore/merge-catches-up': 'Otherwise this store would lack the source’s last writes forever.',
+  'raftstore/merge-rollback-quorum':
+    'One store alone may have skipped the merge with a snapshot of the target.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'pd/liveness-by-heartbeat':
     'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',

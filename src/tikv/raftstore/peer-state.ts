@@ -1,5 +1,6 @@
 // A replica's state: its storage, its Raft node, its pending requests, and how it sends messages and events. peer.ts
 // orders its work. (TiKV: raftstore/src/store/peer.rs)
+/* oxlint-disable max-lines -- all that a replica holds is created and saved in one place */
 
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';

@@ -1,6 +1,7 @@
 // One replica of a Region. It drives Raft, the log on disk and the state machine, in the order of
 // architecture.md#ready. A leader sends its messages before its disk has the entries, and other peers send theirs
 // afterward. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
+/* oxlint-disable max-lines -- the order of a Ready is safety, and has to be read in one place */
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE, pushed } from '../../base/lists.ts';

@@ -1,6 +1,7 @@
 // A store's Raft layer: its peers by Region, the clock that ticks them, and the entry points for requests and messages.
 // Above it are the commands (raw.ts), and below it is one Raft group per Region.
 // (TiKV: raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
+/* oxlint-disable max-lines -- every input of a store passes here, and ends in the same sweep */
 
 import { drain, newList, NONE } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
