@@ -1,6 +1,6 @@
 // A cluster in memory, for programs. It has no page and no disk, and time moves only while the program waits.
 
-import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -9,12 +9,13 @@ import { Lab } from './lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
-  readonly cluster?: Partial<ClusterConfig>;
+  readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
 export async function startInMemory({ seed = 1, cluster, onRecords }: InMemory = {}): Promise<Lab> {
+  const { pds, settings = {}, ...rest } = cluster ?? {};
   const lab = new Lab({ loom: 'memory', build: '' });
   const take = (records: readonly JournalRecord[]): void => {
     lab.take(records);
@@ -24,7 +25,7 @@ export async function startInMemory({ seed = 1, cluster, onRecords }: InMemory =
   lab.attach(
     await Conductor.start({
       seed,
-      cluster: { stores: 3, clients: 1, settings: {}, ...cluster },
+      cluster: { stores: 3, clients: 1, settings: withPds(settings, pds), ...rest },
       hosts: memoryHosts(),
       onRecords: take,
     }),

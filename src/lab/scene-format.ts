@@ -101,6 +101,8 @@ export interface SceneSource {
   readonly cluster: {
     readonly stores: number;
     readonly clients?: number;
+    /** PD's members: 1, 3 or 5. */
+    readonly pds?: number;
     /** Settings under TiKV's names. */
     readonly config?: Readonly<Record<string, number | boolean>>;
     /** Rules broken on purpose. */

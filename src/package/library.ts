@@ -8,7 +8,7 @@ import { Lab as WholeLab } from '../lab/lab.ts';
 import { clusterShapeProblem, seedProblem } from '../lab/recording/recording-format.ts';
 import type { EventsAnswer, IdleAnswer, RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import type { World } from '../projections/state/world.ts';
-import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { pdsProblem, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
 
 export type { Answer, ClientError } from '../lab/client/answer.ts';
@@ -41,8 +41,10 @@ export interface Lab {
 export interface StartOptions {
   /** A whole number below 2^32. The default is 1. */
   readonly seed?: number;
-  /** The default is three stores, one client and Loom's settings. */
-  readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>>;
+  /** The default is three stores, one client, one PD member (`pds`: 1, 3 or 5) and Loom's settings. */
+  readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
+    readonly pds?: number;
+  };
   /** Gets every record of the journal, in order. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
@@ -63,8 +65,11 @@ function optionsProblem(options: StartOptions): string | null {
   if (unknown !== undefined) return `startInMemory has no option \`${unknown}\`. ${example}`;
   if (typeof cluster !== 'object') return `cluster: must be an object. ${example}`;
   if (typeof onRecords !== 'function') return 'onRecords: must be a function.';
+  const { pds = 1, ...rest } = { ...cluster };
   return (
-    seedProblem(seed) ?? clusterShapeProblem({ stores: 1, clients: 1, settings: {}, ...cluster })
+    seedProblem(seed) ??
+    pdsProblem(pds) ??
+    clusterShapeProblem({ stores: 1, clients: 1, settings: {}, ...rest })
   );
 }
 

@@ -34,6 +34,7 @@ const scene: Says<SceneSource> = {
 const cluster: Says<SceneSource['cluster']> = {
   stores: 'from 1 to 7',
   clients: 'from 1 to 4. One if you leave it out',
+  pds: 'how many members PD has: 1, 3 or 5. One if you leave it out',
   config: 'settings under TiKV’s names, such as `{ raftstore.prevote: false }`',
   mutations: 'rules that are broken from the start, such as `[M01]`',
   accounts: 'keys that hold money. Loom checks that no transaction changes their total',

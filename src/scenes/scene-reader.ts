@@ -310,6 +310,7 @@ const SceneSchema = v.strictObject({
   cluster: v.strictObject({
     stores: whole(1, STORES_AT_START),
     clients: v.optional(whole(1, CLIENTS_MAX), 1),
+    pds: v.exactOptional(v.picklist([1, 3, 5], 'must be 1, 3 or 5')),
     config: v.optional(
       v.record(
         v.string(),

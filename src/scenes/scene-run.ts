@@ -5,7 +5,7 @@
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
 import type { Value } from '../base/expression.ts';
-import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
@@ -66,7 +66,7 @@ export type StepAnswer = StepDone | StepFailed;
 export const clusterOf = ({ cluster }: Scene): ClusterConfig => ({
   stores: cluster.stores,
   clients: cluster.clients,
-  settings: cluster.config,
+  settings: withPds(cluster.config, cluster.pds),
   ...(cluster.mutations.length === 0
     ? {}
     : { broken: cluster.mutations.map((name) => ruleIdOf(name) ?? name) }),

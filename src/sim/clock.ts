@@ -49,3 +49,16 @@ export function setClock(clock: Clock, at: Micros, skew: { offset: Micros; ppm: 
   clock.base = at + skew.offset;
   clock.ppm = skew.ppm;
 }
+
+/** A monotonic clock that starts at `at`: it drifts with its machine, but nobody can set it. */
+export const steadyClock = (at: Micros, ppm: number): Clock => ({
+  since: at,
+  base: at,
+  ppm,
+  shown: at,
+});
+
+/** From `at` on, the clock gains `ppm`, without a jump. */
+export function setRate(clock: Clock, at: Micros, ppm: number): void {
+  setClock(clock, at, { offset: readClock(clock, at) - at, ppm });
+}

@@ -12,6 +12,18 @@ export const STORES_AT_ONCE = 9;
 export const STORE_NUMBER_MAX = 99;
 export const CLIENTS_MAX = 4;
 
+/** `pds 3` is short for the setting `pd.members`. One member is the default, which is never written out. */
+export const withPds = <Settings extends SettingChanges>(
+  settings: Settings,
+  pds: number | undefined,
+): Settings => (pds === undefined || pds === 1 ? settings : { ...settings, 'pd.members': pds });
+
+/** Why PD cannot have this many members; null if it can. */
+export const pdsProblem = (pds: unknown): string | null =>
+  pds === 1 || pds === 3 || pds === 5
+    ? null
+    : `PD has 1, 3 or 5 members, not ${JSON.stringify(pds)}.`;
+
 export interface ClusterConfig {
   /** 1 to `STORES_AT_START`. */
   readonly stores: number;

@@ -7,7 +7,7 @@ import { newRng } from '../base/rng.ts';
 import { newList, NONE, pushed } from '../base/lists.ts';
 import { clonePlain, type Plain } from '../base/plain.ts';
 import { microsOf } from '../tikv/config.ts';
-import { nodeRank, type Micros } from '../tikv/ids.ts';
+import { isPdNode, nodeRank, type Micros } from '../tikv/ids.ts';
 import { createNode } from '../tikv/node/create-node.ts';
 import type {
   DiskImage,
@@ -18,7 +18,15 @@ import type {
   NodeOutput,
   TimerRequest,
 } from '../tikv/node/node.ts';
-import { copyClock, instantOf, readClock, setClock, type Clock } from './clock.ts';
+import {
+  copyClock,
+  instantOf,
+  readClock,
+  setClock,
+  setRate,
+  steadyClock,
+  type Clock,
+} from './clock.ts';
 import {
   complete,
   faultDisk,
@@ -59,6 +67,8 @@ const newRun = (): Run => ({ steps: NONE, last: null, ops: NONE });
 /** Everything of a loop but its node and its disk's image: plain data. */
 interface LoopState {
   clock: Clock;
+  /** The time of day of a PD group's member, whose `clock` only drifts. Null: `clock` is both. */
+  wall: Clock | null;
   /** The last one is due first. */
   timers: Timer[];
   timersSet: number;
@@ -92,8 +102,10 @@ export class NodeLoop {
     this.#rank = nodeRank(boot.node);
     this.#backend = backend;
     this.#options = options;
+    const isSteady = isPdNode(boot.node) && boot.settings['pd.members'] > 1;
     this.#state = {
-      clock: copyClock(boot.clock),
+      clock: isSteady ? steadyClock(boot.at, boot.clock.ppm) : copyClock(boot.clock),
+      wall: isSteady ? copyClock(boot.clock) : null,
       timers: newList(),
       timersSet: 0,
       disk: newDisk(
@@ -291,7 +303,8 @@ export class NodeLoop {
     assert(this.#node !== null, 'a node boots first');
     let output: NodeOutput;
     try {
-      output = this.#node.step(input);
+      const { wall } = this.#state;
+      output = this.#node.step(wall === null ? input : { ...input, wall: readClock(wall, key[0]) });
       if (output.timers.length > 0) checkTimers(output, this.#state.clock.shown);
     } catch (error) {
       this.#end = { key, cause, bug: error instanceof Error ? error.message : String(error) };
@@ -356,8 +369,9 @@ export class NodeLoop {
 
   /** The clock is set, and every timer falls due when it will show the timer's moment. */
   #skew(at: Micros, skew: { offset: Micros; ppm: number }): void {
-    const { clock, timers } = this.#state;
-    setClock(clock, at, skew);
+    const { clock, wall, timers } = this.#state;
+    setClock(wall ?? clock, at, skew);
+    if (wall !== null) setRate(clock, at, skew.ppm);
     this.#state.timers = timers
       .map((timer) => ({
         ...timer,

@@ -2,6 +2,7 @@
 // link draws its random numbers in the same order in every host.
 
 import { assert } from '../base/assert.ts';
+import { isPdNode } from '../tikv/ids.ts';
 import type { LossReason } from './event.ts';
 import type { RunResult, StepResult } from './host.ts';
 import { isStreamed, type Flight } from './network.ts';
@@ -29,6 +30,7 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
   if (durable !== null) journal.append(at, { node: from, n: n++ }, cause, durable);
   for (let i = 0; i < events.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, events[i]!);
+  if (events.length > 0 && isPdNode(from)) notePdLeader(sim, node, events);
   for (let i = 0; i < started.length; i++)
     journal.append(at, { node: from, n: n++ }, cause, started[i]!);
   for (let i = 0; i < messages.length; i++) {
@@ -42,6 +44,15 @@ export function mergeStep(sim: Simulation, node: WorldNode, step: StepResult): v
     if (held) sim.emit({ type: 'network/held', sent, to }, sent, at);
     if (twinArrivesAt === null) continue;
     sim.emit({ type: 'network/duplicated', sent, to, arrivesAt: twinArrivesAt }, sent, at);
+  }
+}
+
+/** Commands for PD go to its leader, so the simulation follows who that is. */
+function notePdLeader(sim: Simulation, node: WorldNode, events: StepResult['events']): void {
+  for (const { type } of events) {
+    if (type === 'pd/stepped-down') node.leadsPd = false;
+    if (type === 'pd/became-leader')
+      for (const each of sim.nodes.values()) each.leadsPd = each === node;
   }
 }
 
@@ -65,6 +76,7 @@ export function takeDown(node: WorldNode, status: NodeStatus): void {
   node.status = status;
   node.host = null;
   node.next = null;
+  node.leadsPd = false;
   node.waiting = [];
 }
 

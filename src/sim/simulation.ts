@@ -6,7 +6,7 @@ import { newList } from '../base/lists.ts';
 import { interned } from '../base/remember.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { lackedBy, NEWEST_EDITION } from '../tikv/editions.ts';
-import { nodeRank, PD_NODE, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
+import { nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import { newClock, type Clock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
@@ -36,6 +36,8 @@ export interface WorldNode {
   /** Commands that were given to it. */
   commands: number;
   next: InputKey | null;
+  /** It is the leader of a PD group. */
+  leadsPd: boolean;
   /** What arrived while it was paused. */
   waiting: Flight[];
 }
@@ -146,11 +148,18 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return this.#statuses;
   }
 
+  /** The member that pd-ctl reaches: a lone PD, or the one that a group elected last, unless it has stepped down. */
+  pdLeader(): NodeId | null {
+    if (this.settings['pd.members'] === 1) return PD_NODE;
+    return [...this.nodes.values()].find(({ leadsPd }) => leadsPd)?.id ?? null;
+  }
+
   /** What a check of a command may look at. */
   refusing(): Refusing {
     const { network } = this;
     return {
       statuses: this.statuses(),
+      pdLeader: this.pdLeader(),
       settings: this.settings,
       broken: this.broken,
       edition: this.edition,
@@ -204,13 +213,15 @@ export function newWorldNode(id: NodeId, labels: readonly StoreLabel[] = []): Wo
     diskFault: { type: 'none' },
     commands: 0,
     next: null,
+    leadsPd: false,
     waiting: [],
   };
 }
 
 /** The nodes that a cluster begins with, in their order: stores, PD, clients. */
 export function nodesOfCluster(
-  cluster: Pick<ClusterConfig, 'stores' | 'clients' | 'joined'>,
+  cluster: Pick<ClusterConfig, 'stores' | 'clients' | 'joined'> &
+    Partial<Pick<ClusterConfig, 'settings'>>,
 ): NodeId[] {
   assert(
     cluster.stores >= 1 && cluster.stores <= STORES_AT_START,
@@ -219,5 +230,5 @@ export function nodesOfCluster(
   const stores = Array.from({ length: cluster.stores }, (_, i) => storeNode(i + 1));
   const clients = Array.from({ length: cluster.clients }, (_, i) => interned(`c${i + 1}`));
   const joined = (cluster.joined ?? []).map(([id]) => id);
-  return [...stores, ...joined, PD_NODE, ...clients];
+  return [...stores, ...joined, ...pdNodes(cluster.settings?.['pd.members']), ...clients];
 }

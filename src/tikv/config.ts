@@ -304,7 +304,16 @@ export const SETTINGS = {
     true,
     'A leader with a valid lease reads at once, for gets, scans and transactions. Otherwise every read asks a majority.',
   ),
-  'pd.lease': ms([1000, 5000], 'How far ahead PD reserves timestamps on disk.', [100, 3_600_000]),
+  'pd.members': count(
+    [1, 3],
+    'How many members PD has: 1, 3 or 5. Several members elect a leader, and replace it if it fails.',
+    [1, 5],
+  ),
+  'pd.lease': ms(
+    [1000, 5000],
+    'How far ahead PD reserves timestamps on disk. In a group it is also the lease of PD’s leader, which lasts at least one election timeout.',
+    [100, 3_600_000],
+  ),
   'pd.tso-update-physical-interval': ms(
     [50, 50],
     'How often PD moves the physical part of its timestamps.',
@@ -390,6 +399,8 @@ function relationProblem(s: Settings): string | null {
   const heartbeat = s['raftstore.raft-heartbeat-ticks'];
   const election = s['raftstore.raft-election-timeout-ticks'];
   const slowest = s['network.latency'] + s['network.jitter'];
+  if (s['pd.members'] % 2 === 0)
+    return 'pd.members must be 1, 3 or 5: an even number survives no more failures than one less.';
   if (heartbeat >= election)
     return 'raftstore.raft-heartbeat-ticks must be below raftstore.raft-election-timeout-ticks, or followers time out between heartbeats.';
   if (s['raftstore.raft-store-max-leader-lease'] >= election * tick)

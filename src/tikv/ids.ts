@@ -1,6 +1,6 @@
 // Ids. As in TiKV, they are numbers that PD allocates, unique in the cluster and never reused.
 
-import { remembering } from '../base/remember.ts';
+import { interned, remembering } from '../base/remember.ts';
 
 /** `s1` (a store), `pd1` (the placement driver), `c1` (a client). The address of a node on the network. */
 export type NodeId = string;
@@ -59,4 +59,11 @@ export function nodeRank(node: NodeId): number {
 const FIRST_STORES = ['s0', 's1', 's2', 's3', 's4', 's5', 's6', 's7', 's8', 's9'];
 
 export const storeNode = (store: StoreId): NodeId => FIRST_STORES[store] ?? `s${store}`;
+/** PD's first member, which is all of PD unless `pd.members` asks for a group. */
 export const PD_NODE: NodeId = 'pd1';
+
+export const isPdNode = (node: NodeId): boolean => node.startsWith('pd');
+
+/** The names of PD's members. */
+export const pdNodes = (members = 1): NodeId[] =>
+  Array.from({ length: members }, (_, i) => interned(`pd${i + 1}`));

@@ -1,6 +1,7 @@
 // Opens the page's session. It starts the conductor's thread, asks it for the page's cluster, and replaces the thread
 // if it crashes.
 
+import { withPds } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
 import { startConductor, type ConductorThread } from '../worker/conductor-thread.ts';
@@ -107,7 +108,7 @@ export async function openSceneSession(): Promise<SceneSession> {
   });
 }
 
-/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `seed`. */
+/** What the query string asks for: `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `seed`. */
 function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, 'link'> {
   const whole = (name: string, otherwise: number) => {
     const given = query.get(name) ?? '';
@@ -122,7 +123,10 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
       clients: Math.min(Math.max(whole('clients', 1), 1), 4),
       seed: whole('seed', rng()) % 2 ** 32,
-      settings: {},
+      settings: withPds(
+        {},
+        [3, 5].find((pds) => pds === whole('pds', 1)),
+      ),
       ...(filled ? { filled } : {}),
     },
     cluster: null,

@@ -2,7 +2,7 @@
 // destroyed, provided that the others hold all its data. Everything else is rewritten from the history.
 
 import type { DiskImage } from '../../tikv/disk.ts';
-import { parseNodeId, PD_NODE, storeNode, type NodeId } from '../../tikv/ids.ts';
+import { isPdNode, parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { recoveredPd } from '../../tikv/pd/recover.ts';
 import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
@@ -54,11 +54,15 @@ export function dataOn(disks: readonly FoundDisk[]): 'all' | 'some' | 'none' {
   return haveMajorities(images, stores) ? 'all' : 'some';
 }
 
-/** Without PD no store starts: where its disk is lost, it gets a new one from what the stores know. */
+/** Without PD no store starts: where it has lost a majority of its disks, it gets new ones from what the stores know. */
 export function withPd(disks: readonly FoundDisk[]): FoundDisk[] {
   const stores = imagesOf(disks).flatMap(([node, image]) => (isStore(node) ? [image] : []));
+  const members = disks.filter(({ node }) => isPdNode(node));
+  const gone = lostAmong(members).length;
+  const left = members.filter(({ state }) => state !== 'destroyed').length - gone;
+  const isLost = gone > 0 && left * 2 <= members.length;
   return disks.map((disk) =>
-    disk.node === PD_NODE && lostAmong([disk]).length > 0 && stores.length > 0
+    isPdNode(disk.node) && isLost && stores.length > 0
       ? { ...disk, state: 'whole', image: recoveredPd(stores) }
       : disk,
   );

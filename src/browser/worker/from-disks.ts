@@ -9,7 +9,7 @@ import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import {
   nodeRank,
   parseNodeId,
-  PD_NODE,
+  isPdNode,
   storeNode,
   type Micros,
   type NodeId,
@@ -95,8 +95,11 @@ function takenSettings(changes: SettingChanges): SettingChanges {
   return taken;
 }
 
+/** The rows of all members, because any one of a group may lag. */
 const rowsOfPd = (base: Images): [string, Plain][] =>
-  (base.find(([node]) => node === PD_NODE)?.[1].meta ?? []).map(([key, row]) => [String(key), row]);
+  base
+    .flatMap(([node, image]) => (isPdNode(node) ? (image.meta ?? []) : []))
+    .map(([key, row]) => [String(key), row]);
 
 /** PD remembers every store that ever was, also if no recording tells of it: its number must not be used again. */
 const storesOfPd = (base: Images): NodeId[] =>
@@ -110,6 +113,8 @@ const storesOfPd = (base: Images): NodeId[] =>
  * locks of dead clients would not expire.
  */
 function boundOfPd(base: Images): Micros {
-  const bound = rowsOfPd(base).find(([key]) => key === 'timestamp')?.[1];
-  return typeof bound === 'number' ? bound * 1000 : 0;
+  const bounds = rowsOfPd(base).map(([key, row]) =>
+    key === 'timestamp' && typeof row === 'number' ? row : 0,
+  );
+  return Math.max(0, ...bounds) * 1000;
 }

@@ -14,6 +14,7 @@ import {
   label,
   labels,
   listOf,
+  node,
   oneOf,
   region,
   splitKeys,
@@ -67,6 +68,9 @@ const ofScheduler = (word: 'add' | 'remove') =>
 
 const request = describe<PdCommand>(
   {
+    'transfer-pd-leader': entry({ member: v.nullable(node) }, ({ member }) =>
+      member === null ? 'member leader resign' : `member leader transfer ${member}`,
+    ),
     'transfer-leader': onStore,
     'add-peer': onStore,
     'add-learner': onStore,

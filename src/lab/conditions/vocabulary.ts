@@ -1,6 +1,7 @@
 // The names and functions that conditions can use to ask about a cluster's state and history, in `wait until`,
 // `lab.until`, scenes and goals.
 
+import { pdLeader, pdNode } from '../../projections/facts/pd-group.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import { closestWord } from '../../base/closest-word.ts';
 import {
@@ -100,6 +101,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     messages: fn('messages()', () => world.flights.map(messageView)),
     operators: fn('operators()', () => operatorViews(world)),
     schedulers: fn('schedulers()', () => schedulerViews(world)),
+    pdLeader: fn('pdLeader()', () => pdLeader(world)),
     quiet: fn('quiet()', () => isQuiet(world)),
   };
 }
@@ -164,7 +166,7 @@ function nodeId(
 ): NodeId {
   const text =
     typeof value === 'number' ? `s${value}` : typeof value === 'string' ? value.toLowerCase() : '';
-  const node = world.nodes[text === 'pd' ? 'pd1' : text];
+  const node = world.nodes[text === 'pd' ? pdNode(world) : text];
   if (node !== undefined && (kind === null || node.kind === kind)) return node.id;
   const known = Object.values(world.nodes).filter((each) => kind === null || each.kind === kind);
   throw new BadArgument(

@@ -10,6 +10,7 @@ import { OUTSIDE } from '../commands/outside.ts';
 import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
+import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
@@ -22,7 +23,7 @@ const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
   Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, HISTORY],
   Transactions: [...TXN_VERBS, ...LOOK_VERBS],
   Nodes: NODE_VERBS,
-  PD: PD_VERBS,
+  PD: [...PD_VERBS, ...MEMBER_VERBS],
   'Regions and Raft': [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS],
   Network: NETWORK_VERBS,
   'Messages in flight': MESSAGE_VERBS,

@@ -7,7 +7,7 @@
 //   wait until {leader('r1')}
 //   put ann 43
 
-import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import { pdsProblem, withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { clusterProblem, refuse, seedProblem, type Read } from './recording-format.ts';
 
 export interface Script {
@@ -66,6 +66,12 @@ function readHead(head: Head, line: string): string | null {
         return `${word} needs a whole number, such as ${word} 3.`;
       head[word] = Number(value);
       return null;
+    }
+    case 'pds': {
+      if (args.length !== 1 || !/^\d{1,10}$/.test(args[0] ?? ''))
+        return 'pds needs a whole number, such as pds 3.';
+      head.settings = withPds(head.settings, Number(args[0]));
+      return pdsProblem(Number(args[0]));
     }
     case 'set':
       return args.length === 2

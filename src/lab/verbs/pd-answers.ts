@@ -2,6 +2,7 @@
 
 import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
+import { isPdGroup, pdLeader } from '../../projections/facts/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { does, looks, type Action, type CommandAction } from './verb.ts';
@@ -12,6 +13,8 @@ export const asks = (request: PdCommand): CommandAction => does({ type: 'pd', re
 export const knows = <T>(tell: (world: World, of: T) => string, of: T): Action =>
   looks((world) => {
     const text = tell(world, of);
+    if (isPdGroup(world))
+      return pdLeader(world) === null ? `PD has no leader. Its last one knew:\n${text}` : text;
     const down = world.nodes['pd1']?.status === 'down';
     return down ? `PD1 is down. When it stopped, it knew:\n${text}` : text;
   }, null);

@@ -2,11 +2,11 @@
 
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import type { NodeId } from '../../tikv/ids.ts';
+import { isPdNode, type NodeId } from '../../tikv/ids.ts';
 import { leaderOf } from '../facts/questions.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
-import { duration, nodeName } from '../state/format.ts';
+import { duration, nameIn } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import type { World } from '../state/world.ts';
 import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
@@ -14,68 +14,76 @@ import { asks, breaks, mends, notTakenBack, type WordsTable } from './table.ts';
 export const nodes: WordsTable<NodesCommand['type']> = {
   kill: {
     line: ({ node }, world) => hit(node, 'killed', world),
-    mark: ({ node }) => breaks(`kill ${nodeName(node)}`),
+    mark: ({ node }, world) => breaks(`kill ${nameIn(world, node)}`),
     back: ({ node }) => [{ type: 'restart', node }],
   },
   'kill-at': {
-    line: ({ node, step }) =>
+    line: ({ node, step }, world) =>
       step === null
-        ? mending('heal', [node], strong(`You spared ${nodeName(node)}`))
+        ? mending('heal', [node], strong(`You spared ${nameIn(world, node)}`))
         : fault(
             [node],
-            strong(`You set ${nodeName(node)} to die in its next commit`),
+            strong(`You set ${nameIn(world, node)} to die in its next commit`),
             `, ${COMMIT_STEP_WORDS[step].when}`,
           ),
-    mark: ({ node, step }) =>
-      step === null ? mends(`disarm ${nodeName(node)}`) : asks(`plan to kill ${nodeName(node)}`),
+    mark: ({ node, step }, world) =>
+      step === null
+        ? mends(`disarm ${nameIn(world, node)}`)
+        : asks(`plan to kill ${nameIn(world, node)}`),
     back: ({ node }, { clients }) => [{ type: 'kill-at', node, step: clients[node]?.trap ?? null }],
   },
   restart: {
-    line: ({ node }) => mending('start', [node], strong(`You started ${nodeName(node)}`)),
-    mark: ({ node }) => mends(`restart ${nodeName(node)}`),
+    line: ({ node }, world) =>
+      mending('start', [node], strong(`You started ${nameIn(world, node)}`)),
+    mark: ({ node }, world) => mends(`restart ${nameIn(world, node)}`),
     back: ({ node }) => [{ type: 'kill', node }],
   },
   pause: {
     line: ({ node }, world) => hit(node, 'paused', world),
-    mark: ({ node }) => breaks(`pause ${nodeName(node)}`),
+    mark: ({ node }, world) => breaks(`pause ${nameIn(world, node)}`),
     back: ({ node }) => [{ type: 'resume', node }],
   },
   resume: {
-    line: ({ node }) => mending('start', [node], strong(`You resumed ${nodeName(node)}`)),
-    mark: ({ node }) => mends(`resume ${nodeName(node)}`),
+    line: ({ node }, world) =>
+      mending('start', [node], strong(`You resumed ${nameIn(world, node)}`)),
+    mark: ({ node }, world) => mends(`resume ${nameIn(world, node)}`),
     back: ({ node }) => [{ type: 'pause', node }],
   },
   destroy: {
     line: ({ node }, world) => hit(node, 'destroyed', world, '. Its disk is gone'),
-    mark: ({ node }) => breaks(`destroy ${nodeName(node)}`),
-    back: ({ node }) =>
-      `The disk of ${nodeName(node)} is gone, and nothing can bring it back. A new store can take its place.`,
+    mark: ({ node }, world) => breaks(`destroy ${nameIn(world, node)}`),
+    back: ({ node }, world) =>
+      `The disk of ${nameIn(world, node)} is gone, and nothing can bring it back.${isPdNode(node) ? '' : ' A new store can take its place.'}`,
   },
   join: {
-    line: ({ node, labels }) => {
+    line: ({ node, labels }, world) => {
       const where = labels.map(({ key, value }) => `${key} ${value}`).join(', ');
-      const name = strong(`${nodeName(node)} joined`);
+      const name = strong(`${nameIn(world, node)} joined`);
       return mending('start', [node], name, where === '' ? '' : `: ${where}`);
     },
-    mark: ({ node }) => asks(`join ${nodeName(node)}`),
+    mark: ({ node }, world) => asks(`join ${nameIn(world, node)}`),
     back: notTakenBack,
   },
   disk: {
-    line: ({ node, fault: given }) => diskLine(node, given),
-    mark: ({ node, fault: given }) =>
-      (given.type === 'none' ? mends : breaks)(`disk ${nodeName(node)}`),
+    line: ({ node, fault: given }, world) => diskLine(world, node, given),
+    mark: ({ node, fault: given }, world) =>
+      (given.type === 'none' ? mends : breaks)(`disk ${nameIn(world, node)}`),
     back: (command, { nodes: known }) => {
       const node = known[command.node];
       return node === undefined ? [] : [{ ...command, fault: node.diskFault }];
     },
   },
   skew: {
-    line: ({ node, offset, ppm }) => {
+    line: ({ node, offset, ppm }, world) => {
       const where = `${duration(Math.abs(offset))} ${offset < 0 ? 'behind' : 'ahead'}`;
       const drift = ppm === 0 ? '' : `, ${ppm > 0 ? 'gaining' : 'losing'} ${Math.abs(ppm)} ppm`;
-      return fault([node], strong(`You set the clock of ${nodeName(node)}`), ` ${where}${drift}`);
+      return fault(
+        [node],
+        strong(`You set the clock of ${nameIn(world, node)}`),
+        ` ${where}${drift}`,
+      );
     },
-    mark: ({ node }) => breaks(`skew ${nodeName(node)}`),
+    mark: ({ node }, world) => breaks(`skew ${nameIn(world, node)}`),
     back: (command, { nodes: known }) => {
       const node = known[command.node];
       if (node === undefined) return [];
@@ -90,9 +98,13 @@ export const nodes: WordsTable<NodesCommand['type']> = {
     back: notTakenBack,
   },
   crash: {
-    line: ({ node }) =>
-      fault([node], strong(`${nodeName(node)} lost its thread`), ', which counts as a power loss'),
-    mark: ({ node }) => breaks(`crash ${nodeName(node)}`),
+    line: ({ node }, world) =>
+      fault(
+        [node],
+        strong(`${nameIn(world, node)} lost its thread`),
+        ', which counts as a power loss',
+      ),
+    mark: ({ node }, world) => breaks(`crash ${nameIn(world, node)}`),
     back: notTakenBack,
   },
 };
@@ -102,18 +114,19 @@ function hit(node: NodeId, done: string, world: World, then = ''): EventLine {
     (replica) => leaderOf(world, replica.region) === replica,
   );
   const was = leads === undefined ? roleNote(world, node) : `, the leader of term ${leads.term}`;
-  return fault([node], strong(`You ${done} ${nodeName(node)}`), `${was}${then}`);
+  return fault([node], strong(`You ${done} ${nameIn(world, node)}`), `${was}${then}`);
 }
 
 /** What a node was doing, where it did not lead. */
-function roleNote({ nodes: known, replicas }: World, node: NodeId): string {
+function roleNote({ nodes: known, replicas, pd }: World, node: NodeId): string {
+  if (pd.group.leader === node) return ', PD’s leader';
   if (known[node]?.status === 'paused') return ', which was paused';
   const campaigns = Object.values(replicas[node] ?? {}).some(({ campaign }) => campaign !== null);
   return campaigns ? ', which was asking for votes' : '';
 }
 
-function diskLine(node: NodeId, given: DiskFault): EventLine {
-  const disk = `the disk of ${nodeName(node)}`;
+function diskLine(world: World, node: NodeId, given: DiskFault): EventLine {
+  const disk = `the disk of ${nameIn(world, node)}`;
   switch (given.type) {
     case 'none':
       return mending('heal', [node], strong(`You repaired ${disk}`));

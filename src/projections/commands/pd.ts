@@ -2,8 +2,9 @@
 
 import { textOf } from '../../base/bytes.ts';
 import type { AskPd } from '../../sim/commands/pd.ts';
-import { PD_NODE, storeNode, type StoreId } from '../../tikv/ids.ts';
+import { storeNode, type StoreId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
+import { pdNode } from '../facts/pd-group.ts';
 import { mending } from '../words/event-line.ts';
 import { duration, listed, nodeName, plural } from '../state/format.ts';
 import { strong } from '../words/line.ts';
@@ -12,9 +13,9 @@ import { asks, notTakenBack, type WordsTable } from './table.ts';
 
 export const pd: WordsTable<AskPd['type']> = {
   pd: {
-    line: ({ request }) => {
+    line: ({ request }, world) => {
       const { does, stores = [] } = wordsOf(request);
-      const nodes = [PD_NODE, ...stores.map(storeNode)];
+      const nodes = [pdNode(world), ...stores.map(storeNode)];
       const line = mending('start', nodes, strong('You asked PD'), ` to ${does}`);
       const region = 'region' in request ? request.region : null;
       return { ...line, glyph: 'pd', ...(region === null ? {} : { region }) };
@@ -46,6 +47,10 @@ type RequestTable = {
 const name = (id: StoreId): string => nodeName(storeNode(id));
 
 const REQUESTS: RequestTable = {
+  'transfer-pd-leader': ({ member }) => ({
+    does: member === null ? 'change its leader' : `make ${member.toUpperCase()} its leader`,
+    mark: member === null ? 'PD resigns' : `PD lead to ${member.toUpperCase()}`,
+  }),
   'transfer-leader': ({ region, store }) => ({
     does: `make ${name(store)} the leader of Region ${region}`,
     mark: `R${region} lead to S${store}`,

@@ -1,6 +1,7 @@
 // All events: the families joined.
 
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { isPdNode, PD_NODE } from '../../tikv/ids.ts';
 import { commandWords } from '../commands/all.ts';
 import type { EventLine } from '../words/event-line.ts';
 import type { World } from '../state/world.ts';
@@ -39,5 +40,9 @@ export function explain(world: World, { event, id, at }: JournalRecord): EventLi
   const region = 'region' in event ? event.region : null;
   const number = typeof region === 'object' ? region?.id : region;
   const replica = number === undefined ? undefined : world.replicas[id.node]?.[number];
-  return line(event, { world, at, node: id.node, replica });
+  const told = line(event, { world, at, node: id.node, replica });
+  // What PD does is said of PD as a whole, but it belongs to the member that did it.
+  return told?.family === 'pd' && told.nodes[0] === PD_NODE && isPdNode(id.node)
+    ? { ...told, nodes: told.nodes.with(0, id.node) }
+    : told;
 }

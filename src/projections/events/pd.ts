@@ -6,7 +6,7 @@ import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { OperatorStep } from '../../tikv/pd/operator-types.ts';
 import type { RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { listed, nodeName, plural } from '../state/format.ts';
+import { duration, listed, nameIn, nodeName, plural } from '../state/format.ts';
 import { strong, type Part } from '../words/line.ts';
 import {
   planWords,
@@ -15,11 +15,37 @@ import {
   ruleGroupWords,
   stepDoneWords,
 } from '../words/operator-words.ts';
+import { STEP_DOWN_WORDS } from '../words/pd-group-words.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import type { World } from '../state/world.ts';
 import type { LinesTable } from './table.ts';
 
 export const pd = {
+  'pd/member-changed': ({ role, term }, { world, node }) =>
+    role === 'Candidate'
+      ? ofMember(
+          node,
+          `${nameIn(world, node)} asked PD’s other members for their votes in term ${term}`,
+        )
+      : null,
+  'pd/lease-awaited': ({ holder, wait }, { world, node }) =>
+    ofMember(
+      node,
+      `${nameIn(world, node)} won PD’s election, and waits ${duration(wait)} for the lease of ${nameIn(world, holder)} to end`,
+    ),
+  'pd/became-leader': ({ term }, { world, node }) =>
+    ofMember(node, strong(`${nameIn(world, node)} became PD’s leader`), ` in term ${term}`),
+  'pd/stepped-down': ({ why }, { world, node }) =>
+    ofMember(
+      node,
+      strong(`${nameIn(world, node)} stopped leading PD`),
+      `, because ${STEP_DOWN_WORDS[why]}`,
+    ),
+  'pd/campaign-yielded': ({ to }, { world, node }) =>
+    ofMember(
+      node,
+      `${nameIn(world, node)} keeps losing PD’s leadership, so it asked ${nameIn(world, to)} to take over`,
+    ),
   'pd/bootstrapped': ({ region, by }) => {
     const node = storeNode(by);
     return line([node], `${nodeName(node)} bootstrapped the cluster with Region ${region.id}`);
@@ -69,6 +95,11 @@ const line = (nodes: readonly NodeId[], ...pieces: (string | Part)[]): EventLine
   family: 'pd',
   nodes: ['pd1', ...nodes],
   pieces,
+});
+
+const ofMember = (member: NodeId, ...pieces: (string | Part)[]): EventLine => ({
+  ...line([], ...pieces),
+  nodes: [member],
 });
 
 type StoreState = Extract<PdEvent, { type: 'pd/store-changed' }>['store']['state'];

@@ -40,6 +40,7 @@ export type SilentEvent =
   | 'pd/safe-point-moved'
   | 'pd/schedulers-changed'
   | 'pd/split-reported'
+  | 'pd/state-loaded'
   | 'pd/store-measured'
   | 'pd/tso-bound-saved'
   | 'pd/tso-given'

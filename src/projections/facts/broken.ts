@@ -6,7 +6,7 @@ import { nodeRank, type NodeId } from '../../tikv/ids.ts';
 import type { LinkState, NodeState } from '../state/cluster.ts';
 import { flightCount } from '../state/flights.ts';
 import { newLink } from '../state/world.ts';
-import { duration, nodeName, percent, plural } from '../state/format.ts';
+import { duration, nameIn, percent, plural } from '../state/format.ts';
 import { linkKey, type World } from '../state/world.ts';
 
 export interface Broken {
@@ -27,7 +27,7 @@ const LINKS_APART = 4;
 export function brokenThings(world: World): Broken[] {
   const nodes = Object.values(world.nodes).toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
   return [
-    ...nodes.flatMap(ofNode),
+    ...nodes.flatMap((node) => ofNode(world, node)),
     ...traps(world),
     ...cuts(world, nodes),
     ...changed(world),
@@ -55,9 +55,9 @@ const isRepair = ({ type }: Command): boolean =>
 const isOfNode = (command: Command): boolean =>
   isRepair(command) || command.type === 'restart' || command.type === 'resume';
 
-function ofNode(node: NodeState): Broken[] {
+function ofNode(world: World, node: NodeState): Broken[] {
   const { id } = node;
-  const me = nodeName(id);
+  const me = nameIn(world, id);
   const found: Broken[] = [];
   const add = (what: string, words: string, mending: string, mend: readonly Command[]) =>
     found.push({ key: `${what} ${id}`, words, mending, mend });
@@ -68,25 +68,25 @@ function ofNode(node: NodeState): Broken[] {
   if (node.status === 'paused')
     add('paused', `${me} is paused`, `Resume ${me}`, [{ type: 'resume', node: id }]);
   if (node.diskFault.type !== 'none')
-    add('disk', diskWords(node), `Repair the disk of ${me}`, [
+    add('disk', diskWords(world, node), `Repair the disk of ${me}`, [
       { type: 'disk', node: id, fault: { type: 'none' } },
     ]);
   const { offset, ppm } = node.clock;
   if (offset !== 0 || ppm !== 0)
-    add('skew', clockWords(node), `Correct the clock of ${me}`, [
+    add('skew', clockWords(world, node), `Correct the clock of ${me}`, [
       { type: 'skew', node: id, offset: 0, ppm: 0 },
     ]);
   return found;
 }
 
 /** Clients that will be killed in their next commit. */
-const traps = ({ clients }: World): Broken[] =>
-  Object.values(clients)
+const traps = (world: World): Broken[] =>
+  Object.values(world.clients)
     .filter(({ trap }) => trap !== null)
     .map(({ node }) => ({
       key: `trap ${node}`,
-      words: `${nodeName(node)} dies in its next commit`,
-      mending: `Spare ${nodeName(node)}`,
+      words: `${nameIn(world, node)} dies in its next commit`,
+      mending: `Spare ${nameIn(world, node)}`,
       mend: [{ type: 'kill-at', node, step: null }],
     }));
 
@@ -98,19 +98,19 @@ const DISK_FAULTS = {
   lying: 'lies',
 } as const;
 
-function diskWords({ id, diskFault }: NodeState): string {
-  const disk = `disk of ${nodeName(id)}`;
+function diskWords(world: World, { id, diskFault }: NodeState): string {
+  const disk = `disk of ${nameIn(world, id)}`;
   return diskFault.type === 'slow'
     ? `${disk} is ${duration(diskFault.by)} slower`
     : `${disk} ${DISK_FAULTS[diskFault.type]}`;
 }
 
-function clockWords({ id, clock: { offset, ppm } }: NodeState): string {
+function clockWords(world: World, { id, clock: { offset, ppm } }: NodeState): string {
   const parts: string[] = [];
   if (offset !== 0) parts.push(`${duration(Math.abs(offset))} ${offset < 0 ? 'behind' : 'ahead'}`);
   if (ppm !== 0)
     parts.push(`${ppm < 0 ? 'losing' : 'gaining'} ${duration(Math.abs(ppm))} a second`);
-  return `clock of ${nodeName(id)} is ${parts.join(' and ')}`;
+  return `clock of ${nameIn(world, id)} is ${parts.join(' and ')}`;
 }
 
 function cuts(world: World, nodes: readonly NodeState[]): Broken[] {
@@ -123,8 +123,8 @@ function cuts(world: World, nodes: readonly NodeState[]): Broken[] {
   const ids = alone.map((node) => node.id);
   const found: Broken[] = ids.map((node) => ({
     key: `isolated ${node}`,
-    words: `${nodeName(node)} is cut off`,
-    mending: `Heal the links of ${nodeName(node)}`,
+    words: `${nameIn(world, node)} is cut off`,
+    mending: `Heal the links of ${nameIn(world, node)}`,
     mend: [{ type: 'heal', node }],
   }));
   const others = Object.values(world.links).filter(
@@ -144,9 +144,9 @@ function cuts(world: World, nodes: readonly NodeState[]): Broken[] {
   return [
     ...found,
     ...pairs.map((links) => ({
-      key: `cut ${wayWords(links)}`,
-      words: `${wayWords(links)} cut`,
-      mending: `Restore ${wayWords(links)}`,
+      key: `cut ${wayWords(world, links)}`,
+      words: `${wayWords(world, links)} cut`,
+      mending: `Restore ${wayWords(world, links)}`,
       mend: links.map(({ from, to }) => ({ type: 'mend', from, to }) as const),
     })),
   ];
@@ -171,9 +171,9 @@ function inPairs(links: readonly LinkState[]): LinkState[][] {
 }
 
 /** `S1 to S2`, or `S1–S2` for both ways. */
-function wayWords([link, back]: readonly LinkState[]): string {
+function wayWords(world: World, [link, back]: readonly LinkState[]): string {
   if (link === undefined) return '';
-  const [from, to] = [nodeName(link.from), nodeName(link.to)];
+  const [from, to] = [nameIn(world, link.from), nameIn(world, link.to)];
   return back === undefined ? `${from} to ${to}` : `${from}–${to}`;
 }
 
@@ -210,7 +210,7 @@ function changed(world: World): Broken[] {
   if (pairs.length > LINKS_APART)
     return [item('many', `${plural(pairs.length, 'link')} changed`, 'these links', pairs.flat())];
   return pairs.map((links) => {
-    const way = wayWords(links);
+    const way = wayWords(world, links);
     const quality = links[0] === undefined ? '' : qualityWords(world, links[0]);
     return item(way, `${way} ${quality}`, way, links);
   });
@@ -227,14 +227,14 @@ export const isHolding = (world: World): boolean =>
   world.holds.length > 0 || flightCount(world, 'held') > 0;
 
 /** Whose messages are held: `hold MsgHeartbeat from S1`. */
-export function holdWords({ kind, from, to }: Hold): string {
-  const ends = `${from === null ? '' : ` from ${nodeName(from)}`}${to === null ? '' : ` to ${nodeName(to)}`}`;
+export function holdWords(world: World, { kind, from, to }: Hold): string {
+  const ends = `${from === null ? '' : ` from ${nameIn(world, from)}`}${to === null ? '' : ` to ${nameIn(world, to)}`}`;
   return `${kind ?? 'every message'}${ends}`;
 }
 
 function held(world: World): Broken[] {
   const rules = world.holds.map((hold): Broken => {
-    const words = holdWords(hold);
+    const words = holdWords(world, hold);
     const whole = hold.kind === null && hold.from === null && hold.to === null;
     return {
       key: `hold ${words}`,

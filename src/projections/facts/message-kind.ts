@@ -3,7 +3,7 @@
 import { assertNever } from '../../base/assert.ts';
 import { textOf } from '../../base/bytes.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import type { OrderedChange, PdCall, PdOrder } from '../../tikv/pd/message.ts';
+import type { KnownLeader, OrderedChange, PdCall, PdOrder } from '../../tikv/pd/message.ts';
 import type { Message as RaftCoreMessage } from '../../tikv/raft/message.ts';
 import type { KvResponse, RawRequest, SnapshotChunk } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
@@ -101,7 +101,11 @@ export function traitsOf(message: Message): MessageTraits {
     }
     case 'pd-request':
       return { ...PLAIN, kind: 'pd', label: pdLabel(message.call) };
+    case 'pd-raft':
+      return memberTraits(message.message);
     case 'pd-response': {
+      if (message.answer.type === 'not-leader')
+        return { ...PLAIN, kind: 'pd-answer', label: notLeaderLabel(message.answer), sign: '−' };
       const refused = message.answer.type === 'refused';
       const label = refused ? 'PD refused' : `${PD_WORDS[message.answer.type]} answer`;
       return { ...PLAIN, kind: 'pd-answer', label, sign: signOf(!refused) };
@@ -111,6 +115,21 @@ export function traitsOf(message: Message): MessageTraits {
   }
   return assertNever(message);
 }
+
+/** Raft among PD's members belongs to no Region. Its heartbeats also renew the leader's lease. */
+function memberTraits(message: RaftCoreMessage): MessageTraits {
+  const term = message.term === 0 ? null : message.term;
+  if (message.msgType === 'MsgHeartbeat')
+    return { ...PLAIN, kind: 'heartbeat', label: 'heartbeat', term };
+  if (message.msgType === 'MsgHeartbeatResponse')
+    return { ...PLAIN, kind: 'heartbeat-answer', label: 'heartbeat answer', term };
+  if (message.msgType === 'MsgPropose') return { ...PLAIN, kind: 'pd', label: 'end my lease' };
+  const { label, sign = null } = raftTraits(message);
+  return { ...PLAIN, kind: sign === null ? 'pd' : 'pd-answer', label, term, sign };
+}
+
+const notLeaderLabel = ({ leader }: KnownLeader): string =>
+  leader === null ? 'not leader' : `not leader: try ${leader.toUpperCase()}`;
 
 /** What peers say beside Raft. */
 const BESIDE = {
@@ -244,6 +263,7 @@ function txnCallLabel(request: TxnRequest): string {
 const PD_WORDS: Readonly<Record<PdCall['type'] | 'gc-state', string>> = {
   bootstrap: 'bootstrap',
   'is-bootstrapped': 'bootstrapped?',
+  'get-members': 'PD’s leader',
   'put-store': 'store',
   'get-all-stores': 'stores',
   'get-region': 'Region',

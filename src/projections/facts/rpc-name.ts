@@ -25,6 +25,7 @@ const TXN_CALLS: Readonly<Partial<Record<string, string>>> = {
 export function rpcName(message: Message): string {
   switch (message.type) {
     case 'raft':
+    case 'pd-raft':
       return message.message.msgType;
     case 'snapshot-chunk':
       return 'SnapshotChunk';
@@ -51,8 +52,8 @@ export function rpcName(message: Message): string {
     case 'pd-order':
       return 'RegionHeartbeatResponse';
     case 'pd-response':
-      return message.answer.type === 'refused'
-        ? 'refused'
+      return message.answer.type === 'refused' || message.answer.type === 'not-leader'
+        ? message.answer.type
         : `${pdName(message.answer.type)}Response`;
   }
   return assertNever(message);

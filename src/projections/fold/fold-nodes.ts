@@ -1,7 +1,7 @@
 // The life of nodes and their disks.
 
 import type { SimEvent } from '../../sim/event.ts';
-import { nodeRank, parseNodeId, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { nodeRank, parseNodeId, pdNodes, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
 import { doomFlightsTo, hear, saveFlightsTo } from './fold-network.ts';
@@ -30,7 +30,9 @@ export function foldStarted(world: Own<World>, at: Micros, event: Started): void
   world.broken = [...(cluster.broken ?? [])];
   const joined = (cluster.joined ?? []).map(([id]) => id);
   const stores = [...numbered('s', cluster.stores), ...joined];
-  for (const id of [...stores, PD_NODE, ...numbered('c', cluster.clients)]) addNode(world, id, at);
+  const members = pdNodes(world.settings['pd.members']);
+  for (const id of [...stores, ...members, ...numbered('c', cluster.clients)])
+    addNode(world, id, at);
   linkNodes(world);
 }
 

@@ -2,7 +2,7 @@
 
 import { remembering } from '../../base/remember.ts';
 import { AssertionFailed } from '../../base/assert.ts';
-import { PD_NODE, type Micros } from '../../tikv/ids.ts';
+import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
@@ -34,6 +34,8 @@ import {
   foldPdDown,
   foldPdKilled,
 } from './fold-pd.ts';
+import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
+import { isPdGroup } from '../facts/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { markFault } from './fold-timeline.ts';
@@ -101,13 +103,17 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     foldNode(world, at, event);
     if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
     if (LOSSES.includes(event.type)) foldAbandoned(world, at, event.node);
-    if (event.node === PD_NODE && event.type === 'node/killed') foldPdKilled(world, at);
-    if (event.node === PD_NODE && event.type === 'node/booted') foldPdDown(world);
+    if (!isPdNode(event.node)) return;
+    if (isPdGroup(world)) {
+      if (LOSSES.includes(event.type)) foldMemberLost(world, at, event.node);
+    } else if (event.type === 'node/killed') foldPdKilled(world, at);
+    else if (event.type === 'node/booted') foldPdDown(world);
   },
-  pd(world, at, _id, event) {
+  pd(world, at, { node }, event) {
     notePd(world, at, event);
     foldMergeOrder(world, at, event);
     foldPd(world, at, event);
+    if (isPdGroup(world)) foldPdGroup(world, at, node, event);
     foldTimestamps(world, event);
     if (event.type === 'pd/region-answered') foldLookup(world, at, event.to);
   },

@@ -2,6 +2,7 @@
 
 import type { LoomEvent } from '../../sim/record.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { isReplication } from '../../tikv/raft/message.ts';
 import { isHeartbeat, type MessageTraits } from '../facts/message-kind.ts';
 
 const REPORTS = /-heartbeat$|^get-all-stores$|gc-state$|^report-min-start-ts$/;
@@ -27,6 +28,8 @@ export class Routine {
       if (isReport) this.#reports.add(`${from} ${message.id}`);
       return isReport;
     }
+    // A PD group commits a new bound for timestamps every second.
+    if (message.type === 'pd-raft') return isReplication(message.message.msgType);
     if (region === null) return false;
     if (kind === 'client') this.#calledAt.set(region, arrivesAt ?? at);
     if (isHeartbeat(kind)) return true;

@@ -1,20 +1,27 @@
 // How names, numbers, times and lists are written, everywhere on the screen.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 
 /** Between a number and its unit. */
 const NBSP = '\u00a0';
 
-/** `S1`, `PD`, `c1`. */
+/** `S1`, `PD`, `c1`. Use `nameIn` where the node may be the first member of a PD group. */
 export function nodeName(node: NodeId): string {
-  if (node.startsWith('pd')) return 'PD';
+  if (node.startsWith('pd')) return node === PD_NODE ? 'PD' : node.toUpperCase();
   return node.startsWith('s') ? `S${node.slice(1)}` : node;
 }
 
+/** The same, but `PD1` where PD has several members. */
+export const nameIn = (world: { readonly nodes: object }, node: NodeId): string =>
+  node === PD_NODE && 'pd2' in world.nodes ? 'PD1' : nodeName(node);
+
+export const namesIn = (world: { readonly nodes: object }, nodes: readonly NodeId[]): string =>
+  listed(nodes.map((node) => nameIn(world, node)));
+
 /** `Store 1`, `PD`, `Client c1`: in sentences for those who begin. */
 export function longName(node: NodeId): string {
-  if (node.startsWith('pd')) return 'PD';
+  if (node.startsWith('pd')) return nodeName(node);
   return node.startsWith('s') ? `Store ${node.slice(1)}` : `Client ${node}`;
 }
 

@@ -1,11 +1,12 @@
 // What the placement driver believes, wants and has given out, as it is at the cursor.
 
 import type { Micros, NodeId, RegionId, StoreId } from '../../tikv/ids.ts';
-import type { RegionFlow } from '../../tikv/pd/event.ts';
+import type { RegionFlow, StepDownReason } from '../../tikv/pd/event.ts';
 import type { StoreInfo, StoreStats } from '../../tikv/pd/message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from '../../tikv/pd/operator-types.ts';
 import type { PinnedRange, RuleGroup } from '../../tikv/pd/placement-rules.ts';
 import type { StoreLimit } from '../../tikv/pd/store-limit.ts';
+import type { StateRole } from '../../tikv/raft/message.ts';
 import type { Peer, Region } from '../../tikv/raftstore/region.ts';
 
 /** Operators that have ended and are still shown. */
@@ -13,6 +14,7 @@ export const ENDED_OPERATORS_KEPT = 100;
 
 /** What PD believes; it may lag behind what is true. */
 export interface PdState {
+  readonly group: PdGroupState;
   readonly bootstrapped: boolean;
   readonly stores: Readonly<Record<StoreId, StoreInfo>>;
   /** As each store said in its newest heartbeat that brought something new. */
@@ -50,6 +52,22 @@ export interface PdState {
   readonly safePoint: number;
 }
 
+/** Who leads a PD of several members. It is replaced, never changed in place. */
+export interface PdGroupState {
+  /** The member that was elected last, unless it has stepped down or died. It may be paused or cut off. */
+  readonly leader: NodeId | null;
+  /** The member that was elected last, whatever has become of it. */
+  readonly last: NodeId | null;
+  /** Since when `leader` is what it is. */
+  readonly since: Micros;
+  /** Why the last leader stepped down; null if it has not, or if it died. */
+  readonly why: StepDownReason | null;
+  /** The Raft role and term of each member that is alive. */
+  readonly roles: Readonly<Record<NodeId, { readonly role: StateRole; readonly term: number }>>;
+  /** The member that has won the Raft election, and waits for the old leader's lease to end. */
+  readonly heir: NodeId | null;
+}
+
 interface UnsyncedChange {
   /** The number of the write that stores it; null until that write has started. */
   readonly write: number | null;
@@ -76,6 +94,7 @@ export interface OperatorState {
 }
 
 export const newPdState = (): PdState => ({
+  group: { leader: null, last: null, since: 0, why: null, roles: {}, heir: null },
   bootstrapped: false,
   stores: {},
   stats: {},

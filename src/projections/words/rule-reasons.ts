@@ -58,6 +58,14 @@ export const REASONS: Readonly<Record<string, string>> = {
     'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
+  'pd/leader-lease':
+    'A leader that was paused or cut off may have been replaced without knowing it.',
+  'pd/wait-out-lease': 'Until then the old leader may still give out timestamps.',
+  'pd/delete-by-revision':
+    'A late order would delete the next leader’s key, and nobody would wait for that leader’s lease.',
+  'pd/tso-above-saved-bound': 'The old leader’s clock may have been ahead of its own.',
+  'pd/tso-stays-cleared':
+    'If it is elected again, it would answer from before the timestamps that other leaders gave out meanwhile.',
   'pd/heartbeat-fresh': 'A leader that was cut off may still report an outdated state.',
   'client/certain-outcome':
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo only some of its writes.',

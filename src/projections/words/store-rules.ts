@@ -86,6 +86,26 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
     found: (_, holds) => (holds ? 'the step makes progress' : 'the step is stuck'),
   },
+  'pd/leader-lease': {
+    rule: 'PD’s leader serves only while its lease is valid by its own clock, and a majority of the members renews it.',
+    found: (_, holds) => (holds ? 'the lease is valid' : 'the lease has expired'),
+  },
+  'pd/wait-out-lease': {
+    rule: 'A member that wins PD’s election takes over only after the old leader’s lease has surely ended.',
+    found: (_, holds) => (holds ? 'that lease has ended' : 'that lease may still be valid'),
+  },
+  'pd/delete-by-revision': {
+    rule: 'An order to delete the key of PD’s leader names the key’s revision, and does nothing to a newer key.',
+    found: (_, holds) => (holds ? 'the revision matches' : 'the key is newer'),
+  },
+  'pd/tso-above-saved-bound': {
+    rule: 'A new leader of PD starts its timestamps above the bound that the group has saved, whatever its clock says.',
+    found: (_, holds) => (holds ? 'it starts above the bound' : 'it starts below the bound'),
+  },
+  'pd/tso-stays-cleared': {
+    rule: 'A member that stops leading PD clears its timestamp, and nothing fills it again until the member has saved a new bound.',
+    found: (_, holds) => (holds ? 'it is cleared' : 'it was filled again'),
+  },
   'pd/heartbeat-fresh': {
     rule: 'PD accepts a heartbeat only if it knows nothing newer: neither a later term or epoch of the Region, nor a newer Region over the same keys.',
     found: (f, holds) => {

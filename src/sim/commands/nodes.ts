@@ -1,7 +1,14 @@
 // Commands for nodes, their disks and their clocks, and the reports that only hosts give.
 
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
-import { parseNodeId, PD_NODE, storeNode, type NodeId, type Micros } from '../../tikv/ids.ts';
+import {
+  isPdNode,
+  parseNodeId,
+  PD_NODE,
+  storeNode,
+  type NodeId,
+  type Micros,
+} from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Usage } from '../../tikv/raftstore/message.ts';
@@ -184,6 +191,8 @@ function restartProblem(node: NodeId, nodes: NodeStatuses): string | null {
   if (status === 'down') return null;
   // A client keeps nothing that others count on: it can begin again with an empty disk.
   if (status === 'destroyed' && parseNodeId(node)?.kind === 'client') return null;
+  if (status === 'destroyed' && isPdNode(node) && nodes.has('pd2'))
+    return `${nameOf(node)} lost its disk, and with it the votes that it gave. It cannot come back.`;
   if (status === 'destroyed' && node === PD_NODE)
     return 'PD1 lost its disk, and with it all that it knew. It cannot come back.';
   if (status === 'destroyed')

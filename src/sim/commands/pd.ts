@@ -1,9 +1,9 @@
 // Commands for PD. Whether PD agrees is its own decision, which is journaled.
 
-import { PD_NODE } from '../../tikv/ids.ts';
+import { must } from '../../base/assert.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { tellNode } from '../ask-node.ts';
-import { actorProblem } from './refusing.ts';
+import { actorProblem, pdProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type AskPd =
@@ -13,10 +13,18 @@ export type AskPd =
 export const pd: CommandTable<AskPd> = {
   pd: {
     nodes: () => [],
-    refusal: (_, world) => actorProblem(PD_NODE, world, 'pd', 'answer'),
+    refusal: ({ request }, world) => {
+      const heir = request.type === 'transfer-pd-leader' ? request.member : null;
+      if (heir !== null && !world.statuses.has(heir)) return `PD has no member ${heir}.`;
+      return (
+        pdProblem(world, 'answer') ??
+        (heir === null ? null : actorProblem(heir, world, 'pd', 'take over'))
+      );
+    },
     async carryOut(sim, command) {
       const { request } = command;
-      await tellNode(sim, command, { node: PD_NODE, input: { type: 'pd', request } });
+      const node = must(sim.pdLeader(), 'the leader of PD');
+      await tellNode(sim, command, { node, input: { type: 'pd', request } });
       return null;
     },
   },

@@ -13,6 +13,8 @@ export type NodeStatuses = ReadonlyMap<NodeId, NodeStatus>;
 
 export interface Refusing {
   readonly statuses: NodeStatuses;
+  /** A lone PD, or a group's leader; null: the group has none. */
+  readonly pdLeader: NodeId | null;
   /** Looks up a message in flight, or returns null. `raft` distinguishes Raft messages from calls. */
   message(id: RecordId): { readonly raft: boolean; readonly held: boolean } | null;
   readonly anyHeld: boolean;
@@ -44,4 +46,10 @@ export function actorProblem(
         ? ` Start it with: restart ${node}`
         : '';
   return `${nameOf(node)} is ${status}, so it cannot ${act}.${way}`;
+}
+
+/** Null: PD has a leader that runs. */
+export function pdProblem(world: Refusing, act: string): string | null {
+  if (world.pdLeader !== null) return actorProblem(world.pdLeader, world, 'pd', act);
+  return `PD has no leader, so it cannot ${act}. A majority of its members elects one within seconds: wait until {pdLeader()}`;
 }

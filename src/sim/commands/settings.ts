@@ -4,13 +4,13 @@
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
 import type { SettingName } from '../../tikv/config.ts';
-import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Missed } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
-import { actorProblem } from './refusing.ts';
+import { pdProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type SettingsCommand =
@@ -61,9 +61,7 @@ export const settings: CommandTable<SettingsCommand> = {
   'config-set': {
     nodes: () => [],
     refusal: ({ name, value }, world) => {
-      const problem = OF_PD.test(name)
-        ? actorProblem(PD_NODE, world, 'pd', 'change its settings')
-        : null;
+      const problem = OF_PD.test(name) ? pdProblem(world, 'change its settings') : null;
       const changed = changeSetting(world.settings, name, value);
       return problem ?? (typeof changed === 'string' ? changed : null);
     },

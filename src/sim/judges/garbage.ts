@@ -4,7 +4,7 @@ import { textOf, type Bytes } from '../../base/bytes.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import { READER_GOOD_FOR } from '../../tikv/pd/gc-state.ts';
-import { newClock, readClock, setClock } from '../clock.ts';
+import { newClock, readClock, setClock, setRate, steadyClock } from '../clock.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
@@ -34,6 +34,9 @@ const newMemory = () => ({
   /** By client and call. Null: the client has stopped reading. */
   reports: new Map<string, Ts | null>(),
   pdClock: newClock(),
+  /** A PD group's leader, whose monotonic clock counts, and the drift of each node. */
+  pdLeader: null as NodeId | null,
+  drifts: new Map<NodeId, number>(),
   readers: new Map<NodeId, Reader>(),
   txnSafePoint: 0,
   locks: [] as readonly OldLock[],
@@ -53,6 +56,7 @@ export function onlyGarbage(): Judge {
       'network/sent',
       'node/booted',
       'node/clock-set',
+      'pd/became-leader',
       'pd/safe-point-moved',
       'mvcc/write-removed',
     ],
@@ -72,7 +76,15 @@ export function onlyGarbage(): Judge {
           if (event.node === PD_NODE) memory.readers.clear();
           return null;
         case 'node/clock-set':
-          if (event.node === PD_NODE) setClock(memory.pdClock, record.at, event);
+          memory.drifts.set(event.node, event.ppm);
+          if (event.node === memory.pdLeader) setRate(memory.pdClock, record.at, event.ppm);
+          else if (event.node === PD_NODE && memory.pdLeader === null)
+            setClock(memory.pdClock, record.at, event);
+          return null;
+        case 'pd/became-leader':
+          memory.readers.clear();
+          memory.pdLeader = record.id.node;
+          memory.pdClock = steadyClock(record.at, memory.drifts.get(record.id.node) ?? 0);
           return null;
         case 'pd/safe-point-moved':
           return (

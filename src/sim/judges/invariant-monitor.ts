@@ -24,6 +24,7 @@ import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
 import { confConsistency, peerRoles, singleConfChange } from './membership.ts';
 import { mergeHandover } from './merges.ts';
 import { trueCommit, trueFailure } from './outcomes.ts';
+import { onePdLeader, pdMonotonic } from './pd-group.ts';
 import { durableAck, persistBeforeReply } from './promises.ts';
 import {
   epochRange,
@@ -69,6 +70,8 @@ export function allJudges(): Judge[] {
     epochRange(),
     epochMonotonic(),
     routeMonotonic(),
+    onePdLeader(),
+    pdMonotonic(),
     splitConservation(),
     mergeHandover(),
     keyInRegion(),

@@ -1,5 +1,6 @@
 // Invariant route-monotonic: PD's tree of Regions never goes back. This judge mirrors the tree from PD's events. After
-// a power loss, PD starts from its disk and knows no terms. (PD: pkg/core/region.go check, setRegionLocked)
+// a power loss, PD starts from its disk and knows no terms. A group's new leader says what it starts from.
+// (PD: pkg/core/region.go check, setRegionLocked)
 
 import { PD_NODE, type RegionId } from '../../tikv/ids.ts';
 import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
@@ -26,11 +27,12 @@ export function routeMonotonic(): Judge {
     tree: new Map() as Tree,
     disk: new Map() as Tree,
     staged: [] as readonly Staged[],
+    isGroup: false,
   };
   const learn = (known: Known): Finding | null => {
     const before = newerThan(memory.tree, known);
     memory.tree = withKnown(memory.tree, known);
-    memory.staged = [...memory.staged, { known, write: null }];
+    if (!memory.isGroup) memory.staged = [...memory.staged, { known, write: null }];
     return before === undefined ? null : wentBack(before, known);
   };
   return judgeOf({
@@ -40,6 +42,7 @@ export function routeMonotonic(): Judge {
     reads: [
       'pd/bootstrapped',
       'pd/region-learned',
+      'pd/state-loaded',
       'disk/write-started',
       'disk/durable',
       'node/killed',
@@ -54,6 +57,12 @@ export function routeMonotonic(): Judge {
           return learn({ region: event.region, term: 0, by: id });
         case 'pd/region-learned':
           return learn({ region: event.region, term: event.term, by: id });
+        case 'pd/state-loaded':
+          memory.isGroup = true;
+          memory.tree = new Map(
+            event.regions.map(({ region, term }) => [region.id, { region, term, by: id }]),
+          );
+          return null;
         case 'disk/write-started':
           if (id.node === PD_NODE)
             memory.staged = memory.staged.map((each) => named(each, event.write));
@@ -67,7 +76,7 @@ export function routeMonotonic(): Judge {
           );
           return null;
         default:
-          if (event.node !== PD_NODE) return null;
+          if (event.node !== PD_NODE || memory.isGroup) return null;
           if (event.type === 'node/destroyed') memory.disk = new Map();
           memory.tree = new Map(
             [...memory.disk].map(([region, known]) => [region, { ...known, term: 0 }]),

@@ -5,10 +5,11 @@ import { assertNever } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { PD_NODE, storeNode } from '../ids.ts';
+import { storeNode, type NodeId } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
 import type { Sink } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdRequest, PdResponse } from '../pd/message.ts';
+import { PdClient, type SavedPdClient } from '../pd/pd-client.ts';
 import {
   isRawWrite,
   type KvRequest,
@@ -53,6 +54,7 @@ interface Saved {
   readonly memory: SavedMemory;
   readonly operations: readonly SavedOperation[];
   readonly session: SavedSession;
+  readonly pd: SavedPdClient;
   readonly trap: CommitStep | null;
 }
 
@@ -71,6 +73,7 @@ export class Client {
   readonly #memory: ClientMemory;
   readonly #running = new Map<number, RunningOperation>();
   readonly #session: Session;
+  readonly #pd: PdClient;
   #nextCall: number;
   /** The step of its next commit at which it is killed; null: at none. */
   #trap: CommitStep | null;
@@ -81,6 +84,8 @@ export class Client {
     this.#cache = new RegionCache(state?.cache);
     this.#memory = new ClientMemory(state?.memory);
     this.#session = new Session(state?.session);
+    const patience = () => microsOf(options.settings['client.rpc-timeout']);
+    this.#pd = new PdClient({ ...options, patience }, state?.pd);
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
     for (const kept of state?.operations ?? [])
@@ -164,8 +169,12 @@ export class Client {
     );
   }
 
-  onPdResponse({ id, answer }: PdResponse): void {
-    this.#endCall(id, answer);
+  onPdResponse(from: NodeId, response: PdResponse): void {
+    if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
+  }
+
+  onPdUnreachable(to: NodeId, call: number): void {
+    if (!this.#pd.onUnreachable(to, call)) this.onSendFailed(call);
   }
 
   /** The call could not be delivered. */
@@ -174,6 +183,7 @@ export class Client {
   }
 
   onTimer(name: string): void {
+    if (this.#pd.onTimer(name)) return;
     const [kind, ...numbers] = name.split('/');
     const [number = 0, part = 0] = numbers.map(Number);
     if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
@@ -322,8 +332,7 @@ export class Client {
   }
 
   #callPd(asker: Asker, call: PdCall): null {
-    const id = this.#beginCall(asker);
-    this.#options.sink.send(PD_NODE, { type: 'pd-request', id, call });
+    this.#pd.send(this.#beginCall(asker), call);
     return null;
   }
 
@@ -398,6 +407,7 @@ export class Client {
       memory: this.#memory.save(),
       operations: [...this.#running.values()].map((running) => running.save()),
       session: this.#session.save(),
+      pd: this.#pd.save(),
       trap: this.#trap,
     };
     return saved as unknown as Plain;

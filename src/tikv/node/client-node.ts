@@ -93,9 +93,9 @@ export class ClientNode implements Node {
           Object.assign(this.#settings, { [input.command.name]: input.command.value });
         return;
       case 'message':
-        return this.#onMessage(input.message);
+        return this.#onMessage(input.from, input.message);
       case 'send-failed':
-        return this.#onSendFailed(input.message);
+        return this.#onSendFailed(input.to, input.message);
       case 'timer':
         if (this.#relay.onTimer(input.name)) return;
         return input.name === LOAD_TIMER ? this.#load.onTimer() : this.#client.onTimer(input.name);
@@ -106,18 +106,20 @@ export class ClientNode implements Node {
     }
   }
 
-  #onMessage(message: Message): void {
+  #onMessage(from: NodeId, message: Message): void {
     const { type } = message;
     if (type !== 'kv-response' && type !== 'txn-response' && type !== 'pd-response') return;
     if (this.#relay.onAnswer(message)) return;
-    if (type === 'pd-response') this.#client.onPdResponse(message);
+    if (type === 'pd-response') this.#client.onPdResponse(from, message);
     else this.#client.onKvResponse(message);
   }
 
-  #onSendFailed(message: Message): void {
+  #onSendFailed(to: NodeId, message: Message): void {
     const { type } = message;
     if (type !== 'kv-request' && type !== 'txn-request' && type !== 'pd-request') return;
-    if (!this.#relay.onSendFailed(message.id)) this.#client.onSendFailed(message.id);
+    if (this.#relay.onSendFailed(message.id)) return;
+    if (type === 'pd-request') this.#client.onPdUnreachable(to, message.id);
+    else this.#client.onSendFailed(message.id);
   }
 
   save(): Plain {

@@ -10,6 +10,7 @@ import type { StoreLabel } from '../pd/message.ts';
 import type { Usage } from '../raftstore/message.ts';
 import { ClientNode } from './client-node.ts';
 import type { Node } from './node.ts';
+import { PdMemberNode } from './pd-member-node.ts';
 import { PdNode } from './pd-node.ts';
 import { StoreNode } from './store-node.ts';
 
@@ -46,7 +47,9 @@ export function createNode(options: NodeOptions): Node {
         saved,
       );
     case 'pd':
-      return new PdNode({ id, settings, rng, broken }, saved);
+      return settings['pd.members'] > 1
+        ? new PdMemberNode({ id, settings, rng, broken }, saved)
+        : new PdNode({ id, settings, rng, broken }, saved);
     case 'client':
       return new ClientNode(
         {

@@ -1,6 +1,6 @@
 // Everything that travels on the network: the union of the chapters' messages.
 
-import type { PdOrder, PdRequest, PdResponse } from '../pd/message.ts';
+import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from '../pd/message.ts';
 import type { KvRequest, KvResponse, RaftMessage, SnapshotMessage } from '../raftstore/message.ts';
 import type { DeadlockRequest, DeadlockResponse } from '../txn/deadlock-detection.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
@@ -16,4 +16,5 @@ export type Message =
   | DeadlockResponse
   | PdRequest
   | PdResponse
+  | PdRaftMessage
   | PdOrder;

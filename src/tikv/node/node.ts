@@ -12,7 +12,12 @@ import type { Message } from './message.ts';
 export { DISK_STORES } from '../disk.ts';
 export type { DiskImage, DiskKey, DiskOp, DiskQueue, DiskStore, DiskWrite } from '../disk.ts';
 
-export type NodeInput =
+export type NodeInput = Stimulus & {
+  /** The time of day, for a member of a PD group. Its `now` is a monotonic clock, as a lease needs it. */
+  readonly wall?: Micros;
+};
+
+type Stimulus =
   | { readonly type: 'boot'; readonly now: Micros; readonly disk: DiskImage }
   | { readonly type: 'command'; readonly now: Micros; readonly command: NodeCommand }
   | {

@@ -8,16 +8,10 @@ import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { DiskImage, DiskQueue } from '../disk.ts';
-import {
-  parseNodeId,
-  PD_NODE,
-  type Micros,
-  type NodeId,
-  type RegionId,
-  type StoreId,
-} from '../ids.ts';
+import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
 import { NOT_BOOTSTRAPPED, type PdAnswer, type PdCall, type StoreLabel } from '../pd/message.ts';
+import { PdClient, type SavedPdClient } from '../pd/pd-client.ts';
 import {
   CLUSTER_ID,
   firstRegion,
@@ -42,6 +36,8 @@ import { StorePd, type SavedStorePd } from './store-pd.ts';
 const RETRY_TIMER = 'pd-retry';
 /** How many ticks a starting store waits for PD before it asks again. (TiKV: 3 s, at ticks of one second) */
 const PD_RETRY_TICKS = 3;
+/** How long a call is kept while a PD group looks for its leader. */
+const PD_PATIENCE: Micros = 10_000_000;
 
 /** The stages of a store's startup. */
 type Stage =
@@ -62,6 +58,7 @@ interface Saved {
   readonly now: Micros;
   readonly progress: Progress;
   readonly pd: SavedStorePd;
+  readonly pdClient: SavedPdClient;
   readonly watch: SavedWatch;
   readonly disk: DiskImage;
   readonly usage: ReturnType<DiskUsage['save']>;
@@ -103,6 +100,7 @@ export class StoreNode implements Node {
   readonly #progress: Progress;
   readonly #broken: { rules: readonly string[] };
   readonly #usage: DiskUsage;
+  readonly #pdClient: PdClient;
   #engines: Engines;
   #store: Store;
   #raw: RawCommands;
@@ -118,6 +116,9 @@ export class StoreNode implements Node {
     this.#broken = { rules: options.broken };
     this.#progress = { stage: 'down', bootedAt: 0, call: 0, write: 0, nextCall, timeouts: [] };
     const state = saved as unknown as Saved | undefined;
+    const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
+    const reach = { sink: this.#out, settings: options.settings, patience: () => PD_PATIENCE };
+    this.#pdClient = new PdClient({ ...reach, onNewLeader }, state?.pdClient);
     this.#engines = new Engines(this.#out, state?.disk ?? {});
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
     this.#usage = new DiskUsage(this.#storeId, usage);
@@ -146,10 +147,8 @@ export class StoreNode implements Node {
     const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
     const pdRetry = PD_RETRY_TICKS * tick;
     const nextCall = () => this.#progress.nextCall++;
-    const askTimestamp = (id: number) =>
-      this.#out.send(PD_NODE, { type: 'pd-request', id, call: { type: 'tso', count: 1 } });
-    const askFirstRegion = (id: number) =>
-      this.#out.send(PD_NODE, { type: 'pd-request', id, call: { type: 'get-region', key: '' } });
+    const askTimestamp = (id: number) => this.#pdClient.send(id, { type: 'tso', count: 1 });
+    const askFirstRegion = (id: number) => this.#pdClient.send(id, { type: 'get-region', key: '' });
     const [sink, store] = [this.#out, this.#store];
     const broken = this.#broken;
     const calls = { nextCall, askTimestamp, askFirstRegion };
@@ -160,8 +159,8 @@ export class StoreNode implements Node {
     const { settings } = this.#options;
     const [out, store, storeId] = [this.#out, this.#store, this.#storeId];
     const nextCall = () => this.#progress.nextCall++;
-    const watch = this.#watch;
-    return new StorePd({ out, store, storeId, settings, watch, nextCall }, saved);
+    const [watch, client] = [this.#watch, this.#pdClient];
+    return new StorePd({ out, store, storeId, settings, watch, client, nextCall }, saved);
   }
 
   step(input: NodeInput): NodeOutput {
@@ -253,6 +252,7 @@ export class StoreNode implements Node {
 
   #onOtherMessage(from: NodeId, message: Message): void {
     if (message.type === 'pd-response') {
+      if (this.#pdClient.onResponse(from, message)) return;
       if (message.answer.type === 'tso')
         return this.#txn.onTimestamp(message.id, message.answer.timestamp);
       if (message.answer.type === 'get-region')
@@ -275,6 +275,7 @@ export class StoreNode implements Node {
   #onSendFailed(to: NodeId, message: Message): void {
     if (message.type === 'snapshot-chunk') return this.#store.onSnapshotMessage(null, message);
     if (message.type === 'deadlock-request') return this.#txn.deadlocks.onUnreachable();
+    if (message.type === 'pd-request') return void this.#pdClient.onUnreachable(to, message.id);
     const receiver = parseNodeId(to);
     if (message.type === 'raft' && receiver?.kind === 'store')
       this.#store.onUnreachable(receiver.number);
@@ -306,7 +307,7 @@ export class StoreNode implements Node {
     const { stage, call: id } = this.#progress;
     const call = this.#callOf(stage);
     if (call === null) return;
-    this.#out.send(PD_NODE, { type: 'pd-request', id, call });
+    this.#pdClient.send(id, call);
     this.#askAgain();
   }
 
@@ -409,6 +410,7 @@ export class StoreNode implements Node {
   // ---- the clock, and PD -----------------------------------------------------------------------------------
 
   #onTimer(name: string): void {
+    if (this.#pdClient.onTimer(name)) return;
     if (name === RETRY_TIMER) this.#askPd();
     else if (!this.#pd.onTimer(name) && !this.#store.onTimer(name)) this.#txn.onTimer(name);
   }
@@ -420,6 +422,7 @@ export class StoreNode implements Node {
       now: this.#out.now,
       progress: { ...this.#progress },
       pd: this.#pd.save(),
+      pdClient: this.#pdClient.save(),
       watch: this.#watch.save(),
       disk: this.#engines.image(),
       usage: this.#usage.save(),

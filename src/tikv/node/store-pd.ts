@@ -3,9 +3,10 @@
 
 import { standingOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { PD_NODE, type RegionId, type StoreId } from '../ids.ts';
+import type { RegionId, StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
 import type { PdAnswer, PdCall, PdOrder } from '../pd/message.ts';
+import type { PdClient } from '../pd/pd-client.ts';
 import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
 import type { SplitAsk } from '../raftstore/peer-context.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
@@ -26,6 +27,7 @@ export interface StorePdOptions {
   readonly storeId: StoreId;
   readonly settings: Settings;
   readonly watch: RegionWatch;
+  readonly client: PdClient;
   /** A fresh id for a call. */
   readonly nextCall: () => number;
 }
@@ -55,7 +57,7 @@ export class StorePd {
 
   #ask(call: PdCall): number {
     const id = this.#options.nextCall();
-    this.#options.out.send(PD_NODE, { type: 'pd-request', id, call });
+    this.#options.client.send(id, call);
     return id;
   }
 
@@ -150,7 +152,7 @@ export class StorePd {
 
   // ---- telling ---------------------------------------------------------------------------------------------
 
-  /** The store runs now. */
+  /** The store runs now, or has found PD's new leader. */
   begin(): void {
     this.#heartbeatOfStore();
     this.#heartbeatsOfRegions();

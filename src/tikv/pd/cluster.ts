@@ -10,11 +10,13 @@ import type { PeerId, StoreId } from '../ids.ts';
 import type { Region } from '../raftstore/region.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
+import type { PdEvent } from './event.ts';
 import { flowOf, newFlow, nextFlow } from './flow.ts';
 import { isOperatorCommand } from './handler.ts';
 import type { RegionHeartbeat, StoreLabel, StoreStats } from './message.ts';
 import type { PdSink } from './operator-controller.ts';
 import { PdConfig, type StoredPlacement } from './pd-config.ts';
+import { syncedLeader } from './region-syncer.ts';
 import { RegionTree, type KnownRegion } from './regions.ts';
 import { livenessByHeartbeat } from './rules.ts';
 import type { StoredScheduler } from './schedulers.ts';
@@ -91,7 +93,8 @@ export class RaftCluster {
         stores.push(storeFromRow(row, sink.now));
       else if (typeof name === 'string' && name.startsWith('region/')) {
         const region = row as unknown as Region;
-        regions.push({ region, leader: null, term: 0, pending: [], down: [], flow: newFlow() });
+        const led = syncedLeader(rows, region.id);
+        regions.push({ region, ...led, pending: [], down: [], flow: newFlow() });
       }
     this.stores = this.#storeList(stores);
     this.regions = new RegionTree(regions);
@@ -101,6 +104,17 @@ export class RaftCluster {
     this.#config = PdConfig.from({ maxReplicas, ...config }, sink.now);
     this.coordinator.start(config?.schedulers ?? null);
     this.#watchStores();
+  }
+
+  /** What a new leader of a group has found in the rows. */
+  loaded(): PdEvent {
+    const { placement, limits } = this.#config;
+    return {
+      type: 'pd/state-loaded',
+      stores: this.stores.all().map(infoOf),
+      regions: this.regions.all().map(({ region, leader, term }) => ({ region, leader, term })),
+      config: { ...placement, limits: limits.stored() },
+    };
   }
 
   /** The first Region: PD keeps as many replicas as it begins with, unless fewer are asked for. */
@@ -255,6 +269,9 @@ export class RaftCluster {
         return this.coordinator.operators.cancel(command.region, 'you canceled it')
           ? null
           : `Region ${command.region} has no operator.`;
+      // A group's leader carries this out before it gets here.
+      case 'transfer-pd-leader':
+        return 'PD has only one member, so no other can lead. Start a cluster with: pds 3';
       case 'delete-store':
         return this.#deleteStore(command.store);
       case 'cancel-delete-store':

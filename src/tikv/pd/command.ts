@@ -2,7 +2,7 @@
 // (PD: server/api, pkg/schedule/handler/handler.go)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Micros, RegionId, StoreId } from '../ids.ts';
+import type { Micros, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { StoreLabel } from './message.ts';
 import type { PlacementRule, RuleRole } from './placement-rules.ts';
 import type { LimitType } from './store-limit.ts';
@@ -60,6 +60,8 @@ export interface RegionTarget {
 
 export type PdCommand =
   | ConfigCommand
+  /** PD's leader hands over to this member. Null: to any other. */
+  | { readonly type: 'transfer-pd-leader'; readonly member: NodeId | null }
   | {
       readonly type: 'transfer-leader' | 'add-peer' | 'add-learner' | 'remove-peer';
       readonly region: RegionId;

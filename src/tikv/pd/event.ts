@@ -1,11 +1,13 @@
 // What happens at the placement driver.
 
-import type { FixedText, NodeId, RegionId, StoreId } from '../ids.ts';
+import type { FixedText, Micros, NodeId, RegionId, StoreId } from '../ids.ts';
+import type { StateRole } from '../raft/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { PdCommand } from './command.ts';
 import type { SplitIds, StoreInfo, StoreStats } from './message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
+import type { RegionBeat } from './regions.ts';
 import type { Verdict } from './rules.ts';
 import type { StoreLimit } from './store-limit.ts';
 
@@ -24,7 +26,32 @@ export interface RegionFlow {
   readonly hot: boolean;
 }
 
+/** Why a member stopped leading PD. */
+export type StepDownReason =
+  | 'lease-expired'
+  | 'lost-raft'
+  | 'resigned'
+  | 'slow-disk'
+  | 'key-deleted';
+
 export type PdEvent =
+  /** A member of a PD group changed its Raft role or term. */
+  | { readonly type: 'pd/member-changed'; readonly role: StateRole; readonly term: number }
+  /** A member won the Raft election, and waits this long until the old leader’s lease has surely ended. */
+  | { readonly type: 'pd/lease-awaited'; readonly holder: NodeId; readonly wait: Micros }
+  /** A member wrote the leader’s key, and now leads PD. */
+  | { readonly type: 'pd/became-leader'; readonly term: number; readonly revision: number }
+  /** A new leader of PD read the stores, Regions and configuration that the group had committed. */
+  | {
+      readonly type: 'pd/state-loaded';
+      readonly stores: readonly StoreInfo[];
+      readonly regions: readonly RegionBeat[];
+      readonly config: Placement & { readonly limits: readonly StoreLimit[] };
+    }
+  /** A member stopped leading PD. */
+  | { readonly type: 'pd/stepped-down'; readonly why: StepDownReason }
+  /** A member that kept losing PD’s leadership asked another one to take it. */
+  | { readonly type: 'pd/campaign-yielded'; readonly to: NodeId }
   /** A store bootstrapped the cluster with its first Region. */
   | { readonly type: 'pd/bootstrapped'; readonly region: Region; readonly by: StoreId }
   /** PD’s record of a store changed, such as its state or labels. */

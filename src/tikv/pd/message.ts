@@ -3,6 +3,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ConfChangeType } from '../raft/conf-change.ts';
+import type { Message as RaftCoreMessage } from '../raft/message.ts';
 import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
 
 export interface StoreInfo {
@@ -68,10 +69,19 @@ export interface RegionAndLeader {
   readonly leader: Peer | null;
 }
 
+/** PD's leader, as far as one member knows. */
+export interface KnownLeader {
+  readonly leader: NodeId | null;
+  /** When the leader's key was written; a later leader has a higher revision. 0: no leader. */
+  readonly revision: number;
+}
+
 export type PdCall =
   /** The first store offers the first Region. PD only ever accepts one such offer. */
   | { readonly type: 'bootstrap'; readonly store: StoreId; readonly region: Region }
   | { readonly type: 'is-bootstrapped' }
+  /** Who leads PD? Every member answers. */
+  | { readonly type: 'get-members' }
   | {
       readonly type: 'put-store';
       readonly store: StoreId;
@@ -127,6 +137,9 @@ export type PdAnswer =
   | { readonly type: 'report-batch-split' }
   | { readonly type: 'scan-regions'; readonly regions: readonly RegionAndLeader[] }
   | { readonly type: 'gc-state'; readonly txnSafePoint: number; readonly gcSafePoint: number }
+  | ({ readonly type: 'get-members' } & KnownLeader)
+  /** This member of a group does not serve. The call may be repeated at the leader. */
+  | ({ readonly type: 'not-leader' } & KnownLeader)
   /** A definite refusal. */
   | { readonly type: 'refused'; readonly reason: FixedText };
 
@@ -143,6 +156,12 @@ export interface PdResponse {
   readonly type: 'pd-response';
   readonly id: number;
   readonly answer: PdAnswer;
+}
+
+/** Raft among PD's members. A member's number is its Raft id. (etcd: rafthttp) */
+export interface PdRaftMessage {
+  readonly type: 'pd-raft';
+  readonly message: RaftCoreMessage;
 }
 
 /** One change of an order; several at once enter a joint configuration. (pdpb.ChangePeer) */

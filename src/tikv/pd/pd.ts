@@ -1,15 +1,16 @@
 // The placement driver. It accepts the first Region once, answers questions about stores and Regions, and allocates ids
-// and timestamps. Whatever it promises is on its disk before it answers. TiKV runs several PD members over etcd, but
-// Loom has one, so everything that needs PD stops while it is down. (PD: server/grpc_service.go)
+// and timestamps. Whatever it promises is on its disk before it answers. In a group, the leader runs it, and
+// its disk is the group's log (member.ts). (PD: server/grpc_service.go)
 
 import { newRng, type Rng } from '../../base/rng.ts';
 import { microsOf, type SettingName, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
-import type { Micros, NodeId } from '../ids.ts';
+import { PD_NODE, type Micros, type NodeId } from '../ids.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
 import type { Region } from '../raftstore/region.ts';
 import { RaftCluster } from './cluster.ts';
 import type { PdCommand } from './command.ts';
+import type { PdEvent } from './event.ts';
 import { GcState } from './gc-state.ts';
 import { IdAllocator } from './id-allocator.ts';
 import {
@@ -63,12 +64,15 @@ export interface PdOptions {
   readonly rng?: Rng;
   /** Rules that are broken on purpose, now. */
   readonly broken?: { readonly rules: readonly string[] };
+  /** The time of day, for timestamps. The default is the sink's clock. */
+  readonly wall?: () => Micros;
 }
 
 export class PlacementDriver {
   readonly #sink: PdSink;
   readonly #settings: Settings;
   readonly #rng: Rng;
+  readonly #wall: () => Micros;
   readonly #tsoState: TsoState;
   readonly #tso: Tso;
   readonly #ids: IdAllocator;
@@ -87,6 +91,7 @@ export class PlacementDriver {
     this.#sink = sink;
     this.#settings = settings;
     this.#rng = rng;
+    this.#wall = options.wall ?? (() => sink.now);
     if (state !== undefined) Object.assign(rng, state.rng);
     this.#tsoState = state === undefined ? newTsoState() : { ...state.tso };
     this.#tso = new Tso(this.#tsoState, settings['pd.lease']);
@@ -116,7 +121,7 @@ export class PlacementDriver {
     if (this.#bootstrapped) this.#ids.prepare();
   }
 
-  #nowMs = (): number => Math.floor(this.#sink.now / 1000);
+  #nowMs = (): number => Math.floor(this.#wall() / 1000);
   #tsoInterval = (): Micros => microsOf(this.#settings['pd.tso-update-physical-interval']);
 
   /** A setting has been changed; the parts read most of them each time they need them. */
@@ -127,6 +132,23 @@ export class PlacementDriver {
 
   command(command: PdCommand): void {
     this.#cluster.command(command);
+  }
+
+  loaded(): PdEvent {
+    return this.#cluster.loaded();
+  }
+
+  /** Whether the first bound for timestamps is saved. */
+  get isReady(): boolean {
+    return this.#tsoState.bound > 0;
+  }
+
+  /** The calls that still wait for an answer. */
+  unanswered(): { readonly to: NodeId; readonly id: number }[] {
+    return [
+      ...this.#waiting.map(({ to, response }) => ({ to, id: response.id })),
+      ...this.#waitingTso,
+    ];
   }
 
   // ---- calls -----------------------------------------------------------------------------------------------
@@ -149,6 +171,8 @@ export class PlacementDriver {
         return this.#bootstrap(call.store, call.region);
       case 'is-bootstrapped':
         return now({ type: call.type, bootstrapped: this.#bootstrapped });
+      case 'get-members':
+        return now({ type: call.type, leader: PD_NODE, revision: 1 });
       case 'put-store':
         return this.#putStore(call);
       case 'get-all-stores':

@@ -15,8 +15,26 @@ export const PD_MUTATIONS: Readonly<Record<string, Verdict['rule']>> = {
   'mut:M18': 'pd/heartbeat-fresh',
 };
 
+/** The guards of a PD with several members. A lone PD needs none of them. */
+export const PD_GROUP_RULES = [
+  'pd/leader-lease',
+  'pd/wait-out-lease',
+  'pd/delete-by-revision',
+  'pd/tso-above-saved-bound',
+  'pd/tso-stays-cleared',
+] as const;
+
+export type PdGroupRule = (typeof PD_GROUP_RULES)[number];
+
 /** The rules of this chapter that can be broken by their own names. */
-export const PD_RULES: readonly Verdict['rule'][] = [...new Set(Object.values(PD_MUTATIONS))];
+export const PD_RULES: readonly Verdict['rule'][] = [
+  ...new Set(Object.values(PD_MUTATIONS)),
+  ...PD_GROUP_RULES,
+];
+
+/** Whether a member follows one of the group's rules. */
+export const follows = (rule: PdGroupRule, broken: readonly string[]): boolean =>
+  !broken.includes(rule);
 
 /** The verdict, but if its rule is broken on purpose: then everything is permitted. */
 export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {

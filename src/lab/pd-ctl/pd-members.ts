@@ -1,0 +1,64 @@
+// PD's members, as the console lists them and as pd-ctl prints them. (PD: server/api/member.go)
+
+import { isPdGroup, pdLeader, pdMembers } from '../../projections/facts/pd-group.ts';
+import type { World } from '../../projections/state/world.ts';
+import { groupWords, memberWords } from '../../projections/words/pd-group-words.ts';
+import { parseNodeId, PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { CLUSTER_ID } from '../../tikv/raftstore/bootstrap.ts';
+
+const json = (value: unknown): string => JSON.stringify(value, null, 2);
+
+const memberJson = (member: NodeId) => ({
+  name: member,
+  member_id: parseNodeId(member)?.number ?? 0,
+  peer_urls: [`http://${member}:2380`],
+  client_urls: [`http://${member}:2379`],
+});
+
+/** The running member that leads the group's Raft in the highest term. */
+function etcdLeader(world: World): NodeId | null {
+  if (!isPdGroup(world)) return pdLeader(world);
+  const [newest] = Object.entries(world.pd.group.roles)
+    .filter(([member, { role }]) => role === 'Leader' && world.nodes[member]?.status === 'up')
+    .toSorted(([, a], [, b]) => b.term - a.term);
+  return newest?.[0] ?? null;
+}
+
+export function membersJson(world: World): string {
+  const [leader, etcd] = [pdLeader(world), etcdLeader(world)];
+  return json({
+    header: { cluster_id: CLUSTER_ID },
+    members: pdMembers(world).map(memberJson),
+    ...(leader === null ? {} : { leader: memberJson(leader) }),
+    ...(etcd === null ? {} : { etcd_leader: memberJson(etcd) }),
+  });
+}
+
+export function leaderJson(world: World): string {
+  const leader = pdLeader(world);
+  return leader === null ? leaderText(world) : json(memberJson(leader));
+}
+
+export function healthJson(world: World): string {
+  return json(
+    pdMembers(world).map((member) => {
+      const { peer_urls: _, ...known } = memberJson(member);
+      return { ...known, health: world.nodes[member]?.status === 'up' };
+    }),
+  );
+}
+
+export function leaderText(world: World): string {
+  if (isPdGroup(world)) return groupWords(world).join(' ');
+  const status = world.nodes[PD_NODE]?.status ?? 'down';
+  return `PD1 is PD’s only member, and ${status === 'up' ? 'its leader' : `it is ${status}`}.`;
+}
+
+export function membersText(world: World): string {
+  if (!isPdGroup(world)) return leaderText(world);
+  const rows = pdMembers(world).map((member) => {
+    const term = world.pd.group.roles[member]?.term;
+    return `${member.toUpperCase()}  ${memberWords(world, member)}${term === undefined ? '' : `, term ${term}`}`;
+  });
+  return [...rows, leaderText(world)].join('\n');
+}

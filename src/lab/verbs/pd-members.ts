@@ -1,0 +1,42 @@
+// The verbs for PD's own members, in pd-ctl's spelling.
+
+import {
+  healthJson,
+  leaderJson,
+  leaderText,
+  membersJson,
+  membersText,
+} from '../pd-ctl/pd-members.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { asks } from './pd-answers.ts';
+import { looks, type Action, type Verb } from './verb.ts';
+
+export const MEMBER_VERBS: readonly Verb[] = [
+  {
+    usage: 'member | member leader show|resign | member leader transfer MEMBER',
+    what: 'Shows PD’s members and its leader, or makes the leader hand over to another member.',
+    example: 'member',
+    read: member,
+  },
+  {
+    usage: 'health',
+    what: 'Shows which of PD’s members are running.',
+    example: 'health',
+    read: (args) => looks(args.isPdCtl ? healthJson : membersText, null),
+  },
+];
+
+function member(args: Args): Action {
+  if (args.done) return looks(args.isPdCtl ? membersJson : membersText, null);
+  if (args.peek() === 'delete' || args.peek() === 'leader_priority')
+    throw new LineProblem(
+      'In Loom, PD keeps the members that it began with, and all have the same priority.',
+      args.place(),
+    );
+  args.oneOf(['leader'], 'a subcommand');
+  const word = args.done ? 'show' : args.oneOf(['show', 'resign', 'transfer'], 'a subcommand');
+  if (word === 'show') return looks(args.isPdCtl ? leaderJson : leaderText, null);
+  const heir = word === 'resign' ? null : args.node(['pd'], 'a member of PD');
+  return asks({ type: 'transfer-pd-leader', member: heir });
+}

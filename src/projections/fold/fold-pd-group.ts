@@ -1,0 +1,54 @@
+// Who leads a PD of several members, and what a new leader knows.
+
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { PdEvent } from '../../tikv/pd/event.ts';
+import { own } from '../state/copy-on-write.ts';
+import type { PdGroupState } from '../state/pd.ts';
+import type { World } from '../state/world.ts';
+import { foldPdDown } from './fold-pd.ts';
+
+/** Comes after the event's own fold. */
+export function foldPdGroup(world: World, at: Micros, node: NodeId, event: PdEvent): void {
+  // No disk takes a group's changes back: its next leader says what it has found.
+  if (world.pd.unsynced.length > 0) own(world, world, 'pd').unsynced = [];
+  const { group } = world.pd;
+  if (event.type === 'pd/member-changed') {
+    const roles = { ...group.roles, [node]: { role: event.role, term: event.term } };
+    change(world, { roles, heir: group.heir === node ? null : group.heir });
+  } else if (event.type === 'pd/lease-awaited') change(world, { heir: node });
+  else if (event.type === 'pd/became-leader') {
+    change(world, { leader: node, last: node, since: at, why: null, heir: null });
+    foldPdDown(world);
+  } else if (event.type === 'pd/stepped-down' && group.leader === node)
+    change(world, { leader: null, since: at, why: event.why });
+  else if (event.type === 'pd/state-loaded') foldLoaded(world, at, event);
+}
+
+/** The member's memory is gone. */
+export function foldMemberLost(world: World, at: Micros, node: NodeId): void {
+  const { leader, heir, roles } = world.pd.group;
+  const { [node]: _, ...others } = roles;
+  change(world, { roles: others, heir: heir === node ? null : heir });
+  if (leader === node) change(world, { leader: null, since: at });
+}
+
+function change(world: World, changes: Partial<PdGroupState>): void {
+  own(world, world, 'pd').group = { ...world.pd.group, ...changes };
+}
+
+function foldLoaded(
+  world: World,
+  at: Micros,
+  { stores, regions, config }: Extract<PdEvent, { type: 'pd/state-loaded' }>,
+): void {
+  const pd = own(world, world, 'pd');
+  pd.stores = Object.fromEntries(stores.map((store) => [store.id, store]));
+  pd.regions = Object.fromEntries(
+    regions.flatMap(({ region, leader, term }) => {
+      const learnedAt = pd.regions[region.id]?.learnedAt ?? at;
+      return leader === null ? [] : [[region.id, { region, leader, term, learnedAt }]];
+    }),
+  );
+  pd.flow = Object.fromEntries(Object.entries(pd.flow).filter(([id]) => id in pd.regions));
+  if (regions.length > 0) Object.assign(pd, { ...config, pinned: config.pinned ?? [] });
+}

@@ -1,0 +1,74 @@
+// Invariants of PD itself: one leader at a time, and timestamps and ids that only grow, whichever member gives them.
+
+import type { NodeId } from '../../tikv/ids.ts';
+import type { PdAnswer } from '../../tikv/pd/message.ts';
+import type { RecordId } from '../record-id.ts';
+import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+
+/** A leader that was paused still believes in itself, so what counts is whether it acts. */
+export function onePdLeader(): Judge {
+  const memory = { leader: null as RecordId | null };
+  return judgeOf({
+    id: 'inv:one-pd-leader',
+    name: 'one-pd-leader',
+    says: 'Once PD has a new leader, no other member answers a call or gives an order.',
+    reads: ['pd/became-leader', 'network/sent'],
+    skipsReplication: true,
+    memory,
+    find({ event, id }) {
+      if (event.type === 'pd/became-leader') memory.leader = id;
+      const { leader } = memory;
+      if (event.type !== 'network/sent' || leader === null || event.from === leader.node)
+        return null;
+      const { message, from, to } = event;
+      const isAnswer = message.type === 'pd-response' && !('revision' in message.answer);
+      if (!isAnswer && message.type !== 'pd-order') return null;
+      return {
+        text: `${called(from)} ${isAnswer ? 'answered' : 'gave an order to'} ${called(to)} as PD’s leader, after ${called(leader.node)} had taken over.`,
+        facts: { node: from, leader: leader.node, to },
+        witnesses: [leader],
+      };
+    },
+  });
+}
+
+interface Given {
+  readonly value: number;
+  readonly by: RecordId;
+}
+
+export function pdMonotonic(): Judge {
+  const newest = new Map<'timestamp' | 'id', Given>();
+  const give = (what: 'timestamp' | 'id', first: number, last: Given): Finding | null => {
+    const before = newest.get(what);
+    newest.set(what, last);
+    if (before === undefined || first > before.value) return null;
+    const nodes: NodeId[] = [before.by.node, last.by.node];
+    return {
+      text: `${called(last.by.node)} gave out the ${what} ${first}, although ${called(before.by.node)} had already given out ${before.value}.`,
+      facts: { what, before: before.value, now: first, nodes },
+      witnesses: [before.by],
+    };
+  };
+  return judgeOf({
+    id: 'inv:pd-monotonic',
+    name: 'pd-monotonic',
+    says: 'PD’s timestamps and ids never repeat or go back, even across a restart or a change of leader.',
+    reads: ['pd/tso-given', 'network/sent'],
+    skipsReplication: true,
+    memory: { newest },
+    find({ event, id: by }) {
+      if (event.type === 'pd/tso-given')
+        return give('timestamp', event.timestamp - event.count + 1, { value: event.timestamp, by });
+      if (event.message.type !== 'pd-response') return null;
+      const ids = idsIn(event.message.answer);
+      return ids === null ? null : give('id', Math.min(...ids), { value: Math.max(...ids), by });
+    },
+  });
+}
+
+function idsIn(answer: PdAnswer): number[] | null {
+  if (answer.type === 'alloc-id') return [answer.id];
+  if (answer.type !== 'ask-batch-split') return null;
+  return answer.ids.flatMap(({ regionId, peerIds }) => [regionId, ...peerIds]);
+}

@@ -1,0 +1,25 @@
+// A PD group also shares who leads each Region, so that its next leader can route and schedule before any heartbeat.
+// PD streams this to its followers beside etcd; here it is a row like any other. (PD: pkg/syncer)
+
+import type { Plain } from '../../base/plain.ts';
+import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
+import type { RegionId } from '../ids.ts';
+import type { PdEvent } from './event.ts';
+import type { RegionBeat } from './regions.ts';
+
+type Led = Pick<RegionBeat, 'leader' | 'term'>;
+
+const rowName = (region: RegionId): string => `region-leader/${region}`;
+
+/** What the other members have to know of this event. */
+export function syncOps(event: PdEvent): DiskOp[] {
+  if (event.type === 'pd/regions-replaced')
+    return event.regions.map((id) => ({ type: 'delete', store: 'meta', key: rowName(id) }));
+  if (event.type !== 'pd/region-learned') return [];
+  const led: Led = { leader: event.leader, term: event.term };
+  return [putOp('meta', rowName(event.region.id), led)];
+}
+
+/** A lone PD has no such rows, and waits for heartbeats. */
+export const syncedLeader = (rows: ReadonlyMap<DiskKey, Plain>, region: RegionId): Led =>
+  (rows.get(rowName(region)) as unknown as Led | undefined) ?? { leader: null, term: 0 };
