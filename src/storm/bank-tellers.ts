@@ -1,12 +1,13 @@
 // The clients of a bank during a storm, and the audit after it. The total never changes, no acknowledged payment is lost, and an
 // expired lock is gone once a client has run into it.
 
+import { pdNode } from '../projections/facts/pd-group.ts';
 import { between, newRng } from '../base/rng.ts';
 import { instantOn } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
-import { PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';
+import type { Micros, NodeId } from '../tikv/ids.ts';
 import { composeTs, physicalOf, tsOf } from '../tikv/mvcc/timestamp.ts';
 import {
   BEGIN,
@@ -247,7 +248,7 @@ function locksIn(world: World): Standing[] {
     versions.flatMap(({ key, lock }) => {
       if (lock === null) return [];
       const expiresMs = physicalOf(Number(lock.startTs)) + Number(lock.ttl) + 1;
-      const until = instantOn(world, PD_NODE, expiresMs * 1000);
+      const until = instantOn(world, pdNode(world), expiresMs * 1000);
       return [{ key, until, isPessimistic: lock.lockType === 'Pessimistic' }];
     }),
   );

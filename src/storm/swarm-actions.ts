@@ -2,6 +2,7 @@
 // same node, Region or client at the same moment.
 
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
+import { pdNode } from '../projections/facts/pd-group.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';
 import { mapRegions } from '../projections/facts/region-map.ts';
 import type { World } from '../projections/state/world.ts';
@@ -10,14 +11,7 @@ import { nextStore } from '../sim/commands/nodes.ts';
 import type { DiskFault } from '../sim/disk.ts';
 import { kindOf } from '../sim/network.ts';
 import { COMMIT_STEPS } from '../tikv/client/commit-step.ts';
-import {
-  PD_NODE,
-  storeNode,
-  type Micros,
-  type NodeId,
-  type RegionId,
-  type StoreId,
-} from '../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand, RegionTarget } from '../tikv/pd/command.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { PlacementRule, RuleRole } from '../tikv/pd/placement-rules.ts';
@@ -27,6 +21,7 @@ import type { FaultKind, Profile } from './storm-profiles.ts';
 import { usualLink } from './storm-run.ts';
 import { admin, faultOfKind, type Nemesis } from './nemesis.ts';
 import type { Action, IngredientName } from './swarm-mix.ts';
+import { handOver, skewPd, somePd, splitPd, stopPdLeader } from './swarm-pd-group.ts';
 
 /** The client's answer is lost and its Region splits, so that its retry has to regroup its keys. */
 export const forceRetry = ({ client, region }: Scene): readonly Command[] => [
@@ -60,13 +55,17 @@ const STORES_MAX = 7;
 
 export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   'store-crashes': (scene) => (canSpare(scene) ? crash(scene.store) : NOTHING),
-  'pd-crashes': () => crash(PD_NODE),
+  'pd-crashes': (scene) => crash(somePd(scene)),
+  'pd-handovers': handOver,
+  'pd-partitions': splitPd,
+  'pd-leader-faults': stopPdLeader,
+  'pd-clocks': skewPd,
   'client-crashes': ({ rng, client: node }) =>
     luck(rng, 400_000) ? crash(node) : [[{ type: 'kill-at', node, step: pick(rng, COMMIT_STEPS) }]],
   pauses(scene) {
     const node = pick(scene.rng, [
       scene.client,
-      PD_NODE,
+      somePd(scene),
       ...(canSpare(scene) ? [scene.store] : []),
     ]);
     return [[{ type: 'pause', node }], [{ type: 'resume', node }]];
@@ -98,7 +97,10 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   'cut-off-pd': ({ world, rng, store }) =>
     cut(
-      pick(rng, [[[store, PD_NODE]] as const, storesOf(world).map((to) => [PD_NODE, to] as const)]),
+      pick(rng, [
+        [[store, pdNode(world)]] as const,
+        storesOf(world).map((to) => [pdNode(world), to] as const),
+      ]),
     ),
   'cut-off-clients': ({ client: node }) => [[{ type: 'isolate', node }], [{ type: 'heal', node }]],
   'lost-answers': ({ world, rng, client }) =>
@@ -119,9 +121,9 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
     return hold(pick(rng, rare.length > 0 ? rare : RAFT_KINDS), pick(rng, [store, null]));
   },
   'late-pd': ({ rng }) => hold(pick(rng, PD_KINDS), null),
-  'slow-disks': ({ rng, store }) =>
+  'slow-disks': ({ world, rng, store }) =>
     disk(
-      luck(rng, 800_000) ? store : PD_NODE,
+      luck(rng, 800_000) ? store : somePd({ world, rng }),
       luck(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
     ),
   'full-disks': ({ rng, store }) => disk(store, { type: pick(rng, ['almost-full', 'full']) }),
@@ -255,7 +257,8 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
 
 /** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
 function jump({ world, rng, has, store, client }: Scene): Blow {
-  const node = pick(rng, [PD_NODE, PD_NODE, client, ...(has('lease-reads') ? [] : [store])]);
+  const member = somePd({ world, rng });
+  const node = pick(rng, [member, member, client, ...(has('lease-reads') ? [] : [store])]);
   const by = luck(rng, 200_000) ? between(rng, 15, 25) : between(rng, -2, 6);
   const offset = (world.nodes[node]?.clock.offset ?? 0) + by * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: 0 }]];

@@ -2,6 +2,7 @@
 // to rest on its own.
 
 import { decides } from '../projections/state/membership.ts';
+import { isPdGroup, pdLeader } from '../projections/facts/pd-group.ts';
 import { replicasOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
@@ -24,6 +25,10 @@ export async function makeProgressPossible(storm: Storm, lost: readonly NodeId[]
   const { conductor, world } = storm;
   const ask = (request: PdCommand) => conductor.give({ type: 'pd', request });
   await storm.mend(lost);
+  if (isPdGroup(world)) {
+    await conductor.advance(conductor.now + SETTLING);
+    await storm.settle('', () => hasSteadyPd(world));
+  }
   await conductor.advance(conductor.now + (lost.length > 0 ? SETTLING : 500_000));
   for (const node of lost)
     await conductor.give({ type: isNeeded(world, node) ? 'restart' : 'destroy', node });
@@ -40,6 +45,10 @@ export async function makeProgressPossible(storm: Storm, lost: readonly NodeId[]
       await ask({ type: 'remove-scheduler', name, store: null });
   }
 }
+
+/** A leader that was cut off until a moment ago may be about to step down. */
+const hasSteadyPd = (world: World): boolean =>
+  pdLeader(world) !== null && world.at - world.pd.group.since > SETTLING;
 
 /** Whether some replica believes in a membership that has no majority without this store. */
 function isNeeded(world: World, store: NodeId): boolean {

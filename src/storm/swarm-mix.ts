@@ -17,12 +17,16 @@ interface Ingredient {
   readonly settings?: SettingChanges;
   /** It was added after tests had pinned their seeds, so only later seeds draw it. */
   readonly late?: true;
+  /** It makes sense only in a storm that has drawn a PD group. */
+  readonly needsPdGroup?: true;
 }
 
 /** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
 const LAST_PINNED_SEED = 100;
 
 const [T, G, P, R] = CHAPTERS;
+
+const OF_PD_GROUP = { in: [], percent: 60, late: true, needsPdGroup: true } as const;
 
 /** What clients do. */
 const WORK = {
@@ -73,6 +77,10 @@ const ACTIONS = {
   joins: { in: [] },
   'deleted-stores': { in: [P] },
   'lost-stores': { in: [P] },
+  'pd-handovers': OF_PD_GROUP,
+  'pd-partitions': OF_PD_GROUP,
+  'pd-leader-faults': OF_PD_GROUP,
+  'pd-clocks': OF_PD_GROUP,
 } as const satisfies Record<string, Ingredient>;
 
 /** How the storm aims. */
@@ -105,6 +113,8 @@ const SETTINGS = {
     settings: { 'pd.tso-update-physical-interval': 2000, 'pd.lease': 4000 },
   },
   'short-down-time': { in: [P], settings: { 'pd.max-store-down-time': 6000 } },
+  'pd-group': { in: [], percent: 35, late: true, settings: { 'pd.members': 3 } },
+  'five-pds': { ...OF_PD_GROUP, percent: 20, settings: { 'pd.members': 5 } },
   'no-balancing': {
     in: [T, G, P],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },
@@ -143,8 +153,9 @@ export function drawMix(seed: number): Mix {
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
   const isDrawn = (name: IngredientName): boolean => {
-    const { in: chapters, percent, late } = INGREDIENTS[name];
+    const { in: chapters, percent, late, needsPdGroup } = INGREDIENTS[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
+    if (needsPdGroup === true && !isDrawn('pd-group')) return false;
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };

@@ -327,4 +327,5 @@ export const KINDS: readonly string[] = [
   'store-heartbeat',
   'tso',
   'pd-response',
+  'pd-raft',
 ];

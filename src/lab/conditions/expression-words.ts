@@ -22,6 +22,7 @@ const SAYS: Readonly<Record<string, string>> = {
   leader:
     'the leader’s store, or null; a paused or cut-off leader counts until it steps down or is replaced',
   leaders: 'every store that thinks it is the leader',
+  pdLeader: 'the member that leads PD, or null',
   quiet: 'nothing happens except heartbeats',
   seen: 'whether it has happened',
   count: 'how often it has happened',

@@ -1,5 +1,6 @@
 // All commands: the families joined.
 
+import type { WithNodes } from '../state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import { clients } from './clients.ts';
 import { network } from './network.ts';
@@ -23,4 +24,5 @@ export const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
 /** A command in two or three words. */
-export const commandMark = (command: Command): CommandMark => commandWords(command).mark(command);
+export const commandMark = (command: Command, world: WithNodes = { nodes: {} }): CommandMark =>
+  commandWords(command).mark(command, world);

@@ -1,5 +1,6 @@
 // "Now": the most important fact about the whole cluster, why it matters, and the fact that comes next.
 
+import { isPdGroup, pdLeader } from '../facts/pd-group.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { shortfallsOf, type Availability } from '../facts/availability.ts';
@@ -15,6 +16,7 @@ import { electionWords, unsettledWords } from '../words/election-words.ts';
 import { explanationOf, itemText, type BrokenRule } from '../words/history-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import { missingVoters, repairWords, troubleWords } from '../words/outage-words.ts';
+import { canElect, NO_PD_LEADER, vacancyWords } from '../words/pd-group-words.ts';
 import { callErrorWords } from '../words/outcome-words.ts';
 import { loadWords, requestWords } from '../words/request-words.ts';
 import { transactionsSentence } from '../words/txn-sentence.ts';
@@ -61,8 +63,8 @@ function asideWords(world: World, news: News, at: Micros): string | null {
 }
 
 function starting(world: World): News {
-  const pd = world.nodes[PD_NODE];
-  return pd !== undefined && pd.incarnation > 0 && pd.status !== 'up'
+  const hasBooted = (world.nodes[PD_NODE]?.incarnation ?? 0) > 0;
+  return hasBooted && !canElect(world)
     ? {
         what: 'The cluster can’t start without PD.',
         then: 'Each store has to register with PD first.',
@@ -151,9 +153,9 @@ const elections: Source = (world, at) => {
 };
 
 const pdOut: Source = (world) =>
-  world.nodes[PD_NODE]?.status === 'up'
+  pdLeader(world) !== null
     ? null
-    : {
+    : isPdGroup(world) ? { what: NO_PD_LEADER, then: vacancyWords(world) } : {
         what: `${troubleWords(world, [PD_NODE])}.`,
         then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
       };
@@ -180,7 +182,7 @@ function recent(world: World, at: Micros, types: readonly HistoryItem['type'][])
 }
 
 const moves: Source = (world, at) => {
-  const operators = world.nodes[PD_NODE]?.status === 'up' ? Object.values(world.pd.operators) : [];
+  const operators = pdLeader(world) !== null ? Object.values(world.pd.operators) : [];
   const [first] = operators;
   if (first === undefined) return recent(world, at, ['replica-moves', 'leader-moves']);
   const { regionId, steps, reason } = first.plan;

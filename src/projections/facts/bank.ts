@@ -1,5 +1,6 @@
 // Accounts: keys that hold money. What is stored of each, what a read returns, and which transfers are under way between them.
 
+import { pdLeader } from './pd-group.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
@@ -87,8 +88,7 @@ export function bankOf(world: World, now: Micros, keys: readonly Bytes[]): Bank 
 
 function outageOf(world: World, keys: readonly Bytes[]): Outage | null {
   const runs = (node: NodeId) => world.nodes[node]?.status === 'up';
-  if (!Object.values(world.nodes).some(({ id, kind }) => kind === 'pd' && runs(id)))
-    return { type: 'pd' };
+  if (pdLeader(world) === null) return { type: 'pd' };
   // A reader waits at each lock of an async commit, and without the primary it acts on whichever expires first.
   const isAwaited = (key: Bytes) => {
     const lock = versionsOfKey(world, key)?.lock;

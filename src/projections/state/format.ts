@@ -12,11 +12,16 @@ export function nodeName(node: NodeId): string {
   return node.startsWith('s') ? `S${node.slice(1)}` : node;
 }
 
-/** The same, but `PD1` where PD has several members. */
-export const nameIn = (world: { readonly nodes: object }, node: NodeId): string =>
+/** Enough of a world to name its nodes. */
+export interface WithNodes {
+  readonly nodes: object;
+}
+
+/** The same as `nodeName`, but `PD1` where PD has several members. */
+export const nameIn = (world: WithNodes, node: NodeId): string =>
   node === PD_NODE && 'pd2' in world.nodes ? 'PD1' : nodeName(node);
 
-export const namesIn = (world: { readonly nodes: object }, nodes: readonly NodeId[]): string =>
+export const namesIn = (world: WithNodes, nodes: readonly NodeId[]): string =>
   listed(nodes.map((node) => nameIn(world, node)));
 
 /** `Store 1`, `PD`, `Client c1`: in sentences for those who begin. */

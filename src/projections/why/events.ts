@@ -29,6 +29,7 @@ import {
   whyStopped,
 } from './obstacles.ts';
 import { operation, refusal } from './operations.ts';
+import { leaseWait, pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { operator, unheardByPd, whyOrdered, whySplit } from './scheduling.ts';
@@ -114,6 +115,15 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raftstore/peer-created':
     case 'raftstore/order-received':
       return whyOrdered(asked, what.region, record);
+    case 'pd/became-leader':
+      return [pdElection(asked, as(record, what))];
+    case 'pd/stepped-down':
+      return [pdStepDown(asked, as(record, what))];
+    case 'pd/lease-awaited':
+      return [leaseWait(asked, as(record, what))];
+    case 'pd/member-changed':
+    case 'pd/campaign-yielded':
+      return pdOutages(asked, { from: at, to: at });
     case 'pd/operator-created':
       return [operator(asked, as(record, what))];
     case 'pd/operator-started':

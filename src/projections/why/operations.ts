@@ -1,7 +1,8 @@
 // Why an operation took as long as it did, failed, or is still waiting: each store that it tried, and each transaction in its way.
 
+import { pdVacancies } from './pd-leadership.ts';
 import type { CallError } from '../../tikv/client/failure.ts';
-import { PD_NODE, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { isPdNode, PD_NODE, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { counted, nodeName } from '../state/format.ts';
 import { callErrorWords } from '../words/outcome-words.ts';
 import { whyChanged } from './merges.ts';
@@ -47,15 +48,17 @@ function waitsForPd(
     asked,
     'network/sent',
     span,
-    ({ event }) => event.from === client && event.to === PD_NODE,
+    ({ event }) => event.from === client && isPdNode(event.to),
   );
   const failed = waits.find(({ event }) => event.kind === 'pdRPC');
   const first = call ?? failed;
   if (first === undefined) return [];
   const since = { from: first.at, to: span.to };
+  const pd = call?.event.to ?? PD_NODE;
   const causes = [
-    ...silence(asked, client, PD_NODE, since),
-    ...(failed === undefined ? [] : diskTroubles(asked, PD_NODE, since, SLOW_DISK)),
+    ...pdVacancies(asked, since),
+    ...silence(asked, client, pd, since),
+    ...(failed === undefined ? [] : diskTroubles(asked, pd, since, SLOW_DISK)),
   ];
   return causes.length === 0
     ? []

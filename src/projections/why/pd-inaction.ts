@@ -1,7 +1,10 @@
 // Why PD does not move a Region: the first thing in its way, by what PD itself believes.
 
+import { pdOutWords } from '../words/pd-group-words.ts';
+import { pdOutages } from './pd-leadership.ts';
+import { pdLeader, pdNode } from '../facts/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { PD_NODE, storeNode, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { LEADER_TOLERANCE } from '../../tikv/pd/balance.ts';
 import { leaderOf } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames, plural } from '../state/format.ts';
@@ -22,10 +25,10 @@ export interface Inaction {
 export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
   const { world } = asked;
   const now = { from: world.at, to: world.at };
-  if (world.nodes[PD_NODE]?.status !== 'up')
+  if (pdLeader(world) === null)
     return {
-      sentence: 'PD moves nothing, because it is not running.',
-      causes: outages(asked, PD_NODE, now),
+      sentence: `PD moves nothing, because it ${pdOutWords(world)}.`,
+      causes: pdOutages(asked, now),
     };
   if (world.pd.regions[region] === undefined) return null;
   if (leaderOf(world, region) === null)
@@ -50,7 +53,7 @@ function moving(asked: Asked, region: RegionId): Inaction | null {
   );
   const next = plan.steps[step];
   const others = [
-    PD_NODE,
+    pdNode(world),
     ...(next !== undefined && 'toStore' in next ? [storeNode(next.toStore)] : []),
   ];
   const span = { from: stepsAt.at(-1) ?? createdAt, to: world.at };

@@ -1,7 +1,7 @@
 // From a call or a message back to its operation, and from there to the person who asked for it.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { isPdNode, type NodeId } from '../../tikv/ids.ts';
 import type { Cause } from './cause.ts';
 import { commandCause } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
@@ -44,7 +44,7 @@ export function operationOfCall(
   before: JournalRecord,
 ): number | null {
   const isCall = ({ id, event }: RecordOf<'network/sent'>): boolean =>
-    id.node === client && event.to !== PD_NODE;
+    id.node === client && !isPdNode(event.to);
   const sent = last(asked, 'network/sent', before.at, (record) => {
     const { message } = record.event;
     return isCall(record) && 'id' in message && message.id === call;
@@ -60,9 +60,9 @@ export function operationOfCall(
 export function operationOfMessage(asked: Asked, sent: RecordOf<'network/sent'>): number | null {
   const { from, to, message } = sent.event;
   if (!('id' in message)) return null;
-  if (from === PD_NODE || to === PD_NODE) {
-    const call = from === PD_NODE ? withId(asked, 'network/sent', sent, sent.cause) : sent;
-    const client = from === PD_NODE ? to : from;
+  if (isPdNode(from) || isPdNode(to)) {
+    const call = isPdNode(from) ? withId(asked, 'network/sent', sent, sent.cause) : sent;
+    const client = isPdNode(from) ? to : from;
     return (
       last(asked, 'client/op-started', call ?? sent, ({ id }) => id.node === client)?.event.op ??
       null

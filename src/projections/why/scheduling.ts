@@ -1,7 +1,8 @@
 // Why PD changed a Region, and why a Region split.
 
+import { pdNode } from '../facts/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { PD_NODE, storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
 import { commas, nodeName, plural } from '../state/format.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
@@ -101,7 +102,7 @@ export function unheardByPd(
 ): Cause[] {
   const node = storeNode(store);
   const span = { from: at, to: at };
-  return [...outages(asked, node, span), ...linkTroubles(asked, { from: node, to: PD_NODE }, span)];
+  return [...outages(asked, node, span), ...linkTroubles(asked, { from: node, to: pdNode(asked.world) }, span)];
 }
 
 /** A store has less than its share if it is new, if it was away, or if splits have made new Regions elsewhere. */

@@ -1,5 +1,6 @@
 // The other transaction in the way: the one that held a lock, committed first, or rolled this one back.
 
+import { pdNode } from '../facts/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE } from '../../tikv/ids.ts';
 import { nodeName, shown } from '../state/format.ts';
@@ -49,7 +50,7 @@ export function whyLocked(asked: Asked, startTs: number | 'max', span: Span): Ca
   );
   const kept = [
     ...outages(asked, client, since),
-    ...[PD_NODE, ...new Set(stores.map(({ event }) => event.to))].flatMap((other) =>
+    ...[pdNode(asked.world), ...new Set(stores.map(({ event }) => event.to))].flatMap((other) =>
       silence(asked, client, other, since),
     ),
   ];

@@ -1,6 +1,8 @@
 // What it would cost to kill, pause, cut off or retire a store, before one does it.
 
-import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { needsPdWords } from './pd-group-words.ts';
+import { pdLeader, pdNode } from '../facts/pd-group.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { availabilityOf, costOfLosing, type Fate, type RegionCost } from '../facts/availability.ts';
 import { mapRegions, reaches } from '../facts/region-map.ts';
 import { commas, listed, nodeName, plural } from '../state/format.ts';
@@ -138,7 +140,7 @@ const membersOfPd = ({ pd }: StableWorld) =>
 
 /** Why PD would refuse to retire any store; null where it would agree. */
 export function retireProblem(world: StableWorld): string | null {
-  if (world.nodes[PD_NODE]?.status !== 'up') return 'This needs PD, which is not running.';
+  if (pdLeader(world) === null) return needsPdWords(world);
   const left = Math.max(0, membersOfPd(world).length - 1);
   const needed = world.pd.maxReplicas ?? 1;
   return left < needed
@@ -156,7 +158,7 @@ function retiring(
   if (problem !== null)
     return { result: 'nothing happens.', isHarmful: true, points: [], note: problem };
   const held = mapRegions(world).filter(({ stores }) => stores.includes(store));
-  const free = membersOfPd(world).filter(({ node }) => reaches(world, PD_NODE, node));
+  const free = membersOfPd(world).filter(({ node }) => reaches(world, pdNode(world), node));
   const waiting = held.filter(
     (region) =>
       !availabilityOf(world, region).hasMajority ||

@@ -1,7 +1,8 @@
 // Why Regions miss replicas, and what PD will do about it.
 
+import { pdLeader } from '../facts/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { canServe, type Availability } from '../facts/availability.ts';
 import { reaches } from '../facts/region-map.ts';
 import { listed, nodeNames } from '../state/format.ts';
@@ -44,15 +45,15 @@ export function repairWords(
   regions: readonly Availability[],
   now: Micros,
 ): string | null {
-  const pd = world.nodes[PD_NODE];
-  if (pd?.status !== 'up') return null;
+  const pd = pdLeader(world);
+  if (pd === null) return null;
   const replicas = regions.length === 1 ? 'replica' : 'replicas';
   const isRepaired = ({ region }: Availability) =>
     operatorOn(world.pd, region.id)?.plan.reason.type === 'store-down';
   if (regions.some(isRepaired)) return `PD is replacing the missing ${replicas}.`;
   const missing = missingVoters(world, regions);
   const known = Object.values(world.pd.stores);
-  const free = known.filter(({ node, state }) => state === 'Up' && reaches(world, PD_NODE, node));
+  const free = known.filter(({ node, state }) => state === 'Up' && reaches(world, pd, node));
   if (!regions.some(({ region }) => free.some(({ node }) => !region.stores.includes(node))))
     return 'PD has no other store for a new replica.';
   // PD counts from the last heartbeat. Only for a store that was heard until it failed is that time known.
@@ -62,12 +63,14 @@ export function repairWords(
   if (node === undefined || others.length > 0 || node.status === 'up') return null;
   if (state !== 'Up' && state !== 'Disconnected') return null;
   const patience = microsOf(world.settings['pd.max-store-down-time']);
-  const isUndisturbed = world.timeline.faults.every(
+  // A new leader of PD counts from when it took over.
+  const isSameLeader = world.pd.group.since <= node.since;
+  const isUndisturbed = isSameLeader && world.timeline.faults.every(
     ({ at, command }) =>
       at === node.since || at < node.since - patience || HARMLESS.includes(command.type),
   );
   const left = Math.round((node.since + patience - now) / SECOND);
-  return isUndisturbed && left > 0 && reaches(world, PD_NODE, regions[0]?.working[0] ?? '')
+  return isUndisturbed && left > 0 && reaches(world, pd, regions[0]?.working[0] ?? '')
     ? `In about ${left}\u00a0s, PD starts replacing the missing ${replicas}.`
     : `If ${nodeNames(missing)} stays silent, PD will replace the missing ${replicas}.`;
 }

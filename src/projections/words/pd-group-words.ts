@@ -37,9 +37,12 @@ export function vacancyWords(world: StableWorld): string {
   return `${nameIn(world, heir)} won the election, and waits until the lease of ${old} has surely ended.`;
 }
 
-/** `PD is not running`, or `PD has no leader`. */
-export const pdOutWords = (world: Pick<StableWorld, 'settings'>): string =>
-  isPdGroup(world) ? 'PD has no leader' : 'PD is not running';
+/** Why PD does not serve, after `PD` or `it`. */
+export const pdOutWords = (world: StableWorld): string =>
+  isPdGroup(world) ? 'has no leader' : 'is not running';
+
+export const needsPdWords = (world: StableWorld): string =>
+  `This needs PD, which ${pdOutWords(world)}.`;
 
 /** A member's state in a word or two: `leader`, `down`. */
 export function memberWords(world: StableWorld, member: NodeId): string {

@@ -41,7 +41,7 @@ export interface Applied {
 }
 
 /** A synced write under way, the last Ready that it completes, and the promises that wait for it. */
-interface Unsynced {
+export interface Unsynced {
   readonly write: number;
   readonly since: Micros;
   ready: number;

@@ -14,7 +14,7 @@ const EARLY_WAIT: Micros = 500_000;
 /** Calls that wait for it; more are turned away. */
 const EARLY_MAX = 1024;
 
-interface EarlyCall {
+export interface EarlyCall {
   readonly to: NodeId;
   readonly request: PdRequest;
   readonly at: Micros;

@@ -34,13 +34,13 @@ const SPLIT_MAX = 64;
 const SCAN_MAX = 1024;
 
 /** An answer that waits for a write. */
-interface Waiting {
+export interface Waiting {
   readonly write: number;
   readonly to: NodeId;
   readonly response: PdResponse;
 }
 
-interface WaitingTso {
+export interface WaitingTso {
   readonly to: NodeId;
   readonly id: number;
   readonly count: number;

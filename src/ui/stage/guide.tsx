@@ -1,12 +1,13 @@
 // The left rail: the news, what is worth trying, the buttons that change the cluster, and what happened.
 
+import { pdMembers } from '../../projections/facts/pd-group.ts';
 import { memo } from 'react';
 import { openBank } from '../views/bank/open-bank.ts';
 import { Button } from '../kit/button.tsx';
 import { replicasOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { narrate, type Narration } from '../../projections/events/narrate.ts';
-import { PD_NODE, type Micros, type RegionId } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Icon } from '../kit/icon.tsx';
 import { useLive, useModel } from '../session/live.ts';
 import { ClusterButtons } from '../controls/faults/cluster-buttons.tsx';
@@ -26,7 +27,9 @@ export function useNarration(): Narration {
 function whyNothing(world: World, _now: Micros, region: RegionId): string {
   if (replicasOf(world, region).length > 0)
     return 'Suggestions return when the client has its answer.';
-  return world.nodes[PD_NODE]?.status === 'destroyed'
+  const members = pdMembers(world);
+  const left = members.filter((member) => world.nodes[member]?.status !== 'destroyed');
+  return left.length * 2 <= members.length
     ? 'Stores need PD to start, and PD lost its disk. You can start over, or open another cluster.'
     : 'Suggestions return when the stores have started.';
 }

@@ -1,5 +1,7 @@
 // The lasting changes that free play offers as buttons. Each is an ordinary command, or says why it would not work now.
 
+import { needsPdWords } from '../../../projections/words/pd-group-words.ts';
+import { pdLeader } from '../../../projections/facts/pd-group.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { counted, nodeName } from '../../../projections/state/format.ts';
@@ -8,7 +10,7 @@ import { STORE_NUMBER_MAX, STORES_AT_ONCE } from '../../../sim/cluster-config.ts
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
-import { PD_NODE, storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import { statusOf } from '../../session/readings.ts';
 import { retireProblem } from '../../../projections/words/cost-words.ts';
@@ -41,9 +43,7 @@ export function clusterActions(world: StableWorld, chosen: RegionId | null): Clu
   ];
 }
 
-const NO_PD = refused('This needs PD, which is not running.');
 const NO_CLIENT = refused('This needs a client, and none is running.');
-const hasPd = (world: StableWorld): boolean => statusOf(world, PD_NODE) === 'up';
 const clientOf = (world: StableWorld): NodeId | undefined =>
   Object.keys(world.clients).find((client) => statusOf(world, client) === 'up');
 
@@ -93,7 +93,7 @@ const stop = (world: StableWorld, client: NodeId): Offer =>
 const versionsIn = ({ transactions }: StableWorld) => Object.values(transactions.versions).flat();
 
 function split(world: StableWorld, chosen: RegionId | null): Offer {
-  if (!hasPd(world)) return NO_PD;
+  if (pdLeader(world) === null) return refused(needsPdWords(world));
   const versions = versionsIn(world);
   const sized = mapRegions(world).map(({ id }) => {
     const written = versions.filter(({ region, writes }) => region === id && writes.length > 0);
@@ -121,7 +121,7 @@ function split(world: StableWorld, chosen: RegionId | null): Offer {
 function collect(world: StableWorld): Offer {
   const client = clientOf(world);
   if (client === undefined) return NO_CLIENT;
-  if (!hasPd(world)) return NO_PD;
+  if (pdLeader(world) === null) return refused(needsPdWords(world));
   if (versionsIn(world).every(({ writes }) => writes.length < 2))
     return refused('No key has an old version. Transactions leave them: move some money first.');
   // Without a named safe point, collection keeps the last 20 seconds and spares every open transaction.

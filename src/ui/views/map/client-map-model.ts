@@ -1,5 +1,7 @@
 // A client's cached map beside the true one, row by row, and the calls of its newest request.
 
+import { pdOutWords } from '../../../projections/words/pd-group-words.ts';
+import { pdLeader } from '../../../projections/facts/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { orderedMap, rangeWords, type MapKey } from '../../../projections/facts/ordered-map.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
@@ -8,7 +10,7 @@ import { capital, clock, nodeName, plural, shown } from '../../../projections/st
 import type { World } from '../../../projections/state/world.ts';
 import { answerWords } from '../../../projections/words/outcome-words.ts';
 import { regionErrorWords } from '../../../projections/words/region-error-words.ts';
-import { PD_NODE, type NodeId, type RegionId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
 
@@ -131,7 +133,7 @@ function retriesOf(tries: readonly Try[]): Try[] {
 }
 
 function pdWords(world: World, regions: readonly Region[]): string {
-  if (world.nodes[PD_NODE]?.status !== 'up') return 'It is not running. Cached Regions still work.';
+  if (pdLeader(world) === null) return `It ${pdOutWords(world)}. Cached Regions still work.`;
   const known = regions.filter(
     ({ id, epoch }) => world.pd.regions[id]?.region.epoch.version === epoch.version,
   ).length;

@@ -54,7 +54,7 @@ function partsOf(world: World, named: RegionId, window: TimelineWindow, all: boo
       .map((mark, i) => ({ mark, key: `${mark.at} ${i}` }))
       .filter(({ mark }) => inside(mark.at))
       .slice(-MOST_MARKS)
-      .map(({ mark, key }) => ({ key, ...mark, ...commandMark(mark.command) })),
+      .map(({ mark, key }) => ({ key, ...mark, ...commandMark(mark.command, world) })),
   };
 }
 

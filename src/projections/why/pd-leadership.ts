@@ -1,0 +1,94 @@
+// Why a member leads PD, why it stopped, and why PD had no leader.
+
+import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { isPdGroup, pdMembers } from '../facts/pd-group.ts';
+import { duration, nameIn } from '../state/format.ts';
+import { STEP_DOWN_WORDS } from '../words/pd-group-words.ts';
+import { chance, fact, type Cause } from './cause.ts';
+import { commandCause, diskTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
+import type { Asked, RecordOf } from './reason.ts';
+import { during, last, lastCommand, type Limit, type Span } from './search.ts';
+
+type Elected = RecordOf<'pd/became-leader'>;
+
+const lastElected = (asked: Asked, limit: Limit): Elected | null =>
+  last(asked, 'pd/became-leader', limit, () => true);
+
+const othersOf = ({ world }: Asked, member: NodeId): NodeId[] =>
+  pdMembers(world).filter((other) => other !== member);
+
+/** A lease ends within this time of whatever keeps it from being renewed. */
+function leaseBefore({ world: { settings } }: Asked, to: number): Span {
+  const election =
+    settings['raftstore.raft-base-tick-interval'] *
+    settings['raftstore.raft-election-timeout-ticks'];
+  return { from: to - 3000 * Math.max(settings['pd.lease'], election), to };
+}
+
+export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
+  const { node } = record.id;
+  const { why } = record.event;
+  const span = leaseBefore(asked, record.at);
+  const sentence = `${nameIn(asked.world, node)} stopped leading PD, because ${STEP_DOWN_WORDS[why]}`;
+  return fact(record, sentence, () => {
+    if (why === 'resigned') return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));
+    return [
+      ...outages(asked, node, span),
+      ...othersOf(asked, node).flatMap((other) => silence(asked, node, other, span)),
+      ...pdMembers(asked.world).flatMap((each) => diskTroubles(asked, each, span, SLOW_DISK)),
+    ];
+  });
+}
+
+/** How the leadership that began with this record ended, up to a time. */
+function endOf(asked: Asked, elected: Elected, to: number): Cause[] {
+  const { node } = elected.id;
+  const span = { from: elected.at, to };
+  const [stopped] = during(asked, 'pd/stepped-down', span, ({ id }) => id.node === node);
+  return stopped === undefined ? outages(asked, node, span) : [pdStepDown(asked, stopped)];
+}
+
+export function pdElection(asked: Asked, record: Elected): Cause {
+  const { node } = record.id;
+  const name = nameIn(asked.world, node);
+  const before = lastElected(asked, record);
+  if (before === null) return chance(record, `${name} won the first election of PD’s members`);
+  const span = { from: before.at, to: record.at };
+  const awaited = during(asked, 'pd/lease-awaited', span, ({ id }) => id.node === node).at(-1);
+  return fact(record, `${name} became PD’s leader in term ${record.event.term}`, () => [
+    ...endOf(asked, before, record.at),
+    ...(awaited === undefined ? [] : [leaseWait(asked, awaited)]),
+  ]);
+}
+
+export function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
+  const [heir, holder] = [record.id.node, record.event.holder].map((node) => nameIn(asked.world, node));
+  const before = lastElected(asked, record);
+  return fact(
+    record,
+    `${heir} had to wait ${duration(record.event.wait)} after its election, because the lease of ${holder} could still be valid`,
+    () => (before === null ? [] : endOf(asked, before, record.at)),
+  );
+}
+
+/** Why the group has the leader that it has, or none. */
+export function pdLeadership(asked: Asked): Cause[] {
+  const { at, pd } = asked.world;
+  const elected = lastElected(asked, at);
+  const isOver = pd.group.leader === null || elected === null;
+  return isOver ? pdOutages(asked, { from: at, to: at }) : [pdElection(asked, elected)];
+}
+
+/** What ended the leaderships of a group that a caller ran into during this time. */
+export function pdVacancies(asked: Asked, span: Span): Cause[] {
+  const first = lastElected(asked, span.from);
+  const all = [...(first === null ? [] : [first]), ...during(asked, 'pd/became-leader', span, () => true)];
+  return all.flatMap((elected, i) => endOf(asked, elected, all[i + 1]?.at ?? span.to));
+}
+
+/** Why PD did not serve at some point in this time. */
+export function pdOutages(asked: Asked, span: Span): Cause[] {
+  if (!isPdGroup(asked.world)) return outages(asked, PD_NODE, span);
+  const down = pdMembers(asked.world).flatMap((member) => outages(asked, member, span));
+  return [...pdVacancies(asked, span), ...down];
+}
