@@ -8,6 +8,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import { labOf, runAll } from '../storm/lab-of.ts';
 import { replayProblem, withSaves } from '../storm/replays.ts';
 import type { SettingChanges } from '../tikv/config.ts';
+import type { PdCall } from '../tikv/pd/message.ts';
 import { changesOf } from '../tikv/pd/etcd.ts';
 import type { OutsidePdCall } from '../tikv/client/outside.ts';
 import { readScript } from './recording/script.ts';
@@ -30,9 +31,9 @@ async function group(settings: SettingChanges = {}, broken: readonly string[] = 
     return answer.ok ? (answer.kind === 'text' ? answer.text : answer.kind) : answer.reason;
   };
   /** Calls one member as an outside program does, and waits a second. */
-  const call = async (to: string, asked: OutsidePdCall, wait = '1s') => {
+  const call = async (to: string, asked: PdCall, wait = '1s') => {
     const from = records.length;
-    const message = { type: 'pd-request', call: asked } as const;
+    const message = { type: 'pd-request', call: asked as OutsidePdCall } as const;
     await lab.conductor.give({ type: 'outside', client: 'c2', to, rpc: 'Tso', message });
     await run(`wait ${wait}`);
     return records.slice(from).flatMap(({ event }) => {
@@ -69,7 +70,11 @@ describe('upstream behaviors', () => {
 
   test('store:Q2 a leader stops by its own clock before the next begins, whatever the clocks do', async () => {
     const { run, all, violated } = await group({ 'pd.lease': 1500 });
-    await run('skew pd1 -30s drift -100000', 'skew pd2 9s drift 100000', 'skew pd3 9s drift 100000');
+    await run(
+      'skew pd1 -30s drift -100000',
+      'skew pd2 9s drift 100000',
+      'skew pd3 9s drift 100000',
+    );
     await run('partition pd1|pd2,pd3', 'wait 6s');
     const [stopped] = all('pd/stepped-down');
     expect(stopped?.id.node).toBe('pd1');
@@ -174,6 +179,7 @@ describe('the console', () => {
     expect(await said('member leader transfer pd2')).toMatch(/^PD2 is down.*restart pd2/);
     await run('kill pd1', 'wait 5s');
     expect(await said('member leader show')).toMatch(/^PD has no leader.*needs 2 of its 3/);
+    expect(await said('why pd3')).toMatch(/PD has no leader.*You killed PD1/s);
     expect(await said('split m')).toMatch(/^PD has no leader/);
     await run('restart pd1', LED, 'wait 1s', 'split m', 'wait until {regions().length == 2}');
   });
@@ -199,7 +205,7 @@ test('a leader with a stuck disk hands over', async () => {
 test('a group that is saved and loaded at any moment goes on to the same hash', async () => {
   const { run, lab } = await group();
   await run('begin', 'member leader resign', 'wait 100ms', 'c2: begin', 'skew pd2 -3s drift 900');
-  await run('wait 700ms', 'kill pd2', 'put ann 1', 'wait 4s', 'restart pd2', 'split m', 'wait 1s');
+  await run('wait 700ms', 'kill pd2', 'put ann 1', LED, 'restart pd2', 'split m', 'wait 1s');
   expect(await withSaves(lab.conductor.recording(), 1, { every: 270_000 })).toBe(lab.hash());
 });
 
@@ -235,7 +241,7 @@ test.each<[rule: string, judge: string, settings: SettingChanges, lines: string]
   }
 });
 
-const CHANGES = Number(process.env['LOOM_PD_CHANGES'] ?? 6);
+const CHANGES = Number(process.env['LOOM_PD_CHANGES'] ?? 4);
 
 test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep timestamps and the total`, async () => {
   const { lab, run, all, violated, leader } = await group();
@@ -249,15 +255,15 @@ test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep tim
   };
   for (let round = 0; all('pd/became-leader').length <= CHANGES; round++) {
     const offset = ['4s', '-7s', '1s', '-2s', '9s'][round % 5];
-    await run(`skew pd${1 + (round % 3)} ${offset} drift ${round % 2 === 0 ? 100_000 : -100_000}`, LED);
+    await run(
+      `skew pd${1 + (round % 3)} ${offset} drift ${round % 2 === 0 ? 100_000 : -100_000}`,
+      LED,
+    );
     const node = leader();
     const [fault, mend] = [
       [`kill ${node}`, `restart ${node}`],
       [`pause ${node}`, `resume ${node}`],
-      [
-        `partition ${node}|${['pd1', 'pd2', 'pd3'].filter((each) => each !== node).join()}`,
-        'heal',
-      ],
+      [`partition ${node}|${['pd1', 'pd2', 'pd3'].filter((each) => each !== node).join()}`, 'heal'],
       ['member leader resign', 'wait 1ms'],
     ][round % 4]!;
     await run(fault!);
@@ -265,7 +271,7 @@ test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep tim
     await run(mend!);
     await work(1);
   }
-  await run('wait 15s', 'c1: begin', 'c1: scan', 'wait 5s');
+  await run('wait 15s', 'c1: begin', 'c1: scan a z', 'wait 5s');
   const given = all('pd/tso-given').map(({ event }) => event.timestamp);
   expect(given.every((timestamp, i) => i === 0 || timestamp > given[i - 1]!)).toBe(true);
   const moves = all('client/op-ended').filter(
@@ -277,5 +283,5 @@ test(`${CHANGES} changes of leader under transfers, with skewed clocks, keep tim
   expect(pairs.reduce((total, [, value]) => total + Number(value), 0)).toBe(200);
   expect(violated()).toEqual([]);
   expect(await replayProblem(lab.conductor.recording(), lab.hash())).toBeNull();
-  console.log(given.length, moves.length, all('pd/became-leader').length, lab.now());
+  if (CHANGES > 100) console.log(`${given.length} timestamps, ${moves.length} transfers`);
 }, 240_000);

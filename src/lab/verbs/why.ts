@@ -11,7 +11,7 @@ const MOST = 999_999_999;
 export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
-      'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
+      'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
     what: 'Explains why something is the way it is: the rule that decided it, and the chain of reasons back to an action or to chance.',
     example: 'why s1 r1',
     read: (args) => ({ type: 'why', subject: subjectOf(args) }),
@@ -57,6 +57,8 @@ function subjectOf(args: Args): WhySubject {
     const store = nodeOf(token, ['store'], args.names);
     return { type: 'store', store, region: regionOr1(args) };
   }
+  if (kind === 'pd' && args.names.nodes.includes('pd2'))
+    return { type: 'member', member: nodeOf(token, ['pd'], args.names) };
   if (token.bytes === '' || /^(pd\d+|r\d+)$/i.test(token.text))
     throw new LineProblem(
       `Loom cannot explain \`${token.text}\`. Ask about one thing, such as: why s1, why entry 7, why key ann`,

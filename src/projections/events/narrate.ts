@@ -155,10 +155,12 @@ const elections: Source = (world, at) => {
 const pdOut: Source = (world) =>
   pdLeader(world) !== null
     ? null
-    : isPdGroup(world) ? { what: NO_PD_LEADER, then: vacancyWords(world) } : {
-        what: `${troubleWords(world, [PD_NODE])}.`,
-        then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
-      };
+    : isPdGroup(world)
+      ? { what: NO_PD_LEADER, then: vacancyWords(world) }
+      : {
+          what: `${troubleWords(world, [PD_NODE])}.`,
+          then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',
+        };
 
 const reduced: Source = (world) => {
   const regions = shortfallsOf(world).reduced;

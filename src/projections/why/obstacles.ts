@@ -7,7 +7,7 @@ import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import { commandMark, commandWords } from '../commands/all.ts';
 import { nodeName, plural } from '../state/format.ts';
-import { newWorld } from '../state/world.ts';
+import { newWorld, type World } from '../state/world.ts';
 import { wordsOf } from '../words/line.ts';
 import { requestWords } from '../words/request-words.ts';
 import { action, chance, fact, type Cause } from './cause.ts';
@@ -18,14 +18,24 @@ import { during, last, lastCommand, latest, withId, type Span } from './search.t
 const NO_WORLD = newWorld();
 
 /** A command in the words of the timeline: `You killed S1`. */
-export function commandCause(given: RecordOf<'command/given'> | null): Cause[] {
+export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
+  causeIn(NO_WORLD, given);
+
+/** The same for a command that may name a member of a PD group. */
+function namedCause({ world }: Asked, given: RecordOf<'command/given'> | null): Cause[] {
+  const second = world.nodes['pd2'];
+  if (second === undefined) return commandCause(given);
+  return causeIn({ ...NO_WORLD, nodes: { pd2: { ...second, status: 'up' } } }, given);
+}
+
+function causeIn(world: World, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
   const { command } = given.event;
   if (command.type === 'request')
     return [
       action(given, `You asked ${nodeName(command.client)} to ${requestWords(command.request)}`),
     ];
-  const line = commandWords(command).line(command, NO_WORLD);
+  const line = commandWords(command).line(command, world);
   const words =
     line === null ? `You gave the command ${commandMark(command).text}` : wordsOf(line.pieces);
   return [action(given, words)];
@@ -33,7 +43,7 @@ export function commandCause(given: RecordOf<'command/given'> | null): Cause[] {
 
 /** The command that a record directly follows from, if there is one. */
 export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>
-  commandCause(withId(asked, 'command/given', record, record.cause));
+  namedCause(asked, withId(asked, 'command/given', record, record.cause));
 
 /** Why a node did not run at some point in this time. */
 export function outages(asked: Asked, node: NodeId, span: Span): Cause[] {
@@ -54,7 +64,7 @@ export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): C
   if (record.event.type === 'node/panicked')
     return [fact(record, `${nodeName(node)} stopped because of a bug in Loom`)];
   const given = withId(asked, 'command/given', record, record.cause);
-  if (given !== null && given.at === record.at) return commandCause(given);
+  if (given !== null && given.at === record.at) return namedCause(asked, given);
   const plan = lastCommand(asked, record, (each) => each.type === 'kill-at' && each.node === node);
   return [fact(record, `${nodeName(node)} died`, () => commandCause(plan))];
 }

@@ -2,7 +2,14 @@
 
 import { pdVacancies } from './pd-leadership.ts';
 import type { CallError } from '../../tikv/client/failure.ts';
-import { isPdNode, PD_NODE, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import {
+  isPdNode,
+  PD_NODE,
+  storeNode,
+  type Micros,
+  type NodeId,
+  type RegionId,
+} from '../../tikv/ids.ts';
 import { counted, nodeName } from '../state/format.ts';
 import { callErrorWords } from '../words/outcome-words.ts';
 import { whyChanged } from './merges.ts';

@@ -12,7 +12,7 @@ import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
 import { planWords, progressWords, rejectionWords } from '../words/operator-words.ts';
 import type { Cause } from './cause.ts';
 import { leadership } from './elections.ts';
-import { commandCause, outages, silence } from './obstacles.ts';
+import { commandCause, silence } from './obstacles.ts';
 import type { Asked } from './reason.ts';
 import { operator as operatorCause, unheardByPd } from './scheduling.ts';
 import { last, lastCommand } from './search.ts';

@@ -31,7 +31,8 @@ export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): C
   const span = leaseBefore(asked, record.at);
   const sentence = `${nameIn(asked.world, node)} stopped leading PD, because ${STEP_DOWN_WORDS[why]}`;
   return fact(record, sentence, () => {
-    if (why === 'resigned') return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));
+    if (why === 'resigned')
+      return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));
     return [
       ...outages(asked, node, span),
       ...othersOf(asked, node).flatMap((other) => silence(asked, node, other, span)),
@@ -62,7 +63,9 @@ export function pdElection(asked: Asked, record: Elected): Cause {
 }
 
 export function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
-  const [heir, holder] = [record.id.node, record.event.holder].map((node) => nameIn(asked.world, node));
+  const [heir, holder] = [record.id.node, record.event.holder].map((node) =>
+    nameIn(asked.world, node),
+  );
   const before = lastElected(asked, record);
   return fact(
     record,
@@ -82,7 +85,10 @@ export function pdLeadership(asked: Asked): Cause[] {
 /** What ended the leaderships of a group that a caller ran into during this time. */
 export function pdVacancies(asked: Asked, span: Span): Cause[] {
   const first = lastElected(asked, span.from);
-  const all = [...(first === null ? [] : [first]), ...during(asked, 'pd/became-leader', span, () => true)];
+  const all = [
+    ...(first === null ? [] : [first]),
+    ...during(asked, 'pd/became-leader', span, () => true),
+  ];
   return all.flatMap((elected, i) => endOf(asked, elected, all[i + 1]?.at ?? span.to));
 }
 

@@ -102,7 +102,10 @@ export function unheardByPd(
 ): Cause[] {
   const node = storeNode(store);
   const span = { from: at, to: at };
-  return [...outages(asked, node, span), ...linkTroubles(asked, { from: node, to: pdNode(asked.world) }, span)];
+  return [
+    ...outages(asked, node, span),
+    ...linkTroubles(asked, { from: node, to: pdNode(asked.world) }, span),
+  ];
 }
 
 /** A store has less than its share if it is new, if it was away, or if splits have made new Regions elsewhere. */

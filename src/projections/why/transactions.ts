@@ -2,7 +2,6 @@
 
 import { pdNode } from '../facts/pd-group.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { PD_NODE } from '../../tikv/ids.ts';
 import { nodeName, shown } from '../state/format.ts';
 import { tsWord, txnName } from '../words/txn-words.ts';
 import { fact, type Cause } from './cause.ts';

@@ -20,6 +20,8 @@ import { noMajority } from './majority.ts';
 import { linkTroubles, outages } from './obstacles.ts';
 import { operation } from './operations.ts';
 import { whyRoute } from './pd-answers.ts';
+import { pdLeadership } from './pd-leadership.ts';
+import { groupWords, memberSentence } from '../words/pd-group-words.ts';
 import { pdInaction } from './pd-inaction.ts';
 import { whyEntry, whyStore, whyVote } from './raft-answers.ts';
 import { plainly, reason, type Asked, type Reason } from './reason.ts';
@@ -35,6 +37,8 @@ export type WhySubject =
   | { readonly type: 'region'; readonly region: RegionId }
   /** What PD believes of a Region, and why it does or does not move it. */
   | { readonly type: 'route'; readonly region: RegionId }
+  /** Why a PD group has this leader, or none, and what one of its members is. */
+  | { readonly type: 'member'; readonly member: NodeId }
   | { readonly type: 'client'; readonly client: NodeId }
   | { readonly type: 'operation'; readonly op: number }
   | { readonly type: 'key'; readonly key: Bytes }
@@ -70,6 +74,15 @@ const SUBJECTS: ByType<WhySubject, Found, [asked: Asked]> = {
     const inaction = pdInaction(asked, region);
     const more = inaction === null ? [] : [plainly(inaction.sentence)];
     return [[...whyRoute(asked, region), ...more], inaction?.causes ?? []];
+  },
+  member: ({ member }, asked) => {
+    const { world } = asked;
+    const role = plainly(memberSentence(world, member));
+    const own = outages(asked, member, { from: world.at, to: world.at });
+    return [
+      [role, plainly(groupWords(world).join(' '))],
+      [...pdLeadership(asked), ...own],
+    ];
   },
   client: ({ client }, asked) => {
     const { clients, nodes, at } = asked.world;

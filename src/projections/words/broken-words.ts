@@ -22,6 +22,8 @@ const BROKEN: Readonly<Record<string, string>> = {
   'leaders-disjoint': 'Two Regions serve the same key',
   'epoch-range': 'Stores disagree about a Region’s range',
   'epoch-monotonic': 'A Region went back to an older version',
+  'one-pd-leader': 'Two members of PD acted as its leader',
+  'pd-monotonic': 'PD gave out a timestamp or an id that was too low',
   'route-monotonic': 'PD accepted outdated information',
   'split-conservation': 'A split lost or doubled keys',
   'key-in-region': 'A write went to the wrong Region',

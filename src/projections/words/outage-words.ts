@@ -65,10 +65,12 @@ export function repairWords(
   const patience = microsOf(world.settings['pd.max-store-down-time']);
   // A new leader of PD counts from when it took over.
   const isSameLeader = world.pd.group.since <= node.since;
-  const isUndisturbed = isSameLeader && world.timeline.faults.every(
-    ({ at, command }) =>
-      at === node.since || at < node.since - patience || HARMLESS.includes(command.type),
-  );
+  const isUndisturbed =
+    isSameLeader &&
+    world.timeline.faults.every(
+      ({ at, command }) =>
+        at === node.since || at < node.since - patience || HARMLESS.includes(command.type),
+    );
   const left = Math.round((node.since + patience - now) / SECOND);
   return isUndisturbed && left > 0 && reaches(world, pd, regions[0]?.working[0] ?? '')
     ? `In about ${left}\u00a0s, PD starts replacing the missing ${replicas}.`

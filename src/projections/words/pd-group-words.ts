@@ -67,3 +67,16 @@ export function groupWords(world: StableWorld): readonly [what: string, then: st
         : 'If one more member fails, PD stops.';
   return [`${name} leads PD.`, then];
 }
+
+const ROLE_WORDS: Readonly<Record<string, string>> = {
+  leader: 'holds the leader’s key, so it alone answers stores and clients',
+  follower: 'is a follower: it stores what the leader writes, and sends callers to the leader',
+  candidate: 'has not heard from a leader, and is asking the other members for their votes',
+  elected: 'leads the members’ Raft group, but does not serve as PD’s leader',
+};
+
+/** What a member does, as a sentence. */
+export function memberSentence(world: StableWorld, member: NodeId): string {
+  const state = memberWords(world, member);
+  return `${nameIn(world, member)} ${ROLE_WORDS[state] ?? `is ${state}`}.`;
+}

@@ -221,7 +221,9 @@ export class ClientHarness {
       this.pdCalls.push(message.call);
       this.#at(this.now + LATENCY, () => {
         const answer = this.#askPd(message.call);
-        this.#back(() => this.#client(client).onPdResponse('pd1', { type: 'pd-response', id, answer }));
+        this.#back(() =>
+          this.#client(client).onPdResponse('pd1', { type: 'pd-response', id, answer }),
+        );
       });
     } else if (message.type === 'txn-request') {
       const { request, context } = message;

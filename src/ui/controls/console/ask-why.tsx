@@ -1,5 +1,6 @@
 // "Why?" about the selected thing, at the moment on screen. The answer stays while its steps lead to other moments.
 
+import { isPdGroup } from '../../../projections/facts/pd-group.ts';
 import { create } from 'zustand';
 import type { World } from '../../../projections/state/world.ts';
 import { recordsOf } from '../../../projections/why/search.ts';
@@ -22,6 +23,8 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
   switch (selection.type) {
     case 'node':
       if (selection.node.startsWith('c')) return { type: 'client', client: selection.node };
+      if (selection.node.startsWith('pd') && isPdGroup(world))
+        return { type: 'member', member: selection.node };
       return selection.node.startsWith('pd')
         ? { type: 'route', region }
         : { type: 'store', store: selection.node, region };
