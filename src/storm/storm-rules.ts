@@ -55,7 +55,8 @@ export const whyHarmless = (rule: string): string | null =>
 
 /** Corrections, and the rules of merges and of a PD group, are tried in mixed storms. */
 export function profileFor(rule: string): Profile | 'swarm' {
-  if ([...CORRECTIONS, ...MERGE_RULES, ...PD_GROUP_RULES].some((each) => each === rule)) return 'swarm';
+  if ([...CORRECTIONS, ...MERGE_RULES, ...PD_GROUP_RULES].some((each) => each === rule))
+    return 'swarm';
   return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
 }
 
