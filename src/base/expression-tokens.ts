@@ -92,6 +92,7 @@ function nextToken(
     return { type: 'number', text: number, value: Number(number), from, to: from + number.length };
   const quote = text[from];
   if (quote === "'" || quote === '"') return quoted(text, from, quote);
+  if (quote !== undefined && '‘’‚“”„'.includes(quote)) return curly(text, from);
   const sign = SIGNS.find((known) => text.startsWith(known, from));
   if (sign !== undefined)
     return { type: 'sign', text: SAME[sign] ?? sign, from, to: from + sign.length };
@@ -104,6 +105,16 @@ function nextToken(
       message: `\`${rest}\` is not a number. Write durations in milliseconds: 1500, not 1.5s.`,
     };
   return { from, to, message: `\`${rest}\` does not belong in an expression.` };
+}
+
+/** A text as a word processor quotes it. Around the whole expression, the quotes were meant for YAML or a shell. */
+function curly(text: string, from: number): Token | ExpressionProblem {
+  const [all = '', single, double] =
+    /^(?:[‘’‚](.*?)[‘’'](?!\p{L})|[“”„](.*?)[“”"])/u.exec(text.slice(from)) ?? [];
+  const value = single ?? double;
+  if (value !== undefined && all !== text.trim())
+    return { type: 'text', text: value, value, from, to: from + all.length };
+  return { from, to: from + 1, message: `These are curly quotes. Write straight ones: ' or ".` };
 }
 
 function quoted(text: string, from: number, quote: string): Token | ExpressionProblem {

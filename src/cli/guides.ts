@@ -10,6 +10,7 @@ import { lessonParts } from './reference/lessons.ts';
 import { limitParts } from './reference/limits.ts';
 import type { Parts } from './reference/markup.ts';
 import { settingParts } from './reference/settings.ts';
+import { SHAPES_FILE, shapesSource } from './reference/shapes.ts';
 
 const MANUAL = 'src/manual';
 const GENERATED = /(<!-- generated: (.+?) -->)[^]*?<!-- end -->/g;
@@ -24,7 +25,7 @@ const allParts = async (): Promise<Parts> => ({
   ...lessonParts(),
 });
 
-/** Every page by its path, with its generated parts up to date. */
+/** Every page by its path, with its generated parts up to date, and the one generated source file. */
 export async function freshPages(): Promise<Map<string, string>> {
   const parts = await allParts();
   const unused = new Set(Object.keys(parts));
@@ -44,7 +45,7 @@ export async function freshPages(): Promise<Map<string, string>> {
   }
   if (unused.size > 0)
     throw new ExitError(2, `No page has a marker for ${[...unused].join(', ')}.`);
-  return pages;
+  return pages.set(SHAPES_FILE, shapesSource());
 }
 
 export async function writeGuides(args: readonly string[]): Promise<void> {

@@ -12,6 +12,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
 import { momentOf } from '../projections/words/moment.ts';
+import { curlyNote } from '../lab/syntax/curly-quotes.ts';
 import { findLinks } from '../lab/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
@@ -168,6 +169,8 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
         `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
       );
     }
+    const curly = curlyNote(text);
+    if (curly !== null) process.stderr.write(`Line ${number}: ${curly}\n`);
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && answer.look?.type === 'why') {

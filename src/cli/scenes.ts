@@ -12,7 +12,7 @@ import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
 import { problemWords, readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
+import { readSceneText, type Mistake } from '../scenes/scene-text.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { OperationLog } from './operations.ts';
 import { say } from './program.ts';
@@ -51,9 +51,10 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
     throw new ExitError(2, usage);
   let wrong = 0;
   for (const name of names) {
-    const scene = sceneNamed(name);
+    const { scene, cuts = [] } = readNamed(name);
     say(`${scene.title} (${scene.id})`);
-    for (const { ok, says } of await checkScene(scene)) {
+    const lost = cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
+    for (const { ok, says } of [...lost, ...(await checkScene(scene))]) {
       if (!ok) wrong += 1;
       say(`  ${ok ? 'ok   ' : 'WRONG'} ${says}`);
     }
@@ -65,9 +66,11 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 
 /** A built-in scene, or one from a file. */
-export function sceneNamed(name: string): Scene {
+export const sceneNamed = (name: string): Scene => readNamed(name).scene;
+
+function readNamed(name: string): { readonly scene: Scene; readonly cuts?: readonly Mistake[] } {
   const source = BUILT_IN.find(({ id }) => id === name);
-  if (source !== undefined) return sceneOf(source);
+  if (source !== undefined) return { scene: sceneOf(source) };
   let file: ReturnType<typeof readLimited>;
   try {
     file = readLimited(name, SCENE_BYTES_MAX);
@@ -76,7 +79,7 @@ export function sceneNamed(name: string): Scene {
   }
   const read = file.ok ? readSceneText(file.text) : file;
   if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
-  return read.scene;
+  return read;
 }
 
 /** The earlier revisions of a built-in challenge, oldest first. */

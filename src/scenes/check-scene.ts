@@ -6,6 +6,8 @@ import { plural } from '../projections/state/format.ts';
 import { playScene, type Played } from './play-scene.ts';
 import { unmetOf, type Referee } from '../lab/referee.ts';
 import type { Scene } from '../lab/scene-format.ts';
+import { problemWords } from './scene-reader.ts';
+import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
 
@@ -17,20 +19,33 @@ const STRETCH = 100_000;
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
   const { steps, lab } = played ?? (await playScene(scene));
   const failed = steps.find((step) => !step.ok);
-  if (failed !== undefined && !failed.ok) return [{ ok: false, says: failureWords(failed) }];
+  const typos = typosOf(scene).map((typo) => ({ ok: false, says: problemWords(typo, scene) }));
+  if (failed !== undefined && !failed.ok)
+    return [...typos, { ok: false, says: failureWords(failed) }];
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   const count = plural(steps.length, 'step happens', 'steps happen');
   return [
+    ...typos,
     {
       ok: true,
       says: questions === 0 ? count : `${count}, ${plural(questions, 'question')} answered`,
     },
+    ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
     ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
     ...(await checkChallenge(scene)),
   ];
 }
+
+/** Only the author can tell whether the option that wins is the one that was meant. */
+const winners = ({ script }: Scene, steps: Played['steps']): Finding[] =>
+  script.flatMap(({ id, ask }, i) => {
+    const step = steps[i];
+    const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
+    if (right === undefined) return [];
+    return [{ ok: true, says: `step ${id}: the option that wins is ${right.id}, “${right.text}”` }];
+  });
 
 /** Only wrong answers show their `why`, so a right one that has it was meant to be wrong. */
 const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>

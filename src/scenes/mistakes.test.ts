@@ -60,8 +60,6 @@ test.each([
   ["until: leader('r1') and quiet()", 'Write `&&` instead of `and`'],
   ["until: leader('r1') is 's1'", 'Write `==` instead of `is`'],
   ["until: leader('r1') == s1", "in quotes: 's1'"],
-  ['until: 3 s', 'Write the duration as 3s'],
-  ['until: 2 seconds', 'Write the duration as 2s'],
   ['title: "Two" leaders', 'in quotes as a whole'],
   ["expect: [leader('r1') == 's1', 'a' == 'a']", 'in quotes as a whole'],
   ['title: `push` it', 'starts with this sign must be in quotes'],

@@ -250,7 +250,7 @@ class Check {
   /** A duration, or an expression. */
   until(text: string): string | null {
     const passes = durationOf(text);
-    if (passes === null) return durationMeant(text) ?? this.expression(text);
+    if (passes === null) return this.expression(text);
     return passes <= LONGEST_WAIT ? null : 'A step can wait at most 60m.';
   }
 
@@ -288,10 +288,4 @@ class Check {
       ? null
       : `${stranger} has no value yet. Bind it in this step or an earlier one: bind: { ${stranger}: … }`;
   }
-}
-
-/** `3 s` and `2 seconds` are 3s and 2s, which an expression would refuse in its own words. */
-function durationMeant(text: string): string | null {
-  const meant = /^\s*(\d+(?:\.\d+)?)\s*(ms|m|s)[a-z]*\s*$/i.exec(text);
-  return meant === null ? null : `Write the duration as ${meant[1]}${meant[2]?.toLowerCase()}.`;
 }

@@ -26,8 +26,10 @@ export type SceneRead =
 /** A scene from data, in the first of these languages that its texts have. Never throws for what it is given. */
 export function readScene(data: unknown, languages: readonly string[] = []): SceneRead {
   const format = fieldOf(data, 'format');
-  if (format !== SCENE_FORMAT)
-    return { ok: false, problem: { path: ['format'], message: formatProblem(format) } };
+  if (format !== SCENE_FORMAT) {
+    const missing = { path: ['format'], message: formatProblem(format) };
+    return { ok: false, problem: misspelled(data, ['format']) ?? missing };
+  }
   const checked = v.safeParse(SceneSchema, data, { abortEarly: true });
   if (!checked.success) return { ok: false, problem: issueProblem(checked.issues[0]) };
   const given = spoken(checked.output, languages) as Scene;
@@ -117,6 +119,13 @@ const text = (longest: number, wrong = 'must be text. Put it in quotes') =>
     v.maxLength(longest, `is longer than ${longest} characters`),
   );
 const line = text(LONGEST_LINE);
+/** A word of Loom's own, in which letter case means nothing. */
+const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
+  v.pipe(
+    v.unknown(),
+    v.transform((given) => (typeof given === 'string' ? given.toLowerCase() : given)),
+    schema,
+  );
 const DURATION = 'must be a duration of at most 60m, such as 1200ms or 5s';
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
 const duration = v.pipe(v.string(DURATION), v.check(isDuration, DURATION));
@@ -276,12 +285,18 @@ const challenge = v.strictObject({
   solved: words(120),
   because: v.optional(reasons, []),
   goals: v.pipe(
-    v.array(v.strictObject({ ...goal, end: v.exactOptional(v.literal(true)) })),
+    v.array(
+      v.pipe(
+        v.strictObject({ ...goal, end: v.exactOptional(v.boolean('must be true or false')) }),
+        // `end: false` is the default, and must give the same revision.
+        v.transform(({ end, ...rest }) => (end === true ? { ...rest, end } : rest)),
+      ),
+    ),
     v.minLength(1, 'is empty. A challenge needs a goal'),
     v.maxLength(8, 'has more than 8 goals'),
   ),
   never: v.optional(v.pipe(v.array(v.strictObject(goal)), v.maxLength(8)), []),
-  allow: v.pipe(v.array(text(40)), v.minLength(1, 'is empty. Allow at least one command')),
+  allow: v.pipe(v.array(anyCase(text(40))), v.minLength(1, 'is empty. Allow at least one command')),
   rules: v.optional(
     v.pipe(
       v.array(v.strictObject({ rule: text(60), text: words(120) })),
@@ -324,10 +339,10 @@ const SceneSchema = v.strictObject({
       [],
     ),
   }),
-  start: v.optional(v.nullable(v.literal('empty', 'must be empty, or left out')), null),
+  start: v.optional(v.nullable(anyCase(v.literal('empty', 'must be empty, or left out'))), null),
   steer: v.optional(v.pipe(v.array(steer), v.maxLength(40, 'has more than 40 entries')), []),
   picture: v.optional(
-    v.nullable(v.picklist(PICTURES, `must be ${PICTURES.join(', ')}, or left out`)),
+    v.nullable(anyCase(v.picklist(PICTURES, `must be ${PICTURES.join(', ')}, or left out`))),
     null,
   ),
   script: v.pipe(
@@ -349,11 +364,29 @@ function issueProblem(issue: v.BaseIssue<unknown>): SceneProblem {
   const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
   const key = path.at(-1) ?? '';
   if (issue.kind === 'schema' && issue.type === 'strict_object') {
-    if (issue.received === 'undefined') return { path, message: 'is missing. Add it.' };
+    if (issue.received === 'undefined')
+      return (
+        misspelled(issue.path?.at(-1)?.input, path) ?? { path, message: 'is missing. Add it.' }
+      );
     if (issue.expected === 'never') return { path, message: strangerWords(String(key)) };
     return { path, message: 'must have fields, such as { id: elect }.' };
   }
   return { path, message: `${ownWords(issue).replace(/\.$/, '')}.` };
+}
+
+/** A field that is missing from `fields` may stand there in another spelling, such as `Say`. */
+function misspelled(fields: unknown, path: ScenePath): SceneProblem | null {
+  const wanted = String(path.at(-1));
+  const names = typeof fields === 'object' && fields !== null ? Object.keys(fields) : [];
+  const typed = closestWord(
+    wanted,
+    names.filter((name) => !FIELDS.includes(name)),
+  );
+  if (typed === null || names.includes(wanted)) return null;
+  return {
+    path: [...path.slice(0, -1), typed],
+    message: `is not a field here. Did you mean \`${wanted}\`?`,
+  };
 }
 
 const SHAPES: Readonly<Record<string, string>> = {
@@ -363,9 +396,9 @@ const SHAPES: Readonly<Record<string, string>> = {
 };
 
 /** The schema's own message, or else the shape that it expects. */
-function ownWords({ type, message }: v.BaseIssue<unknown>): string {
+function ownWords({ type, message, expected }: v.BaseIssue<unknown>): string {
   if (!message.startsWith('Invalid ')) return message;
-  return SHAPES[type] ?? 'does not belong here: see lab/scene-format.ts';
+  return SHAPES[type] ?? `must be ${expected ?? 'another value'}`;
 }
 
 const FIELDS = [SceneSchema, SceneSchema.entries.cluster, step, ask, option, challenge].flatMap(

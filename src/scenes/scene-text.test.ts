@@ -116,7 +116,7 @@ test.each([
   ["leader('r1') == 's1'", '99999999m', 'script[0] (leads).until', 'at most 60m'],
   ['seed: 7', 'seed: -7', 'seed', 'from 0 to 4294967295'],
   ['loom/1', 'loom/2', 'format', 'Open it with a newer version'],
-  ['format: loom/1', 'form: loom/1', 'format', 'is missing'],
+  ['format: loom/1', 'form: loom/1', 'form', 'Did you mean `format`?'],
   ['title: A write', 'title: [', 'Line ', 'valid YAML'],
   ['title: A write', 'title: *other', 'Line 3, column 8', 'Write the value out'],
   ['seed: 7', 'seed: 7\nseed: 8', 'Line 5', 'twice'],

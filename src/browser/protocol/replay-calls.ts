@@ -10,6 +10,7 @@ import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/find-story.ts';
 import type { StoryAnswer } from '../../storm/tell-story.ts';
 import type { Answering } from './rpc.ts';
@@ -19,6 +20,7 @@ export interface ReplayCalls {
   know(challenges: readonly Scene[]): void;
   grade(found: FoundHandIn): Grade;
   sceneFromRun: typeof sceneFromRun;
+  recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
   runTrial: typeof runTrial;
   /** Runs storms with the rule off, from this seed on. */
@@ -58,6 +60,7 @@ export function replayTable(): Answering<ReplayCalls> {
     },
     grade: (found) => gradeAny(found, graders, breathe),
     sceneFromRun,
+    recordingOfScript,
     handoutOf,
     runTrial,
     whatIf: (recording, change) => {

@@ -27,7 +27,7 @@ const NODE = {
   since: 'when it got its status',
 };
 
-const RECORDS: Readonly<Record<string, RecordKind>> = {
+export const RECORDS: Readonly<Record<string, RecordKind>> = {
   Region: {
     functions: ['region', 'regions'],
     sample: 'region(1)',

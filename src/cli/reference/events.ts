@@ -38,7 +38,7 @@ export function eventParts(): Parts {
 }
 
 /** The value of a variant's tag field, if that is one literal. */
-function tagOf({ fields }: Variant, tag = 'type'): string {
+export function tagOf({ fields }: Variant, tag = 'type'): string {
   const type = fields.find(({ name }) => name === tag)?.type;
   return type?.node.type === 'TSLiteralType' ? textOf(type.node, type.source).slice(1, -1) : '';
 }

@@ -27,6 +27,7 @@ import { TRIAL_KEYS_MAX, TRIAL_REGIONS_MAX } from '../../scenes/range-or-hash.ts
 import { MADE_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
 import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';
 import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
+import { SCRIPT_TIME_MAX } from '../../scenes/script-recording.ts';
 import * as cluster from '../../sim/cluster-config.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
 import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
@@ -62,6 +63,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Files and folders in a zip archive': countText(input.ARCHIVE_FILES_MAX),
     'Archives and mails inside each other': countText(input.NESTING_MAX),
     'Lines in a script': countText(LINES_MAX),
+    'Virtual time of a script that the page opens': time(SCRIPT_TIME_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson that Loom makes': characters(SCENE_LINK_MAX),
     'A link that Loom opens': characters(LINK_LENGTH_MAX),

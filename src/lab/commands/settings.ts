@@ -81,7 +81,7 @@ function config(args: Args): Action {
     );
   const words =
     SETTINGS[name].tikv === true || SETTINGS[name].tikv === false ? ['true', 'false'] : [];
-  const token = args.take('a value', { type: 'words', words });
+  const token = args.withUnit(args.take('a value', { type: 'words', words }));
   const value = valueOf(token.text, SETTINGS[name]);
   if (value === null)
     throw new LineProblem(
@@ -108,7 +108,7 @@ const VALUES = {
 
 /** Milliseconds, as settings hold them, of `15000` and of `15s`. */
 function valueOf(text: string, { unit }: Setting): number | boolean | null {
-  if (unit === 'switch') return text === 'true' ? true : text === 'false' ? false : null;
+  if (unit === 'switch') return /^true$/i.test(text) ? true : /^false$/i.test(text) ? false : null;
   const time = unit === 'ms' ? durationOf(text) : null;
   if (time !== null) return time / 1000;
   return text === '' || Number.isNaN(Number(text)) ? null : Number(text);

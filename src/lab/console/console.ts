@@ -3,7 +3,8 @@
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 
 import type { NodeId } from '../../tikv/ids.ts';
-import { Args, nodeOf, type Names } from '../syntax/line-args.ts';
+import { CURLY, straightened } from '../syntax/curly-quotes.ts';
+import { Args, durationOf, nodeOf, type Names } from '../syntax/line-args.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { unknownWord, verbOf } from './all.ts';
@@ -30,6 +31,12 @@ export const withoutTools = (line: string): string =>
 export function readLine(line: string, names: Names): LineRead {
   if (line.length > LONGEST)
     return { ok: false, reason: `A line has at most ${LONGEST} characters.`, from: null, to: null };
+  const read = readAsTyped(line, names);
+  const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
+  return again.ok ? again : read;
+}
+
+function readAsTyped(line: string, names: Names): LineRead {
   const { text, typedAt } = withBraces(withoutTools(line));
   try {
     const { tokens, background } = readWords(text);
@@ -50,12 +57,13 @@ const CONDITION = /^\s*(?:c\d+\s*:\s*)?(?:wait|sleep)\s+until\s+(?=[^{\s])/i;
  * `wait until x == 1` may omit the braces; the expression then runs to the end of the line, or to `within`. `typedAt`
  * maps a position in the new text back to the line.
  */
-function withBraces(line: string): { text: string; typedAt: (at: number) => number } {
+export function withBraces(line: string): { text: string; typedAt: (at: number) => number } {
   const from = CONDITION.exec(line)?.[0].length;
   if (from === undefined) return { text: line, typedAt: (at) => at };
   const words = [...line.slice(from).matchAll(/\S+/g)];
-  const within = words.length > 2 && words.at(-2)?.[0].toLowerCase() === 'within' ? 3 : 1;
-  const last = words.at(-within);
+  const wordAt = (back: number) => (words.length > back ? (words.at(-back)?.[0] ?? '') : '');
+  const isSpaced = /^within$/i.test(wordAt(3)) && durationOf(`${wordAt(2)}${wordAt(1)}`) !== null;
+  const last = words.at(isSpaced ? -4 : /^within$/i.test(wordAt(2)) ? -3 : -1);
   const to = from + (last === undefined ? 0 : last.index + last[0].length);
   return {
     text: `${line.slice(0, from)}{${line.slice(from, to)}}${line.slice(to)}`,

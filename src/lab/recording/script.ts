@@ -8,6 +8,8 @@
 //   put ann 43
 
 import { pdsProblem, withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
+import { SETTINGS, type SettingName } from '../../tikv/config.ts';
+import { durationOf } from '../syntax/line-args.ts';
 import { clusterProblem, refuse, seedProblem, type Read } from './recording-format.ts';
 
 export interface Script {
@@ -35,7 +37,7 @@ export const LINES_MAX = 100_000;
 export function readScript(text: string): Read<{ readonly script: Script }> {
   const head: Head = { stores: 3, clients: 1, seed: 1, settings: {} };
   const lines: ScriptLine[] = [];
-  const all = text.split(/\r?\n/);
+  const all = text.split(/\r\n?|\n/);
   if (all.length > LINES_MAX)
     return refuse(`The script has ${all.length} lines, and Loom reads at most ${LINES_MAX}.`);
   for (const [i, line] of all.entries()) {
@@ -53,10 +55,13 @@ export function readScript(text: string): Read<{ readonly script: Script }> {
 
 /** Null if the line was taken as part of the head; 'not a head' if it is a command. */
 function readHead(head: Head, line: string): string | null {
-  const [word = '', ...args] = line
+  const [typed = '', ...args] = line
     .replace(/\s#.*$/, '')
     .trim()
     .split(/\s+/);
+  const word = typed.toLowerCase();
+  // With a capital, `Stores` and `Stores s1` have always been the console's command.
+  if (word === 'stores' && typed !== word && !/^\d+$/.test(args.join(' '))) return 'not a head';
   switch (word) {
     case 'stores':
     case 'clients':
@@ -73,10 +78,14 @@ function readHead(head: Head, line: string): string | null {
       head.settings = withPds(head.settings, Number(args[0]));
       return pdsProblem(Number(args[0]));
     }
-    case 'set':
-      return args.length === 2
-        ? setSetting(head.settings, `${args[0]}=${args[1]}`)
+    case 'set': {
+      const [name = '', ...rest] = args.map((each) => each.toLowerCase());
+      const isTime = Object.hasOwn(SETTINGS, name) && SETTINGS[name as SettingName].unit === 'ms';
+      const time = isTime ? durationOf(rest.join(' ')) : null;
+      return time !== null || rest.length === 1
+        ? setSetting(head.settings, `${name}=${time === null ? rest[0] : time / 1000}`)
         : 'set needs a name and a value: set network.latency 40';
+    }
     default:
       return 'not a head';
   }

@@ -90,7 +90,16 @@ export class Args {
         to: this.#end,
       });
     this.#next += 1;
-    return token;
+    return want.type === 'duration' || want.type === 'share' ? this.withUnit(token) : token;
+  }
+
+  /** A number that was just taken, with the word at `place` if that is its unit: `5 s`, `30 %`. */
+  withUnit(token: Token, place = this.#next): Token {
+    const unit = this.#tokens[place];
+    if (unit?.type !== 'word' || !/^-?[\d.]+$/.test(token.text)) return token;
+    if (unit.text !== '%' && durationOf(`1 ${unit.text}`) === null) return token;
+    this.#tokens.splice(place, 1);
+    return { ...token, text: `${token.text}${unit.text}`, to: unit.to };
   }
 
   /** Takes all remaining words, each as a `want`. */
@@ -126,7 +135,7 @@ export class Args {
         from: this.#end,
         to: this.#end,
       });
-    return value;
+    return want.type === 'duration' ? this.withUnit(value, place) : value;
   }
 
   /** Is the next word this one (without quotes)? It stays. */
@@ -373,9 +382,9 @@ export const DURATIONS = 'a duration. Try 500ms or 2s.';
 
 /** In whole microseconds. Null if the text is not a duration. */
 export function durationOf(text: string): Micros | null {
-  const parts = /^(\d{1,9}(?:\.\d{1,6})?)(us|µs|ms|s|m)$/i.exec(text);
+  const parts = /^(\d{1,9}(?:\.\d{1,6})?)\s*(\p{L}+)$/u.exec(text);
   if (parts === null) return null;
-  const unit = DURATION_UNITS[(parts[2] as string).toLowerCase()] as number;
+  const unit = DURATION_UNITS.find(([names]) => names.test(parts[2] as string))?.[1] ?? Number.NaN;
   const micros = Number(parts[1]) * unit;
   const whole = Math.round(micros);
   return Math.abs(micros - whole) < 1e-6 * Math.max(1, whole) && Number.isSafeInteger(whole)
@@ -383,13 +392,12 @@ export function durationOf(text: string): Micros | null {
     : null;
 }
 
-const DURATION_UNITS: Readonly<Record<string, number>> = {
-  us: 1,
-  µs: 1,
-  ms: 1000,
-  s: 1_000_000,
-  m: 60_000_000,
-};
+const DURATION_UNITS: readonly (readonly [names: RegExp, micros: Micros])[] = [
+  [/^(?:[uµμ]s|microseconds?)$/i, 1],
+  [/^(?:ms|msecs?|milliseconds?)$/i, 1000],
+  [/^(?:s|secs?|seconds?)$/i, 1_000_000],
+  [/^(?:m|mins?|minutes?)$/i, 60_000_000],
+];
 
 /** Regions that a refusal names, of all that there are. */
 const NAMED = 12;

@@ -10,7 +10,16 @@ export interface NoteAction {
 
 export interface PageNote {
   /** A note replaces the earlier one on its topic, so there are never more notes than topics. */
-  readonly topic: 'copy' | 'file' | 'lesson' | 'draft' | 'progress' | 'frame' | 'browser' | 'bank';
+  readonly topic:
+    | 'copy'
+    | 'file'
+    | 'quotes'
+    | 'lesson'
+    | 'draft'
+    | 'progress'
+    | 'frame'
+    | 'browser'
+    | 'bank';
   readonly text: string;
   readonly actions?: readonly NoteAction[];
   /** It closes by itself after this many seconds. Without them, it stays until the user closes it. */

@@ -30,9 +30,11 @@ export interface EditorWishes {
 export interface Wrong {
   readonly line: number;
   readonly message: string;
+  /** The lesson plays all the same. */
+  readonly isWarning?: boolean;
 }
 
-const setWrong = StateEffect.define<Wrong | null>();
+const setWrong = StateEffect.define<readonly Wrong[]>();
 
 class Message extends WidgetType {
   readonly #words: string;
@@ -59,16 +61,15 @@ const wrong = StateField.define({
   update(marks, { effects, changes, state }) {
     const effect = effects.findLast((each) => each.is(setWrong));
     if (effect === undefined) return marks.map(changes);
-    if (effect.value === null) return Decoration.none;
-    const line = state.doc.line(Math.min(Math.max(1, effect.value.line), state.doc.lines));
-    return Decoration.set([
-      Decoration.line({ class: 'editor-wrong' }).range(line.from),
-      Decoration.widget({
-        widget: new Message(effect.value.message),
-        block: true,
-        side: 1,
-      }).range(line.to),
-    ]);
+    const all = effect.value.flatMap(({ line: number, message, isWarning }) => {
+      const line = state.doc.line(Math.min(Math.max(1, number), state.doc.lines));
+      const widget = new Message(isWarning === true ? `Warning: ${message}` : message);
+      return [
+        Decoration.line({ class: 'editor-wrong' }).range(line.from),
+        Decoration.widget({ widget, block: true, side: 1 }).range(line.to),
+      ];
+    });
+    return Decoration.set(all, true);
   },
   provide: (field) => EditorView.decorations.from(field),
 });
@@ -115,5 +116,5 @@ export function newLessonEditor(
   return new EditorView({ parent, state: EditorState.create({ doc: text, extensions }) });
 }
 
-export const showWrong = (view: EditorView, found: Wrong | null): void =>
+export const showWrong = (view: EditorView, found: readonly Wrong[]): void =>
   view.dispatch({ effects: setWrong.of(found) });

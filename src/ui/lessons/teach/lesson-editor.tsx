@@ -2,7 +2,9 @@
 
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { readSceneText } from '../../../scenes/scene-text.ts';
+import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
+import { typosOf } from '../../../scenes/scene-typos.ts';
+import { plural } from '../../../projections/state/format.ts';
 import guide from '../../../manual/writing-lessons.md?raw';
 import { Button } from '../../kit/button.tsx';
 import { offerFile } from '../../session/say-done.ts';
@@ -25,14 +27,14 @@ export function LessonEditor() {
   const { source } = useLive();
   const place = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView>(null);
-  const [wrong, setWrong] = useState<Wrong | null>(null);
+  const [wrong, setWrong] = useState<readonly Wrong[]>([]);
   const failure = useScene((state) => state.failure);
   const play = useCallback(() => {
     if (view.current === null) return;
     const text = view.current.state.doc.toString();
     const found = wrongIn(text);
     setWrong(found);
-    if (found !== null) return;
+    if (found.some(isMistake)) return;
     const { main } = view.current.state.selection;
     void openSceneText(text, { step: stepAt(text, main.head) });
   }, []);
@@ -65,7 +67,9 @@ export function LessonEditor() {
       [failed.reason, ...failed.values.map(({ text: part, value }) => `${part} is ${value}.`)].join(
         ' ',
       );
-    showWrong(view.current, wrong ?? (failed && message ? { line: failed.line, message } : null));
+    const played =
+      failed && message && !wrong.some(isMistake) ? [{ line: failed.line, message }] : [];
+    showWrong(view.current, [...wrong, ...played]);
   }, [wrong, failure]);
   return (
     <section className="editor" aria-label="Write a lesson">
@@ -95,19 +99,28 @@ export function LessonEditor() {
       </div>
       <div className="editor-text" ref={place} />
       <p className="editor-said" role="status">
-        {wrong === null
-          ? 'No mistakes. Press Ctrl Enter to play.'
-          : `Line ${wrong.line} has a mistake.`}
+        {statusOf(wrong)}
       </p>
     </section>
   );
 }
 
-/** The first mistake, with its line. */
-function wrongIn(text: string): Wrong | null {
+/** The first mistake, with its line; without one, the warnings. */
+function wrongIn(text: string): Wrong[] {
   const read = readSceneText(text);
-  if (read.ok) return null;
-  return read.mistake ?? { line: 1, message: read.reason };
+  if (!read.ok) return [read.mistake ?? { line: 1, message: read.reason }];
+  return [...(read.cuts ?? []), ...onLines(typosOf(read.scene), text)]
+    .toSorted((a, b) => a.line - b.line)
+    .map((each) => ({ ...each, isWarning: true }));
+}
+
+const isMistake = ({ isWarning }: Wrong): boolean => isWarning !== true;
+
+function statusOf(wrong: readonly Wrong[]): string {
+  const [first] = wrong;
+  if (first === undefined) return 'No mistakes. Press Ctrl Enter to play.';
+  if (isMistake(first)) return `Line ${first.line} has a mistake.`;
+  return `${plural(wrong.length, 'warning')}, from line ${first.line} on. Press Ctrl Enter to play anyway.`;
 }
 
 /** How many steps begin before the cursor; at least one. */

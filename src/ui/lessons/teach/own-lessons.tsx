@@ -30,7 +30,7 @@ export function OwnLessons() {
   const [said, setSaid] = useState<{ words: string; undo?: () => void } | null>(null);
   const say = (words: string, undo?: () => void) => setSaid({ words, ...(undo && { undo }) });
   const openFile = async () => {
-    const file = await askForFile('.yaml,.yml,.json', (name, reason) =>
+    const file = await askForFile('.yaml,.yml,.json,.txt', (name, reason) =>
       say(`Loom could not open ${name}. ${reason}`),
     );
     if (file === null) return;

@@ -14,7 +14,16 @@ import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
-import { askForFile, offerFile, say, sayOpened, undoStartOver } from '../../session/say-done.ts';
+import {
+  askForFile,
+  offerFile,
+  say,
+  sayOpened,
+  undoStartOver,
+  type ChosenFile,
+} from '../../session/say-done.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { showStatus } from '../../session/viewer-store.ts';
 import './clusters.css';
 
 export function ClusterMenu() {
@@ -91,10 +100,28 @@ async function saveRecording(session: Session): Promise<void> {
   offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
 }
 
+/** A script is run to its end in a thread of its own, and its recording is opened. */
+async function played({ name, text }: ChosenFile) {
+  showStatus(`open ${name}`, 'Running the script.');
+  const { startReplays } = await import('../../../browser/page/replays.ts');
+  const { call, end } = await startReplays([]);
+  try {
+    const read = await call.recordingOfScript(text);
+    const [note] = read.ok ? read.notes : [];
+    if (note !== undefined) showNote({ topic: 'quotes', text: `${name}: ${note}` });
+    return read;
+  } finally {
+    end();
+  }
+}
+
 /** A file becomes a cluster of its own; a damaged one changes nothing and says where it is wrong. */
 async function openRecording(session: Session): Promise<void> {
-  const file = await askForFile('.json,application/json');
+  const file = await askForFile('.json,.txt,.loom,application/json');
   if (file === null) return;
-  const done = await session.importRecording(file.text);
+  const read = /^\s*\{/.test(file.text)
+    ? ({ ok: true, recording: file.text } as const)
+    : await played(file);
+  const done = read.ok ? await session.importRecording(read.recording) : read;
   sayOpened(file, done, 'It runs in its own cluster.');
 }

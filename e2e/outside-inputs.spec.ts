@@ -1,0 +1,155 @@
+// Files from outside the project, each with its right result on the command line and in the page. `LOOM_INPUTS` names
+// their folder; without it there is nothing to test.
+
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { decodeText } from '../src/lab/files/decode.ts';
+import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/files.ts';
+import { openStopped } from './support/live-page.ts';
+import { expect, test } from './support/test.ts';
+
+const folder = process.env['LOOM_INPUTS'];
+const QUERY = '?seed=7&host=one&storage=memory';
+
+const ANN = /^Ann Lee,Solved,1 of 1,,4,0,,,/;
+const MOODLE = [ANN, /^Bo Kim,Solved,/, /^Zoë 李,Solved,/];
+const HAND_INS: Readonly<Record<string, readonly RegExp[]>> = {
+  'apostrophe.txt': [
+    /^Bo O'Brien,Solved,1 of 1,,4,0,/,
+    /^Zoe \(group 2\),Solved/,
+    /^Bo Kim,Solved/,
+  ],
+  'bom.json': [ANN],
+  copied: [/^Ann Lee,Solved,.*,Cy Diaz,/, /^Cy Diaz,Solved,.*,Ann Lee,.*Cy Diaz_104/],
+  'form-cut-links.csv': [
+    ANN,
+    /^Zoë 李,.*link is incomplete/,
+    /^Bo Kim,.*end of this link is missing/,
+  ],
+  'form-without-names.csv': [
+    /^Ann Lee,Solved,.*,Cy Diaz,/,
+    /^Cy Diaz,Solved,.*,Ann Lee,/,
+    /^Bo Kim,Solved,1 of 1,,4,0,,/,
+    /^Dee Fox,.*no link to a run/,
+    /^Ed Gray,.*has no run/,
+  ],
+  'full-stop.txt': [ANN],
+  moodle: MOODLE,
+  'moodle.zip': MOODLE,
+  'utf16.txt': [ANN],
+  'wrapped.txt': [ANN],
+};
+
+/** The exit code of `check`, and what it says. With 1 the lesson plays and the editor warns; with 2 both refuse it. */
+const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> = {
+  'bind-order.yaml': [0, /1 step happens/],
+  'capital-allow.yaml': [0, /solution 1: solved/],
+  'capital-field.yaml': [2, /Line 27, .*Say: .*`say`/],
+  'comma-in-hint.yaml': [1, /comma needs quotes/],
+  'comma-in-option.yaml': [2, /comma needs quotes/],
+  'curly-condition.yaml': [0, /solution 1: solved/],
+  'curly-say.yaml': [2, /curly quotes/],
+  'end-false.yaml': [0, /solution 1: solved/],
+  'five-stores.yaml': [0, /wrong way 1: not solved: Two stores are down\n/],
+  'hash-in-say.yaml': [1, /`#` starts a comment/],
+  'slow-disk.yaml': [0, /wins is no, “It does not wait”/],
+  'typo-in-answer.yaml': [1, /`op\(2\)` has no field `done`/],
+  'typo-in-expect.yaml': [1, /no field `down`[^]*no field `leeder`/],
+  'typo-in-never.yaml': [1, /no field `down`/],
+  'utf-16.yaml': [0, /wins is no/],
+  'windows-1252.yaml': [0, /read as Windows-1252/],
+};
+
+/** A condition that holds in the end, and what both doors must note. */
+const SCRIPTS: Readonly<Record<string, readonly [holds: string, note?: RegExp]>> = {
+  'capital-stores.txt': ['stores().length == 5'],
+  'cr-only.txt': ["key('a').value == '1'"],
+  'curly-key.txt': ['op(2).ended', /curly quotes of ‘name’/],
+  'five-seconds.txt': ['now >= 5000'],
+  'lock-renewed.txt': ["txn('A').committed"],
+  'recording-bom.json': ['now > 0'],
+  'utf-16.txt': ["key('a').value == '1'"],
+  'windows-1252.txt': ["key('café').value == '1'", /read as Windows-1252/],
+};
+
+function loom(...args: string[]) {
+  const program = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', ...args];
+  const { status, stdout, stderr } = spawnSync(process.execPath, program, { encoding: 'utf8' });
+  return { status, stdout, all: stdout + stderr };
+}
+
+/** Each file with its path and its right result. A file without one fails the test. */
+function filesOf<Right>(kind: string, table: Readonly<Record<string, Right>>) {
+  const place = resolve(folder ?? '', kind);
+  expect(readdirSync(place).toSorted()).toEqual(Object.keys(table));
+  return Object.entries(table).map(([name, right]) => ({ name, path: join(place, name), right }));
+}
+
+if (folder !== undefined) {
+  // The first call of `loom` bundles it, which two workers must not do at once.
+  test.describe.configure({ mode: 'default' });
+
+  test('hand-ins', async ({ page }) => {
+    await openStopped(page, QUERY);
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    await page.getByRole('button', { name: /^Hand-ins/ }).click();
+    const rowsOf = (csv: string) => csv.trim().split('\r\n').slice(1);
+    for (const { name, path, right } of filesOf('hand-ins', HAND_INS)) {
+      const rows = right.map((row) => expect.stringMatching(row));
+      expect.soft(rowsOf(loom('grade', 'stop-writes', path).stdout), name).toEqual(rows);
+      await dropOn(page, page.getByLabel('Links'), [path]);
+      expect.soft(rowsOf(await savedTable(page)), name).toEqual(rows);
+      await page.getByRole('button', { name: 'Clear' }).click();
+    }
+  });
+
+  test('lessons', async ({ page }) => {
+    const files = filesOf('lessons', LESSONS);
+    await openStopped(page, QUERY);
+    await page.getByRole('button', { name: 'Lessons' }).click();
+    for (const { name, path, right } of files) {
+      const [status, says] = right;
+      expect
+        .soft(loom('check', path), name)
+        .toMatchObject({ status, all: expect.stringMatching(says) });
+      await chooseWith(page, page.getByRole('button', { name: 'Open a lesson from a file' }), path);
+      if (status === 2) {
+        await expect(page.getByText(`could not open ${name}`)).toContainText(says);
+        continue;
+      }
+      await expect(page.locator('.learn-title')).toHaveText(/^(?:Two values|How many|Does one)/);
+      if (name === 'windows-1252.yaml') {
+        await expect(page.getByText(says)).toBeVisible();
+        await expect(page.locator('.lesson-say')).toContainText('Läden');
+      }
+      if (name === 'bind-order.yaml') {
+        // The address of a lesson of one's own is its link.
+        await expect(page).toHaveURL(/#s=1\./);
+        await page.reload();
+        await expect(page.locator('.lesson-say')).toContainText(/leads term \d/);
+      }
+      await page.getByRole('button', { name: 'Lessons' }).click();
+    }
+    await page.getByRole('button', { name: 'Write a lesson' }).click();
+    for (const { path, right } of files.filter((file) => file.right[0] === 1)) {
+      await page.getByRole('textbox', { name: 'Lesson' }).fill(decodeText(readFileSync(path)).text);
+      await expect(page.locator('.editor-text')).toContainText(right[1]);
+      await expect(page.locator('.editor-said')).toContainText('warning');
+    }
+  });
+
+  test('scripts', async ({ page }) => {
+    for (const { name, path, right } of filesOf('scripts', SCRIPTS)) {
+      const [holds, note = /hash/] = right;
+      const run = loom('run', path, '--expect', holds);
+      expect.soft(run, name).toMatchObject({ status: 0, all: expect.stringMatching(note) });
+      if (name === 'recording-bom.json') expect(run.stdout).toContain('96d3245b6ac07229');
+      await openStopped(page, QUERY);
+      await openRecordingFile(page, path);
+      await expect(page.getByText('It runs in its own cluster.').first()).toBeVisible();
+      if (right[1] !== undefined) await expect(page.getByText(note)).toBeVisible();
+      expect.soft(run.stdout, name).toContain(await page.evaluate(() => window.lab.hash()));
+    }
+  });
+}

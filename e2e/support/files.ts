@@ -1,0 +1,37 @@
+// Gives files to the page as a user does: through a file chooser, or by dropping them.
+
+import { expect, type Locator, type Page } from './test.ts';
+
+type Files = Parameters<Locator['setInputFiles']>[0];
+
+export async function chooseWith(page: Page, control: Locator, files: Files): Promise<void> {
+  const chosen = page.waitForEvent('filechooser');
+  await control.click();
+  await (await chosen).setFiles(files);
+}
+
+/** A real drop, so that a folder arrives as it does from a file manager. */
+export async function dropOn(page: Page, target: Locator, paths: readonly string[]): Promise<void> {
+  await expect(target).toBeVisible();
+  const { x = 0, y = 0 } = (await target.boundingBox()) ?? {};
+  const devtools = await page.context().newCDPSession(page);
+  const data = { items: [], files: [...paths], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await devtools.send('Input.dispatchDragEvent', { type, x: x + 20, y: y + 20, data });
+  await devtools.detach();
+}
+
+/** The table of Hand-ins as it is saved, once all runs are replayed. */
+export async function savedTable(page: Page): Promise<string> {
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save as a table (CSV)' }).click();
+  return Buffer.concat(await (await (await download).createReadStream()).toArray()).toString();
+}
+
+export async function openRecordingFile(page: Page, files: Files): Promise<void> {
+  await page
+    .getByRole('button', { name: /^Cluster|^Imported|^Opened/ })
+    .first()
+    .click();
+  await chooseWith(page, page.getByRole('menuitem', { name: 'Open a recording' }), files);
+}

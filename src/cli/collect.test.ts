@@ -1,0 +1,74 @@
+// No student disappears: each submission in a folder gets its row, with the right name and the reason.
+
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { collect } from '../lab/files/collect.ts';
+import { writeLink } from '../lab/recording/moment-link.ts';
+import { gradeAny, Grader, gradesAsCsv, gradesAsSpreadsheet, type Grade } from '../scenes/grade.ts';
+import { writeHandIn } from '../scenes/hand-in.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { handInOf } from '../scenes/submission.ts';
+import { readTable } from '../lab/files/table.ts';
+import { sceneNamed } from './scenes.ts';
+import { sourcesUnder } from './sources.ts';
+
+test('a folder with copies, a form, a mail and things that are no runs', async () => {
+  const scene = sceneNamed('two-leaders');
+  const { lab } = await playScene(scene);
+  for (const line of [...must(scene.challenge?.solution[0], 'a solution'), 'wait 5s'])
+    await lab.run(line);
+  const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: __BUILD_ID__ };
+  const made = writeLink(moment);
+  const link = (by: string) =>
+    `https://loom.example/?challenge=two-leaders&by=${by}&hints=0${made.ok ? made.fragment : ''}`;
+  const file = writeHandIn({ challenge: 'two-leaders', by: 'Mia Park', hints: 0, moment });
+  const files = {
+    'Mia Park_1_assignsubmission_file/run.json': Buffer.from(`\uFEFF${file}`, 'utf16le'),
+    'Mia Park_1_assignsubmission_onlinetext/onlinetext.html': `<p>${link('Mia')}.</p>`,
+    'Tom Roy_2_assignsubmission_file/run.json': file,
+    'again.txt': link('Mia+Park'),
+    'form.csv': `Week 3\nName;Link\n=1+1;${link('')}\nNoor;${link('Noor').split('#')[0]}\nSam;\n`,
+    'hara.eml': `From: Pat <pat@example.org>\n\n${link("Kim+O'Hara")}`,
+    'lizoe_7_5001_shot.png': Buffer.from('\x89PNG', 'latin1'),
+  };
+  const folder = mkdtempSync(join(tmpdir(), 'loom-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content);
+  }
+  mkdirSync(join(folder, 'Uma Sen_3_assignsubmission_file'));
+  symlinkSync(join(folder, 'gone'), join(folder, 'vic.txt'), 'junction');
+
+  const graders = [new Grader(scene, __BUILD_ID__)];
+  const grades: Grade[] = [];
+  for await (const each of collect(sourcesUnder(folder)))
+    grades.push(await gradeAny(handInOf(each), graders));
+  const rows = readTable(gradesAsCsv(grades)).map(({ cells }) => cells);
+  expect(
+    rows.slice(1).map(([name, result, , , , , , note]) => `${name}: ${result}: ${note}`),
+  ).toEqual(
+    [
+      /^Mia Park: Solved: $/,
+      /^Mia Park: Solved: $/,
+      /^Tom Roy: Solved: The name in the hand-in is Mia Park/,
+      /^Uma Sen: Cannot be read: This folder is empty/,
+      /^Mia Park: Solved: $/,
+      /^'=1\+1: Solved: $/,
+      /^Noor: Cannot be read: This link is incomplete/,
+      /^Sam: Cannot be read: There is no link to a run in this row/,
+      /^Kim O'Hara: Solved: It was sent by Pat/,
+      /^lizoe: Cannot be read: This is a picture/,
+      /^vic: Cannot be read: This file cannot be read/,
+    ].map((pattern) => expect.stringMatching(pattern)),
+  );
+  // Her own second hand-in is no copy, but the same name from elsewhere may be one.
+  expect(rows[1]?.[6]).toBe("Tom Roy, Mia Park (again.txt), =1+1 and Kim O'Hara");
+  expect(gradesAsCsv(grades)).toMatch(/^name,.*,note,file\r\n/);
+  expect(gradesAsSpreadsheet(grades)).toMatch(
+    /^\uFEFFname,.*,file,place,challenge\r\n[^]*form\.csv,row 3,two-leaders/,
+  );
+});

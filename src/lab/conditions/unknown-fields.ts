@@ -1,0 +1,139 @@
+// Finds the fields and events that a condition names and that do not exist. They evaluate to null, so a typo would quietly
+// turn an answer around. Nothing is run, so branches that are never taken and predicates over empty lists are covered.
+
+import { assertNever } from '../../base/assert.ts';
+import { closestWord } from '../../base/closest-word.ts';
+import type { Argument, Expression } from '../../base/expression.ts';
+import type { Shape } from './shape.ts';
+import { EVENT_SHAPES, FUNCTION_SHAPES } from './shapes.ts';
+
+export type Scope = ReadonlyMap<string, Shape>;
+
+/** The shape of the condition's value, and a sentence for each thing that does not exist. `scope` has the bound names. */
+export function unknownFields(
+  expression: Expression,
+  text: string,
+  scope: Scope,
+): { readonly shape: Shape; readonly problems: readonly string[] } {
+  const walk = new Walk(text);
+  return { shape: walk.shape(expression, scope), problems: [...walk.problems] };
+}
+
+const isList = (shape: Shape): shape is readonly [Shape] => Array.isArray(shape);
+const itemOf = (shape: Shape): Shape => (isList(shape) ? shape[0] : shape === 0 ? 0 : null);
+
+/** What either of two values may have. */
+function either(a: Shape, b: Shape): Shape {
+  if (a === null || b === null) return null;
+  if (a === 0 || b === 0 || a === b) return a === 0 ? b : a;
+  if (isList(a) || isList(b)) return isList(a) && isList(b) ? [either(a[0], b[0])] : null;
+  const shared = Object.keys(a).filter((field) => Object.hasOwn(b, field));
+  const both = shared.map((field): [string, Shape] => [
+    field,
+    either(a[field] ?? null, b[field] ?? null),
+  ]);
+  return { ...a, ...b, ...Object.fromEntries(both) };
+}
+
+const HISTORY: ReadonlySet<string> = new Set(['seen', 'count', 'first', 'last', 'ev']);
+const WITHOUT_FIELDS: ReadonlySet<string> = new Set([
+  'leader',
+  'leaders',
+  'quiet',
+  'position',
+  'broken',
+  'ruleOff',
+]);
+
+class Walk {
+  readonly problems = new Set<string>();
+  readonly #text: string;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  shape(node: Expression, scope: Scope): Shape {
+    const of = (inner: Expression) => this.shape(inner, scope);
+    switch (node.type) {
+      case 'literal':
+        return 0;
+      case 'list':
+        return [node.items.map(of).reduce(either, 0)];
+      case 'name':
+        return scope.get(node.name) ?? (node.name === 'now' ? 0 : null);
+      case 'member':
+        return this.#member(node, of(node.of));
+      case 'unary':
+        of(node.operand);
+        return 0;
+      case 'binary': {
+        const [left, right] = [of(node.left), of(node.right)];
+        return ['&&', '||', '??'].includes(node.operator) ? either(left, right) : 0;
+      }
+      case 'choice':
+        of(node.condition);
+        return either(of(node.then), of(node.otherwise));
+      case 'call':
+        return this.#call(node, scope);
+      case 'method':
+        return this.#method(node, scope);
+    }
+    return assertNever(node);
+  }
+
+  /** `item` is what a predicate is given. */
+  #arguments(args: readonly Argument[], item: Shape, scope: Scope): Shape[] {
+    return args.map((each) =>
+      each.type === 'arrow'
+        ? this.shape(each.body, new Map(scope).set(each.parameter, item))
+        : this.shape(each, scope),
+    );
+  }
+
+  #call({ name, args }: Expression & { type: 'call' }, scope: Scope): Shape {
+    const event = HISTORY.has(name) ? this.#event(args[0]) : null;
+    this.#arguments(args, event, scope);
+    if (name === 'first' || name === 'last') return event;
+    if (name === 'ev') return [event];
+    return HISTORY.has(name) || WITHOUT_FIELDS.has(name) ? 0 : (FUNCTION_SHAPES[name] ?? null);
+  }
+
+  #event(type: Argument | undefined): Shape {
+    if (type?.type !== 'literal' || typeof type.value !== 'string') return null;
+    if (Object.hasOwn(EVENT_SHAPES, type.value))
+      return either({ node: 0, n: 0, t: 0 }, EVENT_SHAPES[type.value] ?? null);
+    const near = closestWord(type.value, Object.keys(EVENT_SHAPES));
+    const remedy = near === null ? 'The manual lists all events.' : `Did you mean \`${near}\`?`;
+    this.problems.add(`There is no event \`${type.value}\`. ${remedy}`);
+    return null;
+  }
+
+  #method({ of, name, args }: Expression & { type: 'method' }, scope: Scope): Shape {
+    const list = this.shape(of, scope);
+    const [result = null] = this.#arguments(args, itemOf(list), scope);
+    if (name === 'map') return [result];
+    if (name === 'find' || name === 'at') return itemOf(list);
+    return name === 'filter' || name === 'sort' || name === 'slice' ? list : 0;
+  }
+
+  #member({ of, field }: Expression & { type: 'member' }, shape: Shape): Shape {
+    if (shape === null) return null;
+    const missing = `\`${this.#text.slice(of.from, of.to).slice(0, 80)}\` has no field \`${field}\`.`;
+    if (shape === 0 || isList(shape)) {
+      if (field === 'length') return 0;
+      if (/^\d+$/.test(field)) return itemOf(shape);
+      const remedy =
+        shape === 0
+          ? 'It is not a record.'
+          : 'It is a list: use `.length`, `.at(0)` or `.some(…)`.';
+      this.problems.add(`${missing} ${remedy}`);
+      return null;
+    }
+    if (Object.hasOwn(shape, field)) return shape[field] ?? null;
+    const near = closestWord(field, Object.keys(shape));
+    const meant = near === null ? '' : ` Did you mean \`${near}\`?`;
+    this.problems.add(`${missing}${meant} Its fields are ${Object.keys(shape).join(', ')}.`);
+    return null;
+  }
+}

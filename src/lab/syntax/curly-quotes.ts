@@ -1,0 +1,18 @@
+// Word processors and phones turn quotes into curly ones. Where a line makes no sense with them, it is read with straight
+// ones. Where it does, they stay part of the key or the value, as they always have, and the user is told.
+
+export const CURLY = /[‘’‚“”„]/;
+
+/** Has the same length, so places in it stay true. An apostrophe between letters stays. */
+export const straightened = (text: string): string =>
+  text.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’‚]|[‘’‚](?!\p{L})/gu, "'");
+
+/** A warning if one word of the line is in curly quotes, which are then stored with it; else null. */
+export function curlyNote(line: string): string | null {
+  if (!CURLY.test(line)) return null;
+  const bare = line.replace(/(?<=^|\s)(?:"[^"]*"|'[^']*'|\{[^}]*\}|#.*)/g, '');
+  const word = /(?<=\s)[‘‚“„][^\s‘‚“„]*[‘’“”](?=\s|$)/.exec(bare)?.[0];
+  return word === undefined
+    ? null
+    : `The curly quotes of ${word} are part of the key or value. If they are not meant to be, write ${straightened(word)}.`;
+}

@@ -1,0 +1,79 @@
+// Text that YAML has cut without a word: at a `#`, which starts a comment, at a comma between brackets, or after a `!`.
+
+import { isMap, isPair, isScalar, isSeq, visit, type Document, type Scalar } from 'yaml';
+
+export interface Cut {
+  /** The offset in the scene's text. */
+  readonly at: number;
+  readonly message: string;
+}
+
+/** Fields that people read, and those among them that are whole sentences. */
+const SENTENCES = /^(?:say|why|question|task|solved|because|hints)$/;
+const LABELS = /^(?:title|text|note|name|tag|rule)$/;
+const LANGUAGE = /^(?!id|do|hi|to|ms)[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
+const ENDS = /[.?!…。？！][)"'”’]*$/;
+
+const isPlain = (node: unknown): node is Scalar => isScalar(node) && node.type === 'PLAIN';
+const wordsOf = ({ source = '' }: Scalar): string => source;
+const shown = (text: string): string => `"${text.length > 70 ? `…${text.slice(-70)}` : text}"`;
+
+export function cutsIn(document: Document.Parsed, text: string): Cut[] {
+  const cuts: Cut[] = [];
+  const comma = (before: Scalar, after: Scalar) => {
+    const [at = 0, end = 0] = [before.range?.[0], after.range?.[1]];
+    const message = `A comma ends this text after \`${wordsOf(before).slice(-40)}\`. Text with a comma needs quotes: ${shown(text.slice(at, end))}.`;
+    cuts.push({ at, message });
+  };
+  visit(document, (key, node, path) => {
+    const names = path.flatMap((each) =>
+      isPair(each) && isScalar(each.key) ? [String(each.key.value)] : [],
+    );
+    const field = names.findLast((name) => !LANGUAGE.test(name)) ?? '';
+    if (isScalar(node) && key !== 'key') cuts.push(...atHash(node, field, text), ...atTag(node));
+    if (isMap(node) && node.flow === true)
+      for (const [i, { key: name, value }] of node.items.entries()) {
+        const before = node.items[i - 1]?.value;
+        if (value === null && isScalar(name) && isPlain(before)) comma(before, name);
+      }
+    if (isSeq(node) && node.flow === true) {
+      const at = (i: number): unknown => node.items[i];
+      for (let i = 1; i < node.items.length; i++) {
+        const [before, after] = [at(i - 1), at(i)];
+        const later = node.items
+          .slice(i, i + 8)
+          .filter(isPlain)
+          .map(wordsOf);
+        if (isPlain(before) && isPlain(after) && goesOn(wordsOf(before), later, field))
+          comma(before, after);
+      }
+    }
+  });
+  return cuts.toSorted((a, b) => a.at - b.at);
+}
+
+/** Whether an item of a list between brackets reads as if the next one were its second half. */
+function goesOn(before: string, later: readonly string[], field: string): boolean {
+  if (before.split('(').length > before.split(')').length) return true;
+  if (!SENTENCES.test(field) || ENDS.test(before)) return false;
+  return !/^\p{Lu}/u.test(later[0] ?? '') || later.some((each) => ENDS.test(each));
+}
+
+/** A comment that was meant as one has a space after its `#`, and follows a text that looks finished. */
+function atHash(node: Scalar, field: string, text: string): Cut[] {
+  const isSentence = SENTENCES.test(field);
+  if (!isPlain(node) || !(isSentence || LABELS.test(field))) return [];
+  const [at = 0, end = 0] = node.range ?? [];
+  const [, gap = '', comment] = /^([ \t]*)#(.*)/.exec(text.slice(end, end + 500)) ?? [];
+  if (comment === undefined) return [];
+  const isOpen = gap.length <= 1 && !ENDS.test(wordsOf(node));
+  const isCut = /^[^\s#]|^ \d/.test(comment) || (isOpen && (isSentence || ENDS.test(comment)));
+  const whole = shown(`${wordsOf(node)}${gap}#${comment}`.trim());
+  const message = `\`#\` starts a comment, so the rest of this line is lost. Put the text in quotes: ${whole}. Or move the comment to a line of its own.`;
+  return isCut ? [{ at, message }] : [];
+}
+
+const TAG = 'YAML takes a `!` at the start for a tag, and drops it. Put the whole text in quotes.';
+
+const atTag = ({ tag, range }: Scalar): Cut[] =>
+  tag?.startsWith('!') === true ? [{ at: range?.[0] ?? 0, message: TAG }] : [];

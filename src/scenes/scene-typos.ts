@@ -1,0 +1,86 @@
+// What is misspelled in a scene that plays all the same: a field or an event in any of its conditions, or a key in curly
+// quotes. `check` reports these as errors and the editor as warnings, but the reader accepts them, as it always has.
+
+import { parseExpression } from '../base/expression-parser.ts';
+import type { Value } from '../base/expression.ts';
+import { JournalTail } from '../lab/conditions/journal-tail.ts';
+import type { Shape } from '../lab/conditions/shape.ts';
+import { unknownFields } from '../lab/conditions/unknown-fields.ts';
+import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
+import { withBraces } from '../lab/console/console.ts';
+import { refereeFunctions } from '../lab/referee.ts';
+import type { Scene, ScenePath, SceneProblem, Step } from '../lab/scene-format.ts';
+import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+import { readWords } from '../lab/syntax/line-tokens.ts';
+import { newWorld } from '../projections/state/world.ts';
+
+type Bound = Map<string, Shape>;
+
+export function typosOf({ script, challenge }: Scene): SceneProblem[] {
+  const typos = new Typos();
+  const bound: Bound = new Map();
+  typos.steps(script, ['script'], bound);
+  if (challenge === null) return typos.found;
+  const { goals, never, because, solution, wrong } = challenge;
+  for (const [field, list] of Object.entries({ goals, never, because }))
+    for (const [i, { when = '' }] of list.entries())
+      typos.condition(when, ['challenge', field, i, 'when'], bound);
+  for (const [field, attempts] of Object.entries({ solution, wrong }))
+    for (const [i, lines] of attempts.entries()) typos.lines(lines, ['challenge', field, i], bound);
+  return typos.found;
+}
+
+class Typos {
+  readonly found: SceneProblem[] = [];
+  readonly #known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
+  readonly #functions = {
+    ...this.#known.functions,
+    ...refereeFunctions(
+      () => [],
+      () => null,
+    ),
+  };
+
+  steps(steps: readonly Step[], path: ScenePath, bound: Bound): void {
+    for (const [i, { ask, until, bind, expect, do: lines }] of steps.entries()) {
+      const at = (...more: ScenePath) => [...path, i, ...more];
+      for (const [j, { world }] of (ask?.options ?? []).entries())
+        this.steps(world?.script ?? [], at('ask', 'options', j, 'world', 'script'), new Map(bound));
+      this.lines(lines, at('do'), bound);
+      this.condition(until ?? '', at('until'), bound);
+      for (const [name, text] of Object.entries(bind))
+        bound.set(name, this.condition(text, at('bind', name), bound));
+      for (const [j, text] of expect.entries()) this.condition(text, at('expect', j), bound);
+      this.condition(ask?.answer ?? '', at('ask', 'answer'), bound);
+    }
+  }
+
+  lines(lines: readonly string[], path: ScenePath, bound: Bound): void {
+    for (const [i, line] of lines.entries()) {
+      const message = curlyNote(line);
+      if (message !== null) this.found.push({ path: [...path, i], message });
+      for (const text of conditionsIn(line)) this.condition(text, [...path, i], bound);
+    }
+  }
+
+  /** The reader has refused what does not parse, so such a text is a duration or empty. */
+  condition(text: string, path: ScenePath, bound: Bound): Shape {
+    const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
+    const names = { ...this.#known.names, ...Object.fromEntries(own) };
+    const parsed = parseExpression(text, { names, functions: this.#functions });
+    if (!parsed.ok) return null;
+    const { shape, problems } = unknownFields(parsed.expression, text, bound);
+    this.found.push(...problems.map((message) => ({ path, message })));
+    return shape;
+  }
+}
+
+function conditionsIn(line: string): string[] {
+  try {
+    const { tokens } = readWords(withBraces(line).text);
+    return tokens.filter(({ type }) => type === 'braces').map(({ text }) => text);
+  } catch {
+    // The console reads such a line only after it has straightened its quotes.
+    return [];
+  }
+}

@@ -1,0 +1,38 @@
+// Runs a script to its end and gives its recording, so that the page can open a script as `loom run` does.
+
+import { startInMemory } from '../lab/in-memory.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { readScript } from '../lab/recording/script.ts';
+import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+
+/** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
+export const SCRIPT_TIME_MAX = 600_000_000;
+
+/** `notes` has a warning for each line that may not mean what it seems to. */
+export async function recordingOfScript(
+  text: string,
+): Promise<Read<{ readonly recording: string; readonly notes: readonly string[] }>> {
+  const read = readScript(text);
+  if (!read.ok) return read;
+  const { seed, cluster, lines } = read.script;
+  if (lines.length === 0) return refuse('This is neither a recording nor a script with commands.');
+  let isLong = false;
+  const lab = await startInMemory({
+    ...{ seed, cluster },
+    onRecords: (records) => {
+      isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
+      if (isLong) throw new RangeError('the script runs too long');
+    },
+  });
+  const notes: string[] = [];
+  for (const { number, text: line } of lines) {
+    const answer = await lab.run(line).catch((error: Error) => refuse(error.message));
+    if (isLong) return refuse(TOO_LONG);
+    if (!answer.ok) return refuse(`Line ${number} of the script: ${answer.reason}`);
+    const note = curlyNote(line);
+    if (note !== null) notes.push(`Line ${number}: ${note}`);
+  }
+  return { ok: true, recording: lab.export(), notes };
+}
+
+const TOO_LONG = `This script runs for more than ${SCRIPT_TIME_MAX / 60_000_000} minutes of virtual time. Run it with loom run --save, and open that recording.`;
