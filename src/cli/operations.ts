@@ -32,7 +32,7 @@ export class OperationLog {
   }
 }
 
-function lineOf(found: Operation): string {
+export function lineOf(found: Operation): string {
   const { op, client, request, outcome, abandoned } = found;
   const open = abandoned ? 'then lost its power' : 'and has no answer yet';
   const words =

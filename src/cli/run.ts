@@ -10,8 +10,7 @@ import { rebase, type Rebased } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
-import { clock, commas, nodeName } from '../projections/state/format.ts';
-import { momentOf } from '../projections/words/moment.ts';
+import { clock } from '../projections/state/format.ts';
 import { curlyNote } from '../lab/syntax/curly-quotes.ts';
 import { findLinks } from '../lab/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
@@ -31,6 +30,7 @@ import { readWithout, runWithout } from './without.ts';
 import { RULES } from '../lab/verbs/raft-looks.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
+import { summaryOf } from './summary.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
 import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
@@ -91,7 +91,7 @@ function readPlan(args: readonly string[]) {
   return { ...given, settings, seed, without, broken: (given.break ?? []).flatMap(readRules) };
 }
 
-function readSeed(text: string): number {
+export function readSeed(text: string): number {
   const seed = /^\d{1,10}$/.test(text) ? Number(text) : -1;
   if (seedProblem(seed) !== null)
     throw new ExitError(2, `--seed must be a whole number below 2^32, not ${text}.`);
@@ -99,7 +99,7 @@ function readSeed(text: string): number {
 }
 
 /** Rules by any of their names, with commas between. */
-function readRules(text: string): string[] {
+export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
     if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${RULES}`);
@@ -107,7 +107,7 @@ function readRules(text: string): string[] {
   });
 }
 
-function readText(file: string): string {
+export function readText(file: string): string {
   try {
     const read = readLimited(file);
     if (!read.ok) throw new Error(read.reason);
@@ -223,22 +223,9 @@ function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonl
 
 /** Whether nothing was broken. */
 function printResult({ lab, judged, operations }: RunReaders): boolean {
-  const { world, conductor } = lab;
-  say('');
-  for (const line of operations.lines(lab)) say(line);
-  for (const region of Object.keys(world.regions)) {
-    const { chip } = momentOf(world, Number(region), conductor.now);
-    say(`Region ${region}: ${chip}`);
-  }
-  const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
-  for (const { id, panic } of bugs)
-    say(`${nodeName(id)} stopped because of a bug in Loom: ${panic}`);
-  const { lines, broken } = judged.words(conductor.recording().base === undefined);
-  for (const line of lines) say(line);
-  say(`time ${clock(conductor.now)}`);
-  say(`records ${commas(conductor.records)}`);
-  say(`hash ${conductor.hash()}`);
-  return bugs.length === 0 && !broken;
+  const { regions, verdict, isFine } = summaryOf(lab, judged);
+  for (const line of ['', ...operations.lines(lab), ...regions, ...verdict]) say(line);
+  return isFine;
 }
 
 /** What a link leads to; null: the name is a file's. */

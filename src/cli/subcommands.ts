@@ -32,6 +32,28 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     main: copySite,
   },
   {
+    name: 'playground',
+    summary: 'Runs a cluster for TiKV’s own clients, and a page that shows their requests.',
+    usage: `loom playground [--port N] [--host H] [--stores N] [--pds N] [--seed N] [--set name=value]
+                [--break RULE] [--script FILE] [--save FILE] [--gc-life-time TIME] [--no-page]
+
+  --port N          PD's port (2379); with 0, every port is a free one
+  --host H          the address to listen on (127.0.0.1); TiKV's protocol has no login here
+  --stores N        the number of stores (3)
+  --pds N           the number of PD's members: 1, 3 or 5 (1)
+  --seed N          uses another seed
+  --set n=v         changes a setting, such as --set network.latency=20
+  --break RULES     breaks rules on every node from the start, such as M03,raft/vote-log
+  --script FILE     runs console lines from FILE once the cluster is ready; wait takes real time
+  --save FILE       writes a recording to FILE at the end, and earlier histories beside it
+  --gc-life-time T  how long old versions stay readable (2m)
+  --no-page         serves no page
+
+  Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every rule held.`,
+    // gRPC is large, and no other command needs it.
+    main: async (args) => (await import('./playground.ts')).runPlayground(args),
+  },
+  {
     name: 'run',
     summary: 'Runs a script, a recording or a link without a page.',
     usage: RUN_USAGE,

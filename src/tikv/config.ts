@@ -222,6 +222,10 @@ export const SETTINGS = {
     'How many snapshots a store receives at the same time. More fail and are tried again.',
     [1, 1000],
   ),
+  'storage.scheduler-pending-commands': count(
+    [32, 0],
+    'With this many commands under way, a store rejects transactional writes as busy. For raw commands the limit is twice as high. (TiKV counts bytes instead.)',
+  ),
   'replication.max-replicas': count(
     [7, 3],
     'How many replicas PD keeps of each Region. If the cluster starts with fewer stores, PD keeps one replica on each of them.',

@@ -3,6 +3,7 @@
 // (determinism.md#reloads-and-crashes)
 
 import { assert, must } from '../../base/assert.ts';
+import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import type { Hosts } from '../../sim/host.ts';
@@ -18,7 +19,7 @@ import {
 } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
-import { nodeRank, parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { type Micros, type NodeId } from '../../tikv/ids.ts';
 import {
   Checkpoints,
   CheckpointSchedule,
@@ -397,17 +398,7 @@ export function disksOf(home: Home, stored: StoredSession, locks: Locks): Promis
 
 /** The cluster as its recording leaves it: with the nodes that joined, and the settings that were changed. */
 export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
-  const { cluster } = head.recording;
-  const joined = [...(cluster.joined ?? [])];
-  const settings = { ...cluster.settings };
-  let { clients } = cluster;
-  for (const { command } of commands) {
-    if (command.type === 'join' && parseNodeId(command.node)?.kind === 'client') clients += 1;
-    else if (command.type === 'join') joined.push([command.node, command.labels]);
-    if (command.type === 'config-set') Object.assign(settings, { [command.name]: command.value });
-  }
-  joined.sort(([a], [b]) => nodeRank(a) - nodeRank(b));
-  return { ...cluster, clients, settings, ...(joined.length === 0 ? {} : { joined }) };
+  return clusterAfter(head.recording.cluster, commands);
 }
 
 /** What a reload finds. */

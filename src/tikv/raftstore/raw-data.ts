@@ -10,7 +10,7 @@ import { decodeRawKey, decodeRawValue, encodeRawKey, rawWrite } from './raw-code
 import type { Region } from './region.ts';
 
 /** The most pairs that one scan returns. */
-const SCAN_MAX = 10_240;
+export const SCAN_MAX = 10_240;
 
 export const rawValue = (data: KvSnapshot, key: Bytes): Bytes | null =>
   decodeRawValue(data.get('default', encodeRawKey(key)));

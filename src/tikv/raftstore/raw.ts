@@ -25,14 +25,11 @@ import { regionHolds } from './region.ts';
 import { writeInTermOfRead } from './rules.ts';
 import type { Store } from './store.ts';
 
-/** How many commands a store holds at a time. Further ones are rejected as busy. (scheduler-pending-write-threshold) */
-const COMMANDS_MAX = 64;
-
-const busy: RegionError = {
+const busy = (commands: number): RegionError => ({
   type: 'ServerIsBusy',
-  reason: `${COMMANDS_MAX} commands are under way`,
+  reason: `${commands} commands are under way`,
   backoffMs: 0,
-};
+});
 
 export type RawSink = Sink<KvResponse, RaftstoreEvent>;
 
@@ -65,7 +62,8 @@ export class RawCommands {
     const command: Command = { client, call: id, context, request };
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#answer(command, admission);
-    if (this.#commands.size >= COMMANDS_MAX) return this.#answer(command, refused(busy));
+    const most = 2 * this.#store.pendingCommandsMax;
+    if (this.#commands.size >= most) return this.#answer(command, refused(busy(most)));
     const tag = this.#store.nextTag();
     this.#commands.set(tag, command);
     if (isRawRead(request) || this.#latches.acquire(spanOf(writesOf(request)), tag))

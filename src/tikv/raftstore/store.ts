@@ -126,6 +126,11 @@ export class Store {
       this.#peers.set(regionId, new PeerFsm(this.#peerOptions(regionId), peer));
   }
 
+  /** From this many commands on, the store rejects more as busy. (TiKV: scheduler-pending-write-threshold) */
+  get pendingCommandsMax(): number {
+    return this.#options.settings['storage.scheduler-pending-commands'];
+  }
+
   /** The data of all Regions on this store. */
   get data(): KvSnapshot {
     return this.#options.engines.kv;

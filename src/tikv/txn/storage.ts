@@ -67,15 +67,14 @@ const WAIT_TIMER = 'txn-lock-wait';
 /** The longest that a store lets a request wait for a lock. */
 export const WAIT_FOR_LOCK_TIMEOUT = 800_000;
 
-/** Teach values of scheduler-concurrency, scheduler-pending-write-threshold, wait-for-lock-timeout, wake-up-delay. */
-const SCHEDULER: SchedulerConfig = {
+/** Teach values of scheduler-concurrency, wait-for-lock-timeout, wake-up-delay. */
+const SCHEDULER: Omit<SchedulerConfig, 'pendingWritesMax'> = {
   latchSlots: 64,
-  pendingWritesMax: 32,
   waitForLockTimeout: WAIT_FOR_LOCK_TIMEOUT,
   wakeUpDelay: 20_000,
 };
-/** Reads and writes that one store holds at a time. */
-const COMMANDS_MAX = 256;
+/** Counting reads and lock waiters, a store holds this many times the writes that it lets run. */
+const HELD_PER_WRITE = 8;
 
 export type TxnSink = Sink<
   TxnKvResponse | DeadlockRequest | DeadlockResponse,
@@ -145,8 +144,8 @@ export class TxnStorage {
     this.#next = state?.next ?? 1;
     this.#owners = new Map(state?.owners);
     this.#pending = new Map(state?.pending);
-    this.#scheduler =
-      state === undefined ? newScheduler(SCHEDULER) : loadScheduler(state.scheduler);
+    const config = { ...SCHEDULER, pendingWritesMax: options.store.pendingCommandsMax };
+    this.#scheduler = state === undefined ? newScheduler(config) : loadScheduler(state.scheduler);
     this.#concurrency =
       state === undefined ? newConcurrencyManager() : loadConcurrencyManager(state.concurrency);
     this.#memoryLocks = new Map(
@@ -166,7 +165,7 @@ export class TxnStorage {
     if (!admission.ok) return this.#send(owner, admission);
     const cookie = this.#next++;
     this.#owners.set(cookie, owner);
-    const isFull = this.#owners.size > COMMANDS_MAX;
+    const isFull = this.#owners.size > HELD_PER_WRITE * this.#store.pendingCommandsMax;
     const step = isFull ? null : submit(this.#scheduler, request, cookie);
     if (step === null) return this.#answer(cookie, refused(BUSY));
     this.#carryOut(step, context.regionId);

@@ -1,0 +1,96 @@
+// Loom's console in a playground, for standard input and `--script`. Time belongs to the wall clock here, so a line that
+// waits lets it pass and does not move it.
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import { isTrue } from '../base/expression-interpreter.ts';
+import { WITHIN } from '../lab/conditions/goal.ts';
+import { readLine } from '../lab/console/console.ts';
+import type { Action } from '../lab/verbs/verb.ts';
+import { operation } from '../projections/facts/questions.ts';
+import { clock } from '../projections/state/format.ts';
+import { lineOf } from './operations.ts';
+import type { Playground } from './playground/playground.ts';
+import { say } from './program.ts';
+
+export interface ConsoleActions {
+  readonly quit: () => void;
+  readonly save: (file: string) => Promise<unknown>;
+}
+
+const POLL_MS = 10;
+
+async function until(isMet: () => boolean): Promise<void> {
+  while (!isMet()) await sleep(POLL_MS, null, { ref: false });
+}
+
+export class PlaygroundConsole {
+  readonly #playground: Playground;
+  readonly #actions: ConsoleActions;
+
+  constructor(playground: Playground, actions: ConsoleActions) {
+    this.#playground = playground;
+    this.#actions = actions;
+  }
+
+  /** Carries out one line, and prints what came of it. Returns why it was refused, or null. */
+  async run(line: string): Promise<string | null> {
+    const [, word, rest = ''] =
+      /^\s*(quit|exit|save)(?:\s+(.*?))?\s*$/.exec(line.slice(0, 4096)) ?? [];
+    if (word === 'save' && rest === '') return 'Name a file: save run.json';
+    if (word === 'save') await this.#actions.save(rest);
+    else if (word !== undefined) this.#actions.quit();
+    if (word !== undefined) return null;
+    const read = readLine(line, this.#playground.lab.names());
+    if (!read.ok) return read.reason;
+    const { action } = read;
+    const { live } = this.#playground;
+    if (action.type === 'pace') {
+      if (action.pace.type === 'speed') return 'A playground runs at the speed of the wall clock.';
+      live.setPaused(action.pace.type === 'stop');
+      say(live.isPaused ? 'Time is paused. Your program may time out meanwhile.' : 'Time runs.');
+      return null;
+    }
+    if (action.type === 'step' && !live.isPaused) return 'Pause time first, with: stop';
+    if (action.type === 'until') return this.#waitUntil(action);
+    if (action.type !== 'wait') return this.#pass(line);
+    await sleep(action.for / 1000, null, { ref: false });
+    return null;
+  }
+
+  async #waitUntil({ expression, within }: Action & { type: 'until' }): Promise<string | null> {
+    const end = performance.now() + (within ?? WITHIN) / 1000;
+    for (;;) {
+      const found = this.#playground.lab.evaluate(expression);
+      if (!found.ok) return found.reason;
+      if (isTrue(found.value)) return null;
+      if (performance.now() > end) return `${expression} did not become true in time.`;
+      await sleep(POLL_MS, null, { ref: false });
+    }
+  }
+
+  async #pass(line: string): Promise<string | null> {
+    const playground = this.#playground;
+    const answer = await playground.run(line);
+    if (!answer.ok) return answer.reason;
+    if (answer.kind === 'text') say(answer.text);
+    if (answer.kind === 'link') say(answer.fragment);
+    if (answer.kind !== 'command') return null;
+    say(`${clock(answer.at * 1000).padStart(9)}  ${answer.line}`);
+    if (answer.note !== undefined) say(answer.note);
+    if (answer.op === null) return null;
+    const reported = this.#report(answer.op);
+    if (answer.background !== true && !playground.live.isPaused) await reported;
+    return null;
+  }
+
+  async #report(op: number): Promise<void> {
+    const { lab } = this.#playground;
+    const hasEnded = (): boolean => {
+      const found = operation(lab.world, op);
+      return found === null || found.outcome !== null || found.abandoned;
+    };
+    await until(() => hasEnded() || lab !== this.#playground.lab);
+    const found = operation(lab.world, op);
+    if (found !== null) say(lineOf(found));
+  }
+}

@@ -1,0 +1,157 @@
+// `loom playground`: a cluster for TiKV's own clients, until `quit` or Ctrl-C.
+
+import { closeSync, openSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { parseArgs } from 'node:util';
+import { clusterProblem } from '../lab/recording/recording-format.ts';
+import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { durationOf } from '../lab/syntax/line-args.ts';
+import { pdsProblem, withPds, type ClusterConfig } from '../sim/cluster-config.ts';
+import { ExitError } from './exit-error.ts';
+import { PlaygroundConsole } from './playground-console.ts';
+import { PlaygroundHistories } from './playground-histories.ts';
+import { GC_LIFE_TIME_MS, PLAYGROUND_SETTINGS } from './playground/limits.ts';
+import { Playground } from './playground/playground.ts';
+import { PD_PORT } from './playground/ports.ts';
+import { say, wholeNumber } from './program.ts';
+import { readRules, readSeed, readText } from './run.ts';
+
+const text = { type: 'string' } as const;
+const texts = { type: 'string', multiple: true } as const;
+const OPTIONS = {
+  port: { type: 'string', default: `${PD_PORT}` },
+  host: { type: 'string', default: '127.0.0.1' },
+  'gc-life-time': { type: 'string', default: `${GC_LIFE_TIME_MS}ms` },
+  'no-page': { type: 'boolean' },
+  ...{ stores: text, pds: text, seed: text, script: text, save: text, set: texts, break: texts },
+} as const;
+
+const PORT_MAX = 65_535;
+
+const wrong = (message: string): ExitError => new ExitError(2, message);
+
+function readScriptFile(file: string | undefined): Script {
+  if (file === '-') throw wrong('--script needs a file. Standard input is the console already.');
+  const read = readScript(file === undefined ? '' : readText(file));
+  if (!read.ok) throw wrong(`${file}: ${read.reason}`);
+  return read.script;
+}
+
+function readPlan(args: string[]) {
+  const { values: given } = parseArgs({ args, options: OPTIONS });
+  const port = wholeNumber('port', given.port);
+  if (port > PORT_MAX) throw wrong(`--port must be at most ${PORT_MAX}, not ${port}.`);
+  // Node would take an empty host for every address of the machine.
+  if (given.host === '') throw wrong('The host is empty. Try: --host 127.0.0.1');
+  const gcLifeTime = durationOf(given['gc-life-time']) ?? 0;
+  if (gcLifeTime < 1_000_000)
+    throw wrong('--gc-life-time must be a time of at least 1s, such as 30s or 10m.');
+  const script = readScriptFile(given.script);
+  const settings = { ...PLAYGROUND_SETTINGS, ...script.cluster.settings };
+  for (const setting of given.set ?? []) {
+    const problem = setSetting(settings, setting);
+    if (problem !== null) throw wrong(problem);
+  }
+  const pds = given.pds === undefined ? undefined : wholeNumber('pds', given.pds);
+  const unfit = pdsProblem(pds ?? 1);
+  if (unfit !== null) throw wrong(unfit);
+  const broken = [...new Set((given.break ?? []).flatMap(readRules))];
+  const cluster: ClusterConfig = {
+    stores:
+      given.stores === undefined ? script.cluster.stores : wholeNumber('stores', given.stores),
+    clients: Math.max(2, script.cluster.clients),
+    settings: withPds(settings, pds),
+    ...(broken.length > 0 && { broken }),
+  };
+  const problem = clusterProblem(cluster);
+  if (problem !== null) throw wrong(problem);
+  const seed = given.seed === undefined ? script.seed : readSeed(given.seed);
+  const { host, save } = given;
+  return {
+    host,
+    port,
+    seed,
+    cluster,
+    gcLifeTime,
+    save,
+    lines: script.lines,
+    hasPage: !given['no-page'],
+  };
+}
+
+type Plan = ReturnType<typeof readPlan>;
+
+/** A run that cannot be saved should fail now, not after an hour. */
+function checkWritable(file: string): void {
+  try {
+    closeSync(openSync(file, 'a'));
+  } catch (error) {
+    throw wrong(`Cannot write ${file}: ${(error as Error).message}`);
+  }
+}
+
+async function start(plan: Plan, histories: PlaygroundHistories): Promise<Playground> {
+  const { host, port } = plan;
+  const playground = await Playground.start({
+    ...plan,
+    say,
+    onRecords: (records) => histories.take(records),
+    onHistoryEnd: (lab) => histories.end(lab),
+  }).catch((error: NodeJS.ErrnoException) => {
+    const another = 'Choose another with --port, or any free one with --port 0.';
+    if (error.code === undefined) throw error;
+    if (error.code === 'EADDRINUSE')
+      throw new ExitError(1, `Port ${port} is in use, perhaps by another playground. ${another}`);
+    if (error.code === 'EACCES') throw new ExitError(1, `You may not use port ${port}. ${another}`);
+    const remedy = 'Use 127.0.0.1, 0.0.0.0, or an address of this computer.';
+    throw new ExitError(1, `Cannot listen on ${host} (${error.message}). ${remedy}`);
+  });
+  if (playground !== null) return playground;
+  throw new ExitError(1, 'This cluster never elects a leader. Check --set and --break.');
+}
+
+async function runScript(lines: Plan['lines'], console: PlaygroundConsole): Promise<boolean> {
+  for (const { number, text } of lines) {
+    const refusal = await console.run(text);
+    if (refusal === null) continue;
+    say(`The script stopped at line ${number}: ${refusal}`);
+    return false;
+  }
+  return true;
+}
+
+async function readInput(console: PlaygroundConsole): Promise<void> {
+  // A background job that reads its terminal gets an error, which only means that there is no console.
+  try {
+    for await (const line of createInterface({ input: process.stdin })) {
+      const refusal = await console.run(line);
+      if (refusal !== null) say(refusal);
+    }
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).syscall !== 'read') throw error;
+  }
+}
+
+export async function runPlayground(args: string[]): Promise<number> {
+  const plan = readPlan(args);
+  if (plan.save !== undefined) checkWritable(plan.save);
+  const histories = new PlaygroundHistories(plan.save);
+  const playground = await start(plan, histories);
+  let scriptFailed = false;
+  await new Promise<void>((quit) => {
+    for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => quit());
+    if (!/^(?:localhost|127(?:\.\d+){3}|::1)$/.test(plan.host))
+      say(
+        `TiKV’s protocol has no login here: anybody who can reach ${plan.host} can read and write.`,
+      );
+    say(`Ready. PD is at ${playground.status().pd}`);
+    say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
+    const save = (file: string) => playground.live.inTurn(async (lab) => histories.save(lab, file));
+    const console = new PlaygroundConsole(playground, { quit, save });
+    void runScript(plan.lines, console).then((isWhole) => (scriptFailed = !isWhole));
+    void readInput(console);
+  });
+  await playground.close();
+  process.stdin.destroy();
+  return Math.max(histories.finish(playground.lab), Number(scriptFailed));
+}

@@ -1,0 +1,55 @@
+// The playground's limits, and the settings in which it differs from a cluster for teaching.
+
+import type { SettingChanges } from '../../tikv/config.ts';
+
+const KIB = 1024;
+export const MIB = 1024 * KIB;
+
+/** A larger gRPC message is refused before it is read. */
+export const MESSAGE_BYTES_MAX = 16 * MIB;
+/** Requests that are under way at once, and their bytes. More are refused with ServerIsBusy. */
+export const IN_FLIGHT_MAX = 1024;
+export const IN_FLIGHT_BYTES_MAX = 64 * MIB;
+/** Connections to one port. More are closed at once. */
+export const CONNECTIONS_MAX = 1024;
+/** Data on one store. From here on, writes are refused, and deletes still work. */
+export const STORED_BYTES_MAX = 64 * MIB;
+/** Keys or ranges in one call to PD. */
+export const LOOKUPS_MAX = 10_000;
+/** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
+export const DRIFT_MS_MAX = 60_000;
+
+/** A history ends when its commands have this many characters, or its journal this many records. */
+export const HISTORY_CHARACTERS_MAX = 8 * MIB;
+export const HISTORY_RECORDS_MAX = 1_000_000;
+/** Earlier histories that stay in memory. */
+export const HISTORIES_KEPT = 2;
+/** Old versions stay readable for so long, unless `--gc-life-time` says otherwise. */
+export const GC_LIFE_TIME_MS = 120_000;
+
+/** TiKV's own values where a program would notice the difference, and Regions that a thousand records of 1 kB split. */
+export const PLAYGROUND_SETTINGS: SettingChanges = {
+  'network.latency': 1,
+  'network.jitter': 0,
+  'disk.fsync': 1,
+  'disk.fsync-jitter': 0,
+  'client.lease-reads': true,
+  'replication.max-replicas': 3,
+  'raftstore.capacity': 64 * 1024 * MIB,
+  'raftstore.raft-entry-max-size': 8 * MIB,
+  'raftstore.raft-max-size-per-msg': MIB,
+  'raftstore.raft-max-inflight-msgs': 256,
+  'raftstore.raft-log-gc-threshold': 50,
+  'raftstore.raft-log-gc-count-limit': 4096,
+  'raftstore.raft-log-gc-size-limit': MIB,
+  'raftstore.follower-read-max-log-gap': 100,
+  'raftstore.leader-transfer-max-log-lag': 128,
+  'coprocessor.region-split-size': 512 * KIB,
+  'coprocessor.region-max-size': 768 * KIB,
+  'coprocessor.region-split-keys': 4096,
+  'coprocessor.region-max-keys': 6144,
+  'coprocessor.batch-split-limit': 10,
+  'server.snap-io-max-bytes-per-sec': 100 * MIB,
+  'server.snap-chunk-len': MIB,
+  'storage.scheduler-pending-commands': IN_FLIGHT_MAX,
+};

@@ -1,0 +1,51 @@
+// What PD's calls have in common: the header, and that only PD's leader answers them.
+
+import { assert } from '../../base/assert.ts';
+import { pdLeader } from '../../projections/facts/pd-group.ts';
+import type { OutsidePdCall } from '../../tikv/client/outside.ts';
+import type { PdAnswer } from '../../tikv/pd/message.ts';
+import { method, send, type Call, type Method } from './call.ts';
+import { Unavailable } from './live-cluster.ts';
+import { Refusal, type Decoded, type Encodable, type MessageName } from './wire/codec.ts';
+
+type AnswerTo<Asked extends OutsidePdCall> = Extract<
+  PdAnswer,
+  { type: Asked['type'] extends `advance-${string}` ? 'gc-state' : Asked['type'] }
+>;
+
+/** Clients recognize these words, and ask GetMembers who leads. */
+const notLeader = (): Unavailable => new Unavailable('not leader');
+
+export async function askPd<Asked extends OutsidePdCall>(
+  call: Call,
+  asked: Asked,
+): Promise<AnswerTo<Asked>> {
+  const response = await send(call, { type: 'pd-request', call: asked });
+  assert(response.type === 'pd-response', 'PD answers its calls');
+  const { answer } = response;
+  if (answer.type === 'not-leader') throw notLeader();
+  if (answer.type === 'refused') throw new Unavailable(`PD refused the call: ${answer.reason}.`);
+  return answer as AnswerTo<Asked>;
+}
+
+/** What PD believes, once the called member could answer. It must be the leader. */
+export async function beliefs(call: Call) {
+  await call.live.reach(call.node, call.caller);
+  const { world } = call.live.lab;
+  if (pdLeader(world) !== call.node) throw notLeader();
+  return world.pd;
+}
+
+export function ofLeader<Request extends MessageName, Response extends MessageName>(
+  names: readonly [Request, Response],
+  handle: (request: Decoded<Request>, call: Call) => Promise<Encodable<Response>>,
+): Method {
+  return method(names, async (asked, call) => {
+    const { clusterId } = (asked as Partial<Decoded<'TsoRequest'>>).header ?? { clusterId: 0 };
+    if (clusterId !== 0 && clusterId !== call.origin)
+      throw new Refusal(
+        `mismatch cluster id, need ${call.origin} but got ${clusterId}. The program was connected to an earlier playground, so restart it.`,
+      );
+    return { header: { clusterId: call.origin }, ...(await handle(asked, call)) };
+  });
+}

@@ -1,0 +1,159 @@
+// A running playground: the cluster, its ports and its housekeeping, put together.
+
+import type { Lab } from '../../lab/lab.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { plural } from '../../projections/state/format.ts';
+import type { ClusterConfig } from '../../sim/cluster-config.ts';
+import type { Command } from '../../sim/command.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { PD_NODE, type Micros } from '../../tikv/ids.ts';
+import { composeTs } from '../../tikv/mvcc/timestamp.ts';
+import { getReady, startHistory } from './history.ts';
+import { Housekeeping } from './housekeeping.ts';
+import { KeySpaces } from './key-spaces.ts';
+import { LiveCluster, PROGRAM, type LiveOptions } from './live-cluster.ts';
+import { Ports } from './ports.ts';
+import type { PlaygroundStatus, Steering } from './steering.ts';
+import { Codec } from './wire/codec.ts';
+
+export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
+  readonly seed: number;
+  readonly cluster: ClusterConfig;
+  readonly host: string;
+  readonly port: number;
+  readonly gcLifeTime: Micros;
+  /** Prints a line for the person at the terminal. */
+  readonly say: (text: string) => void;
+}
+
+/** The same words are not said again for this long, and at most so many different ones. */
+const QUIET_MS = 10_000;
+const NOTICES_MAX = 20;
+/** What a program had under way when it hung up has ended by then. */
+const SETTLE_MS = 500;
+
+export class Playground implements Steering {
+  readonly live: LiveCluster;
+  readonly #options: PlaygroundOptions;
+  readonly #ports: Ports;
+  readonly #shift: bigint;
+  readonly #noticed = new Set<string>();
+  #settling: NodeJS.Timeout | undefined;
+
+  private constructor(options: PlaygroundOptions, live: LiveCluster, housekeeping: Housekeeping) {
+    const origin = live.lab.world.cluster.program?.origin ?? 0;
+    this.live = live;
+    this.#options = options;
+    this.#shift = BigInt(origin) * BigInt(composeTs(1, 0));
+    this.#ports = new Ports(
+      { ...options, onRefusal: (text) => this.#notice(text), onHangUp: () => this.#afterHangUp() },
+      { live, housekeeping, origin, spaces: new KeySpaces(), codec: new Codec(this.#shift) },
+    );
+  }
+
+  /**
+   * Null if the cluster never gets a leader.
+   * @throws the socket's error if PD's port cannot be opened.
+   */
+  static async start(options: PlaygroundOptions): Promise<Playground | null> {
+    const plan = { edition: NEWEST_EDITION, seed: options.seed, cluster: options.cluster };
+    // The first election runs faster than the wall clock. A rehearsal tells by how much, so that PD's clock ends up right.
+    const rehearsal = await startHistory(plan, () => undefined);
+    if (!(await getReady(rehearsal))) return null;
+    const origin = Date.now() - Math.ceil(rehearsal.lab.now());
+    const housekeeping = new Housekeeping(options.gcLifeTime);
+    const live = await LiveCluster.start(
+      { ...plan, cluster: { ...plan.cluster, program: { client: PROGRAM, origin } } },
+      {
+        ...options,
+        onRecords: (records) => {
+          for (const record of records) housekeeping.take(record);
+          options.onRecords(records);
+        },
+        onTick: async () => {
+          await housekeeping.tick(live.lab);
+          await playground.#ports.follow(live.lab.conductor.nodes);
+        },
+      },
+    );
+    const playground: Playground = new Playground(options, live, housekeeping);
+    await playground.#ports.follow(live.lab.conductor.nodes);
+    live.wake();
+    return playground;
+  }
+
+  get lab(): Lab {
+    return this.live.lab;
+  }
+
+  give(command: Command): Promise<RunAnswer> {
+    return this.#act((lab) => lab.give(command));
+  }
+
+  run(line: string): Promise<RunAnswer> {
+    return this.#act((lab) => lab.run(line));
+  }
+
+  /** When a kill is answered, the node's port is already closed. */
+  #act(work: (lab: Lab) => Promise<RunAnswer>): Promise<RunAnswer> {
+    return this.live.inTurn(async (lab) => {
+      const answer = await work(lab);
+      await this.#ports.follow(lab.conductor.nodes);
+      this.live.wake();
+      return answer;
+    });
+  }
+
+  setPaused(paused: boolean): void {
+    this.live.setPaused(paused);
+  }
+
+  status(): PlaygroundStatus {
+    const { host } = this.#options;
+    const reachable = host === '0.0.0.0' || host === '::' ? '127.0.0.1' : host;
+    const name = reachable.includes(':') ? `[${reachable}]` : reachable;
+    return {
+      pd: `${name}:${this.#ports.numberOf(PD_NODE)}`,
+      programs: this.#ports.programs,
+      paused: this.live.isPaused,
+      tsShift: `${this.#shift}`,
+    };
+  }
+
+  async close(): Promise<void> {
+    await this.live.close();
+    this.#ports.close();
+    clearTimeout(this.#settling);
+  }
+
+  #notice(text: string): void {
+    if (this.#noticed.has(text) || this.#noticed.size >= NOTICES_MAX) return;
+    this.#noticed.add(text);
+    setTimeout(() => this.#noticed.delete(text), QUIET_MS).unref();
+    // The words can quote what a program sent, which must not steer the terminal.
+    this.#options.say(text.replace(/\p{Cc}/gu, '?'));
+  }
+
+  /** TCP does not say whose locks are whose, so this reports those that are still there after a program has gone. */
+  #afterHangUp(): void {
+    const before = this.#locks();
+    clearTimeout(this.#settling);
+    this.#settling = setTimeout(() => {
+      const left = [...this.#locks()].filter((lock) => before.has(lock)).length;
+      if (left > 0)
+        this.#notice(
+          `A program disconnected while a transaction held ${plural(left, 'lock')}. If nobody finishes it, the next transaction that meets one of its locks resolves it. See: locks`,
+        );
+    }, SETTLE_MS).unref();
+  }
+
+  #locks(): Set<string> {
+    const { transactions, nodes } = this.lab.world;
+    const keys = Object.entries(transactions.versions).flatMap(([store, each]) =>
+      nodes[store]?.status === 'up' ? each : [],
+    );
+    return new Set(
+      keys.flatMap(({ key, lock }) => (lock === null ? [] : `${lock.startTs} ${key}`)),
+    );
+  }
+}

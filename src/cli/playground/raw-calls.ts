@@ -1,0 +1,166 @@
+// A store's calls on raw keys. (TiKV: src/server/service/kv.rs)
+
+import { assert } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import {
+  isRawRead,
+  type RawPair,
+  type RawRequest,
+  type RawResponse,
+} from '../../tikv/raftstore/message.ts';
+import { SCAN_MAX } from '../../tikv/raftstore/raw-data.ts';
+import { method, send, type Call, type Method } from './call.ts';
+import { regionRefusal } from './store-errors.ts';
+import { boundOf, capped, contextOf, keyOf, keysOf, takeRoom } from './store-request.ts';
+import { lacks, Refusal, type Decoded } from './wire/codec.ts';
+
+interface RawCall {
+  readonly context: Decoded<'Context'>;
+  readonly cf?: string;
+}
+
+/** Ranges in one RawBatchScan. */
+const RANGES_MAX = 256;
+
+async function ask<Request extends RawRequest>(
+  call: Call,
+  { context: wire, cf = '' }: RawCall,
+  request: Request,
+): Promise<Extract<RawResponse, { type: Request['type'] }>> {
+  if (cf !== '' && cf !== 'default')
+    throw lacks(`the column family ${cf.slice(0, 40)} for raw keys`);
+  const context = contextOf(call, wire, isRawRead(request));
+  const answer = await send(call, { type: 'kv-request', context, request });
+  assert(answer.type === 'kv-response', 'a raw request is answered as one');
+  const { result } = answer;
+  if (result.ok) return result.response as Extract<RawResponse, { type: Request['type'] }>;
+  if (result.error.type === 'KeyNotInRegion') call.spaces.noteMisrouted(result.error.key);
+  throw regionRefusal(result.error, 'space' in request ? 'txn' : 'raw', context.regionId);
+}
+
+const pairsOnWire = (pairs: readonly RawPair[]) => pairs.map(([key, value]) => ({ key, value }));
+
+async function scan(
+  call: Call,
+  asked: RawCall & { readonly keyOnly: boolean; readonly reverse: boolean },
+  range: { readonly startKey: Bytes; readonly endKey: Bytes; readonly limit: number },
+) {
+  const { pairs } = await ask(call, asked, {
+    type: 'raw-scan',
+    startKey: boundOf(range.startKey),
+    endKey: boundOf(range.endKey),
+    limit: capped(range.limit),
+    ...(asked.reverse && { reverse: true }),
+    ...(asked.keyOnly && { keyOnly: true }),
+  });
+  // A client takes a short answer for the end of the Region, and would skip the rest.
+  if (pairs.length === SCAN_MAX && range.limit > SCAN_MAX)
+    throw new Refusal(`A raw scan returns at most ${SCAN_MAX} pairs. Use a smaller limit.`);
+  return pairsOnWire(pairs);
+}
+
+const deleteRange = ({ startKey, endKey }: Decoded<'KeyRange'>) =>
+  ({ type: 'raw-delete-range', startKey: boundOf(startKey), endKey: boundOf(endKey) }) as const;
+
+export const RAW_CALLS: Readonly<Record<string, Method>> = {
+  RawGet: method(
+    ['RawGetRequest', 'RawGetResponse'],
+    async (asked, call) => {
+      const { value } = await ask(call, asked, { type: 'raw-get', key: keyOf(asked.key) });
+      return { value, notFound: value === null };
+    },
+    { batch: 13 },
+  ),
+  RawBatchGet: method(
+    ['RawBatchGetRequest', 'RawBatchGetResponse'],
+    async (asked, call) => {
+      const { pairs } = await ask(call, asked, { type: 'raw-batch-get', keys: keysOf(asked.keys) });
+      return { pairs: pairsOnWire(pairs) };
+    },
+    { batch: 14 },
+  ),
+  RawPut: method(
+    ['RawPutRequest', 'RawPutResponse'],
+    async (asked, call) => {
+      takeRoom(call, [asked]);
+      await ask(call, asked, { type: 'raw-put', key: keyOf(asked.key), value: asked.value });
+      return {};
+    },
+    { batch: 15 },
+  ),
+  RawBatchPut: method(
+    ['RawBatchPutRequest', 'RawBatchPutResponse'],
+    async (asked, call) => {
+      if (asked.ttls.some((ttl) => ttl !== 0)) throw lacks('the option ttls of RawBatchPutRequest');
+      takeRoom(call, asked.pairs);
+      const pairs = [...new Map(asked.pairs.map(({ key, value }) => [keyOf(key), value]))];
+      await ask(call, asked, { type: 'raw-batch-put', pairs });
+      return {};
+    },
+    { batch: 16 },
+  ),
+  RawDelete: method(
+    ['RawDeleteRequest', 'RawDeleteResponse'],
+    async (asked, call) => {
+      await ask(call, asked, { type: 'raw-delete', key: keyOf(asked.key) });
+      return {};
+    },
+    { batch: 17 },
+  ),
+  RawBatchDelete: method(
+    ['RawBatchDeleteRequest', 'RawBatchDeleteResponse'],
+    async (asked, call) => {
+      await ask(call, asked, { type: 'raw-batch-delete', keys: keysOf(asked.keys) });
+      return {};
+    },
+    { batch: 18 },
+  ),
+  RawScan: method(
+    ['RawScanRequest', 'RawScanResponse'],
+    async (asked, call) => ({ kvs: await scan(call, asked, asked) }),
+    { batch: 19 },
+  ),
+  RawDeleteRange: method(
+    ['RawDeleteRangeRequest', 'RawDeleteRangeResponse'],
+    async (asked, call) => {
+      await ask(call, asked, deleteRange(asked));
+      return {};
+    },
+    { batch: 20 },
+  ),
+  RawBatchScan: method(
+    ['RawBatchScanRequest', 'RawBatchScanResponse'],
+    async (asked, call) => {
+      const { ranges, eachLimit: limit } = asked;
+      if (ranges.length > RANGES_MAX)
+        throw new Refusal(`RawBatchScan takes at most ${RANGES_MAX} ranges.`);
+      const found = [];
+      // As in TiKV, a range without an end stops where the next one starts.
+      for (const [i, { startKey, endKey }] of ranges.entries()) {
+        const range = { startKey, endKey: endKey || (ranges[i + 1]?.startKey ?? ''), limit };
+        found.push(await scan(call, asked, range));
+      }
+      return { kvs: found.flat() };
+    },
+    { batch: 21 },
+  ),
+  RawCompareAndSwap: method(['RawCASRequest', 'RawCASResponse'], async (asked, call) => {
+    takeRoom(call, [asked]);
+    const { succeeded, previous } = await ask(call, asked, {
+      type: 'raw-cas',
+      key: keyOf(asked.key),
+      previous: asked.previousNotExist ? null : asked.previousValue,
+      value: asked.value,
+    });
+    return { succeed: succeeded, previousNotExist: previous === null, previousValue: previous };
+  }),
+  // It deletes transactional keys, but like a raw write it goes around locks and versions.
+  KvDeleteRange: method(
+    ['DeleteRangeRequest', 'DeleteRangeResponse'],
+    async (asked, call) => {
+      await ask(call, asked, { ...deleteRange(asked), space: 'txn' });
+      return {};
+    },
+    { batch: 12 },
+  ),
+};

@@ -1,0 +1,128 @@
+// The engine's refusals in the form that TiKV's clients expect. (TiKV: src/storage/errors.rs)
+
+import type { KeySpace } from '../../tikv/raftstore/key-space.ts';
+import type { RegionError } from '../../tikv/raftstore/message.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import type { TxnAnswer } from '../../tikv/txn/message.ts';
+import { boundOnWire, reachesInto, regionOnWire } from './key-spaces.ts';
+import { Unavailable } from './live-cluster.ts';
+import type { Encodable } from './wire/codec.ts';
+
+type WireRegionError = Encodable<'errorpb.Error'>;
+type PlainLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
+
+/** Ends a call with a Region error, which makes the client look the Region up or back off, and try again. */
+export class RegionRefusal extends Error {
+  readonly regionError: WireRegionError;
+
+  constructor(regionError: WireRegionError) {
+    super(regionError.message ?? '');
+    this.regionError = regionError;
+  }
+}
+
+export function regionRefusal(error: RegionError, space: KeySpace, regionId: number): Error {
+  // Older clients would take this error for a definite one. A broken connection tells every client the truth.
+  if (error.type === 'UndeterminedResult')
+    return new Unavailable('The store cannot tell whether the write was committed.');
+  return new RegionRefusal({ message: error.type, ...detailOf(error, space, regionId) });
+}
+
+function detailOf(
+  error: Exclude<RegionError, { type: 'UndeterminedResult' }>,
+  space: KeySpace,
+  regionId: number,
+): WireRegionError {
+  switch (error.type) {
+    case 'NotLeader':
+      return { notLeader: error };
+    case 'RegionNotFound':
+      return { regionNotFound: error };
+    case 'KeyNotInRegion': {
+      const startKey = boundOnWire(space, error.region.startKey);
+      const endKey = boundOnWire(space, error.region.endKey);
+      return { keyNotInRegion: { key: error.key, regionId, startKey, endKey } };
+    }
+    case 'EpochNotMatch': {
+      const seen = error.currentRegions.filter((region) => reachesInto(space, region));
+      return { epochNotMatch: { currentRegions: seen.map((each) => regionOnWire(space, each)) } };
+    }
+    case 'StaleCommand':
+      return { staleCommand: {} };
+    case 'StoreNotMatch':
+      return { storeNotMatch: { requestStoreId: error.requested, actualStoreId: error.actual } };
+    case 'MismatchPeerId':
+      return { mismatchPeerId: { requestPeerId: error.requested, storePeerId: error.actual } };
+    case 'ServerIsBusy':
+      return { serverIsBusy: error };
+    case 'DiskFull':
+      return { diskFull: { storeId: error.storeIds, reason: 'disk full' } };
+    case 'RaftEntryTooLarge':
+      return {
+        message: `raft entry is too large: ${error.size} bytes, and raftstore.raft-entry-max-size is ${error.limit}`,
+        raftEntryTooLarge: { regionId, entrySize: error.size },
+      };
+    case 'RegionNotInitialized':
+      return { regionNotInitialized: error };
+    case 'ProposalInMergingMode':
+      return { proposalInMergingMode: { regionId } };
+    case 'ReadIndexNotReady':
+      return { readIndexNotReady: { reason: error.reason, regionId } };
+  }
+}
+
+/** The plain form of an answer lets every number be "max", but only timestamps ever are. */
+export const countOf = (plain: number | 'max'): number => (plain === 'max' ? 0 : plain);
+
+export const lockOnWire = (lock: PlainLock): Encodable<'LockInfo'> => ({
+  ...lock,
+  primaryLock: lock.primary,
+  lockTtl: countOf(lock.lockTtl),
+  txnSize: countOf(lock.txnSize),
+});
+
+/** @throws RegionRefusal for the one refusal that TiKV reports as a Region error. */
+export function keyErrorOnWire(error: PlainTxnError): Encodable<'KeyError'> {
+  switch (error.kind) {
+    case 'KeyIsLocked':
+      return { locked: lockOnWire(error) };
+    case 'WriteConflict':
+      return {
+        conflict: { ...error, conflictTs: error.conflictStartTs },
+        retryable: `WriteConflict (${error.reason})`,
+      };
+    case 'AlreadyExist':
+      return { alreadyExist: error };
+    case 'TxnLockNotFound':
+      return { retryable: 'TxnLockNotFound', txnLockNotFound: error };
+    case 'TxnNotFound':
+      return { txnNotFound: { startTs: error.startTs, primaryKey: error.key } };
+    case 'CommitTsExpired':
+      return { commitTsExpired: { ...error, attemptedCommitTs: error.commitTs } };
+    case 'CommitTsTooLarge':
+      return { commitTsTooLarge: { commitTs: error.minCommitTs } };
+    case 'AssertionFailed':
+      return { assertionFailed: error };
+    case 'PrimaryMismatch':
+      return { primaryMismatch: { lockInfo: lockOnWire(error.lockInfo) } };
+    case 'Deadlock': {
+      const waitChain = error.waitChain.map((each) => ({
+        ...each,
+        keyHash: countOf(each.keyHash),
+      }));
+      return { deadlock: { ...error, deadlockKeyHash: countOf(error.deadlockKeyHash), waitChain } };
+    }
+    case 'MaxTimestampNotSynced':
+      throw new RegionRefusal({ message: error.kind, maxTimestampNotSynced: {} });
+    case 'Other':
+    case 'PessimisticLockNotFound':
+      return { abort: `${error.kind}: ${error.reason}` };
+    case 'BadFormat':
+    case 'Committed':
+    case 'InvalidTxnTso':
+    case 'LockIfExistsFailed':
+    case 'LockTypeNotMatch':
+    case 'PessimisticLockRolledBack':
+      return { abort: error.kind };
+  }
+}

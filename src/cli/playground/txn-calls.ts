@@ -1,0 +1,310 @@
+// A store's transactional calls. (TiKV: src/server/service/kv.rs)
+
+import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
+import type { TxnAnswer } from '../../tikv/txn/message.ts';
+import { method, plausible, type Call, type Method } from './call.ts';
+import { countOf, keyErrorOnWire, lockOnWire } from './store-errors.ts';
+import { boundOf, capped, keyOf, keysOf, takeRoom } from './store-request.ts';
+import {
+  afterSafePoint,
+  ask,
+  checkDistinct,
+  KeyRefusal,
+  mutationsOf,
+  plainOf,
+  readAt,
+  startOf,
+  versionOf,
+} from './txn-request.ts';
+import { lacks, Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+
+type Answer<Type> = Extract<TxnAnswer, { type: Type }>;
+
+const pairsOnWire = ({ pairs }: Answer<'scan' | 'batch-get'>) => ({
+  pairs: pairs.map(({ key, value, error }) => ({
+    key,
+    value,
+    error: error && keyErrorOnWire(error),
+  })),
+});
+
+const rangeOf = (asked: Decoded<'KeyRange'> & { readonly limit: number }) => ({
+  startKey: boundOf(asked.startKey),
+  endKey: boundOf(asked.endKey) || null,
+  limit: capped(asked.limit),
+});
+
+const OPS = {
+  Put: 'Put',
+  Delete: 'Del',
+  Lock: 'Lock',
+  Rollback: 'Rollback',
+  Pessimistic: 'PessimisticLock',
+} as const;
+
+const infoOnWire = ({
+  lock,
+  writes,
+  values,
+}: Answer<'mvcc-get-by-key' | 'mvcc-get-by-start-ts'>): Encodable<'MvccInfo'> => ({
+  lock: lock && {
+    ...lock,
+    type: OPS[lock.type],
+    ttl: countOf(lock.ttl),
+    txnSize: countOf(lock.txnSize),
+  },
+  writes: writes.map(({ commitTs, write }) => ({ ...write, commitTs, type: OPS[write.type] })),
+  values,
+});
+
+async function lock(
+  asked: Decoded<'PessimisticLockRequest'>,
+  call: Call,
+): Promise<Encodable<'PessimisticLockResponse'>> {
+  const { mutations, returnValues, checkExistence, waitTimeout } = asked;
+  const isForced = asked.wakeUpMode === 'WakeUpModeForceLock';
+  if (isForced && mutations.length > 1) throw new Refusal('WakeUpModeForceLock takes one key.');
+  const other = mutations.find(({ op }) => op !== 'PessimisticLock');
+  if (other !== undefined) throw lacks(`the operation ${other.op} in a lock request`);
+  checkDistinct(mutations);
+  const { results } = await ask(call, asked, {
+    type: 'acquire-pessimistic-lock',
+    keys: mutations.map(({ key, assertion }) => ({
+      key: keyOf(key),
+      shouldNotExist: assertion === 'NotExist',
+    })),
+    primary: keyOf(asked.primaryLock),
+    startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
+    forUpdateTs: plausible(call, asked.forUpdateTs),
+    lockTtl: capped(asked.lockTtl),
+    minCommitTs: plausible(call, asked.minCommitTs),
+    returnValues,
+    checkExistence,
+    lockOnlyIfExists: asked.lockOnlyIfExists,
+    wakeUpMode: isForced ? 'ForceLock' : 'Normal',
+    waitTimeoutMs: waitTimeout < 0 ? null : capped(waitTimeout),
+  });
+  const exists = (each: (typeof results)[number]): boolean => each.existence ?? each.value !== null;
+  if (isForced) return { results: results.map((each) => ({ ...each, existence: exists(each) })) };
+  return {
+    values: returnValues ? results.map(({ value }) => value ?? '') : [],
+    notFounds: returnValues || checkExistence ? results.map((each) => !exists(each)) : [],
+  };
+}
+
+async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: Call) {
+  const startTs = startOf(call, asked.startVersion);
+  let keys = keysOf(asked.keys);
+  // Without keys, it means all of the transaction's locks in the Region.
+  if (keys.length === 0) {
+    const all = {
+      type: 'scan-lock',
+      maxTs: startTs,
+      startKey: '',
+      endKey: null,
+      limit: 0,
+    } as const;
+    const { locks } = await ask(call, asked, all);
+    keys = locks.flatMap(({ key, lockVersion }) => (lockVersion === startTs ? [key] : []));
+  }
+  const forUpdateTs = Math.min(asked.forUpdateTs, OUTSIDE_TS_MAX);
+  if (keys.length > 0)
+    await ask(call, asked, { type: 'pessimistic-rollback', keys, startTs, forUpdateTs });
+  return {};
+}
+
+async function resolveLock(asked: Decoded<'ResolveLockRequest'>, call: Call) {
+  const one = { txn: asked.startVersion, status: asked.commitVersion };
+  const txns = (asked.startVersion === 0 ? asked.txnInfos : [one]).map(({ txn, status }) => ({
+    startTs: startOf(call, txn),
+    commitTs: plausible(call, status),
+  }));
+  const [first] = txns;
+  if (asked.keys.length === 0)
+    await ask(call, asked, { type: 'resolve-lock', txns, scanKey: null, keys: null });
+  else if (asked.startVersion === 0 || first === undefined)
+    throw new Refusal('KvResolveLock with keys needs a start_version.');
+  else await ask(call, asked, { type: 'resolve-lock-lite', ...first, keys: keysOf(asked.keys) });
+  return {};
+}
+
+export const TXN_CALLS: Readonly<Record<string, Method>> = {
+  KvGet: method(
+    ['GetRequest', 'GetResponse'],
+    async (asked, call) => {
+      const get = { type: 'get', key: keyOf(asked.key), ...readAt(call, asked) } as const;
+      const { value } = await ask(call, asked, get);
+      return { value, notFound: value === null };
+    },
+    { batch: 1 },
+  ),
+  KvScan: method(
+    ['ScanRequest', 'ScanResponse'],
+    async (asked, call) => {
+      const { reverse, keyOnly } = asked;
+      const scan = { ...rangeOf(asked), reverse, keyOnly, ...readAt(call, asked) };
+      return pairsOnWire(await ask(call, asked, { type: 'scan', ...scan }));
+    },
+    { batch: 2 },
+  ),
+  KvPrewrite: method(
+    ['PrewriteRequest', 'PrewriteResponse'],
+    async (asked, call) => {
+      const mutations = mutationsOf(call, asked);
+      takeRoom(
+        call,
+        mutations.filter(({ value }) => value !== ''),
+      );
+      return ask(call, asked, {
+        type: 'prewrite',
+        mutations,
+        primary: keyOf(asked.primaryLock),
+        startTs: afterSafePoint(call, startOf(call, asked.startVersion)),
+        lockTtl: capped(asked.lockTtl),
+        forUpdateTs: plausible(call, asked.forUpdateTs),
+        minCommitTs: plausible(call, asked.minCommitTs),
+        maxCommitTs: Math.min(asked.maxCommitTs, OUTSIDE_TS_MAX),
+        txnSize: capped(asked.txnSize),
+        useAsyncCommit: asked.useAsyncCommit,
+        secondaries: asked.secondaries.map(keyOf),
+        tryOnePc: asked.tryOnePc,
+        isRetryRequest: asked.context.isRetryRequest,
+        assertionLevel: asked.assertionLevel,
+      });
+    },
+    { batch: 3 },
+  ),
+  KvCommit: method(
+    ['CommitRequest', 'CommitResponse'],
+    async (asked, call) => {
+      const { commitTs } = await ask(call, asked, {
+        type: 'commit',
+        keys: keysOf(asked.keys),
+        startTs: startOf(call, asked.startVersion),
+        commitTs: plausible(call, asked.commitVersion),
+      });
+      return { commitVersion: commitTs };
+    },
+    { batch: 4 },
+  ),
+  KvCleanup: method(
+    ['CleanupRequest', 'CleanupResponse'],
+    async (asked, call) => {
+      try {
+        await ask(call, asked, {
+          type: 'cleanup',
+          key: keyOf(asked.key),
+          startTs: startOf(call, asked.startVersion),
+          currentTs: plainOf(asked.currentTs),
+        });
+        return {};
+      } catch (error) {
+        const first = error instanceof KeyRefusal ? error.errors[0] : undefined;
+        if (first?.kind !== 'Committed') throw error;
+        return { commitVersion: first.commitTs };
+      }
+    },
+    { batch: 6 },
+  ),
+  KvBatchGet: method(
+    ['BatchGetRequest', 'BatchGetResponse'],
+    async (asked, call) => {
+      const get = { type: 'batch-get', keys: keysOf(asked.keys), ...readAt(call, asked) } as const;
+      return pairsOnWire(await ask(call, asked, get));
+    },
+    { batch: 7 },
+  ),
+  KvBatchRollback: method(
+    ['BatchRollbackRequest', 'BatchRollbackResponse'],
+    async (asked, call) => {
+      const startTs = startOf(call, asked.startVersion);
+      await ask(call, asked, { type: 'rollback', keys: keysOf(asked.keys), startTs });
+      return {};
+    },
+    { batch: 8 },
+  ),
+  KvScanLock: method(
+    ['ScanLockRequest', 'ScanLockResponse'],
+    async (asked, call) => {
+      const maxTs = versionOf(call, asked.maxVersion);
+      const { locks } = await ask(call, asked, { type: 'scan-lock', maxTs, ...rangeOf(asked) });
+      return { locks: locks.map(lockOnWire) };
+    },
+    { batch: 9 },
+  ),
+  KvResolveLock: method(['ResolveLockRequest', 'ResolveLockResponse'], resolveLock, { batch: 10 }),
+  KvGC: method(
+    ['GCRequest', 'GCResponse'],
+    async (asked, call) => {
+      const { safePoint } = asked;
+      if (safePoint > call.housekeeping.gcSafePoint)
+        throw new Refusal('KvGC must not pass PD’s safe point. Call UpdateGCSafePoint first.');
+      await ask(call, asked, { type: 'gc', safePoint, keys: null, scanKey: null });
+      return {};
+    },
+    { batch: 11 },
+  ),
+  KvPessimisticLock: method(['PessimisticLockRequest', 'PessimisticLockResponse'], lock, {
+    batch: 23,
+  }),
+  KVPessimisticRollback: method(
+    ['PessimisticRollbackRequest', 'PessimisticRollbackResponse'],
+    rollBackPessimistic,
+    { batch: 24 },
+  ),
+  KvCheckTxnStatus: method(
+    ['CheckTxnStatusRequest', 'CheckTxnStatusResponse'],
+    async (asked, call) => {
+      const { action, lockTtl, commitTs, lock } = await ask(call, asked, {
+        type: 'check-txn-status',
+        primary: keyOf(asked.primaryKey),
+        lockTs: startOf(call, asked.lockTs),
+        callerStartTs: versionOf(call, asked.callerStartTs),
+        currentTs: versionOf(call, asked.currentTs),
+        rollbackIfNotExist: asked.rollbackIfNotExist,
+        forceSyncCommit: asked.forceSyncCommit,
+        resolvingPessimisticLock: asked.resolvingPessimisticLock,
+        verifyIsPrimary: asked.verifyIsPrimary,
+      });
+      const lockInfo = lock && lockOnWire(lock);
+      return { action, lockTtl: countOf(lockTtl), commitVersion: commitTs, lockInfo };
+    },
+    { batch: 25 },
+  ),
+  KvTxnHeartBeat: method(
+    ['TxnHeartBeatRequest', 'TxnHeartBeatResponse'],
+    async (asked, call) => {
+      const { lockTtl } = await ask(call, asked, {
+        type: 'txn-heart-beat',
+        primary: keyOf(asked.primaryLock),
+        startTs: startOf(call, asked.startVersion),
+        adviseTtl: capped(asked.adviseLockTtl),
+      });
+      return { lockTtl: countOf(lockTtl) };
+    },
+    { batch: 26 },
+  ),
+  KvCheckSecondaryLocks: method(
+    ['CheckSecondaryLocksRequest', 'CheckSecondaryLocksResponse'],
+    async (asked, call) => {
+      const { locks, commitTs } = await ask(call, asked, {
+        type: 'check-secondary-locks',
+        keys: keysOf(asked.keys),
+        startTs: startOf(call, asked.startVersion),
+      });
+      return { locks: locks.map(lockOnWire), commitTs };
+    },
+    { batch: 33 },
+  ),
+  MvccGetByKey: method(['MvccGetByKeyRequest', 'MvccGetByKeyResponse'], async (asked, call) => ({
+    info: infoOnWire(await ask(call, asked, { type: 'mvcc-get-by-key', key: keyOf(asked.key) })),
+  })),
+  MvccGetByStartTs: method(
+    ['MvccGetByStartTsRequest', 'MvccGetByStartTsResponse'],
+    async (asked, call) => {
+      const startTs = startOf(call, asked.startTs);
+      const found = await ask(call, asked, { type: 'mvcc-get-by-start-ts', startTs });
+      return { key: found.key, info: infoOnWire(found) };
+    },
+  ),
+};

@@ -1,0 +1,101 @@
+// Checks the parts of a transactional call, and sends it to the store.
+
+import { assert } from '../../base/assert.ts';
+import { OUTSIDE_TS_MAX } from '../../lab/commands/outside.ts';
+import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import type { TxnAnswer } from '../../tikv/txn/message.ts';
+import type { Mutation, TxnRequest } from '../../tikv/txn/request.ts';
+import { plausible, send, type Call } from './call.ts';
+import { regionRefusal } from './store-errors.ts';
+import { contextOf, keyOf } from './store-request.ts';
+import { BEFORE_START, lacks, Refusal, type Decoded } from './wire/codec.ts';
+
+/** Ends a call with the errors of keys, such as a lock or a conflict. */
+export class KeyRefusal extends Error {
+  readonly errors: readonly PlainTxnError[];
+
+  constructor(errors: readonly PlainTxnError[]) {
+    super(errors[0]?.kind);
+    this.errors = errors;
+  }
+}
+
+/** @throws KeyRefusal, RegionRefusal, Refusal or Unavailable. */
+export async function ask<Request extends TxnRequest>(
+  call: Call,
+  { context: wire }: { readonly context: Decoded<'Context'> },
+  request: Request,
+): Promise<Extract<TxnAnswer, { type: Request['type'] }>> {
+  call.spaces.noteTransaction();
+  const context = contextOf(call, wire, 'isReplicaRead' in request);
+  const answer = await send(call, { type: 'txn-request', context, request });
+  assert(answer.type === 'txn-response', 'a transactional request is answered as one');
+  const { result } = answer;
+  if (!result.ok) throw regionRefusal(result.error, 'txn', context.regionId);
+  if (result.response.type === 'refused') throw new KeyRefusal(result.response.errors);
+  return result.response as Extract<TxnAnswer, { type: Request['type'] }>;
+}
+
+/** The timestamp that names a transaction. */
+export function startOf(call: Call, ts: number): number {
+  if (ts > BEFORE_START) return plausible(call, ts);
+  throw new Refusal('A transaction needs a start timestamp from this playground’s PD.');
+}
+
+/** A timestamp that is only compared. One beyond the end of virtual time stands for the greatest. */
+export const plainOf = (ts: number): PlainTs => (ts > OUTSIDE_TS_MAX ? 'max' : ts);
+
+/** A timestamp that the store remembers as its newest read. */
+export const versionOf = (call: Call, ts: number): PlainTs =>
+  ts > OUTSIDE_TS_MAX ? 'max' : plausible(call, ts);
+
+/** TiKV leaves this check to its clients, and not all of them make it. */
+export function afterSafePoint({ housekeeping }: Call, ts: number): number {
+  if (ts >= housekeeping.txnSafePoint) return ts;
+  throw new Refusal(
+    'GC life time is shorter than transaction duration: the versions at this timestamp may be gone. Start the playground with a longer --gc-life-time.',
+  );
+}
+
+export function readAt(call: Call, asked: { context: Decoded<'Context'>; version: number }) {
+  const { isolationLevel: isolation, replicaRead, resolvedLocks, committedLocks } = asked.context;
+  if (isolation === 'RCCheckTS') throw lacks('the isolation level RCCheckTS');
+  const possible = (ts: number): boolean => ts <= OUTSIDE_TS_MAX;
+  return {
+    version: versionOf(call, afterSafePoint(call, asked.version)),
+    isolation,
+    resolvedLocks: resolvedLocks.filter(possible),
+    committedLocks: committedLocks.filter(possible),
+    isReplicaRead: replicaRead,
+  };
+}
+
+export function checkDistinct(mutations: readonly { readonly key: string }[]): void {
+  if (new Set(mutations.map(({ key }) => key)).size < mutations.length)
+    throw new Refusal('A request must not change one key twice.');
+}
+
+export function mutationsOf(call: Call, asked: Decoded<'PrewriteRequest'>): Mutation[] {
+  checkDistinct(asked.mutations);
+  const constraints = new Map(
+    asked.forUpdateTsConstraints.map((each) => [each.index, each.expectedForUpdateTs]),
+  );
+  if ([...constraints.keys()].some((index) => index >= asked.mutations.length))
+    throw new Refusal('An entry of for_update_ts_constraints has no mutation.');
+  // The Rust client sends the actions of the whole transaction to each Region, so there may be too many.
+  const actions = asked.forUpdateTs === 0 ? [] : asked.pessimisticActions;
+  return asked.mutations.map(({ op, key, value, assertion }, i) => {
+    if (op !== 'Put' && op !== 'Del' && op !== 'Lock' && op !== 'Insert' && op !== 'CheckNotExists')
+      throw lacks(`the operation ${op} in a prewrite`);
+    const expected = constraints.get(i);
+    return {
+      op,
+      key: keyOf(key),
+      value: op === 'Put' || op === 'Insert' ? value : '',
+      assertion,
+      pessimisticAction: actions[i] ?? 'SkipPessimisticCheck',
+      expectedForUpdateTs: expected === undefined ? null : plausible(call, expected),
+    };
+  });
+}

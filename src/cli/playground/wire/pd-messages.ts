@@ -1,0 +1,84 @@
+// The messages on PD's port, as far as Loom reads or writes them: kvproto's pdpb and metapb, two calls of etcd, and
+// gRPC's health check. codec.ts explains the notation.
+
+const asked = { header: '1 RequestHeader' } as const;
+const answered = { header: '1 pdpb.ResponseHeader' } as const;
+const keyspaceScope = '2 KeyspaceScope';
+
+// A Region here has no buckets, as in a TiKV that has them turned off, so `needBuckets` changes nothing.
+// oxfmt-ignore
+export const PD_MESSAGES = {
+  RegionEpoch: { confVer: '1 uint', version: '2 uint' },
+  Peer: { id: '1 uint', storeId: '2 uint', role: '3 PeerRole', isWitness: '4 lacked' },
+  'metapb.Region': { id: '1 uint', startKey: '2 bytes', endKey: '3 bytes', regionEpoch: '4 RegionEpoch', peers: '5 Peer[]' },
+  StoreLabel: { key: '1 string', value: '2 string' },
+  Store: { id: '1 uint', address: '2 string', state: '3 StoreState', labels: '4 StoreLabel[]', version: '5 string', nodeState: '13 NodeState' },
+
+  RequestHeader: { clusterId: '1 uint' },
+  'pdpb.ResponseHeader': { clusterId: '1 uint', error: '2 pdpb.Error' },
+  'pdpb.Error': { type: '1 ErrorType', message: '2 string' },
+  GetMembersRequest: asked,
+  GetMembersResponse: { ...answered, members: '2 pdpb.Member[]', leader: '3 pdpb.Member', etcdLeader: '4 pdpb.Member' },
+  'pdpb.Member': { name: '1 string', memberId: '2 uint', peerUrls: '3 string[]', clientUrls: '4 string[]' },
+  GetClusterInfoRequest: { header: '1 hint' },
+  GetClusterInfoResponse: { ...answered, serviceModes: '2 ServiceMode[]' },
+  IsBootstrappedRequest: asked,
+  IsBootstrappedResponse: { ...answered, bootstrapped: '2 bool' },
+  TsoRequest: { ...asked, count: '2 uint', dcLocation: '3 string' },
+  TsoResponse: { ...answered, count: '2 uint', timestamp: '3 Timestamp' },
+  Timestamp: { physical: '1 int', logical: '2 int' },
+  GetStoreRequest: { ...asked, storeId: '2 uint' },
+  GetStoreResponse: { ...answered, store: '2 Store' },
+  GetAllStoresRequest: { ...asked, excludeTombstoneStores: '2 bool' },
+  GetAllStoresResponse: { ...answered, stores: '2 Store[]' },
+  GetRegionRequest: { ...asked, regionKey: '2 bytes', needBuckets: '3 hint' },
+  GetRegionByIDRequest: { ...asked, regionId: '2 uint', needBuckets: '3 hint' },
+  GetRegionResponse: { ...answered, region: '2 metapb.Region', leader: '3 Peer' },
+  QueryRegionRequest: { ...asked, needBuckets: '2 hint', ids: '3 uint[]', keys: '4 bytes[]', prevKeys: '5 bytes[]' },
+  QueryRegionResponse: { ...answered, keyIdMap: '2 uint[]', prevKeyIdMap: '3 uint[]', regionsById: '4 RegionsByIdEntry[]' },
+  // On the wire, a map is a list of such entries.
+  RegionsByIdEntry: { key: '1 uint', value: '2 RegionResponse' },
+  RegionResponse: { region: '1 metapb.Region', leader: '2 Peer' },
+  'pdpb.Region': { region: '1 metapb.Region', leader: '2 Peer' },
+  ScanRegionsRequest: { ...asked, startKey: '2 bytes', limit: '3 int', endKey: '4 bytes' },
+  ScanRegionsResponse: { ...answered, regionMetas: '2 metapb.Region[]', leaders: '3 Peer[]', regions: '4 pdpb.Region[]' },
+  BatchScanRegionsRequest: { ...asked, needBuckets: '2 hint', ranges: '3 KeyRange[]', limit: '4 int', containAllKeyRange: '5 bool' },
+  BatchScanRegionsResponse: { ...answered, regions: '2 pdpb.Region[]' },
+  GetGCSafePointRequest: asked,
+  GetGCSafePointResponse: { ...answered, safePoint: '2 ts' },
+  UpdateGCSafePointRequest: { ...asked, safePoint: '2 ts' },
+  UpdateGCSafePointResponse: { ...answered, newSafePoint: '2 ts' },
+  KeyspaceScope: { keyspaceId: '1 uint' },
+  // There are no barriers to include or exclude.
+  GetGCStateRequest: { ...asked, keyspaceScope, excludeGcBarriers: '3 hint', includeGlobalGcBarriers: '4 hint' },
+  GetGCStateResponse: { ...answered, gcState: '2 GCState' },
+  GCState: { keyspaceScope: '1 KeyspaceScope', txnSafePoint: '3 ts', gcSafePoint: '4 ts' },
+  AdvanceTxnSafePointRequest: { ...asked, keyspaceScope, target: '3 ts' },
+  AdvanceTxnSafePointResponse: { ...answered, oldTxnSafePoint: '2 ts', newTxnSafePoint: '3 ts' },
+  AdvanceGCSafePointRequest: { ...asked, keyspaceScope, target: '3 ts' },
+  AdvanceGCSafePointResponse: { ...answered, oldGcSafePoint: '2 ts', newGcSafePoint: '3 ts' },
+
+  'etcdserverpb.ResponseHeader': { clusterId: '1 uint', memberId: '2 uint', revision: '3 int' },
+  // The answer has at most one key, so a limit or an order cannot change it.
+  RangeRequest: {
+    key: '1 bytes', rangeEnd: '2 bytes', limit: '3 hint', revision: '4 lacked', sortOrder: '5 hint', sortTarget: '6 hint', serializable: '7 hint',
+  },
+  RangeResponse: { header: '1 etcdserverpb.ResponseHeader', kvs: '2 mvccpb.KeyValue[]', count: '4 int' },
+  'mvccpb.KeyValue': { key: '1 bytes', value: '5 bytes' },
+  MemberListRequest: { linearizable: '1 hint' },
+  MemberListResponse: { header: '1 etcdserverpb.ResponseHeader', members: '2 etcdserverpb.Member[]' },
+  'etcdserverpb.Member': { id: '1 uint', name: '2 string', peerUrls: '3 string[]', clientUrls: '4 string[]' },
+
+  HealthCheckRequest: { service: '1 string' },
+  HealthCheckResponse: { status: '1 ServingStatus' },
+} as const;
+
+/** Each name's position is its number. */
+export const PD_ENUMS = {
+  PeerRole: ['Voter', 'Learner', 'IncomingVoter', 'DemotingVoter'],
+  StoreState: ['Up', 'Offline', 'Tombstone'],
+  NodeState: ['Preparing', 'Serving', 'Removing', 'Removed'],
+  ServiceMode: ['UnknownSvcMode', 'PdSvcMode'],
+  ErrorType: ['Ok', 'Unknown'],
+  ServingStatus: ['Unknown', 'Serving'],
+} as const;

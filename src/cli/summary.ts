@@ -1,0 +1,29 @@
+// The last lines of a run: each Region, the judges' verdict, and the hash.
+
+import type { Lab } from '../lab/lab.ts';
+import { clock, commas, nodeName } from '../projections/state/format.ts';
+import { momentOf } from '../projections/words/moment.ts';
+import type { Judged } from './judged.ts';
+
+export interface Summary {
+  readonly regions: readonly string[];
+  readonly verdict: readonly string[];
+  /** No rule was broken, and no node met a bug. */
+  readonly isFine: boolean;
+}
+
+export function summaryOf({ world, conductor }: Lab, judged: Judged): Summary {
+  const regions = Object.keys(world.regions).map(
+    (region) => `Region ${region}: ${momentOf(world, Number(region), conductor.now).chip}`,
+  );
+  const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
+  const { lines, broken } = judged.words(conductor.recording().base === undefined);
+  const verdict = [
+    ...bugs.map(({ id, panic }) => `${nodeName(id)} stopped because of a bug in Loom: ${panic}`),
+    ...lines,
+    `time ${clock(conductor.now)}`,
+    `records ${commas(conductor.records)}`,
+    `hash ${conductor.hash()}`,
+  ];
+  return { regions, verdict, isFine: bugs.length === 0 && !broken };
+}
