@@ -11,7 +11,7 @@ import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock } from '../projections/state/format.ts';
-import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { findLinks } from '../lab/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
@@ -169,7 +169,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
         `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
       );
     }
-    const curly = curlyNote(text);
+    const curly = quotesNote(text);
     if (curly !== null) process.stderr.write(`Line ${number}: ${curly}\n`);
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;

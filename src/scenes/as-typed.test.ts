@@ -6,7 +6,7 @@ import { EVENT_SHAPES } from '../lab/conditions/shapes.ts';
 import { readLine } from '../lab/console/console.ts';
 import { readRecording } from '../lab/recording/recording-format.ts';
 import { readScript } from '../lab/recording/script.ts';
-import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { checkScene } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
 import { readSceneText } from './scene-text.ts';
@@ -60,6 +60,7 @@ describe('a lesson', () => {
   test.each([
     ['old line ends and a mark', `\uFEFF${CLEAN.replaceAll('\n', '\r')}`],
     ['non-breaking spaces', CLEAN.replaceAll(' ', '\u00A0')],
+    ['a Markdown fence', ['```yaml', CLEAN, '```'].join('\n')],
     ['capitals', CLEAN.replace('[kill]', '[Kill]').replace('cards', 'Cards')],
     ['a default written out', CLEAN.replace('!s.up)" }', '!s.up)", end: false }')],
     ['curly quotes around a condition', CLEAN.replace(/"(stores.*)"/, '“$1”')],
@@ -165,9 +166,10 @@ describe('a console line', () => {
   });
 
   test('warns of curly quotes only where they are stored unquoted', () => {
-    expect(curlyNote('put ‘k’ 5')).toContain("write 'k'");
+    expect(quotesNote('put ‘k’ 5')).toContain("write 'k'");
+    expect(quotesNote('put "a\u00A0b" 5')).toContain('non-breaking space');
     for (const line of ['put "‘k’" 5', 'put “a b” 5', 'put it’s 5', 'get k # “why”'])
-      expect(curlyNote(line)).toBeNull();
+      expect(quotesNote(line)).toBeNull();
   });
 });
 

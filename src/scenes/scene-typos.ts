@@ -10,7 +10,7 @@ import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from '../lab/referee.ts';
 import type { Scene, ScenePath, SceneProblem, Step } from '../lab/scene-format.ts';
-import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
 import { newWorld } from '../projections/state/world.ts';
 
@@ -57,7 +57,7 @@ class Typos {
 
   lines(lines: readonly string[], path: ScenePath, bound: Bound): void {
     for (const [i, line] of lines.entries()) {
-      const message = curlyNote(line);
+      const message = quotesNote(line);
       if (message !== null) this.found.push({ path: [...path, i], message });
       for (const text of conditionsIn(line)) this.condition(text, [...path, i], bound);
     }

@@ -3,7 +3,7 @@
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { readScript } from '../lab/recording/script.ts';
-import { curlyNote } from '../lab/syntax/curly-quotes.ts';
+import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 
 /** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
 export const SCRIPT_TIME_MAX = 600_000_000;
@@ -29,7 +29,7 @@ export async function recordingOfScript(
     const answer = await lab.run(line).catch((error: Error) => refuse(error.message));
     if (isLong) return refuse(TOO_LONG);
     if (!answer.ok) return refuse(`Line ${number} of the script: ${answer.reason}`);
-    const note = curlyNote(line);
+    const note = quotesNote(line);
     if (note !== null) notes.push(`Line ${number}: ${note}`);
   }
   return { ok: true, recording: lab.export(), notes };

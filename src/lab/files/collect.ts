@@ -6,7 +6,7 @@ import { fullRoom, isZip, readZip, type Room } from './archive.ts';
 import { binaryKind, decodeText, plainLines } from './decode.ts';
 import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
-import { documentText, isMarkup, textOfMarkup, workbookSheets } from './markup.ts';
+import { documentText, isMarkup, rowsOfMarkup, textOfMarkup, workbookSheets } from './markup.ts';
 import { headerOf, isHidden, peopleOf, personOfPath, type Person } from './people.ts';
 import { readTable, type Row } from './table.ts';
 
@@ -63,7 +63,7 @@ export async function* collect(sources: Iterable<Source>): AsyncGenerator<Submis
       else if ('text' in source) yield* ofText(at, plainLines(source.text));
       else yield* ofBytes(at, await source.read());
     } catch (error) {
-      yield none(at, `This file cannot be read: ${(error as Error).message}`);
+      yield failed(at, error);
     }
   }
 }
@@ -88,7 +88,19 @@ const none = (at: Origin, reason: string): Submission => submission(at, { kind: 
 const ASK = 'Ask for the link, or for the file that Loom saves.';
 const TOO_DEEP = `This is packed more than ${NESTING_MAX} levels deep. Unpack it yourself, and add the folder.`;
 
+const failed = (at: Origin, error: unknown): Submission =>
+  none(at, `This file cannot be read: ${(error as Error).message}`);
+
+/** A file that defeats its reader must not take the rest of its archive with it. */
 async function* ofBytes(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
+  try {
+    yield* byKind(at, bytes);
+  } catch (error) {
+    yield failed(at, error);
+  }
+}
+
+async function* byKind(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission> {
   if (isZip(bytes)) return yield* ofZip(at, bytes);
   const kind = binaryKind(bytes);
   if (kind !== null) return yield none(at, `This is ${kind}, which Loom does not read. ${ASK}`);
@@ -100,12 +112,12 @@ async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission>
   if (at.depth > NESTING_MAX) return yield none(at, TOO_DEEP);
   const read = readZip(bytes, at.room);
   if (!read.ok) return yield none(at, read.reason);
-  const text = documentText(read.files);
-  if (text !== null) return yield* ofLinks(at, findLinks(text), 'document', false);
   const sheets = workbookSheets(read.files).filter((rows) => rows.length > 0);
   for (const [i, rows] of sheets.entries())
     yield* ofTable({ ...at, place: sheets.length > 1 ? `sheet ${i + 1}` : '' }, rows);
   if (sheets.length > 0) return undefined;
+  const text = documentText(read.files);
+  if (text !== null) return yield* ofLinks(at, findLinks(text), 'document', false);
   const shown = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
@@ -141,10 +153,12 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
 
 /** A sentence has commas too, so a text counts as a table only by its file's name, a header, or tabs in every row. */
 function tableIn({ path }: Origin, text: string): Row[] | null {
-  if (/^\s*</.test(text)) return null;
-  const rows = readTable(text);
-  if (/\.[ct]sv$/i.test(path)) return rows;
-  const isTabbed = rows.length > 1 && /^(?:\S[^\t\n]*\t.*\n*)+$/.test(text.slice(0, 65_536));
+  if (/\.[ct]sv$/i.test(path)) return readTable(text);
+  const isPage = /^\s*</.test(text);
+  const rows = isPage ? rowsOfMarkup(text) : readTable(text);
+  const lines = text.split('\n', 100).filter((line) => line.trim() !== '');
+  const isTabbed =
+    !isPage && lines.length > 1 && lines.every((line) => line.trimStart().includes('\t'));
   const header = headerOf(rows);
   const width = header?.cells.length ?? 0;
   const fitting = rows.filter(({ cells }) => cells.length === width).length;
@@ -206,7 +220,9 @@ async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission>
     const hasRun = links.some(({ fragment }) => fragment !== '');
     // A signature's logo is no submission.
     const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'a picture');
-    if (hasRun || files.length === 0) yield* ofLinks(at, links, 'mail', false);
+    const [body = ''] = mail.texts;
+    if (!hasRun && isJson(body)) yield submission(at, { kind: 'file', text: body });
+    else if (hasRun || files.length === 0) yield* ofLinks(at, links, 'mail', false);
     for (const { name, bytes } of files) yield* ofBytes(entered(at, name), bytes);
   }
 }

@@ -31,10 +31,12 @@ export function decodeText(bytes: Uint8Array): Decoded {
   return { text: plainLines(text), note };
 }
 
-/** The same for text that was pasted. DOS ends a file with Ctrl-Z. */
+/** The same for text that was pasted. DOS ends a file with Ctrl-Z, and a chat puts a Markdown fence around it. */
 export function plainLines(text: string): string {
   const lines = text.replace(/^\uFEFF+/, '').replace(/\r\r?\n|\r/g, '\n');
-  return lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
+  const whole = lines.endsWith('\u001A') ? lines.slice(0, -1) : lines;
+  // The first line stays, empty, so that messages count lines as an editor does.
+  return /^```[\w-]*(\n[^]*\n)```\s*$/.exec(whole)?.[1] ?? whole;
 }
 
 /** Null if the bytes are not in this encoding, or if the host does not know it. */
@@ -123,4 +125,4 @@ function knownKind(bytes: Uint8Array): string | null {
 /** What a file is if it is not text, such as `a picture`. */
 export const binaryKind = (bytes: Uint8Array): string | null =>
   knownKind(bytes) ??
-  (decodeText(bytes.subarray(0, 512)).text.includes('\0') ? 'a binary file' : null);
+  (decodeText(bytes.subarray(0, 512)).text.split('\0').length > 4 ? 'a binary file' : null);

@@ -87,6 +87,7 @@ describe('a link', () => {
     Object.entries({
       'before a full stop': `Hello, here it is: ${ADDRESS}.\nThanks, Mia`,
       'in brackets and quotes': `(“${ADDRESS}”)...`,
+      'beside a stray zero byte': `Mia\0 ${ADDRESS}`,
       'in Markdown': `[${ADDRESS}](${ADDRESS})`,
       'wrapped, with a word after it': `${wrapped(ADDRESS, 30, '\r\n')}\r\nface it`,
       'wrapped into one line': wrapped(ADDRESS, 76, ' '),
@@ -143,6 +144,22 @@ describe('a table', () => {
 
   test('loses no row to a quote that is never closed', async () => {
     expect(await all(file('a.csv', `Name,Link\nMia,"oops\nBo,${ADDRESS}\n`))).toHaveLength(2);
+  });
+
+  test('in a web page or an OpenDocument file keeps the rows without a link', async () => {
+    const table = `<tr><td>Name</td><td>Link</td></tr><tr><td>Mia</td><td>${ADDRESS}</td></tr><tr><td>Noor</td><td></td></tr>`;
+    const content = table
+      .replace(/(<\/?)tr/g, '$1table:table-row')
+      .replace(/(<\/?)td/g, '$1table:table-cell');
+    const sheet = zip({
+      mimetype: 'application/vnd.oasis.opendocument.spreadsheet',
+      'content.xml': content,
+    });
+    const rows = [
+      ['Mia', true],
+      ['Noor', expect.stringContaining('no link')],
+    ];
+    expect(await people(file('a.html', table), file('a.ods', sheet))).toEqual([...rows, ...rows]);
   });
 
   test('of Excel is read', async () => {

@@ -32,6 +32,22 @@ export function textOfMarkup(markup: string): string {
   return decodeHTMLStrict(text);
 }
 
+const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
+
+/** The rows of the tables in a web page, or in an OpenDocument spreadsheet. */
+export const rowsOfMarkup = (markup: string): Row[] =>
+  markup
+    .split(/<(?:tr|table:table-row)(?=[\s>])/i)
+    .slice(1)
+    .map((row, i) => ({
+      number: i + 1,
+      cells: row
+        .split(/(?=<(?:t[dh]|table:table-cell)[\s/>])/i)
+        .slice(1)
+        .map((cell) => textOfMarkup(cell).trim()),
+    }))
+    .filter(({ cells }) => cells.some((cell) => cell !== ''));
+
 const partOf = (files: readonly Packed[], name: string): string | null => {
   const bytes = files.find(({ path }) => path === name)?.bytes ?? null;
   return bytes === null ? null : decodeText(bytes).text;
@@ -56,10 +72,10 @@ export function documentText(files: readonly Packed[]): string | null {
   return textOfMarkup(anchored.replaceAll('</w:hyperlink>', '</a>'));
 }
 
-const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
-
-/** The rows of each sheet of an Excel workbook. Empty for any other archive. */
+/** The rows of each sheet of a workbook. Empty for any other archive. */
 export function workbookSheets(files: readonly Packed[]): Row[][] {
+  if (partOf(files, 'mimetype')?.endsWith('.spreadsheet') === true)
+    return (partOf(files, 'content.xml') ?? '').split('</table:table>').map(rowsOfMarkup);
   const shared = (partOf(files, 'xl/sharedStrings.xml') ?? '').split('</si>').map(inner);
   const sheets = files.filter(({ path }) => /^xl\/worksheets\/[^/]+\.xml$/.test(path));
   return sheets.map(({ path }) =>
@@ -77,9 +93,9 @@ export function workbookSheets(files: readonly Packed[]): Row[][] {
 function cellsOf(row: string, shared: readonly string[]): string[] {
   const cells: string[] = [];
   for (const cell of row.split(/(?=<c[\s>])/).slice(1)) {
-    const [, high = '', low] = /^<c[^>]*\br="([A-Z]?)([A-Z])\d/.exec(cell) ?? [];
+    const [, high = '', low = ''] = /^<c[^>]*\br="([A-Z]?)([A-Z])\d/.exec(cell) ?? [];
     const letter = (char: string) => (char === '' ? 0 : char.charCodeAt(0) - 64);
-    while (low !== undefined && cells.length < letter(high) * 26 + letter(low) - 1) cells.push('');
+    while (cells.length < letter(high) * 26 + letter(low) - 1) cells.push('');
     const value = inner(cell.replace(/<f[\s>][^<]*<\/f>/, ''));
     cells.push(/^<c[^>]*\bt="s"/.test(cell) ? (shared[Number(value)] ?? '') : value);
   }

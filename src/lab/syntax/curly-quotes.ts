@@ -7,8 +7,10 @@ export const CURLY = /[‘’‚“”„]/;
 export const straightened = (text: string): string =>
   text.replace(/[“”„]/g, '"').replace(/(?<!\p{L})[‘’‚]|[‘’‚](?!\p{L})/gu, "'");
 
-/** A warning if one word of the line is in curly quotes, which are then stored with it; else null. */
-export function curlyNote(line: string): string | null {
+/** A warning if one word of the line is in curly quotes, which are then stored with it, or if quotes hold a non-breaking space. */
+export function quotesNote(line: string): string | null {
+  if (/(?:^|\s)(["'])(?:(?!\1).)*\u00A0(?:(?!\1).)*\1(?:\s|$)/.test(line.slice(0, 1000)))
+    return 'A non-breaking space between the quotes is part of the key or value. If it is not meant to be, type the space again.';
   if (!CURLY.test(line)) return null;
   const bare = line.replace(/(?<=^|\s)(?:"[^"]*"|'[^']*'|\{[^}]*\}|#.*)/g, '');
   const word = /(?<=\s)[‘‚“„][^\s‘‚“„]*[‘’“”](?=\s|$)/.exec(bare)?.[0];

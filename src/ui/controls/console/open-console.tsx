@@ -12,7 +12,7 @@ import { setViewer } from '../../session/viewer-store.ts';
 import type { EditorWishes } from './console-editor.ts';
 import { addLine, linesOf } from './console-history.ts';
 import { closeEntry, openEntry, showLog, useLog } from './console-log.ts';
-import { curlyNote } from '../../../lab/syntax/curly-quotes.ts';
+import { quotesNote } from '../../../lab/syntax/curly-quotes.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { ConsoleOutput } from './console-output.tsx';
 
@@ -22,7 +22,7 @@ async function runLogged({ session, source }: Live, line: string): Promise<RunAn
   const { said, answer } = await runLine(session, line);
   // The line may have started a history, to which its answer belongs.
   closeEntry(entry, { answer, words: said.answer, history: source.history });
-  const curly = answer.ok ? curlyNote(line) : null;
+  const curly = answer.ok ? quotesNote(line) : null;
   if (curly !== null) showNote({ topic: 'quotes', text: curly, seconds: 20 });
   return answer;
 }
