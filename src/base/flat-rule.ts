@@ -10,6 +10,7 @@ import type { Expression, ExpressionProblem, Place, Value, Vocabulary } from './
 export type FactValue = number | boolean | string | null;
 export type Facts = Readonly<Record<string, FactValue>>;
 export type FactType = 'number' | 'number or null' | 'boolean' | 'text';
+export const NUMBER_OR_NULL = 'number or null';
 export type FactTypes = Readonly<Record<string, FactType>>;
 
 export interface FlatRule {
@@ -62,6 +63,9 @@ export function filledIn(text: string, facts: Facts): string {
     return typeof value === 'string' ? `'${value}'` : String(value);
   });
 }
+
+/** The same rule as it fits into a console line. */
+export const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 function vocabularyOf(facts: Facts): Vocabulary {
   const names: Record<string, () => Value> = {};

@@ -7,6 +7,7 @@ import {
   type FactType,
   type FactValue,
 } from '../base/flat-rule.ts';
+import type { SettingChanges } from '../tikv/config.ts';
 
 export interface Fact {
   readonly name: string;
@@ -40,6 +41,8 @@ export interface Kind {
 /** What to tell a learner whose rule gives the wrong answer to facts for which `when` is true. */
 export interface Mistake {
   readonly when: string;
+  /** That answer can do harm. Other mistakes only slow the cluster down, or stop it. */
+  readonly unsafe?: true;
   /** What that answer costs. */
   readonly cost: string;
   /** A question that leads to the remedy. */
@@ -84,6 +87,7 @@ export interface Exercise {
 export interface RuleScene {
   readonly title: string;
   readonly stores: number;
+  readonly settings?: SettingChanges;
   /** Console lines. A line that begins with `#` is the caption of the lines that follow it. */
   readonly script: string;
 }

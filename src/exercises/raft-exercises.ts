@@ -38,11 +38,13 @@ const VOTE: Exercise = {
   mistakes: [
     {
       when: 'term < myTerm',
+      unsafe: true,
       cost: 'A log that ends in an older term may lack confirmed writes, however long it is.',
       think: 'A longer log is not always a newer one. Which facts would have warned the voter?',
     },
     {
       when: 'term == myTerm && index < myIndex',
+      unsafe: true,
       cost: 'A shorter log of the same term may lack confirmed writes.',
       think: 'Both logs end in the same term. What else tells you which one is behind?',
     },
@@ -99,6 +101,7 @@ const VOTE_AGAIN: Exercise = {
     },
     {
       when: 'true',
+      unsafe: true,
       cost: 'A second vote in one term can give two candidates a majority each.',
       think: 'The first candidate has already counted your vote. Can you take it back?',
     },
@@ -134,6 +137,7 @@ const ACCEPT: Exercise = {
   mistakes: [
     {
       when: 'senderTerm < myTerm',
+      unsafe: true,
       cost: 'This sender has been replaced. Its entries can overwrite those of the new leader.',
       think: 'You know of a newer term than the sender does. Can it still be the leader?',
     },
@@ -186,11 +190,13 @@ const FIT: Exercise = {
   mistakes: [
     {
       when: 'myTermThere == null',
+      unsafe: true,
       cost: 'Your log ends before prevIndex, so the new entries would leave a hole in it.',
       think: 'What would your log hold between its end and the new entries?',
     },
     {
       when: 'myTermThere != prevTerm',
+      unsafe: true,
       cost: 'Your entry at prevIndex is not the leader’s, so the two logs would differ for good.',
       think: 'You have an entry at that index. How do you know that it is the same entry?',
     },
@@ -238,11 +244,13 @@ const COMMIT: Exercise = {
   mistakes: [
     {
       when: 'copies * 2 < voters',
+      unsafe: true,
       cost: 'The voters without this entry can elect a leader that overwrites it.',
       think: 'Could the voters that lack the entry win an election on their own?',
     },
     {
       when: 'entryTerm < myTerm',
+      unsafe: true,
       cost: 'Raft never commits an entry of an earlier term by counting copies, because a log that ends in a newer term can still win and overwrite it.',
       think: 'Voters compare terms first. Who could still beat a log that ends with this entry?',
     },
@@ -289,11 +297,13 @@ const TRUNCATE: Exercise = {
   mistakes: [
     {
       when: 'conflict',
+      unsafe: true,
       cost: 'Your entry is not the leader’s. If it stays, you apply a write that was never committed.',
       think: 'One of your entries differs from the leader’s. Can it ever be right to keep it?',
     },
     {
       when: 'myLastIndex > lastSent',
+      unsafe: true,
       cost: 'This may be a late message. Deleting what follows it erases entries that you have acknowledged.',
       think: 'The message ends before your log does. Does that make the rest of your log wrong?',
     },
@@ -335,11 +345,13 @@ const READ: Exercise = {
   mistakes: [
     {
       when: 'acks * 2 < voters',
+      unsafe: true,
       cost: 'The other voters may have elected a new leader, so your data may be old.',
       think: 'Could the voters that did not answer have elected someone else?',
     },
     {
       when: 'committedTerm < myTerm',
+      unsafe: true,
       cost: 'A new leader does not know how far the log is committed, so it can miss confirmed writes.',
       think: 'When does a new leader learn what its predecessor committed?',
     },

@@ -35,6 +35,7 @@ const CONFLICT: Exercise = {
   mistakes: [
     {
       when: 'theirCommit > myStart',
+      unsafe: true,
       cost: 'Your snapshot does not contain their write, so yours would overwrite an update that you never saw.',
       think: 'Did your snapshot contain their write?',
     },
@@ -80,11 +81,13 @@ const LOCK: Exercise = {
     },
     {
       when: 'expired',
+      unsafe: true,
       cost: 'The client may have died after it committed its primary key. A reader that passes sees half of the transaction.',
       think: 'The lock’s client is gone. Does that tell you whether it committed?',
     },
     {
       when: 'true',
+      unsafe: true,
       cost: 'This transaction may commit below your timestamp. A reader that passes misses a write that belongs in its snapshot.',
       think: 'The lock is older than your snapshot. What do you know about its commit timestamp?',
     },
@@ -118,11 +121,13 @@ const COMMIT_KEY: Exercise = {
   mistakes: [
     {
       when: 'lockStart == null',
+      unsafe: true,
       cost: 'Your lock is gone, so you may have been rolled back. Committing now would undo a decision that others rely on.',
       think: 'Who could have removed your lock, and what did they tell their reader?',
     },
     {
       when: 'lockStart != myStart',
+      unsafe: true,
       cost: 'This lock belongs to another transaction, so yours is gone and may have been rolled back.',
       think: 'There is a lock on the key. How do you know whose it is?',
     },

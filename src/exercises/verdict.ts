@@ -40,6 +40,8 @@ export interface Decision extends WrongCase {
 export interface RuleStoryStep {
   /** When the step is over. */
   readonly at: Micros;
+  /** How many records the journal has by then. */
+  readonly records: number;
   readonly text: string;
   readonly kind: 'step' | 'decision' | 'harm';
 }

@@ -41,6 +41,7 @@ interface SavedConductor {
   readonly worldRecords: number;
   readonly settings: Settings;
   readonly broken: readonly string[];
+  readonly written?: Readonly<Record<string, string>>;
   readonly edition: number;
 }
 
@@ -231,7 +232,7 @@ export class Conductor {
       const result = host === null ? null : await host.run({ type: 'save' });
       nodes.push({ ...node, waiting: [...node.waiting], saved: result?.saved ?? null });
     }
-    const { now, lastKey, ops, worldRecords, settings, broken, edition } = sim;
+    const { now, lastKey, ops, worldRecords, settings, broken, written, edition } = sim;
     const parts = { network: sim.network.save(), journal: sim.journal.save() };
     return {
       nodes,
@@ -242,6 +243,7 @@ export class Conductor {
       worldRecords,
       settings,
       broken,
+      written,
       edition,
     } as unknown as Plain;
   }
@@ -290,6 +292,7 @@ export class Conductor {
     sim.worldRecords = state.worldRecords;
     sim.settings = state.settings;
     sim.broken = state.broken;
+    sim.written = state.written ?? {};
     sim.edition = state.edition;
     for (const { saved: loop, ...rest } of state.nodes) {
       const node: WorldNode = { ...rest, waiting: [...rest.waiting], host: null };

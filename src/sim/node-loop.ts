@@ -18,6 +18,8 @@ import type {
   NodeOutput,
   TimerRequest,
 } from '../tikv/node/node.ts';
+import { stepOnWrittenRules, type Talk } from '../tikv/node/written-step.ts';
+import { writtenIn } from '../tikv/written-rules.ts';
 import {
   copyClock,
   instantOf,
@@ -77,6 +79,8 @@ interface LoopState {
   paused: boolean;
   /** Writes that finished while the node was paused. */
   finished: PendingWrite[];
+  /** Null until the node gets a written rule. */
+  talk: Talk | null;
 }
 
 export interface LoopOptions {
@@ -119,7 +123,13 @@ export class NodeLoop {
       nextRecord: boot.nextRecord,
       paused: false,
       finished: [],
+      talk: null,
     };
+    this.#noteRules(boot.broken);
+  }
+
+  #noteRules(rules: readonly string[]): void {
+    if (writtenIn(rules) !== null) this.#state.talk ??= { since: 0, appends: {} };
   }
 
   /** A loop that goes on from what `save` answered. */
@@ -166,6 +176,7 @@ export class NodeLoop {
         return this.#runBoot(request.cause);
       case 'command': {
         const now = this.#read(request.key);
+        if (request.command.type === 'break-rules') this.#noteRules(request.command.rules);
         this.#step(request.key, request.cause, { type: 'command', now, command: request.command });
         return this.#result();
       }
@@ -303,8 +314,9 @@ export class NodeLoop {
     assert(this.#node !== null, 'a node boots first');
     let output: NodeOutput;
     try {
-      const { wall } = this.#state;
-      output = this.#node.step(wall === null ? input : { ...input, wall: readClock(wall, key[0]) });
+      const { wall, talk } = this.#state;
+      const timed = wall === null ? input : { ...input, wall: readClock(wall, key[0]) };
+      output = talk ? stepOnWrittenRules(this.#node, timed, talk) : this.#node.step(timed);
       if (output.timers.length > 0) checkTimers(output, this.#state.clock.shown);
     } catch (error) {
       this.#end = { key, cause, bug: error instanceof Error ? error.message : String(error) };
@@ -339,7 +351,8 @@ export class NodeLoop {
     });
     if (output.isLast !== true) return;
     const lastEvent = firstRecord + records - messages.length - 1;
-    this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug: null };
+    const bug = output.panic ?? null;
+    this.#end = { key, cause: { node: this.#boot.node, n: lastEvent }, bug };
   }
 
   #setTimer(now: Micros, { name, at }: TimerRequest, cause: RecordId | null): void {

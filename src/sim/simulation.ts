@@ -7,6 +7,7 @@ import { interned } from '../base/remember.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { lackedBy, NEWEST_EDITION } from '../tikv/editions.ts';
 import { nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
+import { writtenEntry } from '../tikv/written-rules.ts';
 import { newClock, type Clock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';
@@ -73,6 +74,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** As commands have left them. */
   settings: Settings;
   broken: readonly string[];
+  /** The expressions that decide in place of TiKV's rules, by rule. */
+  written: Readonly<Record<string, string>> = {};
   edition: number;
   journal = new Journal<C>();
   now: Micros;
@@ -162,6 +165,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
       pdLeader: this.pdLeader(),
       settings: this.settings,
       broken: this.broken,
+      written: this.written,
       edition: this.edition,
       anyHeld: network.held.length + network.holds.length > 0,
       holds: network.holds,
@@ -175,9 +179,10 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     };
   }
 
-  /** The rules that nodes do not follow: those that are broken on purpose, and those that the edition lacks. */
+  /** The rules that nodes do not follow: those that are broken on purpose, that the edition lacks, or that are rewritten. */
   rulesOff(): readonly string[] {
-    return [...this.broken, ...lackedBy(this.edition)];
+    const written = Object.entries(this.written).map(([rule, text]) => writtenEntry(rule, text));
+    return [...this.broken, ...lackedBy(this.edition), ...written];
   }
 
   bootOf(node: WorldNode): Boot {

@@ -13,6 +13,7 @@ import { Simulation, type WorldNode } from './simulation.ts';
 /** Commands whose effect outlasts a power cut. Pauses and held messages do not. */
 const LASTING: ReadonlySet<Command['type']> = new Set([
   ...(['kill', 'crash', 'restart', 'destroy', 'join', 'disk', 'skew', 'mutate'] as const),
+  'write-rule',
   ...(['partition', 'isolate', 'heal', 'cut', 'mend', 'latency', 'lag', 'loss', 'link'] as const),
 ]);
 
@@ -40,6 +41,11 @@ export async function standingFaults({
     ...[...rules]
       .filter((rule) => sim.broken.includes(rule) !== sound.broken.includes(rule))
       .map((rule): Command => ({ type: 'mutate', rule, on: sim.broken.includes(rule) })),
+    ...Object.entries(sim.written).map(([rule, text]): Command => ({
+      type: 'write-rule',
+      rule,
+      text,
+    })),
     ...pairs.flatMap((ends) =>
       linkFaults(
         ends,

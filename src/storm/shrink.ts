@@ -10,6 +10,7 @@ import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { sameHarm, tryStory, type Story, type Target } from './harm.ts';
 import {
+  changesRule,
   endingAt,
   endOf,
   groupsOf,
@@ -96,7 +97,7 @@ class Shrinker {
 
   async run(): Promise<Shrunk> {
     const { cluster, commands } = this.#now;
-    const hasRuleOff = cluster.broken?.length || commands.some((c) => c.command.type === 'mutate');
+    const hasRuleOff = cluster.broken?.length || commands.some((c) => changesRule(c.command));
     if (hasRuleOff && this.#best.harm.id !== 'condition')
       this.#blamesRule = await this.#needsRuleOff(this.#now);
     await this.#cutLongPauses();

@@ -51,7 +51,7 @@ export const runToBreach = (plan: StormPlan): Promise<StormResult> =>
 export const breachOf = async (plan: StormPlan): Promise<Breach | null> =>
   (await runToBreach(plan)).breaches[0] ?? null;
 
-function kindOf(plan: StormPlan): StormKind {
+export function kindOf(plan: StormPlan): StormKind {
   const { profile } = plan;
   if (profile === 'splits') return splits(plan);
   if (profile === 'generic') return generic(plan);

@@ -50,10 +50,13 @@ export const replaced = (recording: Recording, index: number, command: Command):
   commands: recording.commands.map((timed, at) => (at === index ? { ...timed, command } : timed)),
 });
 
+export const changesRule = ({ type }: Command): boolean =>
+  type === 'mutate' || type === 'write-rule';
+
 /** The same recording with every rule on. */
 export function withAllRules(recording: Recording): Recording {
   const { broken: _broken, ...cluster } = recording.cluster;
-  return without({ ...recording, cluster }, ({ command }) => command.type === 'mutate');
+  return without({ ...recording, cluster }, ({ command }) => changesRule(command));
 }
 
 /** The groups that a command belongs to. A fault and its end, or a client's transaction, can often only go together. */

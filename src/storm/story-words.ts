@@ -49,6 +49,8 @@ export function storyText({ recording, harm }: Story): string {
 
 export interface StoryStep {
   readonly at: Micros;
+  /** How many records the journal has with this step. */
+  readonly records: number;
   readonly words: string;
   /** The console line. Null for an election, which nobody commands but without which few stories make sense. */
   readonly line: string | null;
@@ -62,7 +64,7 @@ function stepWords(command: Command, world: World): string {
 }
 
 /** Runs the story, because the words for a command depend on the cluster at its moment. */
-export async function storySteps({ recording }: Story): Promise<StoryStep[]> {
+export async function storySteps({ recording }: Pick<Story, 'recording'>): Promise<StoryStep[]> {
   const world = newWorld();
   const steps: StoryStep[] = [];
   await rebase(recording, null, {
@@ -72,13 +74,14 @@ export async function storySteps({ recording }: Story): Promise<StoryStep[]> {
         if (event.type === 'command/given')
           steps.push({
             at,
+            records: record.n + 1,
             words: stepWords(event.command, world),
             line: printCommand(event.command),
           });
         else if (event.type === 'raft/became-leader') {
           const of = Object.keys(world.regions).length > 1 ? ` of Region ${event.region}` : '';
           const words = `${nodeName(id.node)} became the leader${of} in term ${event.term}`;
-          steps.push({ at, words, line: null });
+          steps.push({ at, records: record.n + 1, words, line: null });
         }
         foldRecord(world, record);
       }

@@ -48,9 +48,15 @@ export class Judging {
     for (const { event } of records) {
       if (event.type === 'world/started')
         for (const rule of event.cluster.broken ?? []) this.#broken.add(rule);
-      if (event.type !== 'command/given' || event.command.type !== 'mutate') continue;
-      if (event.command.on) this.#broken.add(event.command.rule);
-      else this.#broken.delete(event.command.rule);
+      if (event.type !== 'command/given') continue;
+      const { command } = event;
+      if (command.type !== 'mutate' && command.type !== 'write-rule') continue;
+      const [name, isOn] =
+        command.type === 'mutate'
+          ? [command.rule, command.on]
+          : [`written ${command.rule}`, command.text !== null];
+      if (isOn) this.#broken.add(name);
+      else this.#broken.delete(name);
     }
     const found = this.#bench.observe(records);
     if (found.length === 0) return false;

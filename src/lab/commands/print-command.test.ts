@@ -125,6 +125,11 @@ const raftCommand: fc.Arbitrary<Command> = fc.oneof(
     timers: fc.array(fc.tuple(store, micros), { minLength: 1, maxLength: 3 }),
   }),
   fc.record({
+    type: fc.constant('write-rule' as const),
+    rule: fc.constant('vote'),
+    text: fc.constantFrom(null, 'index >= myIndex', '!(term < myTerm)'),
+  }),
+  fc.record({
     type: fc.constant('mutate' as const),
     rule: fc.constantFrom('mut:M03', 'mut:M29', 'raft/vote-log', 'raftstore/lease-valid'),
     on: fc.boolean(),

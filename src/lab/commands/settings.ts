@@ -2,12 +2,15 @@
 
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
+import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
+import { compileWritten } from '../../tikv/written-rules.ts';
 import { durationOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { configJson } from '../pd-ctl/pd-config-json.ts';
@@ -30,6 +33,16 @@ export const settings: Table<Command, SettingsCommand['type']> = {
   mutate: entry(
     { rule, on: v.boolean(), missed },
     (command) => `mutate ${command.rule.replace(/^mut:/, '')} ${command.on ? 'on' : 'off'}`,
+  ),
+  'write-rule': entry(
+    {
+      rule: v.picklist([...WRITABLE_RULES.keys()], 'is not a rule that can be written'),
+      text: v.nullable(
+        v.pipe(v.string('must be an expression'), v.maxLength(LONGEST_RULE, 'is too long')),
+      ),
+      missed,
+    },
+    ({ rule, text }) => `rule ${rule} ${text === null ? 'off' : `{${oneLine(text)}}`}`,
   ),
   'config-set': entry(
     {
@@ -57,6 +70,12 @@ export const SETTING_VERBS: readonly Verb[] = [
     },
   },
   {
+    usage: 'rule NAME {EXPRESSION} | rule NAME off',
+    what: 'Makes every node decide by your expression in place of one of TiKV’s rules. With off, TiKV’s rule decides again.',
+    example: 'rule vote {index >= myIndex}',
+    read: writeRule,
+  },
+  {
     usage:
       'config set NAME VALUE | config show [NAME] | config placement-rules show | config placement-rules set GROUP ROLE=COUNT [NAME=VALUE]… [--from KEY] [--to KEY] | config placement-rules delete GROUP | config region-label show | config region-label set NAME schedule=deny [--from KEY] [--to KEY] | config region-label delete NAME',
     what: 'Changes a setting on every running node, or lists all settings with TiKV’s defaults.',
@@ -64,6 +83,29 @@ export const SETTING_VERBS: readonly Verb[] = [
     read: config,
   },
 ];
+
+function writeRule(args: Args): Action {
+  const names = [...WRITABLE_RULES.keys()];
+  const named = args.take('a rule', { type: 'words', words: names });
+  const rule = named.text.toLowerCase();
+  const facts = WRITABLE_RULES.get(rule);
+  if (facts === undefined) {
+    const near = closestWord(rule, names);
+    const short = names.filter((name) => !name.includes('/')).join(', ');
+    const meant = near === null ? `Use one of: ${short}.` : `Did you mean \`${near}\`?`;
+    throw new LineProblem(`There is no rule \`${named.text}\` that you can write. ${meant}`, named);
+  }
+  if (args.has('off')) return does({ type: 'write-rule', rule, text: null });
+  const token = args.take('an expression');
+  if (token.type !== 'braces') {
+    const known = Object.keys(facts).join(', ');
+    throw new LineProblem(`Put the expression in braces. Its facts are ${known}.`, token);
+  }
+  const compiled = compileWritten(rule, token.text);
+  if (compiled.ok) return does({ type: 'write-rule', rule, text: oneLine(token.text) });
+  const { from, to, message } = compiled.problem;
+  throw new LineProblem(message, { from: token.from + 1 + from, to: token.from + 1 + to });
+}
 
 function config(args: Args): Action {
   const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'a config command');

@@ -90,6 +90,7 @@ test('every command that people can give has a row', async () => {
     ...{ lag: true, pd: true, join: true, load: true, 'load-stop': true },
     ...{ 'set-timer': true, mutate: true, 'config-set': true, 'power-cut': true, crash: true },
     upgrade: true,
+    'write-rule': true,
     outside: true,
   };
   const missing = (Object.keys(all) as Command['type'][]).filter(

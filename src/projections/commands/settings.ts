@@ -18,6 +18,14 @@ export const settings: WordsTable<SettingsCommand['type']> = {
     mark: ({ on }) => (on ? breaks('break a rule') : mends('restore a rule')),
     back: ({ type, rule, on }) => [{ type, rule, on: !on }],
   },
+  'write-rule': {
+    line: ({ rule, text }) =>
+      text === null
+        ? mending('start', [], strong(`You restored TiKV’s rule for ${rule}`), ' on every node')
+        : fault([], strong(`You wrote the rule for ${rule}`), `: ${text}`),
+    mark: ({ text }) => (text === null ? mends('restore a rule') : breaks('write a rule')),
+    back: ({ type, rule }, world) => [{ type, rule, text: world.written[rule] ?? null }],
+  },
   'config-set': {
     line: ({ name, value }) => mending('start', [], strong(`You set ${name} to ${value}`)),
     mark: () => asks('setting'),

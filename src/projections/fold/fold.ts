@@ -42,6 +42,7 @@ import { markFault } from './fold-timeline.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
+import { withWrittenRule } from '../../sim/commands/settings.ts';
 
 type ChapterOf<Type> = Type extends `${infer Chapter}/${string}` ? Chapter : never;
 type Chapter = ChapterOf<LoomEvent['type']>;
@@ -100,6 +101,10 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
   mvcc: foldKeys,
   txn: foldKeys,
   node(world, at, _id, event) {
+    if (event.type === 'node/rule-asked') {
+      world.hasStrayed ||= event.said !== event.tikvSays;
+      return;
+    }
     foldNode(world, at, event);
     if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
     if (LOSSES.includes(event.type)) foldAbandoned(world, at, event.node);
@@ -141,6 +146,7 @@ const LOSSES: readonly string[] = ['node/killed', 'node/destroyed', 'node/panick
 function foldRules(world: Own<World>, command: Command): void {
   if (command.type === 'config-set')
     world.settings = { ...world.settings, [command.name]: command.value };
+  if (command.type === 'write-rule') world.written = withWrittenRule(world.written, command);
   if (command.type !== 'mutate') return;
   const others = world.broken.filter((rule) => rule !== command.rule);
   world.broken = command.on ? [...others, command.rule] : others;

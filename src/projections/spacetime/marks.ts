@@ -25,7 +25,7 @@ const KILLED = { command: 'killed', 'power-cut': 'loses power', crash: 'crashes'
 
 const SIGNS: Signs = {
   'node/killed': ({ why }) => ['fault', KILLED[why]],
-  'node/panicked': () => ['fault', 'hits a bug'],
+  'node/panicked': () => ['fault', 'stops with an error'],
   'node/destroyed': () => ['fault', 'destroyed'],
   'node/paused': () => ['fault', 'paused'],
   'node/resumed': () => ['repair', 'resumes'],

@@ -29,6 +29,10 @@ export interface World {
   readonly settings: Settings;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
+  /** The expressions that decide in place of TiKV's rules, by rule. */
+  readonly written: Readonly<Record<string, string>>;
+  /** Whether one of them has ever answered differently from TiKV's. From then on, it is to blame if a node stops. */
+  readonly hasStrayed: boolean;
   readonly nodes: Readonly<Record<NodeId, NodeState>>;
   readonly regions: Readonly<Record<RegionId, RegionState>>;
   /** By store, then by Region. A replica on a store that is down stays, as it last was. */
@@ -70,6 +74,8 @@ export function newWorld(): World {
     cluster: { stores: 0, clients: 0, settings: {} },
     settings: settingsFrom({}),
     broken: [],
+    written: {},
+    hasStrayed: false,
     nodes: {},
     regions: {},
     replicas: {},

@@ -13,6 +13,7 @@ import { requestWords } from '../words/request-words.ts';
 import { action, chance, fact, type Cause } from './cause.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { during, last, lastCommand, latest, withId, type Span } from './search.ts';
+import { culpritOf } from '../words/written-words.ts';
 
 /** A command's line adds what the node was doing then. With an empty world it adds nothing that could be outdated. */
 const NO_WORLD = newWorld();
@@ -62,7 +63,7 @@ export function outages(asked: Asked, node: NodeId, span: Span): Cause[] {
 
 export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): Cause[] {
   if (record.event.type === 'node/panicked')
-    return [fact(record, `${nodeName(node)} stopped because of a bug in Loom`)];
+    return [fact(record, `${nodeName(node)} stopped because of ${culpritOf(asked.world)}`)];
   const given = withId(asked, 'command/given', record, record.cause);
   if (given !== null && given.at === record.at) return namedCause(asked, given);
   const plan = lastCommand(asked, record, (each) => each.type === 'kill-at' && each.node === node);

@@ -43,7 +43,9 @@ export function reason(
   verdict: AnyVerdict | null = null,
 ): Reason {
   const found = verdict === null ? '' : `: ${verdictWords(verdict)}`;
-  return { sentence: `${sentence}${found}.`, rule: verdict?.rule ?? null, record: id, at };
+  // TiKV's rule did not decide if a written one took its place.
+  const rule = verdict === null || 'written' in verdict.facts ? null : verdict.rule;
+  return { sentence: `${sentence}${found}.`, rule, record: id, at };
 }
 
 /** The verdict that decided: the one that did not hold, or the last one. */

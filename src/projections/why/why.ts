@@ -28,6 +28,7 @@ import { plainly, reason, type Asked, type Reason } from './reason.ts';
 import { requestOf } from './requests.ts';
 import { last, latest, withId } from './search.ts';
 import { whyLocked } from './transactions.ts';
+import { answerReason, writtenReasons } from './written-rules.ts';
 
 export type WhySubject =
   | { readonly type: 'store'; readonly store: NodeId; readonly region: RegionId }
@@ -130,6 +131,8 @@ const SUBJECTS: ByType<WhySubject, Found, [asked: Asked]> = {
     const record = asked.records.numbered(n);
     if (record === null) return [[plainly(`Event ${n} ${UNKNOWN}`)], []];
     const causes = event(asked, record);
+    if (record.event.type === 'node/rule-asked')
+      return [[answerReason({ ...record, event: record.event })], causes];
     return [
       causes.length > 0
         ? []
@@ -149,7 +152,9 @@ const UNKNOWN = 'is unknown. It never existed, or it is too old to be kept.';
 /** Never empty. */
 export function why(asked: Asked, subject: WhySubject): WhyAnswer {
   const [reasons, causes] = byType(SUBJECTS, subject, asked);
-  return { reasons, chain: chainOf(causes) };
+  const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
+  const written = isDecided ? writtenReasons(asked, 'store' in subject ? subject.store : null) : [];
+  return { reasons: [...reasons, ...written], chain: chainOf(causes) };
 }
 
 function storeCauses(asked: Asked, member: { store: NodeId; region: RegionId }): Cause[] {

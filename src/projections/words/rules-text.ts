@@ -6,11 +6,17 @@ import { brokenName, brokenWords } from './mutation-words.ts';
 import { ruleWords } from './rule-words.ts';
 
 /** All rules with their sentences, broken ones first; or one of them. `rule` is its id. */
-export function rulesText({ broken }: Pick<World, 'broken'>, rule: string | null): string {
+export function rulesText(
+  { broken, written }: Pick<World, 'broken' | 'written'>,
+  rule: string | null,
+): string {
   if (rule !== null)
     return [ruleLine(rule), ...brokenLines(broken.filter((id) => id === rule))].join('\n');
   const rules = RULE_NAMES.filter((id) => !id.startsWith('mut:'));
-  return [...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
+  const yours = Object.entries(written).map(
+    ([name, text]) => `Your rule for ${name}: ${text}. To restore TiKV’s: rule ${name} off`,
+  );
+  return [...yours, ...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
 }
 
 const ruleLine = (id: string): string =>

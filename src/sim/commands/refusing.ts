@@ -23,6 +23,7 @@ export interface Refusing {
   /** As commands have left them. */
   readonly settings: Settings;
   readonly broken: readonly string[];
+  readonly written: Readonly<Record<string, string>>;
   readonly edition: number;
 }
 

@@ -6,6 +6,8 @@ import { changeSetting } from '../../tikv/changeable-settings.ts';
 import type { SettingName } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
+import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
+import { compileWritten } from '../../tikv/written-rules.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Missed } from '../node-lifecycle.ts';
@@ -19,6 +21,13 @@ export type SettingsCommand =
       readonly type: 'mutate';
       readonly rule: string;
       readonly on: boolean;
+      readonly missed?: Missed;
+    }
+  /** Makes every node decide by this expression in place of one of TiKV's rules. Null restores TiKV's rule. */
+  | {
+      readonly type: 'write-rule';
+      readonly rule: string;
+      readonly text: string | null;
       readonly missed?: Missed;
     }
   /** Changes a setting on every node. */
@@ -49,6 +58,19 @@ export const settings: CommandTable<SettingsCommand> = {
       return tellRules(sim, command);
     },
   },
+  'write-rule': {
+    nodes: () => [],
+    refusal: ({ rule, text }, { written }) => {
+      if (!WRITABLE_RULES.has(rule)) return `There is no rule ${rule} that you can write.`;
+      if (text === null) return rule in written ? null : `TiKV’s own rule already decides ${rule}.`;
+      const compiled = compileWritten(rule, text);
+      return compiled.ok ? null : compiled.problem.message;
+    },
+    carryOut(sim, command) {
+      sim.written = withWrittenRule(sim.written, command);
+      return tellRules(sim, command);
+    },
+  },
   upgrade: {
     nodes: () => [],
     refusal: (command, { edition }) =>
@@ -75,6 +97,15 @@ export const settings: CommandTable<SettingsCommand> = {
     },
   },
 };
+
+/** The written rules after this command. */
+export function withWrittenRule(
+  written: Readonly<Record<string, string>>,
+  { rule, text }: { readonly rule: string; readonly text: string | null },
+): Record<string, string> {
+  const { [rule]: _replaced, ...others } = written;
+  return text === null ? others : { ...others, [rule]: text };
+}
 
 async function tellRules(sim: Simulation, command: SettingsCommand): Promise<null> {
   await tellNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));

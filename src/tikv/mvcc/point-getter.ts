@@ -19,6 +19,7 @@ export interface ReadOptions {
   readonly accessLocks: readonly Ts[];
   readonly isReplicaRead: boolean;
   readonly broken: Broken;
+  readonly maxTs?: Ts;
 }
 
 export type ReadResult =
@@ -47,6 +48,7 @@ export function readKey(
       ts: options.ts,
       bypassLocks: options.bypassLocks,
       isReplicaRead: options.isReplicaRead,
+      maxTs: options.maxTs,
     };
     const blocked = lockBlocksRead(lock, request, options.broken);
     verdicts.push(blocked);

@@ -3,8 +3,9 @@
 
 import type { Plain } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { ask, decidedBy, rewrittenByName, writtenIn } from '../written-rules.ts';
 import type { Lock } from './lock.ts';
-import { plainTs, TS_MAX } from './timestamp.ts';
+import { physicalOf, plainTs, TS_MAX } from './timestamp.ts';
 import type { Ts } from './timestamp.ts';
 import type { Write } from './write.ts';
 
@@ -26,7 +27,7 @@ export function verdict(
 ): Verdict {
   const { name, mutation, removed } = rule;
   const by = mutation === '' ? undefined : broken.find((id) => id === mutation || id === name);
-  if (by === undefined) return { rule: name, ...said };
+  if (by === undefined) return rewrittenByName({ rule: name, ...said }, writtenIn(broken));
   return { rule: name, holds: removed, facts: { ...said.facts, broken: by } };
 }
 
@@ -36,6 +37,8 @@ export interface ReadRequest {
   /** Locks of transactions that the client knows to be decided against this read: passed over. */
   readonly bypassLocks?: readonly Ts[];
   readonly isReplicaRead?: boolean;
+  /** The store's max_ts, which is all that it knows of PD's time. Only a written rule looks at it. */
+  readonly maxTs?: Ts | undefined;
 }
 
 const LOCK_BLOCKS_READ = { name: 'mvcc/lock-blocks-read', mutation: 'mut:M20', removed: false };
@@ -43,7 +46,7 @@ const LOCK_BLOCKS_READ = { name: 'mvcc/lock-blocks-read', mutation: 'mut:M20', r
 /** Must this read wait for what becomes of this lock? (tt/lock.rs check_ts_conflict_si) */
 export function lockBlocksRead(lock: Lock, read: ReadRequest, broken: Broken): Verdict {
   const why = whyPassed(lock, read);
-  return verdict(LOCK_BLOCKS_READ, broken, {
+  const sound = verdict(LOCK_BLOCKS_READ, broken, {
     holds: why === null,
     facts: {
       key: read.key,
@@ -54,11 +57,24 @@ export function lockBlocksRead(lock: Lock, read: ReadRequest, broken: Broken): V
       passed: why,
     },
   });
+  const written = writtenIn(broken);
+  const rule = written?.get('lock');
+  // A written rule is asked about other transactions' locks, by reads that have a real timestamp.
+  if (!written || !rule || read.ts === lock.startTs || read.ts === TS_MAX) return sound;
+  const now = physicalOf(Math.max(read.ts, read.maxTs ?? 0));
+  const expired = physicalOf(lock.startTs) + lock.ttl < now;
+  const facts = { lockStart: lock.startTs, readAt: read.ts, expired };
+  const stops = ask(written, 'lock', facts, lock.startTs <= read.ts);
+  if (stops && whyHarmless(lock, read) !== null) return sound;
+  return decidedBy(sound, rule, facts, stops);
 }
 
 /** The reason for which a read passes the lock; null if it does not. */
 function whyPassed(lock: Lock, read: ReadRequest): string | null {
-  if (lock.startTs > read.ts) return 'later-transaction';
+  return lock.startTs > read.ts ? 'later-transaction' : whyHarmless(lock, read);
+}
+
+function whyHarmless(lock: Lock, read: ReadRequest): string | null {
   if (lock.type === 'Lock' || lock.type === 'Pessimistic') return 'changes-no-data';
   if (lock.minCommitTs > read.ts) return 'commits-later';
   if (read.bypassLocks?.includes(lock.startTs)) return 'resolved';

@@ -5,5 +5,16 @@ import type { PdEvent } from '../pd/event.ts';
 import type { RaftEvent } from '../raft/event.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import type { RegionTxnEvent } from '../txn/message.ts';
+import type { RuleAnswer } from '../written-rules.ts';
 
-export type TikvEvent = RaftEvent | RaftstoreEvent | RegionTxnEvent | PdEvent | ClientEvent;
+type NodeEvent =
+  /** A rule that you wrote was asked. `said` is its answer to `facts`, and `tikvSays` is the answer of TiKV’s own rule. */
+  { readonly type: 'node/rule-asked' } & RuleAnswer;
+
+export type TikvEvent =
+  | NodeEvent
+  | RaftEvent
+  | RaftstoreEvent
+  | RegionTxnEvent
+  | PdEvent
+  | ClientEvent;

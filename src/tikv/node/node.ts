@@ -54,6 +54,8 @@ export interface NodeOutput {
   readonly timers: readonly TimerRequest[];
   /** The node loses its power with this step, because a command said so. */
   readonly isLast?: true;
+  /** With `isLast`: it stops because it cannot go on, for this reason. */
+  readonly panic?: string;
 }
 
 export interface Node {

@@ -3,6 +3,7 @@
 
 import { inForce } from '../editions.ts';
 import type { Region } from '../raftstore/region.ts';
+import { rewrittenByName, writtenIn } from '../written-rules.ts';
 
 export interface Verdict {
   readonly rule: `pd/${string}`;
@@ -37,8 +38,10 @@ export const follows = (rule: PdGroupRule, broken: readonly string[]): boolean =
   !broken.includes(rule);
 
 /** The verdict, but if its rule is broken on purpose: then everything is permitted. */
-export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {
-  if (verdict.holds || broken.length === 0) return verdict;
+export function unlessBroken(sound: Verdict, broken: readonly string[]): Verdict {
+  if (broken.length === 0) return sound;
+  const verdict = rewrittenByName(sound, writtenIn(broken));
+  if (verdict.holds) return verdict;
   const off = broken.some((id) => id === verdict.rule || PD_MUTATIONS[id] === verdict.rule);
   return off ? { ...verdict, holds: true, facts: { ...verdict.facts, broken: true } } : verdict;
 }

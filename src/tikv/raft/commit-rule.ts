@@ -6,11 +6,13 @@ import type { CommitBasis } from './event.ts';
 import type { Raft } from './raft.ts';
 import { holdersOf } from './quorum.ts';
 import type { Verdict } from './rules.ts';
+import { entryToCommit, isWritten } from './written.ts';
 
 const NO_VERDICTS: readonly Verdict[] = NONE;
 
 /** True if the commit index moved. */
 export function maybeCommit(raft: Raft): boolean {
+  if (isWritten(raft, 'commit')) return commitAsWritten(raft);
   const { log, tracker, rules } = raft;
   const index = indexToCommit(raft);
   if (index <= log.committed || index > log.lastIndex()) return false;
@@ -24,6 +26,24 @@ export function maybeCommit(raft: Raft): boolean {
   commitTo(raft, index, 'quorum', verdicts);
   const self = tracker.get(raft.id);
   if (self !== undefined) self.sawCommitted(index);
+  return true;
+}
+
+function commitAsWritten(raft: Raft): boolean {
+  const { log, tracker, rules, term } = raft;
+  const ownTerm = (index: number) =>
+    rules.commitCurrentTerm({ index, entryTerm: log.term(index), term });
+  const entry = entryToCommit(raft);
+  if (entry === null) {
+    const index = tracker.committedIndex();
+    const verdict = ownTerm(index);
+    if (raft.trace && index > log.committed && !verdict.holds)
+      raft.tell({ type: 'raft/commit-held', region: raft.region, index, verdict });
+    return false;
+  }
+  const { index, explain } = entry;
+  commitTo(raft, index, 'quorum', [explain(quorumVerdict(raft, index)), explain(ownTerm(index))]);
+  tracker.get(raft.id)?.sawCommitted(index);
   return true;
 }
 

@@ -7,6 +7,7 @@ import { postConfChange } from './membership.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { send } from './send.ts';
 import { cutAfter, writeEntries } from './write-log.ts';
+import { appendOrKeep, entriesFit, isWritten } from './written.ts';
 
 export function handleAppend(raft: Raft, message: Message): void {
   if (raft.pendingRequestSnapshot !== 0) return sendRequestSnapshot(raft);
@@ -27,7 +28,8 @@ function tryAppend(raft: Raft, message: Message, answer: Draft<Message>): boolea
   const { log, rules } = raft;
   const { index, logTerm, entries } = message;
   const lastIndex = log.lastIndex();
-  const match = rules.appendMatch({ index, logTerm, myTerm: log.term(index), lastIndex });
+  const sound = rules.appendMatch({ index, logTerm, myTerm: log.term(index), lastIndex });
+  const match = isWritten(raft, 'fit') ? entriesFit(raft, message, sound) : sound;
   if (!match.holds) {
     const hint = log.findConflictByTerm(Math.min(index, lastIndex), logTerm);
     answer.index = index;
@@ -49,7 +51,8 @@ function tryAppend(raft: Raft, message: Message, answer: Draft<Message>): boolea
   const lastNew = index + entries.length;
   const conflict = log.findConflict(entries);
   const known = conflict - index - 1;
-  if (conflict !== 0) writeEntries(raft, known === 0 ? entries : entries.slice(known));
+  if (isWritten(raft, 'truncate')) appendOrKeep(raft, message);
+  else if (conflict !== 0) writeEntries(raft, known === 0 ? entries : entries.slice(known));
   else if (lastNew < lastIndex && rules.appendTruncate({ conflict, lastNew, lastIndex }).holds)
     cutAfter(raft, lastNew);
   const bound = rules.appendCommitBound({ commit: message.commit, lastNew });

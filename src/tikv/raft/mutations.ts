@@ -2,6 +2,7 @@
 // is one specific bug. Any rule can also be switched off by its own id, and then permits everything. Decoys (`mut:D1`)
 // look dangerous but are safe.
 
+import { rewrittenByName, writtenIn, type WrittenRules } from '../written-rules.ts';
 import { RaftError } from './error.ts';
 import {
   isRuleName,
@@ -135,5 +136,17 @@ export function rulesWith(broken: readonly string[]): Rules {
     if (patch !== undefined) rules = { ...rules, ...patch, ways: { ...rules.ways, ...patch.ways } };
     else if (id.startsWith('raft/')) throw new RaftError('ConfigInvalid', `there is no rule ${id}`);
   }
-  return rules;
+  const written = writtenIn(broken);
+  return written === null ? rules : withWritten(rules, written);
+}
+
+/** `raft/vote-log` is decided by `voteLog`, and so on. */
+function withWritten(rules: Rules, written: WrittenRules): Rules {
+  const patch: Record<string, Rule<never>> = {};
+  for (const id of [...written.keys()].filter(isRuleName)) {
+    const name = id.slice('raft/'.length).replaceAll(/-(.)/g, (_, c: string) => c.toUpperCase());
+    const sound = rules[name as keyof Rules] as Rule<never>;
+    patch[name] = (of) => rewrittenByName(sound(of), written);
+  }
+  return { ...rules, ...patch, written };
 }

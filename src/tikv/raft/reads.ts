@@ -7,6 +7,10 @@ import { readContext } from './read-only.ts';
 import { bcastHeartbeatWith } from './replicate.ts';
 import type { Verdict } from './rules.ts';
 import { send } from './send.ts';
+import { couldAnswerRead, isWritten, mayAnswerRead } from './written.ts';
+
+/** Whether a written rule may answer a read, although the leader has committed nothing in its term. */
+export const readsEarly = (raft: Raft): boolean => isWritten(raft, 'read') && couldAnswerRead(raft);
 
 /** A MsgReadIndex at the leader. */
 export function readIndexAsLeader(raft: Raft, request: Message): void {
@@ -14,7 +18,7 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
   const { committed } = log;
   const ctx = readContext(request);
   const from = request.from || raft.id;
-  if (!hasCommittedOwnTerm(raft)) {
+  if (!hasCommittedOwnTerm(raft) && !readsEarly(raft)) {
     const committedTerm = log.term(committed);
     const own = rules.readIndexOwnTerm({ term, committed, committedTerm });
     if (!own.holds) {
@@ -42,7 +46,9 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
   const byLease = raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum;
   const by = alone ? 'alone' : byLease ? 'lease' : 'acks';
   const quorum = alone || byLease;
-  const confirmed = rules.readIndexQuorum({ acks: 1, quorum, voters: votersOf(raft), by });
+  const sound = rules.readIndexQuorum({ acks: 1, quorum, voters: votersOf(raft), by });
+  const isAsked = isWritten(raft, 'read') && by !== 'lease';
+  const confirmed = isAsked ? mayAnswerRead(raft, new Set([raft.id]), sound) : sound;
   if (confirmed.holds) return answer(raft, { request, index: committed }, confirmed);
   bcastHeartbeatWith(raft, raft.readOnly.add(request, committed, raft.id));
 }
@@ -55,9 +61,15 @@ export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   if (acks === null) return;
   const quorum = raft.tracker.hasQuorum((id) => acks.has(id));
   const facts = { acks: acks.size, quorum, voters: votersOf(raft), by: 'acks' };
-  const confirmed = raft.rules.readIndexQuorum(facts);
+  const sound = raft.rules.readIndexQuorum(facts);
+  const isAsked = isWritten(raft, 'read');
+  const confirmed = isAsked ? mayAnswerRead(raft, acks, sound) : sound;
   if (!confirmed.holds) return;
-  for (const read of raft.readOnly.advance(token)) answer(raft, read, confirmed);
+  for (const read of raft.readOnly.advance(token)) {
+    // The rule was asked about today's commit index, so a read that arrived before the term's first commit gets that.
+    const isEarly = isAsked && read.index <= raft.inheritedIndex;
+    answer(raft, isEarly ? { ...read, index: raft.log.committed } : read, confirmed);
+  }
 }
 
 /** One's own read comes out in the next Ready; another's goes back to who asked. */

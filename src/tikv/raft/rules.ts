@@ -1,6 +1,8 @@
 // The named decisions that Raft's safety depends on. A rule is a pure function from facts to a verdict with its reason.
 // `holds` always means permission: to grant, accept, commit or send. The caller acts on the verdict.
 
+import type { WrittenRules } from '../written-rules.ts';
+
 export type Fact = number | string | boolean;
 
 export interface Verdict {
@@ -56,6 +58,8 @@ export type Rule<Of> = (of: Of) => Verdict;
 
 export interface Rules {
   readonly ways: Ways;
+  /** Expressions that decide in place of some of these rules (written.ts). */
+  readonly written: WrittenRules | null;
   /** May a vote request be looked at, though a leader was heard from? */
   readonly voteStickiness: Rule<{
     checkQuorum: boolean;
@@ -137,6 +141,7 @@ const verdict = (rule: RuleId, holds: boolean, facts: Readonly<Record<string, Fa
 });
 
 export const RULES: Rules = {
+  written: null,
   ways: {
     commitBy: 'majority',
     firstNext: 'after-last',

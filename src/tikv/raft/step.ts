@@ -12,10 +12,16 @@ import { stepCandidate } from './step-candidate.ts';
 import { stepFollower } from './step-follower.ts';
 import { stepLeader } from './step-leader.ts';
 import { handleVoteRequest } from './vote.ts';
+import { acceptsSender, isWritten } from './written.ts';
 
 /** Throws RaftError where a proposal is dropped. */
 export function step(raft: Raft, message: Message): void {
   const { term } = message;
+  if (raft.rules.written !== null && message.msgType === 'MsgAppend' && isWritten(raft, 'accept')) {
+    const isAccepted = acceptsSender(raft, message);
+    if (isAccepted && term < raft.term) return stepFollower(raft, message);
+    if (!isAccepted && term >= raft.term) return;
+  }
   if (term > raft.term) {
     if (!enterTerm(raft, message)) return;
   } else if (term < raft.term && term !== 0 && !passStale(raft, message)) return;

@@ -1,11 +1,13 @@
 // Handles a vote request, and learns from the commit index that it carries.
 
+import { rewritten } from '../written-rules.ts';
 import { carryCommit } from './campaign.ts';
 import { maybeCommitAt } from './commit-rule.ts';
 import { newMessage, type Message } from './message.ts';
 import { becomeFollower, restartElectionTimer, type Raft } from './raft.ts';
 import type { Verdict } from './rules.ts';
 import { send } from './send.ts';
+import { isWritten, voteAgain } from './written.ts';
 
 export function handleVoteRequest(raft: Raft, message: Message): void {
   const pre = message.msgType === 'MsgRequestPreVote';
@@ -36,21 +38,18 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
 function judge(raft: Raft, message: Message, pre: boolean): Verdict[] {
   const { rules, log } = raft;
   const myIndex = log.lastIndex();
+  const once = rules.voteOnce({
+    candidate: message.from,
+    vote: raft.vote,
+    leader: raft.leaderId,
+    pre,
+    term: raft.term,
+    messageTerm: message.term,
+  });
+  const ends = { term: message.logTerm, index: message.index, myTerm: log.lastTerm(), myIndex };
   return [
-    rules.voteOnce({
-      candidate: message.from,
-      vote: raft.vote,
-      leader: raft.leaderId,
-      pre,
-      term: raft.term,
-      messageTerm: message.term,
-    }),
-    rules.voteLog({
-      term: message.logTerm,
-      index: message.index,
-      myTerm: log.lastTerm(),
-      myIndex,
-    }),
+    isWritten(raft, 'vote-again') ? voteAgain(raft, message, once) : once,
+    rewritten(rules.voteLog(ends), rules.written, 'vote', ends),
     rules.votePriority({
       priority: message.priority ?? 0,
       mine: raft.priority,

@@ -8,6 +8,7 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
+import { readsEarly } from '../raft/reads.ts';
 import type { ApplyObserver } from './apply.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
@@ -109,7 +110,9 @@ export class PeerReads {
     if (this.#peer.merge.distrustsLease)
       return { type: 'ReadIndexNotReady', reason: 'it is merging the Region' };
     // Raft would drop the request in silence.
-    return this.#knowsCommitted() ? null : { type: 'StaleCommand' };
+    return this.#knowsCommitted() || readsEarly(this.#peer.raw.raft)
+      ? null
+      : { type: 'StaleCommand' };
   }
 
   #replicaProblem(): RegionError | null {

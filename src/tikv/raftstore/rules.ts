@@ -4,6 +4,7 @@
 import type { Micros } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import type { RegionEpoch } from './region.ts';
+import { rewrittenByName, writtenIn } from '../written-rules.ts';
 
 export type Fact = number | string | boolean;
 
@@ -33,8 +34,10 @@ export const tombstoneKeepsId = (broken: readonly string[]): boolean =>
   !broken.includes('raftstore/tombstone-keeps-id');
 
 /** The verdict, unless its rule is switched off, in which case it permits everything. */
-export function unlessBroken(verdict: Verdict, broken: readonly string[]): Verdict {
-  if (verdict.holds || broken.length === 0) return verdict;
+export function unlessBroken(sound: Verdict, broken: readonly string[]): Verdict {
+  if (broken.length === 0) return sound;
+  const verdict = rewrittenByName(sound, writtenIn(broken));
+  if (verdict.holds) return verdict;
   const off = broken.some((id) => id === verdict.rule || STORE_MUTATIONS[id] === verdict.rule);
   return off ? { ...verdict, holds: true, facts: { ...verdict.facts, broken: true } } : verdict;
 }

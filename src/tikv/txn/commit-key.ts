@@ -15,7 +15,7 @@ export function commitKey(work: Work, key: Bytes, commitTs: Ts): Refusable<null>
   const { startTs } = txn;
   const lock = reader.loadLock(key);
   const stands = work.judge(ownLockStands(lock, { key, startTs }, work.broken));
-  if (lock === null || lock.startTs !== startTs) {
+  if (lock === null || lock.startTs !== startTs || !stands) {
     const record = reader.getTxnCommitRecord(key, startTs);
     if (record.type === 'single-record' && record.write.type !== 'Rollback') return granted(null);
     const isUnknown = record.type === 'none' && tellsMissingRecord(work.broken);

@@ -25,6 +25,7 @@ export function readOptions(
     accessLocks: request.committedLocks,
     isReplicaRead: request.isReplicaRead,
     broken: work.broken,
+    maxTs: work.maxTs,
   };
 }
 
@@ -80,8 +81,8 @@ export function memoryLockRefusal(
   for (const key of keys) {
     const lock = lockTable.get(key);
     if (lock === undefined) continue;
-    const { ts, bypassLocks } = options;
-    if (work.judge(lockBlocksRead(lock, { key, ts, bypassLocks }, options.broken))) {
+    const { ts, bypassLocks, maxTs } = options;
+    if (work.judge(lockBlocksRead(lock, { key, ts, bypassLocks, maxTs }, options.broken))) {
       return { kind: 'KeyIsLocked', ...lockInfoOf(key, lock) };
     }
   }

@@ -10,6 +10,7 @@ import { verdict } from '../mvcc/rules.ts';
 import type { Broken, Verdict } from '../mvcc/rules.ts';
 import { physicalOf, plainTs } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
+import { rewritten, writtenIn } from '../written-rules.ts';
 
 type Rule = Parameters<typeof verdict>[0];
 const unbreakable = (name: string): Rule => ({ name, mutation: '', removed: false });
@@ -21,7 +22,7 @@ export function writeConflict(
   at: { readonly key: Bytes; readonly ts: Ts },
   broken: Broken,
 ): Verdict {
-  return verdict(WRITE_CONFLICT, broken, {
+  const sound = verdict(WRITE_CONFLICT, broken, {
     holds: newest.commitTs > at.ts,
     facts: {
       key: at.key,
@@ -31,6 +32,13 @@ export function writeConflict(
       conflictType: newest.write.type,
     },
   });
+  const written = writtenIn(broken);
+  if (written === null) return sound;
+  // A written rule is asked about others' commits. Rollbacks, and the ties of async commit, stay with TiKV.
+  const facts = { myStart: at.ts, theirStart: newest.write.startTs, theirCommit: newest.commitTs };
+  const isTie = at.ts === facts.theirStart || at.ts === facts.theirCommit;
+  if (isTie || newest.write.type === 'Rollback') return sound;
+  return rewritten(sound, written, 'conflict', facts);
 }
 
 /** Was this very transaction rolled back on this key before? */
@@ -64,7 +72,7 @@ export function ownLockStands(
   at: { readonly key: Bytes; readonly startTs: Ts },
   broken: Broken,
 ): Verdict {
-  return verdict(OWN_LOCK_STANDS, broken, {
+  const sound = verdict(OWN_LOCK_STANDS, broken, {
     holds: lock?.startTs === at.startTs,
     facts: {
       key: at.key,
@@ -72,6 +80,8 @@ export function ownLockStands(
       lockTs: lock === null ? null : plainTs(lock.startTs),
     },
   });
+  const facts = { lockStart: lock?.startTs ?? null, myStart: at.startTs };
+  return rewritten(sound, writtenIn(broken), 'commit-key', facts);
 }
 
 /** Does a refused commit say that the key has no record of the transaction? Only a rollback record proves a failure. */

@@ -45,6 +45,7 @@ import {
   type InspectedTable,
   type Way,
 } from './inspected.ts';
+import { culpritOf } from '../../projections/words/written-words.ts';
 
 /** Null where the selected thing no longer exists. */
 export function inspect(
@@ -224,7 +225,7 @@ function progressTable(world: World, leader: Replica): InspectedTable {
 }
 
 function storeRemark(world: World, node: NodeState, replica: Replica): string | null {
-  if (node.panic !== null) return `Stopped because of a bug in Loom: ${node.panic}`;
+  if (node.panic !== null) return `Stopped because of ${culpritOf(world)}: ${node.panic}`;
   if (node.status === 'down')
     return `It lost power, and what was only in its memory is gone. ${nodeName(node.id)} will restart from its disk.`;
   if (node.status === 'paused')

@@ -25,6 +25,7 @@ import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica
 import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
 import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../session/readings.ts';
+import { culpritOf } from '../../../projections/words/written-words.ts';
 
 /** What a card looks like. `starting`: it runs and has no replica. */
 export type CardLook = Role | 'starting' | 'down' | 'destroyed';
@@ -128,8 +129,8 @@ function cardOf(world: World, node: NodeState, region: RegionId) {
     /** The oldest synced write under way. */
     writing: write && alive ? { from: write.startedAt, to: write.durableAt } : null,
     /** Of a store that is down: what its disk holds. */
-    diskLines: alive ? [] : diskLines(node, replica, false),
-    shortDiskLines: alive ? [] : diskLines(node, replica, true),
+    diskLines: alive ? [] : diskLines(world, node, replica, false),
+    shortDiskLines: alive ? [] : diskLines(world, node, replica, true),
     regionExists: world.regions[region] !== undefined,
   };
 }
@@ -183,9 +184,14 @@ function noteOf(replica: Replica | null): string | null {
   return `voted for ${nodeName(replica.votedFor)}`;
 }
 
-function diskLines(node: NodeState, replica: Replica | null, short: boolean): string[] {
+function diskLines(
+  world: Pick<World, 'hasStrayed'>,
+  node: NodeState,
+  replica: Replica | null,
+  short: boolean,
+): string[] {
   if (node.status === 'destroyed') return [short ? 'disk gone' : 'its disk is gone'];
-  if (node.panic !== null) return ['stopped by a bug in Loom', 'its disk is intact'];
+  if (node.panic !== null) return [`stopped by ${culpritOf(world)}`, 'its disk is intact'];
   if (replica === null) return ['no replica here', 'memory is gone'];
   const what = short ? '' : `term ${commas(replica.disk.term)}, log `;
   return [`disk: ${what}to ${commas(replica.disk.lastIndex)}`, 'memory is gone'];

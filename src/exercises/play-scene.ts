@@ -1,0 +1,191 @@
+// Plays one scene on a learner's rule, and then checks that the cluster still makes progress.
+
+import { isTrue } from '../base/expression-interpreter.ts';
+import type { Lab } from '../lab/lab.ts';
+import { leaderOf, replicasOf, storesOf } from '../projections/facts/questions.ts';
+import type { Recording } from '../sim/recording.ts';
+import { labOf } from '../storm/lab-of.ts';
+import type { Micros } from '../tikv/ids.ts';
+import type { Exercise, RuleScene } from './exercise.ts';
+import { isAboutTransactions } from './scenes.ts';
+import type { RuleStoryStep } from './verdict.ts';
+import { Witness, type RuleHarm } from './witness.ts';
+
+/** What stopped. */
+export type Stall =
+  | { readonly what: 'leader' | 'write' | 'read' | 'transaction' }
+  | { readonly what: 'replica' | 'talk'; readonly store: string };
+
+/** A run up to a moment. */
+export interface Take {
+  readonly recording: Recording;
+  readonly hash: string;
+  readonly steps: readonly RuleStoryStep[];
+}
+
+export interface Played extends Take {
+  readonly title: string;
+  readonly witness: Witness;
+  /** The first harm, and the clients' wrong answers if there are any. */
+  readonly harms: readonly RuleHarm[];
+  readonly stall: Stall | null;
+  /** The line at which the scene could not go on, and why. With the right rule, a scene's last wait may end that way. */
+  readonly brokeOff: { readonly line: string; readonly reason: string } | null;
+}
+
+/** How long a healed cluster may take to serve a client. */
+export const PATIENCE: Micros = 30_000_000;
+const LOOK_EVERY: Micros = 100_000;
+/** No scene comes near this with the right rule. */
+const RECORDS_MAX = 150_000;
+/** Scenes leave this client alone, so it can check for progress. */
+const PROBER = 'c3';
+
+class CutOff extends Error {
+  override readonly name = 'CutOff';
+}
+
+export async function playScene(
+  exercise: Exercise,
+  text: string,
+  scene: RuleScene,
+): Promise<Played> {
+  const witness = new Witness(exercise);
+  const cluster = { stores: scene.stores, clients: 3, settings: scene.settings ?? {} };
+  const lab: Lab = await labOf(1, cluster, (records) => {
+    witness.take(records);
+    if ((records.at(-1)?.n ?? 0) > RECORDS_MAX) throw new CutOff();
+  });
+  await lab.give({ type: 'write-rule', rule: exercise.rule, text });
+  const play = new Play(lab, witness);
+  let stall: Stall | null = null;
+  try {
+    await play.script(scene.script);
+    if (play.harmed === null) stall = await play.recover(isAboutTransactions(exercise.rule));
+  } catch (error) {
+    if (!(error instanceof CutOff)) throw error;
+    stall = { what: 'talk', store: witness.wrong.at(-1)?.node ?? 's1' };
+  }
+  play.look();
+  const { harms = [], ...take } = play.harmed ?? play.take();
+  const isToBlame = harms.length === 0 && witness.wrong.length > 0;
+  const { brokeOff } = play;
+  return { title: scene.title, ...take, witness, harms, stall: isToBlame ? stall : null, brokeOff };
+}
+
+class Play {
+  /** The run up to the newest of its harms. */
+  harmed: (Take & { readonly harms: readonly RuleHarm[] }) | null = null;
+  brokeOff: Played['brokeOff'] = null;
+  readonly #lab: Lab;
+  readonly #witness: Witness;
+  readonly #steps: RuleStoryStep[] = [];
+
+  constructor(lab: Lab, witness: Witness) {
+    this.#lab = lab;
+    this.#witness = witness;
+  }
+
+  take(): Take & { readonly harms?: readonly RuleHarm[] } {
+    const { conductor } = this.#lab;
+    return { recording: conductor.recording(), hash: conductor.hash(), steps: [...this.#steps] };
+  }
+
+  look(): void {
+    const known = this.harmed?.harms ?? [];
+    const answers = known.find(({ name }) => name === 'history') ?? this.#witness.wrongAnswers();
+    const harms = [this.#witness.harm, answers].filter((harm) => harm !== null);
+    if (harms.length > known.length) this.harmed = { ...this.take(), harms };
+  }
+
+  #caption(text: string): void {
+    const { now: at, records } = this.#lab.conductor;
+    this.#steps.push({ at, records, text, kind: 'step' });
+  }
+
+  /** A caption is kept only if all of its lines worked, so it never tells what did not happen. */
+  async script(script: string): Promise<void> {
+    for (const part of script.split(/^(?=\s*#)/m)) {
+      const lines = part.split('\n').map((line) => line.trim());
+      for (const line of lines.filter((each) => each !== '' && !each.startsWith('#'))) {
+        const answer = await this.#lab.run(line);
+        if (answer.ok) continue;
+        this.brokeOff = { line, reason: answer.reason };
+        return this.look();
+      }
+      const caption = lines.find((line) => line.startsWith('#'));
+      if (caption !== undefined) this.#caption(caption.slice(1).trim());
+      this.look();
+    }
+  }
+
+  /** Ends every fault except that a minority of the stores stays down, and asks for what any cluster owes its clients. */
+  async recover(isTransactional: boolean): Promise<Stall | null> {
+    const lab = this.#lab;
+    const { world } = lab;
+    const stores = storesOf(world);
+    const down = stores.filter((id) => world.nodes[id]?.status === 'down');
+    const before = lab.conductor.commands.length;
+    for (const { id, status } of Object.values(world.nodes))
+      if (status === 'paused') await lab.give({ type: 'resume', node: id });
+    if (Object.values(world.links).some(({ cut }) => cut)) await lab.run('heal');
+    await lab.run('release all');
+    if (down.length * 2 >= stores.length)
+      for (const node of down) await lab.give({ type: 'restart', node });
+    if (lab.conductor.commands.length > before) this.#caption('Every link works again.');
+    const hasLeader = () => leaderOf(world, 1) !== null;
+    if (!(await this.#within(hasLeader))) return this.#stall({ what: 'leader' });
+    const stall = isTransactional ? await this.#transact() : await this.#writeAndRead();
+    if (stall !== null) return this.#stall(hasLeader() ? stall : { what: 'leader' });
+    const behind = () =>
+      replicasOf(world, 1).find(
+        ({ store, applied }) =>
+          world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
+      );
+    if (await this.#within(() => behind() === undefined)) return null;
+    return this.#stall({ what: 'replica', store: behind()?.store ?? 's1' });
+  }
+
+  #stall(stall: Stall): Stall {
+    const { talker: store } = this.#witness;
+    return store === null || stall.what === 'replica' ? stall : { what: 'talk', store };
+  }
+
+  async #writeAndRead(): Promise<Stall | null> {
+    if (!(await this.#serves(['put zoe 9']))) return { what: 'write' };
+    return (await this.#serves(['get zoe'])) ? null : { what: 'read' };
+  }
+
+  async #transact(): Promise<Stall | null> {
+    const lines = ['begin', 'get ann', 'put ann 9', 'commit'];
+    return (await this.#serves(lines)) ? null : { what: 'transaction' };
+  }
+
+  /** Whether the client gets OK for all these lines in a row. After a failure it waits, and tries again. */
+  async #serves(lines: readonly string[]): Promise<boolean> {
+    const lab = this.#lab;
+    const deadline = lab.conductor.now + PATIENCE;
+    const holds = (field: string): boolean => {
+      const found = lab.evaluate(`client('${PROBER}').last.${field}`);
+      return found.ok && isTrue(found.value);
+    };
+    for (let done = 0; done < lines.length;) {
+      await lab.run(`${PROBER}: ${lines[done]}`);
+      if (!(await this.#within(() => holds('ended'), deadline))) return false;
+      done = holds('ok') ? done + 1 : 0;
+      if (done === 0) await this.#within(() => false, Math.min(deadline, lab.conductor.now + 3e6));
+      if (done === 0 && lab.conductor.now >= deadline) return false;
+    }
+    return true;
+  }
+
+  async #within(isSo: () => boolean, deadline = this.#lab.conductor.now + PATIENCE) {
+    const witness = this.#witness;
+    while (!isSo()) {
+      const isOver = witness.harm !== null || witness.talker !== null;
+      if (isOver || this.#lab.conductor.now >= deadline) return false;
+      await this.#lab.pass(LOOK_EVERY);
+    }
+    return true;
+  }
+}

@@ -1,0 +1,93 @@
+// Runs one short storm on a learner's rule, and shrinks it to a story if it does harm.
+
+import { replay } from '../sim/replay.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { Recording } from '../sim/recording.ts';
+import { tryStory, type Target } from '../storm/harm.ts';
+import { shrink } from '../storm/shrink.ts';
+import { kindOf } from '../storm/storm-kinds.ts';
+import type { Profile } from '../storm/storm-profiles.ts';
+import { profileFor } from '../storm/storm-rules.ts';
+import { Storm } from '../storm/storm-run.ts';
+import { storySteps } from '../storm/story-words.ts';
+import type { Exercise } from './exercise.ts';
+import type { Played } from './play-scene.ts';
+import { isAboutTransactions } from './scenes.ts';
+import { Witness, type RuleHarm } from './witness.ts';
+
+const RECORDS_MAX = 30_000;
+/** The shrinker's work, in records: a few seconds. */
+const WORK = 1_000_000;
+
+/** The ten exercises keep their three or five voters. Other rules get the storm that is known to need them. */
+function planOf(rule: string, seed: number): { profile: Profile; seconds: number } {
+  if (rule.includes('/')) {
+    const profile = profileFor(rule);
+    return { profile: profile === 'swarm' ? 'mixed' : profile, seconds: 15 };
+  }
+  if (isAboutTransactions(rule))
+    return { profile: rule === 'commit-key' ? 'late' : 'bank', seconds: 6 };
+  return { profile: seed % 4 < 2 ? 'elections' : 'network', seconds: 10 };
+}
+
+export interface Stormed {
+  readonly witness: Witness;
+  /** Null if the storm did no harm. */
+  readonly failed: { readonly recording: Recording; readonly harm: RuleHarm } | null;
+}
+
+export async function playStorm(exercise: Exercise, text: string, seed: number): Promise<Stormed> {
+  const witness = new Witness(exercise);
+  const stores = seed % 2 === 1 ? 3 : 5;
+  const kind = kindOf({ seed, stores, clients: 3, ...planOf(exercise.rule, seed) });
+  const storm = await Storm.start(seed, kind.cluster, (records) => {
+    witness.take(records);
+    kind.watch?.(records);
+  });
+  storm.recordsMax = RECORDS_MAX;
+  await storm.conductor.give({ type: 'write-rule', rule: exercise.rule, text });
+  while (!kind.isOver(storm) && !storm.isCutOff && witness.harm === null) await kind.act(storm);
+  const harm = witness.harm ?? witness.wrongAnswers();
+  return { witness, failed: harm && { recording: storm.conductor.recording(), harm } };
+}
+
+const sameHarm =
+  (exercise: Exercise, name: string): Target =>
+  () => {
+    const witness = new Witness(exercise);
+    let hasAnswer = false;
+    return {
+      take(records) {
+        witness.take(records);
+        hasAnswer ||= records.some(({ event }) => event.type === 'client/op-ended');
+      },
+      look() {
+        const harm = name === 'history' && hasAnswer ? witness.wrongAnswers() : witness.harm;
+        hasAnswer = false;
+        return harm?.name === name ? { id: name, name, text: harm.text, knownCause: null } : null;
+      },
+    };
+  };
+
+/** `onRun` is called after each run of the shrinker, and may yield the thread. */
+export async function shrinkStorm(
+  exercise: Exercise,
+  title: string,
+  failed: NonNullable<Stormed['failed']>,
+  onRun: () => Promise<void>,
+): Promise<Played> {
+  const target = sameHarm(exercise, failed.harm.name);
+  const { story } = await tryStory(failed.recording, target);
+  const shrunk =
+    story && (await shrink(story, { target, limit: { records: WORK }, onProgress: onRun }));
+  const { recording } = shrunk ?? failed;
+  const witness = new Witness(exercise);
+  const onRecords = witness.take.bind(witness);
+  const hash = (await replay(recording, { hosts: memoryHosts(), onRecords })).hash();
+  const told = await storySteps({ recording });
+  const steps = told
+    .filter(({ line }) => line?.startsWith('rule ') !== true)
+    .map(({ at, records, words }) => ({ at, records, text: `${words}.`, kind: 'step' as const }));
+  const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
+  return { title, recording, hash, steps, witness, harms, stall: null, brokeOff: null };
+}

@@ -1,0 +1,126 @@
+// Judges a learner's rule in three stages: small cases, prepared scenes, and storms. Only harm in a run makes a rule
+// unsafe, and only a run that gets nowhere makes it stuck. All work is counted in records, so every machine agrees.
+
+import type { ExpressionProblem } from '../base/expression.ts';
+import { oneLine, type FlatRule } from '../base/flat-rule.ts';
+import { compareOnCases, ownRule } from './cases.ts';
+import { checkAnswer, type Exercise } from './exercise.ts';
+import { playScene, type Played } from './play-scene.ts';
+import { playStorm, shrinkStorm } from './play-storm.ts';
+import { scenesOf, STORMS } from './scenes.ts';
+import { differs, right, stuck, unsafe, type Finding } from './verdict-words.ts';
+import type { Outcome, RefereeProgress, RuleVerdict, WrongCase } from './verdict.ts';
+
+/** Called after each scene, storm and run of the shrinker. The referee waits for it, so it may yield the thread. */
+export type OnProgress = (progress: RefereeProgress) => void | Promise<void>;
+
+export type Judged =
+  | { readonly ok: true; readonly verdict: RuleVerdict }
+  | { readonly ok: false; readonly problem: ExpressionProblem };
+
+/** The verdict on this text, or the mistake that keeps it from being a rule. */
+export async function judgeRule(
+  exercise: Exercise,
+  text: string,
+  onProgress: OnProgress = () => undefined,
+): Promise<Judged> {
+  const checked = checkAnswer(exercise, text);
+  if (!checked.ok) return checked;
+  return { ok: true, verdict: await new Trial(exercise, checked.rule, onProgress).verdict() };
+}
+
+/** The same, one report at a time. Nothing runs between two calls of `next`, and the caller may stop at any of them. */
+export async function* referee(
+  exercise: Exercise,
+  rule: FlatRule,
+): AsyncGenerator<RefereeProgress, RuleVerdict> {
+  type Report = { progress: RefereeProgress; resume: () => void };
+  let hand: (report: Report) => void = () => undefined;
+  const nextReport = () => new Promise<Report>((resolve) => (hand = resolve));
+  let report = nextReport();
+  const verdict = new Trial(
+    exercise,
+    rule,
+    (progress) => new Promise((resume) => hand({ progress, resume })),
+  ).verdict();
+  for (;;) {
+    const next = await Promise.race([report, verdict]);
+    if ('kind' in next) return next;
+    yield next.progress;
+    report = nextReport();
+    next.resume();
+  }
+}
+
+class Trial {
+  readonly #exercise: Exercise;
+  readonly #rule: FlatRule;
+  readonly #onProgress: OnProgress;
+  #progress: RefereeProgress;
+  #wrongCase: WrongCase | null;
+
+  constructor(exercise: Exercise, rule: FlatRule, onProgress: OnProgress) {
+    this.#exercise = exercise;
+    this.#rule = ownRule(exercise, oneLine(rule.text));
+    this.#onProgress = onProgress;
+    const { wrongCase, ...cases } = compareOnCases(exercise, this.#rule);
+    this.#wrongCase = wrongCase;
+    this.#progress = {
+      ...{ stage: 'cases', cases },
+      scenes: scenesOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' })),
+      storms: Array.from({ length: STORMS }, () => 'waiting'),
+    };
+  }
+
+  async verdict(): Promise<RuleVerdict> {
+    const finding = await this.#find();
+    const { cases, scenes } = this.#progress;
+    const storms = this.#progress.storms.map((each) => (each === 'waiting' ? 'skipped' : each));
+    return { ...finding, progress: { stage: 'done', cases, scenes, storms } };
+  }
+
+  async #find(): Promise<Finding> {
+    const [exercise, rule] = [this.#exercise, this.#rule];
+    await this.#report({ stage: 'scenes' });
+    const scenes = await this.#playScenes();
+    const harmed = scenes.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());
+    if (harmed !== null) return unsafe(exercise, rule, harmed);
+    for (const played of scenes)
+      if (played.stall !== null) return stuck(exercise, rule, played, played.stall);
+    if (this.#wrongCase !== null) return differs(exercise, rule, this.#wrongCase);
+    return right(this.#progress);
+  }
+
+  async #report(change: Partial<RefereeProgress>): Promise<void> {
+    this.#progress = { ...this.#progress, ...change };
+    await this.#onProgress(this.#progress);
+  }
+
+  async #playScenes(): Promise<Played[]> {
+    const all: Played[] = [];
+    for (const [i, scene] of scenesOf(this.#exercise).entries()) {
+      const played = await playScene(this.#exercise, this.#rule.text, scene);
+      all.push(played);
+      this.#wrongCase ??= played.witness.wrong[0] ?? null;
+      const outcome: Outcome = played.harms.length > 0 || played.stall ? 'failed' : 'passed';
+      await this.#report({
+        scenes: this.#progress.scenes.with(i, { title: scene.title, outcome }),
+      });
+    }
+    return all;
+  }
+
+  /** The first storm that does harm, shrunk. */
+  async #playStorms(): Promise<Played | null> {
+    await this.#report({ stage: 'storms' });
+    for (let i = 0; i < STORMS; i++) {
+      const { witness, failed } = await playStorm(this.#exercise, this.#rule.text, i + 1);
+      this.#wrongCase ??= witness.wrong[0] ?? null;
+      await this.#report({ storms: this.#progress.storms.with(i, failed ? 'failed' : 'passed') });
+      if (failed === null) continue;
+      const onRun = () => this.#report({ stage: 'shrinking' });
+      return shrinkStorm(this.#exercise, `Storm ${i + 1}`, failed, onRun);
+    }
+    return null;
+  }
+}

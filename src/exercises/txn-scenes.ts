@@ -1,0 +1,96 @@
+// Scenes that trip wrong rules of transactions. Keys start without a version, so the first write asks no rule.
+
+import type { RuleScene } from './exercise.ts';
+
+/** Lines of one client, each after the answer to the one before. */
+const by = (client: string, ...lines: string[]): string =>
+  lines
+    .map((line) => `${client}: ${line}\nwait until {client('${client}').last.ended} within 8s`)
+    .join('\n');
+
+const scene = (title: string, script: string): RuleScene => ({
+  title,
+  stores: 3,
+  script: `set-timer s1 300ms\nwait until {leader('r1')} within 5s\n${script}`,
+});
+
+export const oneAfterAnother = (title: string): RuleScene =>
+  scene(
+    title,
+    `# Transaction A writes ann = 1, and asks to commit.
+${by('c1', 'begin as A', 'put ann 1', 'commit')}
+# Then B writes ann = 2, and asks to commit.
+${by('c2', 'begin as B', 'put ann 2', 'commit')}`,
+  );
+
+export function overlapping(title: string, first: 'A' | 'B'): RuleScene {
+  const begins = [by('c1', 'begin as A', 'get ann'), by('c2', 'begin as B', 'get ann')];
+  return scene(
+    title,
+    `# Transaction ${first} starts, and then ${first === 'A' ? 'B' : 'A'}. Both find ann empty.
+${(first === 'A' ? begins : begins.toReversed()).join('\n')}
+# B deposits 10, and commits ann = 10.
+${by('c2', 'put ann 10', 'commit')}
+wait until {txn('B').committed} within 1s
+# A deposits 5, and asks to commit ann = 5.
+${by('c1', 'put ann 5', 'commit')}`,
+  );
+}
+
+const EXPIRES = (key: string): string =>
+  `wait until {lock('${key}').expired} within 30s\nwait 300ms`;
+
+export const halfCommitted = (title: string, isExpired: boolean): RuleScene =>
+  scene(
+    title,
+    `# ann and bob are in two Regions.
+split bob --txn
+wait until {regions().filter(r => r.leader).length == 2} within 10s
+# Transaction A writes ann and bob. It commits ann, its primary key, and then its client dies.
+${by('c1', 'begin as A', 'put ann 70', 'put bob 30')}
+kill c1 at before-secondary-commit
+commit
+wait until {!client('c1').up && txn('A').committed} within 5s
+${isExpired ? `# The lock on bob expires.\n${EXPIRES('bob')}` : ''}
+# c2 reads both keys.
+${by('c2', 'read ann bob')}`,
+  );
+
+export const laterLock = (title: string): RuleScene =>
+  scene(
+    title,
+    `# Transaction B starts.
+${by('c2', 'begin as B')}
+# A starts later, and locks ann. Its client dies.
+${by('c1', 'begin as A', 'put ann 70')}
+kill c1 at before-primary-commit
+commit
+wait until {!client('c1').up} within 5s
+# B reads ann.
+${by('c2', 'get ann', 'rollback')}`,
+  );
+
+/** `other` says whose lock is on the key when A's commit arrives. */
+export function lateCommit(title: string, other: 'none' | 'older' | 'newer'): RuleScene {
+  const begin = by('c2', 'begin pessimistic as B');
+  return scene(
+    title,
+    `${other === 'older' ? `# Transaction B starts.\n${begin}` : ''}
+# Transaction A locks ann. Its commit is delayed, and its client freezes.
+${by('c1', 'begin as A', 'put ann 70')}
+hold kv-commit from c1
+commit
+wait until {seen('network/sent', e => e.from == 'c1' && e.message.request.type == 'commit')} within 5s
+pause c1
+# The lock expires, and a reader rolls A back.
+${EXPIRES('ann')}
+${by('c3', 'begin as R', 'get ann', 'rollback')}
+wait until {lock('ann') == null} within 1s
+${other === 'none' ? '' : `# B locks ann.\n${other === 'newer' ? begin : ''}\n${by('c2', 'lock ann')}`}
+# A’s commit arrives.
+resume c1
+release all
+wait until {client('c1').last.ended} within 3s
+${other === 'none' ? '' : by('c2', 'rollback')}`,
+  );
+}

@@ -1,0 +1,98 @@
+// Watches one run on a learner's rule: where the rule answered wrongly, and what harm followed.
+
+import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
+import { ClientHistory } from '../sim/judges/history.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import { checkLinearizable } from '../sim/judges/linearizable.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { knownCauseOf } from '../storm/storm-run.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
+import { EXERCISE_RULES } from '../tikv/writable-rules.ts';
+import { ownRule } from './cases.ts';
+import type { Exercise } from './exercise.ts';
+import type { Decision } from './verdict.ts';
+
+export interface RuleHarm {
+  /** An invariant's name, `stopped` for a node that stopped, or `history` for answers that no order explains. */
+  readonly name: string;
+  readonly text: string;
+  readonly node: string;
+  readonly at: Micros;
+  /** The number of the record that shows it. */
+  readonly seq: number;
+}
+
+/**
+ * These judges check that a node keeps to Raft's own way, which only restates the right answer. A rule can break them
+ * and still lose nothing, as one does that commits an old entry which every voter has.
+ */
+const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
+  ...['current-term-commit', 'quorum-durability', 'durable-ack', 'term-monotonic'],
+  ...['persist-before-reply', 'read-index', 'lease-exclusivity'],
+]);
+
+export class Witness {
+  readonly wrong: Decision[] = [];
+  /** The first one. It counts only after a wrong answer. */
+  harm: RuleHarm | null = null;
+  /** A store that was stopped because it talked without getting anywhere. */
+  talker: string | null = null;
+  records = 0;
+  readonly #monitor = new InvariantMonitor();
+  readonly #history = new ClientHistory();
+  readonly #exercise: Exercise;
+  readonly #right: FlatRule;
+  readonly #possible: FlatRule;
+  #lastAnswer: JournalRecord | null = null;
+
+  constructor(exercise: Exercise) {
+    this.#exercise = exercise;
+    this.#right = ownRule(exercise, exercise.answer);
+    this.#possible = ownRule(exercise, exercise.possible);
+  }
+
+  take(records: readonly JournalRecord[]): void {
+    this.records += records.length;
+    this.#history.observe(records);
+    const violations = this.#monitor.observe(records);
+    for (const record of records) {
+      const { n: seq, at, id, event } = record;
+      if (event.type === 'node/rule-asked') this.#hear(record, event);
+      else if (event.type === 'client/op-ended') this.#lastAnswer = record;
+      else if (event.type === 'node/panicked' && event.message === ENDLESS_TALK)
+        this.talker ??= event.node;
+      else if (event.type === 'node/panicked')
+        this.#blame({ name: 'stopped', text: event.message, node: event.node, at, seq });
+      for (const violation of violations) {
+        const { name, text } = violation;
+        const isExcused = this.#exercise.rule in EXERCISE_RULES && ONLY_PROCEDURE.has(name);
+        if (violation.record === seq && !isExcused && knownCauseOf(violation) === null)
+          this.#blame({ name, text, node: id.node, at, seq });
+      }
+    }
+  }
+
+  #hear(
+    { n: seq, at, id, cause }: JournalRecord,
+    { rule, text, facts, said }: Extract<JournalRecord['event'], { type: 'node/rule-asked' }>,
+  ): void {
+    if (rule !== this.#exercise.rule || said === ruleSays(this.#right, facts)) return;
+    if (!ruleSays(this.#possible, facts)) return;
+    const from = cause === null || cause.node === id.node ? null : cause.node;
+    this.wrong.push({ facts, said, filledIn: filledIn(text, facts), at, seq, node: id.node, from });
+  }
+
+  #blame(harm: RuleHarm): void {
+    if (this.wrong.length > 0) this.harm ??= harm;
+  }
+
+  /** Checks the clients' answers so far, which takes too long to do on every record. */
+  wrongAnswers(): RuleHarm | null {
+    if (this.wrong.length === 0 || this.#lastAnswer === null) return null;
+    const order = checkLinearizable(this.#history.entries());
+    if (order.verdict !== 'violated') return null;
+    const { n: seq, at, id } = this.#lastAnswer;
+    return { name: 'history', text: order.text, node: id.node, at, seq };
+  }
+}

@@ -1,0 +1,46 @@
+// One step of a node that runs, or has run, on a written rule. The rule's answers go into the journal first, even if the
+// node then stops. A wrong rule can make stores exchange messages forever, so a store that gets nowhere is stopped.
+
+import type { Micros, RegionId } from '../ids.ts';
+import { hearingAnswers, type RuleAnswer } from '../written-rules.ts';
+import type { Node, NodeInput, NodeOutput } from './node.ts';
+
+/** Appends that each Region has sent since it last committed an entry, within the period that began at `since`. */
+export interface Talk {
+  since: Micros;
+  appends: Record<RegionId, number>;
+}
+
+const PERIOD: Micros = 5_000_000;
+/** A leader that cannot commit sends far fewer: one per heartbeat, or one window of appends, to each follower. */
+const APPENDS_MAX = 2000;
+
+export const ENDLESS_TALK = 'it kept sending appends without committing anything';
+
+export function stepOnWrittenRules(node: Node, input: NodeInput, talk: Talk): NodeOutput {
+  const answers: RuleAnswer[] = [];
+  const asked = () => answers.map((answer) => ({ type: 'node/rule-asked', ...answer }) as const);
+  let output: NodeOutput;
+  try {
+    output = hearingAnswers(answers, () => node.step(input));
+  } catch (error) {
+    if (answers.length === 0) throw error;
+    const panic = error instanceof Error ? error.message : String(error);
+    return { events: asked(), messages: [], writes: [], timers: [], isLast: true, panic };
+  }
+  if (answers.length > 0) output = { ...output, events: [...asked(), ...output.events] };
+  return isEndless(talk, input.now, output)
+    ? { ...output, isLast: true, panic: ENDLESS_TALK }
+    : output;
+}
+
+function isEndless(talk: Talk, now: Micros, { events, messages }: NodeOutput): boolean {
+  if (Math.abs(now - talk.since) >= PERIOD) Object.assign(talk, { since: now, appends: {} });
+  for (const event of events) if (event.type === 'raft/committed') talk.appends[event.region] = 0;
+  return messages.some(({ message }) => {
+    if (message.type !== 'raft' || message.message.msgType !== 'MsgAppend') return false;
+    const count = (talk.appends[message.regionId] ?? 0) + 1;
+    talk.appends[message.regionId] = count;
+    return count > APPENDS_MAX;
+  });
+}
