@@ -6,6 +6,7 @@ import { ExitError } from './exit-error.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
 import { gradeFolder } from './grade.ts';
 import { runProgram, say, type Main } from './program.ts';
+import { judgeAnswer, RULE_USAGE } from './rule.ts';
 import { RUN_USAGE, runFile } from './run.ts';
 import { checkFiles, runScene } from './scenes.ts';
 import { serve, SERVE_USAGE } from './serve.ts';
@@ -86,6 +87,12 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   FOLDER     the links and files that students handed in; or one file, zip, table or mailbox
   --out      writes the table to a file for a spreadsheet, as the page saves it`,
     main: gradeFolder,
+  },
+  {
+    name: 'rule',
+    summary: 'Judges your own version of a rule of Raft or of transactions.',
+    usage: RULE_USAGE,
+    main: judgeAnswer,
   },
   {
     name: 'storm',

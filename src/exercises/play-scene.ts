@@ -68,7 +68,7 @@ export async function playScene(
   }
   play.look();
   const { harms = [], ...take } = play.harmed ?? play.take();
-  const isToBlame = harms.length === 0 && witness.wrong.length > 0;
+  const isToBlame = harms.length === 0 && witness.hasStrayed;
   const { brokeOff } = play;
   return { title: scene.title, ...take, witness, harms, stall: isToBlame ? stall : null, brokeOff };
 }

@@ -44,7 +44,7 @@ export const halfCommitted = (title: string, isExpired: boolean): RuleScene =>
   scene(
     title,
     `# ann and bob are in two Regions.
-split bob --txn
+wait 1s\nsplit bob --txn
 wait until {regions().filter(r => r.leader).length == 2} within 10s
 # Transaction A writes ann and bob. It commits ann, its primary key, and then its client dies.
 ${by('c1', 'begin as A', 'put ann 70', 'put bob 30')}

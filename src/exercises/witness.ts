@@ -9,6 +9,7 @@ import { knownCauseOf } from '../storm/storm-run.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
 import { EXERCISE_RULES } from '../tikv/writable-rules.ts';
+import type { RuleAnswer } from '../tikv/written-rules.ts';
 import { ownRule } from './cases.ts';
 import type { Exercise } from './exercise.ts';
 import type { Decision } from './verdict.ts';
@@ -38,6 +39,9 @@ export class Witness {
   harm: RuleHarm | null = null;
   /** A store that was stopped because it talked without getting anywhere. */
   talker: string | null = null;
+  /** The first answer that was not TiKV's own. With a faulty exercise, the right answer can give one too. */
+  departure: RuleAnswer | null = null;
+  asked = 0;
   records = 0;
   readonly #monitor = new InvariantMonitor();
   readonly #history = new ClientHistory();
@@ -50,6 +54,10 @@ export class Witness {
     this.#exercise = exercise;
     this.#right = ownRule(exercise, exercise.answer);
     this.#possible = ownRule(exercise, exercise.possible);
+  }
+
+  get hasStrayed(): boolean {
+    return this.wrong.length > 0 || this.departure !== null;
   }
 
   take(records: readonly JournalRecord[]): void {
@@ -75,8 +83,11 @@ export class Witness {
 
   #hear(
     { n: seq, at, id, cause }: JournalRecord,
-    { rule, text, facts, said }: Extract<JournalRecord['event'], { type: 'node/rule-asked' }>,
+    answer: RuleAnswer,
   ): void {
+    const { rule, text, facts, said } = answer;
+    this.asked += 1;
+    if (said !== answer.tikvSays) this.departure ??= answer;
     if (rule !== this.#exercise.rule || said === ruleSays(this.#right, facts)) return;
     if (!ruleSays(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
@@ -84,12 +95,12 @@ export class Witness {
   }
 
   #blame(harm: RuleHarm): void {
-    if (this.wrong.length > 0) this.harm ??= harm;
+    if (this.hasStrayed) this.harm ??= harm;
   }
 
   /** Checks the clients' answers so far, which takes too long to do on every record. */
   wrongAnswers(): RuleHarm | null {
-    if (this.wrong.length === 0 || this.#lastAnswer === null) return null;
+    if (!this.hasStrayed || this.#lastAnswer === null) return null;
     const order = checkLinearizable(this.#history.entries());
     if (order.verdict !== 'violated') return null;
     const { n: seq, at, id } = this.#lastAnswer;

@@ -1,0 +1,146 @@
+// `loom rule`: judges an answer to a rule exercise, and prints the evidence and the verdict.
+
+import { existsSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { closestWord } from '../base/closest-word.ts';
+import type { ExpressionProblem } from '../base/expression.ts';
+import { EXERCISES, findExercise } from '../exercises/catalog.ts';
+import {
+  isExerciseText,
+  readExerciseText,
+  type ExerciseFile,
+} from '../exercises/exercise-text.ts';
+import type { Exercise } from '../exercises/exercise.ts';
+import { judgeRule } from '../exercises/referee.ts';
+import type { Outcome, RefereeProgress, RuleVerdict } from '../exercises/verdict.ts';
+import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
+import { writeRecording } from '../lab/recording/recording-format.ts';
+import { clock } from '../projections/state/format.ts';
+import { ExitError } from './exit-error.ts';
+import { say } from './program.ts';
+import { Progress } from './progress.ts';
+import { readLimited } from './read-file.ts';
+import { writeOut } from './run.ts';
+
+export const RULE_USAGE = `loom rule [EXERCISE ['EXPRESSION']] [--save FILE] [--json]
+
+  EXERCISE     a name, a number from 1 to 10, or a YAML file. Without one, lists the exercises.
+  EXPRESSION   your rule, in single quotes. Without one, shows the exercise and its facts.
+  --save FILE  writes the story of an unsafe or stuck rule to FILE, for loom run or the page
+  --json       prints the verdict and its evidence as JSON, before the last line
+
+  The last line begins with right, differs, stuck or unsafe. The exit code is 0 only for right.`;
+
+const OPTIONS = { save: { type: 'string' }, json: { type: 'boolean' } } as const;
+
+function readArgs(args: readonly string[]) {
+  // An expression may begin with a minus sign, and no option has a single one.
+  const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
+  try {
+    const { values, positionals } = parseArgs({ args: guarded, options: OPTIONS, allowPositionals: true });
+    if (positionals.length > 2) throw new Error('Put the whole expression in single quotes.');
+    return { ...values, which: positionals[0], text: positionals[1] };
+  } catch (error) {
+    throw new ExitError(2, `${(error as Error).message}\n\n${RULE_USAGE}`);
+  }
+}
+
+function textOf(file: string): string | null {
+  try {
+    const read = existsSync(file) ? readLimited(file, SCENE_BYTES_MAX) : null;
+    return read?.ok === true ? read.text : null;
+  } catch {
+    return null;
+  }
+}
+
+function exerciseIn(file: string, text: string): ExerciseFile {
+  const read = readExerciseText(text);
+  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  return read;
+}
+
+/** The exercise in this file, or null if the file does not claim to hold one. */
+export function exerciseFile(file: string): ExerciseFile | null {
+  const text = textOf(file);
+  return text !== null && isExerciseText(text) ? exerciseIn(file, text) : null;
+}
+
+function exerciseNamed(which: string): Exercise {
+  const builtIn = findExercise(which.toLowerCase());
+  if (builtIn !== null) return builtIn;
+  const text = textOf(which);
+  if (text !== null) return exerciseIn(which, text).exercise;
+  if (existsSync(which)) throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
+  const names = EXERCISES.map(({ name }) => name);
+  const near = closestWord(which, names);
+  const meant = near === null ? `Use 1 to ${names.length}, or one of: ${names.join(', ')}.` : `Did you mean \`${near}\`?`;
+  throw new ExitError(2, `There is no exercise or file ${which}. ${meant}`);
+}
+
+function describe({ title, intro, prompt, facts, hints }: Exercise): void {
+  const width = Math.max(...facts.map(({ name }) => name.length));
+  say(`${title}\n\n${intro}\n\n${prompt} …\n`);
+  for (const { name, about } of facts) say(`  ${name.padEnd(width)}  ${about}`);
+  say('\nCompare with == != < <= > >=. Combine with && (and), || (or) and ! (not).');
+  if (hints[0] !== undefined) say(`Hint: ${hints[0]}`);
+}
+
+/** The text around a mistake, with the mistake underlined. */
+function underlined(text: string, { from, to, message }: ExpressionProblem): string {
+  const start = Math.max(0, from - 40);
+  const shown = text.slice(start, start + 100).replaceAll(/[\s\p{C}]/gu, ' ');
+  const marks = '^'.repeat(Math.max(1, Math.min(to, start + 100) - from));
+  return `  ${shown}\n  ${' '.repeat(from - start)}${marks}\nCharacter ${from + 1}: ${message}`;
+}
+
+function tally(outcomes: readonly Outcome[]): string {
+  const count = (outcome: Outcome) => outcomes.filter((each) => each === outcome).length;
+  if (count('failed') > 0) return `${count('failed')} of ${outcomes.length} failed`;
+  return count('skipped') > 0 ? 'skipped' : `${count('passed')} of ${outcomes.length} passed`;
+}
+
+const progressWords = ({ stage, storms }: RefereeProgress): string =>
+  stage === 'shrinking' ? 'Shortening the story' : `Storms: ${tally(storms)}`;
+
+function printEvidence(exercise: Exercise, { progress, story, text, think }: RuleVerdict): void {
+  const { cases, scenes, storms } = progress;
+  say(`${exercise.title}\n`);
+  say(`Cases   ${cases.differing} of ${cases.total} kinds differ from ${exercise.source}`);
+  say(`Scenes  ${tally(scenes.map(({ outcome }) => outcome))}`);
+  say(`Storms  ${tally(storms)}\n`);
+  if (story !== null) {
+    say(story.title);
+    for (const step of story.steps) say(`${clock(step.at).padStart(9)}  ${step.text}`);
+    say('');
+  }
+  say(think === null ? text : `${text}\nThink about it: ${think}`);
+}
+
+export async function judgeAnswer(args: string[]): Promise<number> {
+  const { which, text, save, json } = readArgs(args);
+  if (which === undefined) {
+    for (const { number, name, title } of EXERCISES)
+      say(`${String(number).padStart(2)}  ${name.padEnd(10)}  ${title}`);
+    return 0;
+  }
+  const exercise = exerciseNamed(which);
+  if (text === undefined) {
+    describe(exercise);
+    throw new ExitError(2, `\nNow add your rule: loom rule ${which} 'EXPRESSION'`);
+  }
+  const progress = new Progress();
+  const judged = await judgeRule(exercise, text, (now) => progress.show(() => progressWords(now)));
+  progress.clear();
+  if (!judged.ok) throw new ExitError(2, underlined(text, judged.problem));
+  const { verdict } = judged;
+  const { story } = verdict;
+  if (json === true) say(JSON.stringify(verdict));
+  else printEvidence(exercise, verdict);
+  if (save !== undefined && story !== null)
+    writeOut(save, `${writeRecording(story.recording, story.hash)}\n`);
+  if (save !== undefined && json !== true)
+    say(story === null ? 'There is no story to save.' : `The story is in ${save}.`);
+  say(`${json === true ? '' : '\n'}${verdict.kind}: ${verdict.headline}`);
+  return verdict.kind === 'right' ? 0 : 1;
+}

@@ -1,0 +1,58 @@
+// What a teacher wants to know about an exercise before a class gets it.
+
+import { yesOrNo } from '../projections/words/written-words.ts';
+import type { ExerciseFile } from './exercise-text.ts';
+import type { Exercise } from './exercise.ts';
+import { playScene } from './play-scene.ts';
+import { playStorm } from './play-storm.ts';
+import { judgeRule } from './referee.ts';
+import { scenesOf } from './scenes.ts';
+import type { Witness } from './witness.ts';
+
+export interface Check {
+  readonly ok: boolean;
+  readonly says: string;
+}
+
+const STORMS_TO_COMPARE = 6;
+
+export async function checkExercise({ exercise, right, wrong }: ExerciseFile): Promise<Check[]> {
+  const checks = await checkRuns(exercise);
+  const tries = [
+    ...[exercise.answer, ...right].map((text) => ({ text, isRight: true })),
+    ...wrong.map((text) => ({ text, isRight: false })),
+  ];
+  for (const { text, isRight } of tries) {
+    const judged = await judgeRule(exercise, text);
+    const kind = judged.ok ? judged.verdict.kind : judged.problem.message;
+    const ok = judged.ok && (kind === 'right') === isRight;
+    checks.push({ ok, says: `The ${isRight ? 'right' : 'wrong'} answer ${text}: ${kind}` });
+  }
+  return checks;
+}
+
+/** The scenes must play, and the answer must be TiKV's own wherever a run asks. */
+async function checkRuns(exercise: Exercise): Promise<Check[]> {
+  const checks: Check[] = [];
+  const witnesses: Witness[] = [];
+  for (const scene of scenesOf(exercise)) {
+    const { witness, brokeOff } = await playScene(exercise, exercise.answer, scene);
+    witnesses.push(witness);
+    if (exercise.scenes?.includes(scene) !== true) continue;
+    // A scene may wait in vain for what only a wrong rule allows.
+    const ok = brokeOff === null || brokeOff.reason.startsWith('This did not happen');
+    const how = brokeOff === null ? 'plays to its end' : `ends at ${brokeOff.line}: ${brokeOff.reason}`;
+    checks.push({ ok, says: `The scene “${scene.title}” ${how}` });
+  }
+  for (let seed = 1; seed <= STORMS_TO_COMPARE; seed++)
+    witnesses.push((await playStorm(exercise, exercise.answer, seed)).witness);
+  const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
+  const other = witnesses.find(({ departure }) => departure !== null)?.departure;
+  if (asked === 0) checks.push({ ok: false, says: 'No run asks this rule. Add a scene that does.' });
+  else if (!other) checks.push({ ok: true, says: `The answer agrees with TiKV all ${asked} times` });
+  else {
+    const says = `The answer says ${yesOrNo(other.said)} to ${JSON.stringify(other.facts)}, and TiKV does not`;
+    checks.push({ ok: false, says });
+  }
+  return checks;
+}

@@ -1,0 +1,41 @@
+// Judges every answer of fixtures/rule-answers.ts, or those of the exercises that the arguments name. Each story must
+// replay to its hash from a file, and show the wrong answer that it blames.
+
+import { must } from '../base/assert.ts';
+import { runProgram, say } from '../cli/program.ts';
+import { findExercise } from '../exercises/catalog.ts';
+import { judgeRule } from '../exercises/referee.ts';
+import type { RuleVerdict } from '../exercises/verdict.ts';
+import { replayProblem } from '../storm/replays.ts';
+import { timed } from './bench/figures.ts';
+import { RULE_ANSWERS, type RuleAnswerRow } from './fixtures/rule-answers.ts';
+
+async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise<string | null> {
+  const { story, wrongCase } = verdict;
+  if (verdict.kind !== kind) return `it should be ${kind}`;
+  if (kind !== 'right' && wrongCase === null) return 'it shows no wrong answer';
+  if (kind === 'right' || kind === 'differs') return null;
+  return story === null ? 'it has no story' : replayProblem(story.recording, story.hash);
+}
+
+await runProgram('rule-check [EXERCISE|VERDICT…]', async (names) => {
+  const rows = RULE_ANSWERS.filter(
+    ({ exercise, kind }) => names.length === 0 || names.includes(exercise) || names.includes(kind),
+  );
+  let failed = 0;
+  for (const row of rows) {
+    const exercise = must(findExercise(row.exercise), row.exercise);
+    const found: RuleVerdict[] = [];
+    const { thread } = await timed(async () => {
+      const judged = await judgeRule(exercise, row.text);
+      if (judged.ok) found.push(judged.verdict);
+    });
+    const [verdict] = found;
+    const problem = verdict === undefined ? 'it is not a rule' : await problemOf(row, verdict);
+    if (problem !== null) failed += 1;
+    const how = `${verdict?.kind} (${verdict?.label}, ${Math.round(thread)} ms)`;
+    say(`${row.exercise}: ${row.text}: ${how}${problem === null ? '' : ` WRONG: ${problem}`}`);
+  }
+  say(`${rows.length - failed} passed, ${failed} failed`);
+  return failed === 0 ? 0 : 1;
+});
