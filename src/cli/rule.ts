@@ -5,11 +5,7 @@ import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { EXERCISES, findExercise } from '../exercises/catalog.ts';
-import {
-  isExerciseText,
-  readExerciseText,
-  type ExerciseFile,
-} from '../exercises/exercise-text.ts';
+import { isExerciseText, readExerciseText, type ExerciseFile } from '../exercises/exercise-text.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { Outcome, RefereeProgress, RuleVerdict } from '../exercises/verdict.ts';
@@ -37,7 +33,11 @@ function readArgs(args: readonly string[]) {
   // An expression may begin with a minus sign, and no option has a single one.
   const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
   try {
-    const { values, positionals } = parseArgs({ args: guarded, options: OPTIONS, allowPositionals: true });
+    const { values, positionals } = parseArgs({
+      args: guarded,
+      options: OPTIONS,
+      allowPositionals: true,
+    });
     if (positionals.length > 2) throw new Error('Put the whole expression in single quotes.');
     return { ...values, which: positionals[0], text: positionals[1] };
   } catch (error) {
@@ -71,10 +71,14 @@ function exerciseNamed(which: string): Exercise {
   if (builtIn !== null) return builtIn;
   const text = textOf(which);
   if (text !== null) return exerciseIn(which, text).exercise;
-  if (existsSync(which)) throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
+  if (existsSync(which))
+    throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
   const names = EXERCISES.map(({ name }) => name);
   const near = closestWord(which, names);
-  const meant = near === null ? `Use 1 to ${names.length}, or one of: ${names.join(', ')}.` : `Did you mean \`${near}\`?`;
+  const meant =
+    near === null
+      ? `Use 1 to ${names.length}, or one of: ${names.join(', ')}.`
+      : `Did you mean \`${near}\`?`;
   throw new ExitError(2, `There is no exercise or file ${which}. ${meant}`);
 }
 

@@ -41,15 +41,18 @@ async function checkRuns(exercise: Exercise): Promise<Check[]> {
     if (exercise.scenes?.includes(scene) !== true) continue;
     // A scene may wait in vain for what only a wrong rule allows.
     const ok = brokeOff === null || brokeOff.reason.startsWith('This did not happen');
-    const how = brokeOff === null ? 'plays to its end' : `ends at ${brokeOff.line}: ${brokeOff.reason}`;
+    const how =
+      brokeOff === null ? 'plays to its end' : `ends at ${brokeOff.line}: ${brokeOff.reason}`;
     checks.push({ ok, says: `The scene “${scene.title}” ${how}` });
   }
   for (let seed = 1; seed <= STORMS_TO_COMPARE; seed++)
     witnesses.push((await playStorm(exercise, exercise.answer, seed)).witness);
   const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
   const other = witnesses.find(({ departure }) => departure !== null)?.departure;
-  if (asked === 0) checks.push({ ok: false, says: 'No run asks this rule. Add a scene that does.' });
-  else if (!other) checks.push({ ok: true, says: `The answer agrees with TiKV all ${asked} times` });
+  if (asked === 0)
+    checks.push({ ok: false, says: 'No run asks this rule. Add a scene that does.' });
+  else if (!other)
+    checks.push({ ok: true, says: `The answer agrees with TiKV all ${asked} times` });
   else {
     const says = `The answer says ${yesOrNo(other.said)} to ${JSON.stringify(other.facts)}, and TiKV does not`;
     checks.push({ ok: false, says });

@@ -4,7 +4,12 @@ import * as v from 'valibot';
 import { isNode, LineCounter, parseDocument } from 'yaml';
 import { closestWord } from '../base/closest-word.ts';
 import { ruleSays, type FactType, type FactValue } from '../base/flat-rule.ts';
-import { clusterShapeProblem, issueWords, refuse, type Read } from '../lab/recording/recording-format.ts';
+import {
+  clusterShapeProblem,
+  issueWords,
+  refuse,
+  type Read,
+} from '../lab/recording/recording-format.ts';
 import { LONGEST } from '../scenes/scene-text.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
@@ -17,14 +22,18 @@ const FORMAT = 'loom-rule/1';
 const CASES_MAX = 20_000;
 
 /** Whether a text means to be an exercise, as against a scene. */
-export const isExerciseText = (text: string): boolean => /format"?\s*:\s*["']?loom-rule\//.test(text);
+export const isExerciseText = (text: string): boolean =>
+  /format"?\s*:\s*["']?loom-rule\//.test(text);
 
 const words = (most: number) =>
   v.pipe(v.string('must be text'), v.maxLength(most, `must have at most ${most} characters`));
 const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
   v.pipe(v.array(item, 'must be a list'), v.maxLength(most, `must have at most ${most} items`));
 /** YAML reads a bare `true` as a value. */
-const expression = v.pipe(v.union([v.string(), v.boolean()], 'must be an expression'), v.transform(String));
+const expression = v.pipe(
+  v.union([v.string(), v.boolean()], 'must be an expression'),
+  v.transform(String),
+);
 const value = v.nullable(v.union([v.number(), v.boolean(), words(60)], 'must be a plain value'));
 const labels = v.pipe(
   v.record(words(40), expression, 'must give each label its condition'),
@@ -33,7 +42,10 @@ const labels = v.pipe(
 
 const FILE = v.strictObject({
   format: v.literal(FORMAT, `must be ${FORMAT}`),
-  name: v.pipe(words(40), v.regex(/^[a-z][a-z0-9-]*$/, 'must be lowercase letters, digits and hyphens')),
+  name: v.pipe(
+    words(40),
+    v.regex(/^[a-z][a-z0-9-]*$/, 'must be lowercase letters, digits and hyphens'),
+  ),
   title: words(100),
   intro: v.optional(words(400), ''),
   prompt: v.optional(words(100), 'Say yes if'),
@@ -104,7 +116,11 @@ export function readExerciseText(text: string): Read<ExerciseFile> {
     const { line, col } = lines.linePos(offset);
     return refuse(`Line ${line}, column ${col}: ${reason}`);
   };
-  const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, logLevel: 'silent' });
+  const document = parseDocument(text, {
+    lineCounter: lines,
+    prettyErrors: false,
+    logLevel: 'silent',
+  });
   const [error] = [...document.errors, ...document.warnings];
   if (error !== undefined)
     return refuseAt(error.pos[0], `${error.message.split('\n')[0]?.slice(0, 200)}. ${QUOTES}`);
@@ -113,7 +129,9 @@ export function readExerciseText(text: string): Read<ExerciseFile> {
     return { ok: true, exercise: exerciseOf(file), right: file.right, wrong: file.wrong };
   } catch (thrown) {
     if (thrown instanceof RangeError || thrown instanceof ReferenceError)
-      return refuse('This is not an exercise: it is nested too deeply, or its YAML aliases are wrong.');
+      return refuse(
+        'This is not an exercise: it is nested too deeply, or its YAML aliases are wrong.',
+      );
     if (!(thrown instanceof Refused)) throw thrown;
     const nodes = [thrown.path, thrown.path.slice(0, -1)].map((path) => document.getIn(path, true));
     return refuseAt(nodes.find(isNode)?.range?.[0] ?? 0, thrown.message);
@@ -144,7 +162,9 @@ const USUAL_VALUES: Readonly<Record<FactType, readonly FactValue[]>> = {
 };
 
 const fits = (type: FactType, given: FactValue): boolean =>
-  given === null ? type === 'number or null' : type.startsWith((typeof given).replace('string', 'text'));
+  given === null
+    ? type === 'number or null'
+    : type.startsWith((typeof given).replace('string', 'text'));
 
 function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
   const types = WRITABLE_RULES.get(file.rule);

@@ -81,10 +81,7 @@ export class Witness {
     }
   }
 
-  #hear(
-    { n: seq, at, id, cause }: JournalRecord,
-    answer: RuleAnswer,
-  ): void {
+  #hear({ n: seq, at, id, cause }: JournalRecord, answer: RuleAnswer): void {
     const { rule, text, facts, said } = answer;
     this.asked += 1;
     if (said !== answer.tikvSays) this.departure ??= answer;
