@@ -1,6 +1,7 @@
 // `loom scene`, `loom check` and `npm run lab -- scenes`: scenes without a page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
+import { checkExercise, type Check } from '../exercises/check-exercise.ts';
 import { BUILT_IN, SCRIPTED } from '../lessons/catalogue.ts';
 import { RETIRED } from '../lessons/challenges/retired.ts';
 import { clock } from '../projections/state/format.ts';
@@ -17,6 +18,7 @@ import { ExitError, readOptions } from './exit-error.ts';
 import { OperationLog } from './operations.ts';
 import { say } from './program.ts';
 import { readLimited } from './read-file.ts';
+import { exerciseFile } from './rule.ts';
 
 /** From the root of the sources, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
@@ -51,16 +53,26 @@ export async function checkFiles(names: readonly string[]): Promise<void> {
     throw new ExitError(2, usage);
   let wrong = 0;
   for (const name of names) {
-    const { scene, cuts = [] } = readNamed(name);
-    say(`${scene.title} (${scene.id})`);
-    const lost = cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
-    for (const { ok, says } of [...lost, ...(await checkScene(scene))]) {
+    for (const { ok, says } of await checksOf(name)) {
       if (!ok) wrong += 1;
       say(`  ${ok ? 'ok   ' : 'WRONG'} ${says}`);
     }
   }
   if (wrong > 0)
     throw new ExitError(1, `${wrong} ${wrong === 1 ? 'thing is' : 'things are'} wrong.`);
+}
+
+/** Prints the title first, because checking takes a while. */
+async function checksOf(name: string): Promise<readonly Check[]> {
+  const file = exerciseFile(name);
+  if (file !== null) {
+    say(`${file.exercise.title} (${file.exercise.name})`);
+    return checkExercise(file);
+  }
+  const { scene, cuts = [] } = readNamed(name);
+  say(`${scene.title} (${scene.id})`);
+  const lost = cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
+  return [...lost, ...(await checkScene(scene))];
 }
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');

@@ -10,6 +10,7 @@ import {
   refuse,
   type Read,
 } from '../lab/recording/recording-format.ts';
+import { plainLines } from '../lab/files/decode.ts';
 import { LONGEST } from '../scenes/scene-text.ts';
 import type { SettingChanges } from '../tikv/config.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
@@ -116,7 +117,7 @@ export function readExerciseText(text: string): Read<ExerciseFile> {
     const { line, col } = lines.linePos(offset);
     return refuse(`Line ${line}, column ${col}: ${reason}`);
   };
-  const document = parseDocument(text, {
+  const document = parseDocument(plainLines(text), {
     lineCounter: lines,
     prettyErrors: false,
     logLevel: 'silent',

@@ -88,7 +88,7 @@ export interface RuleScene {
   readonly title: string;
   readonly stores: number;
   readonly settings?: SettingChanges;
-  /** Console lines. A line that begins with `#` is the caption of the lines that follow it. */
+  /** Console lines. A line that begins with `#` is the caption of the lines that follow it, and may be empty. */
   readonly script: string;
 }
 

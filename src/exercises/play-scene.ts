@@ -25,6 +25,8 @@ export interface Take {
 
 export interface Played extends Take {
   readonly title: string;
+  /** A scene's steps take time. A storm's are instants. */
+  readonly isScene: boolean;
   readonly witness: Witness;
   /** The first harm, and the clients' wrong answers if there are any. */
   readonly harms: readonly RuleHarm[];
@@ -70,7 +72,7 @@ export async function playScene(
   const { harms = [], ...take } = play.harmed ?? play.take();
   const isToBlame = harms.length === 0 && witness.hasStrayed;
   const { brokeOff } = play;
-  return { title: scene.title, ...take, witness, harms, stall: isToBlame ? stall : null, brokeOff };
+  return { title: scene.title, isScene: true, ...take, witness, harms, stall: isToBlame ? stall : null, brokeOff };
 }
 
 class Play {
@@ -114,7 +116,7 @@ class Play {
         return this.look();
       }
       const caption = lines.find((line) => line.startsWith('#'));
-      if (caption !== undefined) this.#caption(caption.slice(1).trim());
+      if (caption !== undefined && caption !== '#') this.#caption(caption.slice(1).trim());
       this.look();
     }
   }

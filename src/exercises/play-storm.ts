@@ -2,6 +2,8 @@
 
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { Violation } from '../sim/judges/judge.ts';
+import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import { tryStory, type Target } from '../storm/harm.ts';
 import { shrink } from '../storm/shrink.ts';
@@ -26,8 +28,8 @@ function planOf(rule: string, seed: number): { profile: Profile; seconds: number
     return { profile: profile === 'swarm' ? 'mixed' : profile, seconds: 15 };
   }
   if (isAboutTransactions(rule))
-    return { profile: rule === 'commit-key' ? 'late' : 'bank', seconds: 6 };
-  return { profile: seed % 4 < 2 ? 'elections' : 'network', seconds: 10 };
+    return { profile: rule === 'commit-key' ? 'late' : 'bank', seconds: 5 };
+  return { profile: seed % 4 < 2 ? 'elections' : 'network', seconds: 8 };
 }
 
 export interface Stormed {
@@ -40,11 +42,16 @@ export async function playStorm(exercise: Exercise, text: string, seed: number):
   const witness = new Witness(exercise);
   const stores = seed % 2 === 1 ? 3 : 5;
   const kind = kindOf({ seed, stores, clients: 3, ...planOf(exercise.rule, seed) });
+  const violations: Violation[] = [];
   const storm = await Storm.start(seed, kind.cluster, (records) => {
-    witness.take(records);
+    witness.take(records, violations.splice(0));
     kind.watch?.(records);
   });
   storm.recordsMax = RECORDS_MAX;
+  storm.knownCause = (violation) => {
+    violations.push(violation);
+    return null;
+  };
   await storm.conductor.give({ type: 'write-rule', rule: exercise.rule, text });
   while (!kind.isOver(storm) && !storm.isCutOff && witness.harm === null) await kind.act(storm);
   const harm = witness.harm ?? witness.wrongAnswers();
@@ -82,12 +89,12 @@ export async function shrinkStorm(
     story && (await shrink(story, { target, limit: { records: WORK }, onProgress: onRun }));
   const { recording } = shrunk ?? failed;
   const witness = new Witness(exercise);
-  const onRecords = witness.take.bind(witness);
+  const onRecords = (records: readonly JournalRecord[]) => witness.take(records);
   const hash = (await replay(recording, { hosts: memoryHosts(), onRecords })).hash();
   const told = await storySteps({ recording });
   const steps = told
     .filter(({ line }) => line?.startsWith('rule ') !== true)
     .map(({ at, records, words }) => ({ at, records, text: `${words}.`, kind: 'step' as const }));
   const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
-  return { title, recording, hash, steps, witness, harms, stall: null, brokeOff: null };
+  return { title, isScene: false, recording, hash, steps, witness, harms, stall: null, brokeOff: null };
 }

@@ -44,13 +44,15 @@ const read = (client: string, key: string): string => `
 ${client}: get ${key}
 ${until(`client('${client}').last.ended`)}`;
 
-const UNCONFIRMED = ['put bob 2', 'put eve 3', 'put kim 4'];
-const WRITES = ['no more writes', 'one write', 'two writes', 'three writes'];
+const KEYS = 'bob eve kim lee max ned pam ray sam tom una val'.split(' ');
+const puts = (count: number): string[] => KEYS.slice(0, count).map((key, i) => `put ${key} ${i + 2}`);
+const writesWords = (count: number): string =>
+  ['no more writes', 'one write', 'two writes', 'three writes'][count] ?? `${count} writes`;
 
 const cutOff = (writes: number): string => `
-# S1 is cut off, and takes ${WRITES[writes]}.
+# S1 is cut off, and takes ${writesWords(writes)}.
 partition s1,c1|s2,s3,c2,c3,pd
-${UNCONFIRMED.slice(0, writes).join('\n')}
+${puts(writes).join('\n')}
 ${has('s1', 7 + writes)}`;
 
 /** S3 acknowledges entries 8 and 9, but does not hear that they are committed. */
@@ -94,8 +96,9 @@ ${confirmed('c1')}
 # S1 loses power, and S3 asks for votes.
 kill s1
 campaign s3
-wait 200ms
-${leads('s3')}
+wait 100ms
+#
+wait until {leader('r1') == 's3'} within 300ms
 ${read('c2', 'joe')}`,
   );
 
@@ -109,8 +112,8 @@ kill s2
 heal
 ${follows('s1')}
 campaign s1
-wait 20ms
-# S1 wins.
+wait 100ms
+#
 wait until {leader('r1') == 's1'} within 300ms
 ${read('c2', 'joe')}`,
   );
@@ -204,7 +207,8 @@ ${leads('s1')}
 wait 300ms`,
   );
 
-export const lateAppend = (title: string): RuleScene =>
+/** The late message ends `writes` entries before S3's log does. */
+export const lateAppend = (title: string, writes: number): RuleScene =>
   scene(
     title,
     `${start()}
@@ -213,11 +217,12 @@ cut s1 s2
 put bob 2
 ${until(`messages().some(m => m.kind == 'append' && m.to == 's3' && m.entries > 0)`)}
 hold {messages().find(m => m.kind == 'append' && m.to == 's3' && m.entries > 0).id}
-# S1 takes joe = 30, and sends both writes again. S3 acknowledges them.
+# S1 takes ${writes === 1 ? '' : 'more writes and '}joe = 30, and sends everything again. S3 acknowledges it.
+${puts(writes).slice(1).join('\n')}
 put joe 30
-${until(`peer('s3').lastIndex == 9`)}
+${until(`peer('s3').lastIndex == ${8 + writes}`)}
 hold MsgAppendResponse from s3
-${has('s3', 9)}
+${has('s3', 8 + writes)}
 # The delayed message reaches S3.
 release {messages().find(m => m.kind == 'append' && m.to == 's3').id}
 wait 50ms

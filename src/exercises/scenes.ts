@@ -20,6 +20,7 @@ const RAFT_SCENES: Readonly<Record<string, readonly RuleScene[]>> = {
     raft.oldLeaderRuns('An old leader returns', 3),
     raft.oldLeaderRuns('An old log of equal length', 2),
     raft.oldLeaderRuns('An old, short log', 1),
+    raft.oldLeaderRuns('An old, very long log', 12),
   ],
   'vote-again': [
     TWO_OF_FIVE,
@@ -55,10 +56,12 @@ const RAFT_SCENES: Readonly<Record<string, readonly RuleScene[]>> = {
   ],
   truncate: [
     TWO_OF_FIVE,
-    raft.lateAppend('A message arrives late'),
+    raft.lateAppend('A message arrives late', 1),
     raft.oldLeaderFollows('A short, wrong tail', 1, 1),
     raft.oldLeaderFollows('A wrong tail of equal length', 2, 1),
     raft.oldLeaderFollows('A long, wrong tail', 3, 1),
+    raft.oldLeaderFollows('A very long, wrong tail', 12, 1),
+    raft.lateAppend('A message arrives very late', 8),
   ],
   read: [
     ONE_OF_THREE,

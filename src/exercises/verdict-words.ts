@@ -22,7 +22,7 @@ import type { RuleHarm } from './witness.ts';
 export type Finding = Omit<RuleVerdict, 'progress'>;
 type Words = readonly [headline: string, label: string];
 
-const sentence = (text: string): string => capital(text).replace(/([^.])$/, '$1.');
+const sentence = (text: string): string => (/^c\d/.test(text) ? text : capital(text)).replace(/([^.])$/, '$1.');
 
 const LOST_ENTRY: Words = ['Your rule lost a committed entry.', 'A committed entry is lost'];
 const DIVERGED: Words = ['Your rule let the replicas diverge.', 'The replicas differ'];
@@ -110,17 +110,22 @@ function storyOf(played: Played, decisions: Decision[], ends: RuleStoryStep[]): 
   const steps = [...played.steps];
   for (const step of [...said, ...ends].toSorted((a, b) => a.records - b.records)) {
     const later = steps.findIndex(({ records }) => records > step.records);
-    steps.splice(later < 0 ? steps.length : later, 0, step);
+    const start = played.steps.findLast(({ records }) => records <= step.records);
+    const next = played.steps[start === undefined ? 0 : played.steps.indexOf(start) + 1];
+    const around = played.isScene && next === steps[later] ? next : undefined;
+    // The step during which it happened is its cause, so that one ends just before.
+    if (around === undefined) steps.splice(later < 0 ? steps.length : later, 0, step);
+    else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
   }
   const { title, recording, hash } = played;
   return { title, recording, hash, steps, decision: decisions.at(-1) ?? null, decisions };
 }
 
-function withEvidence(exercise: Exercise, story: RuleStory, text: string) {
+function withEvidence(exercise: Exercise, story: RuleStory, text: string, sequel = '') {
   const { decision } = story;
   const mistake = decision && mistakeAt(exercise, decision.facts);
   return {
-    text: mistake === null ? text : `${mistake.cost} ${text}`,
+    text: mistake === null ? text : `${mistake.cost} ${sequel}`.trim(),
     think: mistake?.think ?? exercise.hints[0] ?? null,
     wrongCase: decision && {
       facts: decision.facts,
@@ -159,7 +164,7 @@ export function stuck(exercise: Exercise, rule: FlatRule, played: Played, stall:
   const [headline, label, text] = stallWords(stall);
   const end = { at: endOf(played.recording), records: played.witness.records, text };
   const story = storyOf(played, decisions, [{ ...end, kind: 'harm' }]);
-  return { kind: 'stuck', headline, label, ...withEvidence(exercise, story, text) };
+  return { kind: 'stuck', headline, label, ...withEvidence(exercise, story, text, text) };
 }
 
 export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): Finding {

@@ -3,6 +3,7 @@
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { knownCauseOf } from '../storm/storm-run.ts';
@@ -60,10 +61,13 @@ export class Witness {
     return this.wrong.length > 0 || this.departure !== null;
   }
 
-  take(records: readonly JournalRecord[]): void {
+  /** A caller that has judges of its own passes what they found in these records. */
+  take(
+    records: readonly JournalRecord[],
+    violations: readonly Violation[] = this.#monitor.observe(records),
+  ): void {
     this.records += records.length;
     this.#history.observe(records);
-    const violations = this.#monitor.observe(records);
     for (const record of records) {
       const { n: seq, at, id, event } = record;
       if (event.type === 'node/rule-asked') this.#hear(record, event);

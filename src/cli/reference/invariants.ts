@@ -6,6 +6,7 @@ import { HARMLESS_ALONE, RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { code, codes, table, type Parts, type Row } from './markup.ts';
+import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
 
 function ruleRow(rule: string): Row {
   const harmless = HARMLESS_ALONE[rule];
@@ -30,6 +31,12 @@ export function invariantParts(): Parts {
       allJudges().map(({ id, name, says }) => [code(id), name, says]),
     ),
     rules: table(['Rule', 'What it says'], rules.map(ruleRow)),
+    'writable-rules': table(
+      ['Rule', 'Facts'],
+      [...WRITABLE_RULES]
+        .filter(([rule]) => rule.includes('/'))
+        .map(([rule, facts]) => [code(rule), Object.keys(facts).map(code).join(', ')]),
+    ),
     mutations: table(
       ['Mutation', 'What goes wrong'],
       mutations().map(([id, words]) => [code(brokenName(id)), words]),

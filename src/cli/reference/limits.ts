@@ -7,6 +7,7 @@ import { SCAN_LIMIT_MAX } from '../../lab/commands/clients.ts';
 import { KEPT_BY_TYPE } from '../../lab/conditions/journal-tail.ts';
 import { LONGEST as LINE_MAX } from '../../lab/console/console.ts';
 import { ROOM } from '../../lab/recording/gate.ts';
+import { LONGEST_RULE } from '../../base/flat-rule.ts';
 import * as input from '../../lab/recording/limits.ts';
 import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
@@ -55,6 +56,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'A console line': characters(LINE_MAX),
     'One wait': time(WITHIN_MAX),
     'A condition': characters(CONDITION_MAX),
+    'A rule that you write': characters(LONGEST_RULE),
     'Steps to evaluate a condition once': countText(BUDGET),
   },
   'Files and links': {

@@ -9,6 +9,7 @@ import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureWeave } from './bench-page.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
+import { measureRules } from './bench-rules.ts';
 import type { Figure } from './figures.ts';
 import { runProgram, say, wholeNumber } from '../../cli/program.ts';
 import { ExitError } from '../../cli/exit-error.ts';
@@ -26,6 +27,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   past: measurePast,
   histories: measureHistories,
   forks: measureHistoriesInPage,
+  rules: measureRules,
 };
 
 const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
@@ -43,6 +45,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   past       one step back in a ten-minute session
   histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node
   forks      the same actions in Chromium on IndexedDB
+  rules      the referee of the rule exercises on right and wrong answers, in one round
 
   --rounds N    measure N times and report the median (5)
   --json FILE   write the figures to FILE

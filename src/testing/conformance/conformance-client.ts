@@ -12,6 +12,7 @@ import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { keysOf, type TxnRequest } from '../../tikv/txn/request.ts';
 import { TestCluster } from '../harness/test-cluster.ts';
+import { ANSWERS } from './written-answers.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
 type Case = any;
@@ -85,6 +86,8 @@ export class TxnCluster {
     const region = firstRegion(stores);
     this.#regions.set(region.id, region);
     const cluster = await TestCluster.start({ stores, clients: this.#clients, settings: SETTINGS });
+    for (const [rule, text] of ANSWERS)
+      await cluster.conductor.give({ type: 'write-rule', rule, text });
     cluster.listen = (node, event) => this.#hear(node, event);
     for (const { node, event } of cluster.told) this.#hear(node, event);
     cluster.lose = (from, to, message) => this.#disturbs('lose', from, to, message);

@@ -7,6 +7,7 @@ import { NO_LIMIT, type Entry } from '../../tikv/raft/entry.ts';
 import type { ConfState, Message, MessageType } from '../../tikv/raft/message.ts';
 import { Tracker } from '../../tikv/raft/tracker.ts';
 import { BenchNode, message, snapshotAt } from '../harness/raft-network.ts';
+import { WRITTEN } from './written-answers.ts';
 
 export { committedIndex, groupCommittedIndex, voteResult } from '../../tikv/raft/quorum.ts';
 
@@ -92,6 +93,7 @@ function addNode({
   const snapshot = { ...snapshotAt(index, 1, voters, { learners }), data: bytesOf(content) };
   const node = new BenchNode(id, {
     ...o,
+    broken: WRITTEN,
     ...(index === 0 ? { voters, learners } : { snapshot }),
     term: 0,
     commit: index,

@@ -16,6 +16,7 @@ import {
   scanRequest,
   statusRequest,
 } from '../model/must-store.ts';
+import { WRITTEN } from './written-answers.ts';
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the cases are JSON of many shapes
 type Case = any;
@@ -48,7 +49,7 @@ const readAt = ({ isolationLevel = 'SI', resolvedLocks = [], committedLocks = []
 });
 
 export class TxnStore {
-  readonly #store = new LocalStore();
+  readonly #store = Object.assign(new LocalStore(), { broken: WRITTEN });
 
   #ask(request: TxnRequest): Case {
     const response: TxnResponse = this.#store.execute(request).response;

@@ -1,0 +1,133 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { ruleSays } from '../base/flat-rule.ts';
+import { replayProblem } from '../storm/replays.ts';
+import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
+import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
+import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } from './cases.ts';
+import { EXERCISES, findExercise } from './catalog.ts';
+import { readExerciseText } from './exercise-text.ts';
+import { checkAnswer } from './exercise.ts';
+import { playScene } from './play-scene.ts';
+import { judgeRule, referee } from './referee.ts';
+import { scenesOf } from './scenes.ts';
+import { stuck } from './verdict-words.ts';
+
+const named = (name: string) => must(findExercise(name), name);
+const vote = named('vote');
+
+describe('the cases', () => {
+  test.each(EXERCISES)('$name has the engine’s facts, and words for every case', (exercise) => {
+    const types = Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type]));
+    expect(types).toEqual(WRITABLE_RULES.get(exercise.rule));
+    expect(canOccur(exercise, exercise.example)).toBe(true);
+    expect(smallCases(exercise).slice(0, 200).filter((each) => !mistakeAt(exercise, each))).toEqual([]);
+    const cells = caseTable(exercise, ownRule(exercise, exercise.answer)).flat();
+    expect(cells.filter((cell) => cell?.says === 'depends')).toEqual([]);
+  });
+
+  test('tell every wrong answer of the table from every right one', () => {
+    const misjudged = RULE_ANSWERS.filter(({ exercise, text, kind }) => {
+      const { wrongCase } = compareOnCases(named(exercise), ownRule(named(exercise), text));
+      return (wrongCase === null) !== (kind === 'right');
+    });
+    expect(misjudged).toEqual([]);
+    for (const { name } of EXERCISES) {
+      const rows = RULE_ANSWERS.filter(({ exercise }) => exercise === name);
+      const right = rows.filter(({ kind }) => kind === 'right').length;
+      expect([right >= 3, rows.length - right >= 8], name).toEqual([true, true]);
+    }
+  });
+});
+
+test.each([
+  ['index >= myindex', 'myindex', 'Unknown fact `myindex`. Did you mean `myIndex`?'],
+  ['index - myIndex', 'index - myIndex', 'A rule must be true or false, but this is a number.'],
+  ['term && index > 1', 'term', 'Each side of `&&` must be true or false'],
+  ['1 < index < 4', '1 < index', 'Join two comparisons with `&&`.'],
+  ['index == true', 'index == true', 'One side is a number and the other is true or false.'],
+  ['index => myIndex', '=>', 'Write `>=` instead of `=>`.'],
+  ['index > 1 & term > 1', '&', 'Write `&&` instead of `&`.'],
+  ['index > 1 and term > 1', 'and', 'Write `&&` instead of `and`.'],
+  ['[1, 2].every(a => a > 0)', '[', 'It has no lists, fields or functions.'],
+  [`${'('.repeat(200)}true${')'.repeat(200)}`, '(', 'nested too deeply'],
+  [`true${' '.repeat(496)}x`, 'x', 'A rule has at most 500 characters'],
+])('%.30s is refused in place', (text, place, message) => {
+  const checked = checkAnswer(vote, text);
+  if (checked.ok) throw new Error('It was accepted.');
+  expect(checked.problem.message).toContain(message);
+  expect(text.slice(checked.problem.from, checked.problem.to)).toBe(place);
+});
+
+test('the longest rule still answers', () => {
+  const rule = ownRule(vote, `${'1+'.repeat(245)}1 > index`);
+  expect(ruleSays(rule, vote.example)).toBe(true);
+});
+
+describe('the referee', () => {
+  test('shows the vote that lost a confirmed write, in a story that replays', async () => {
+    const steps = referee(vote, ownRule(vote, 'index >= myIndex'));
+    let next = await steps.next();
+    expect(next.value).toMatchObject({ stage: 'scenes', cases: { total: 9, differing: 3 } });
+    while (next.done !== true) next = await steps.next();
+    const { kind, headline, story, progress } = next.value;
+    expect([kind, headline]).toEqual(['unsafe', 'Your rule lost a confirmed write.']);
+    expect(progress.storms.every((each) => each === 'skipped')).toBe(true);
+    const { decision, recording, hash, steps: told } = must(story, 'a story');
+    expect(decision).toMatchObject({ node: 's3', from: 's1', said: true, filledIn: '10 >= 9' });
+    expect(told.map((step) => step.kind).join(' ')).toMatch(/^(step )+decision harm step harm$/);
+    expect(await replayProblem(recording, hash)).toBeNull();
+  });
+
+  test.each([
+    ['vote-again', 'votedFor == null || longerLog', 'It has a longer log', 'election-safety'],
+    ['accept', 'true', 'An old leader’s message', 'commit-stable'],
+    ['fit', 'true', 'A store missed entries', 'stopped'],
+    ['commit', 'copies > voters / 2', 'An old entry on two of three', 'leader-completeness'],
+    ['truncate', 'myLastIndex > lastSent', 'A message arrives late', 'leader-completeness'],
+    ['read', 'acks > voters / 2', 'A new leader of three', 'history'],
+    ['conflict', 'theirStart > myStart', 'They started first', 'no-lost-update'],
+    ['lock', 'lockStart <= readAt && !expired', 'A dead client’s lock', 'snapshot-read'],
+    ['commit-key', 'lockStart != null', 'Under a newer lock', 'one-outcome'],
+  ])('%s: %s does harm where the right rule does none', async (name, text, title, harm) => {
+    const exercise = named(name);
+    const scene = must(scenesOf(exercise).find((each) => each.title === title), title);
+    expect((await playScene(exercise, text, scene)).harms[0]?.name).toBe(harm);
+    const { harms, stall, witness } = await playScene(exercise, exercise.answer, scene);
+    expect([harms, stall, witness.departure, witness.asked > 0]).toEqual([[], null, null, true]);
+  });
+
+  test('shows both refusals of a rule that elects nobody', async () => {
+    const rule = ownRule(vote, 'term >= myTerm && index >= myIndex');
+    const played = await playScene(vote, rule.text, must(scenesOf(vote)[2], 'the old leader'));
+    const { headline, story } = stuck(vote, rule, played, must(played.stall, 'a stall'));
+    expect(headline).toBe('Your rule is safe, but nobody can win.');
+    expect(story?.decisions).toMatchObject([{ node: 's1', said: false }]);
+  });
+
+  test('refuses a text that is no rule without running anything', async () => {
+    expect(await judgeRule(vote, '')).toMatchObject({ ok: false, problem: { from: 0 } });
+  });
+});
+
+describe('an exercise in YAML', () => {
+  const HEAD = 'format: loom-rule/1\nname: mine\ntitle: Mine\n';
+
+  test('takes what it leaves out from the built-in exercise on its rule', () => {
+    const read = readExerciseText(`${HEAD}rule: truncate\nanswer: conflict`);
+    expect(read).toMatchObject({ exercise: { number: null, picture: 'tail', source: 'Raft' } });
+  });
+
+  test.each([
+    ['rule: comit\nanswer: true', /^Line 4.*Did you mean `commit`/],
+    ['rule: truncate\nanswer: !conflict', /^Line 5.*in quotes if it begins with !/],
+    ['rule: truncate\nanswer: conflikt', /^Line 5.*answer: Unknown fact `conflikt`/],
+    ['rule: truncate\nanswer: true', /^Line 5.*the same to every case/],
+    ['rule: raft/snapshot-newer\nanswer: true', /describe some of: index, committed/],
+    ['rule: vote\nanswer: true\nfacts:\n  idnex: x', /^Line 7.*Did you mean `index`/],
+    ['rule: vote\nanswer: true\nhint: x', /^Line 6.*hint: does not belong here/],
+    [`rule: ${'['.repeat(20_000)}`, /./],
+  ])('refuses %.30j', (rest, reason) => {
+    expect(readExerciseText(HEAD + rest)).toEqual({ ok: false, reason: expect.stringMatching(reason) });
+  });
+});

@@ -1,0 +1,44 @@
+// How long a learner waits for the referee, over every wrong answer of the table and one right answer to each exercise.
+
+import { assert, must } from '../../base/assert.ts';
+import { EXERCISES, findExercise } from '../../exercises/catalog.ts';
+import { judgeRule } from '../../exercises/referee.ts';
+import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
+import { percentile, type Figure } from './figures.ts';
+
+const processorMs = (): number => {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1000;
+};
+
+/** Processor time until the first report of a case that differs, and until the verdict. */
+async function judge(name: string, text: string) {
+  const began = processorMs();
+  let first = Infinity;
+  const judged = await judgeRule(must(findExercise(name), name), text, ({ cases }) => {
+    if (cases.differing > 0) first = Math.min(first, processorMs() - began);
+  });
+  assert(judged.ok, 'every answer of the table is a rule');
+  const whole = processorMs() - began;
+  return { first: Math.min(first, whole), whole, hasStory: judged.verdict.story !== null };
+}
+
+const spread = (name: string, times: readonly number[]): Figure[] => [
+  ...[50, 90].map((p) => ({ name: `${name}, p${p}`, value: percentile(times, p), unit: 'ms' })),
+  { name: `${name}, slowest`, value: Math.max(...times), unit: 'ms' },
+];
+
+export async function measureRules(): Promise<Figure[]> {
+  const wrong = [];
+  for (const { exercise, text, kind } of RULE_ANSWERS)
+    if (kind !== 'right') wrong.push(await judge(exercise, text));
+  const right = [];
+  for (const { name, answer } of EXERCISES) right.push((await judge(name, answer)).whole);
+  const stories = wrong.filter(({ hasStory }) => hasStory).map(({ whole }) => whole);
+  const firsts = wrong.map(({ first }) => first);
+  return [
+    ...spread(`first counterexample, ${wrong.length} wrong answers`, firsts),
+    ...spread(`playable story, ${stories.length} unsafe or stuck answers`, stories),
+    ...spread('verdict on a right answer', right),
+  ];
+}
