@@ -72,7 +72,15 @@ export async function playScene(
   const { harms = [], ...take } = play.harmed ?? play.take();
   const isToBlame = harms.length === 0 && witness.hasStrayed;
   const { brokeOff } = play;
-  return { title: scene.title, isScene: true, ...take, witness, harms, stall: isToBlame ? stall : null, brokeOff };
+  return {
+    title: scene.title,
+    isScene: true,
+    ...take,
+    witness,
+    harms,
+    stall: isToBlame ? stall : null,
+    brokeOff,
+  };
 }
 
 class Play {

@@ -96,5 +96,15 @@ export async function shrinkStorm(
     .filter(({ line }) => line?.startsWith('rule ') !== true)
     .map(({ at, records, words }) => ({ at, records, text: `${words}.`, kind: 'step' as const }));
   const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
-  return { title, isScene: false, recording, hash, steps, witness, harms, stall: null, brokeOff: null };
+  return {
+    title,
+    isScene: false,
+    recording,
+    hash,
+    steps,
+    witness,
+    harms,
+    stall: null,
+    brokeOff: null,
+  };
 }

@@ -45,7 +45,8 @@ ${client}: get ${key}
 ${until(`client('${client}').last.ended`)}`;
 
 const KEYS = 'bob eve kim lee max ned pam ray sam tom una val'.split(' ');
-const puts = (count: number): string[] => KEYS.slice(0, count).map((key, i) => `put ${key} ${i + 2}`);
+const puts = (count: number): string[] =>
+  KEYS.slice(0, count).map((key, i) => `put ${key} ${i + 2}`);
 const writesWords = (count: number): string =>
   ['no more writes', 'one write', 'two writes', 'three writes'][count] ?? `${count} writes`;
 

@@ -21,7 +21,11 @@ describe('the cases', () => {
     const types = Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type]));
     expect(types).toEqual(WRITABLE_RULES.get(exercise.rule));
     expect(canOccur(exercise, exercise.example)).toBe(true);
-    expect(smallCases(exercise).slice(0, 200).filter((each) => !mistakeAt(exercise, each))).toEqual([]);
+    expect(
+      smallCases(exercise)
+        .slice(0, 200)
+        .filter((each) => !mistakeAt(exercise, each)),
+    ).toEqual([]);
     const cells = caseTable(exercise, ownRule(exercise, exercise.answer)).flat();
     expect(cells.filter((cell) => cell?.says === 'depends')).toEqual([]);
   });
@@ -91,7 +95,10 @@ describe('the referee', () => {
     ['commit-key', 'lockStart != null', 'Under a newer lock', 'one-outcome'],
   ])('%s: %s does harm where the right rule does none', async (name, text, title, harm) => {
     const exercise = named(name);
-    const scene = must(scenesOf(exercise).find((each) => each.title === title), title);
+    const scene = must(
+      scenesOf(exercise).find((each) => each.title === title),
+      title,
+    );
     expect((await playScene(exercise, text, scene)).harms[0]?.name).toBe(harm);
     const { harms, stall, witness } = await playScene(exercise, exercise.answer, scene);
     expect([harms, stall, witness.departure, witness.asked > 0]).toEqual([[], null, null, true]);
@@ -128,6 +135,9 @@ describe('an exercise in YAML', () => {
     ['rule: vote\nanswer: true\nhint: x', /^Line 6.*hint: does not belong here/],
     [`rule: ${'['.repeat(20_000)}`, /./],
   ])('refuses %.30j', (rest, reason) => {
-    expect(readExerciseText(HEAD + rest)).toEqual({ ok: false, reason: expect.stringMatching(reason) });
+    expect(readExerciseText(HEAD + rest)).toEqual({
+      ok: false,
+      reason: expect.stringMatching(reason),
+    });
   });
 });

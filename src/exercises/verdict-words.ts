@@ -22,7 +22,8 @@ import type { RuleHarm } from './witness.ts';
 export type Finding = Omit<RuleVerdict, 'progress'>;
 type Words = readonly [headline: string, label: string];
 
-const sentence = (text: string): string => (/^c\d/.test(text) ? text : capital(text)).replace(/([^.])$/, '$1.');
+const sentence = (text: string): string =>
+  (/^c\d/.test(text) ? text : capital(text)).replace(/([^.])$/, '$1.');
 
 const LOST_ENTRY: Words = ['Your rule lost a committed entry.', 'A committed entry is lost'];
 const DIVERGED: Words = ['Your rule let the replicas diverge.', 'The replicas differ'];

@@ -31,16 +31,28 @@ test('a written rule decides, is explained, survives a restart and a checkpoint,
 
 test('the console points at the mistake in a rule', async () => {
   const lab = await labOf();
-  expect(await lab.run('rule vote {index >= myindex}')).toMatchObject({ ok: false, from: 20, to: 27 });
-  expect(await lab.run('rule vot {true}')).toMatchObject({ reason: expect.stringContaining('`vote`?') });
+  expect(await lab.run('rule vote {index >= myindex}')).toMatchObject({
+    ok: false,
+    from: 20,
+    to: 27,
+  });
+  expect(await lab.run('rule vot {true}')).toMatchObject({
+    reason: expect.stringContaining('`vote`?'),
+  });
   expect(await lab.run('rule vote off')).toMatchObject({ ok: false });
-  expect(await lab.give({ type: 'write-rule', rule: 'vote', text: 'index' })).toMatchObject({ ok: false });
+  expect(await lab.give({ type: 'write-rule', rule: 'vote', text: 'index' })).toMatchObject({
+    ok: false,
+  });
   expect(lab.conductor.commands).toEqual([]);
 });
 
 test('a store that a written rule stops blames the rule, and its last answer is in the journal', async () => {
   const lab = await labOf();
-  await runAll(lab, ['rule fit {true}', 'set-timer s1 300ms', "wait until {peer('s3').commit == 6}"]);
+  await runAll(lab, [
+    'rule fit {true}',
+    'set-timer s1 300ms',
+    "wait until {peer('s3').commit == 6}",
+  ]);
   expect(culpritOf(lab.world)).toBe('a bug in Loom');
   await runAll(lab, ['cut s1 s3', 'put ann 1', 'wait until {op(1).ok}', 'heal', 'put bob 2']);
   await runAll(lab, ["wait until {seen('node/panicked')} within 2s"]);
@@ -50,12 +62,21 @@ test('a store that a written rule stops blames the rule, and its last answer is 
 });
 
 test('a store stops after thousands of appends without a commit', () => {
-  const append = { to: 's2', message: { type: 'raft', regionId: 1, message: { msgType: 'MsgAppend' } } };
-  const output = { events: [], messages: Array.from({ length: 100 }, () => append), writes: [], timers: [] };
+  const append = {
+    to: 's2',
+    message: { type: 'raft', regionId: 1, message: { msgType: 'MsgAppend' } },
+  };
+  const output = {
+    events: [],
+    messages: Array.from({ length: 100 }, () => append),
+    writes: [],
+    timers: [],
+  };
   const node = { step: () => output } as unknown as Node;
   const panicsAt = (every: number) => {
     const talk = { since: 0, appends: {} };
-    const step = (i: number) => stepOnWrittenRules(node, { type: 'timer', name: '', now: i * every }, talk);
+    const step = (i: number) =>
+      stepOnWrittenRules(node, { type: 'timer', name: '', now: i * every }, talk);
     return Array.from({ length: 30 }, (_, i) => step(i).panic).indexOf(ENDLESS_TALK);
   };
   expect([panicsAt(1000), panicsAt(1_000_000)]).toEqual([20, -1]);

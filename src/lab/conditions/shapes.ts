@@ -28,6 +28,7 @@ export const FUNCTION_SHAPES: Readonly<Record<string, Shape>> = {
 
 // prettier-ignore
 export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
+  'node/rule-asked': {type:0,rule:0,text:0,facts:null,said:0,tikvSays:0},
   'raft/became-follower': {type:0,term:0,leader:0,region:0},
   'raft/became-pre-candidate': {type:0,term:0,region:0},
   'raft/became-candidate': {type:0,term:0,region:0},

@@ -11,7 +11,10 @@ export const nodes = {
     glyph: 'bug',
     family: 'faults',
     nodes: [node],
-    pieces: [strong(`${nameIn(world, node)} stopped because of ${culpritOf(world)}`), `: ${message}`],
+    pieces: [
+      strong(`${nameIn(world, node)} stopped because of ${culpritOf(world)}`),
+      `: ${message}`,
+    ],
   }),
   // It is asked on every append, so only the answers that change something get a line.
   'node/rule-asked': (answer, { node }) =>
