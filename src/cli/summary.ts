@@ -4,6 +4,7 @@ import type { Lab } from '../lab/lab.ts';
 import { clock, commas, nodeName } from '../projections/state/format.ts';
 import { momentOf } from '../projections/words/moment.ts';
 import type { Judged } from './judged.ts';
+import { culpritOf } from '../projections/words/written-words.ts';
 
 export interface Summary {
   readonly regions: readonly string[];
@@ -19,7 +20,9 @@ export function summaryOf({ world, conductor }: Lab, judged: Judged): Summary {
   const bugs = Object.values(world.nodes).filter((node) => node.panic !== null);
   const { lines, broken } = judged.words(conductor.recording().base === undefined);
   const verdict = [
-    ...bugs.map(({ id, panic }) => `${nodeName(id)} stopped because of a bug in Loom: ${panic}`),
+    ...bugs.map(
+      ({ id, panic }) => `${nodeName(id)} stopped because of ${culpritOf(world)}: ${panic}`,
+    ),
     ...lines,
     `time ${clock(conductor.now)}`,
     `records ${commas(conductor.records)}`,

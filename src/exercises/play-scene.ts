@@ -124,7 +124,7 @@ class Play {
         return this.look();
       }
       const caption = lines.find((line) => line.startsWith('#'));
-      if (caption !== undefined && caption !== '#') this.#caption(caption.slice(1).trim());
+      if (caption !== undefined) this.#caption(caption.slice(1).trim());
       this.look();
     }
   }

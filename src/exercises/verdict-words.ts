@@ -119,7 +119,14 @@ function storyOf(played: Played, decisions: Decision[], ends: RuleStoryStep[]): 
     else steps.splice(later, 1, { ...around, at: step.at, records: step.records - 1 }, step);
   }
   const { title, recording, hash } = played;
-  return { title, recording, hash, steps, decision: decisions.at(-1) ?? null, decisions };
+  return {
+    title,
+    recording,
+    hash,
+    steps: steps.filter(({ text }) => text !== ''),
+    decision: decisions.at(-1) ?? null,
+    decisions,
+  };
 }
 
 function withEvidence(exercise: Exercise, story: RuleStory, text: string, sequel = '') {

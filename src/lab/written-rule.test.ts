@@ -25,8 +25,9 @@ test('a written rule decides, is explained, survives a restart and a checkpoint,
   expect(await withSaves(recording, 1)).toBe(lab.hash());
   const command = { type: 'write-rule', rule: 'commit', text: 'copies == voters' };
   expect(await standingFaults(recording)).toContainEqual(command);
-  await runAll(lab, ['rule commit off', 'put bob 2', 'wait until {op(2).ok}', 'undo']);
-  expect(lab.world.written).toEqual({ commit: 'copies == voters' });
+  await runAll(lab, ['rule commit off', 'put bob 2', 'wait until {op(2).ok}']);
+  await runAll(lab, ['rule vote {true}', 'rule vote {false}', 'undo']);
+  expect(lab.world.written).toEqual({ vote: 'true' });
 });
 
 test('the console points at the mistake in a rule', async () => {
@@ -54,7 +55,13 @@ test('a store that a written rule stops blames the rule, and its last answer is 
     "wait until {peer('s3').commit == 6}",
   ]);
   expect(culpritOf(lab.world)).toBe('a bug in Loom');
-  await runAll(lab, ['cut s1 s3', 'put ann 1', 'wait until {op(1).ok}', 'heal', 'put bob 2']);
+  await runAll(lab, [
+    'hold MsgAppend to s3',
+    'put ann 1',
+    'wait until {op(1).ok}',
+    'discard MsgAppend to s3',
+    'release all',
+  ]);
   await runAll(lab, ["wait until {seen('node/panicked')} within 2s"]);
   expect(culpritOf(lab.world)).toBe('your rule');
   const asked = "last('node/rule-asked', e => e.node == 's3').facts.myTermThere";

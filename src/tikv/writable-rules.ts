@@ -27,7 +27,10 @@ const NAMED_RULES: Readonly<Record<string, FactTypes>> = {
     ...flags('checkQuorum', 'transfer'),
     ...numbers('leader', 'electionElapsed', 'electionTick'),
   },
-  'raft/vote-once': { ...numbers('candidate', 'vote', 'leader', 'term', 'messageTerm'), pre: 'boolean' },
+  'raft/vote-once': {
+    ...numbers('candidate', 'vote', 'leader', 'term', 'messageTerm'),
+    pre: 'boolean',
+  },
   'raft/vote-log': numbers('term', 'index', 'myTerm', 'myIndex'),
   'raft/vote-priority': numbers('priority', 'mine', 'index', 'myIndex'),
   'raft/vote-count-once': { from: 'number', counted: 'boolean' },

@@ -86,8 +86,7 @@ export class TxnCluster {
     const region = firstRegion(stores);
     this.#regions.set(region.id, region);
     const cluster = await TestCluster.start({ stores, clients: this.#clients, settings: SETTINGS });
-    for (const [rule, text] of ANSWERS)
-      await cluster.conductor.give({ type: 'write-rule', rule, text });
+    for (const [rule, text] of ANSWERS) await cluster.writeRule(rule, text);
     cluster.listen = (node, event) => this.#hear(node, event);
     for (const { node, event } of cluster.told) this.#hear(node, event);
     cluster.lose = (from, to, message) => this.#disturbs('lose', from, to, message);

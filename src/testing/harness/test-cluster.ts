@@ -108,6 +108,10 @@ export class TestCluster {
     for (const node of nodes) await this.#give({ type: 'kill', node });
   }
 
+  async writeRule(rule: string, text: string): Promise<void> {
+    await this.#give({ type: 'write-rule', rule, text });
+  }
+
   async restart(...nodes: NodeId[]): Promise<void> {
     for (const node of nodes) await this.#give({ type: 'restart', node });
   }
