@@ -174,7 +174,7 @@ const OPTIONS: Readonly<
     })),
   subject: (world) => [
     ...Object.values(world.nodes)
-      .filter(({ kind }) => kind !== 'pd')
+      .filter(({ kind }) => kind !== 'pd' || 'pd2' in world.nodes)
       .map((node) => ({ text: node.id, means: nodeMeans(world, node) })),
     ...keyOptions(world),
   ],

@@ -4,6 +4,7 @@ import { changedPast } from './changed-past.ts';
 import { failedTransfer } from './failed-transfer.ts';
 import { forgottenPromise } from './forgotten-promise.ts';
 import { lateLetter } from './late-letter.ts';
+import { oracle } from './oracle.ts';
 import { returningVoter } from './returning-voter.ts';
 import type { TrueStory } from './true-story.ts';
 
@@ -13,4 +14,5 @@ export const STORIES: readonly TrueStory[] = [
   failedTransfer,
   changedPast,
   returningVoter,
+  oracle,
 ];

@@ -5,7 +5,7 @@ import type { Message } from '../../tikv/node/message.ts';
 import { flightSentBy, raftFlightsOf } from '../state/flights.ts';
 import { isHeartbeat, traitsOf } from '../facts/message-kind.ts';
 import type { EventLine } from '../words/event-line.ts';
-import { entriesWord, nodeName } from '../state/format.ts';
+import { entriesWord, nameIn, nodeName } from '../state/format.ts';
 import { lossWords } from '../words/loss-words.ts';
 import type { World } from '../state/world.ts';
 import type { LinesTable } from './table.ts';
@@ -17,7 +17,7 @@ export const network = {
     const flight = flightSentBy(world, sent);
     if (flight === undefined || isHeartbeat(flight.kind)) return null;
     const { from, to, label, region } = flight;
-    const whose = `${nodeName(from)}'s message to ${nodeName(to)}`;
+    const whose = `${nameIn(world, from)}'s message to ${nameIn(world, to)}`;
     return {
       glyph: 'lost',
       family: 'messages',

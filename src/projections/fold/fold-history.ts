@@ -13,7 +13,7 @@ import { hasManyRegions, leaderOf, termSpans } from '../facts/questions.ts';
 import { mapped } from '../facts/region-map.ts';
 import type { Operation } from '../state/clients.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
-import { nodeName, withStop } from '../state/format.ts';
+import { nameIn, nodeName, withStop } from '../state/format.ts';
 import { HISTORY_KEPT, type HistoryFacts, type HistoryItem, type Topic } from '../state/history.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
@@ -61,14 +61,14 @@ function commandSentence(world: World, command: Command): [Topic, string] | null
   if (command.type === 'kill' || command.type === 'pause') {
     const { node, type } = command;
     const [only] = hasManyRegions(world) ? [] : Object.values(world.regions);
-    const led = only !== undefined && leaderOf(world, only.region.id)?.store === node;
+    const led = world.pd.group.leader === node || (only !== undefined && leaderOf(world, only.region.id)?.store === node);
     const isClient = type === 'kill' && world.nodes[node]?.kind === 'client';
     return [
       isClient ? 'kill-client' : type,
-      `You ${type === 'kill' ? 'killed' : 'paused'} ${nodeName(node)}${led ? ', the leader' : ''}`,
+      `You ${type === 'kill' ? 'killed' : 'paused'} ${nameIn(world, node)}${led ? ', the leader' : ''}`,
     ];
   }
-  if (command.type === 'restart') return ['restart', `You restarted ${nodeName(command.node)}`];
+  if (command.type === 'restart') return ['restart', `You restarted ${nameIn(world, command.node)}`];
   if (command.type === 'join') {
     const topic = command.node.startsWith('s') ? 'join' : 'command';
     return [topic, `You added ${nodeName(command.node)}`];
@@ -145,7 +145,9 @@ export function noteMerge(
 }
 
 /** Call before the event is folded. */
-export function notePd(world: World, at: Micros, event: PdEvent): void {
+export function notePd(world: World, at: Micros, member: NodeId, event: PdEvent): void {
+  if (event.type === 'pd/became-leader' && world.pd.group.last !== null)
+    putSingle(world, at, 'pd-leader', `${nameIn(world, member)} became PD’s leader`);
   if (event.type === 'pd/command-refused')
     putSingle(world, at, 'refusal', `PD refused. ${event.reason}`);
   if (event.type === 'pd/store-changed') {

@@ -115,7 +115,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     else if (event.type === 'node/booted') foldPdDown(world);
   },
   pd(world, at, { node }, event) {
-    notePd(world, at, event);
+    notePd(world, at, node, event);
     foldMergeOrder(world, at, event);
     foldPd(world, at, event);
     if (isPdGroup(world)) foldPdGroup(world, at, node, event);

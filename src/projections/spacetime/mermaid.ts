@@ -1,7 +1,7 @@
 // A range of the space-time diagram as a Mermaid sequence diagram.
 
 import { PD_NODE, type Micros } from '../../tikv/ids.ts';
-import { clock, commas, duration, nodeName, plural } from '../state/format.ts';
+import { clock, commas, duration, nameAmong, plural } from '../state/format.ts';
 import type { Span } from '../why/search.ts';
 import { lanesOf, regionsOf, type Diagram, type Item } from './diagram.ts';
 import { excerptOf } from './excerpt.ts';
@@ -43,7 +43,7 @@ export function mermaidOf(diagram: Diagram, range: Span): string {
   const lanes = used.length > 0 ? used : [PD_NODE];
   const everyone = [...new Set([lanes[0], lanes.at(-1)])].join(',');
   const namesRegions = regionsOf(items).length > 1;
-  const lines = lanes.map((node) => `participant ${node} as ${nodeName(node)}`);
+  const lines = lanes.map((node) => `participant ${node} as ${nameAmong(lanes, node)}`);
   const note = (text: string): void => void lines.push(`Note over ${everyone}: ${text}`);
   const silences = silencesOf(items, span);
   const noteSilencesBefore = (at: Micros): void => {

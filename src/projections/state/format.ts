@@ -1,7 +1,7 @@
 // How names, numbers, times and lists are written, everywhere on the screen.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
-import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
+import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 
 /** Between a number and its unit. */
 const NBSP = '\u00a0';
@@ -20,6 +20,10 @@ export interface WithNodes {
 /** The same as `nodeName`, but `PD1` where PD has several members. */
 export const nameIn = (world: WithNodes, node: NodeId): string =>
   node === PD_NODE && 'pd2' in world.nodes ? 'PD1' : nodeName(node);
+
+/** The same, for a picture that has only a list of its nodes. */
+export const nameAmong = (nodes: readonly NodeId[], node: NodeId): string =>
+  node === PD_NODE && nodes.some((each) => each !== node && isPdNode(each)) ? 'PD1' : nodeName(node);
 
 export const namesIn = (world: WithNodes, nodes: readonly NodeId[]): string =>
   listed(nodes.map((node) => nameIn(world, node)));

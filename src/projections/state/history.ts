@@ -19,6 +19,7 @@ export type Topic =
   | 'answer'
   | 'refusal'
   | 'merge-rolled-back'
+  | 'pd-leader'
   | 'store-down'
   | 'store-empty';
 

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import { storesOf } from '../facts/questions.ts';
 import { cutFrom } from '../facts/reach.ts';
-import { nodeName } from '../state/format.ts';
+import { nameIn } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 
 /** `cut off`, `no link to S2`, `no link to 3 nodes`; null if none of its links is cut. */
@@ -12,5 +12,5 @@ export function cutWords(world: World, client: NodeId): string | null {
   const [first] = lost;
   if (first === undefined) return null;
   if (storesOf(world).every((store) => lost.includes(store))) return 'cut off';
-  return `no link to ${lost.length === 1 ? nodeName(first) : `${lost.length} nodes`}`;
+  return `no link to ${lost.length === 1 ? nameIn(world, first) : `${lost.length} nodes`}`;
 }

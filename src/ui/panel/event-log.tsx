@@ -4,7 +4,7 @@
 
 import { memo, useCallback, useMemo, useState, type KeyboardEvent } from 'react';
 import type { World } from '../../projections/state/world.ts';
-import { clock, nodeName } from '../../projections/state/format.ts';
+import { clock, nameAmong } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
@@ -39,10 +39,10 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
       type="button"
       className={phone ? 'chip' : 'log-name'}
       aria-pressed={filter.node === node}
-      aria-label={`Only ${nodeName(node)}`}
+      aria-label={`Only ${nameAmong(columns, node)}`}
       onClick={() => setFilter({ ...filter, node: filter.node === node ? null : node })}
     >
-      {nodeName(node)}
+      {nameAmong(columns, node)}
     </button>
   ));
   return (
@@ -249,7 +249,7 @@ const Row = memo(function Row(props: GridRowProps) {
       <span
         role="gridcell"
         className="log-cells"
-        aria-label={line.nodes.map(nodeName).join(', ') || 'all stores'}
+        aria-label={line.nodes.map((node) => nameAmong(columns, node)).join(', ') || 'all stores'}
       >
         <svg viewBox={`0 0 ${width} ${ROW}`} aria-hidden="true">
           {columns.map((node, i) => (

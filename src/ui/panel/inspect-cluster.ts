@@ -1,5 +1,7 @@
 // Clients, operations, PD, Regions and links under the inspector.
 
+import { isPdGroup, pdMembers } from '../../projections/facts/pd-group.ts';
+import { memberSentence, memberWords } from '../../projections/words/pd-group-words.ts';
 import { printRequest } from '../../lab/commands/clients.ts';
 import { answerWords, callErrorWords, endedWords } from '../../projections/words/outcome-words.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
@@ -9,7 +11,7 @@ import {
   commas,
   duration,
   longName,
-  nodeName,
+  nameIn, nodeName,
   nodeNames,
   percent,
   shown,
@@ -208,14 +210,25 @@ const pdOrders = ({ pd }: World): InspectedTable => ({
 
 const ORDERS_SHOWN = 6;
 
+const membersTable = (world: World): Inspected['tables'][number] => ({
+  title: 'Members',
+  heads: ['member', 'role', 'term'],
+  numeric: [2],
+  rows: pdMembers(world).map((node) => ({
+    key: node,
+    cells: [nameIn(world, node), memberWords(world, node), String(world.pd.group.roles[node]?.term ?? '')],
+    to: { type: 'node', node },
+  })),
+});
+
 export function inspectPd(world: World, node: NodeState): Inspected {
   const { pd, settings } = world;
   const heartbeat = 'raftstore.pd-store-heartbeat-tick-interval';
   return {
     ...NOTHING,
     node: node.id,
-    title: 'Placement driver',
-    under: pd.bootstrapped
+    title: isPdGroup(world) ? `Placement driver ${nameIn(world, node.id)}` : 'Placement driver',
+    under: isPdGroup(world) ? memberSentence(world, node.id) : pd.bootstrapped
       ? 'knows where every Region is, from the latest heartbeats'
       : 'waiting for the first store',
     fields: fieldsOf(
@@ -228,6 +241,7 @@ export function inspectPd(world: World, node: NodeState): Inspected {
       { 'store heartbeat': realOf(heartbeat) },
     ),
     tables: [
+      ...(isPdGroup(world) ? [membersTable(world)] : []),
       pdStores(world),
       ...(pd.ended.length + Object.keys(pd.operators).length === 0 ? [] : [pdOrders(world)]),
       {

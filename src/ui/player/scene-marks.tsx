@@ -34,7 +34,7 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
     ([id]) =>
       `:is(.weave-cell, .bank-cell)[data-cell$=' ${id}'], .keys [data-region='${id}'] ${FRAME}`,
   ],
-  [/^pd$/, () => `[data-node='pd1'] .card-focus ${RING}`],
+  [/^pd$/, () => `[data-node^='pd'] .card-focus ${RING}`],
   [
     /^timer:(s\d+)$/,
     ([node]) =>

@@ -24,6 +24,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
     stores: ring.stores.map(({ node, ariaLabel }) => ({ node, ariaLabel })),
     others: [
       ...ring.clients.map((card) => card.ariaLabel),
+      ...ring.members.map((card) => card.ariaLabel),
       ...(ring.pd ? [ring.pd.ariaLabel] : []),
     ],
     transactions: transactionsInSight(world, world.at)

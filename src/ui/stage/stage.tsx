@@ -1,5 +1,7 @@
 // The stage: the ring, and the logs below it (three stores and a high stage) or beside it.
 
+import { isPdGroup } from '../../projections/facts/pd-group.ts';
+import { PD_ROW, PdRow } from '../views/pd/pd-row.tsx';
 import { memo, useState } from 'react';
 import { Button } from '../kit/button.tsx';
 import { isKeyPicture } from '../../lab/scene-format.ts';
@@ -12,7 +14,7 @@ import { LogView } from '../views/logs/log-view.tsx';
 import { QuorumRow } from '../views/logs/quorum-row.tsx';
 import { EventLog } from '../panel/event-log.tsx';
 import { PointedStyle } from '../panel/legend.tsx';
-import { RingView } from '../views/ring/ring-view.tsx';
+import { NARROW_RING, RingView } from '../views/ring/ring-view.tsx';
 import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../session/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
@@ -45,7 +47,7 @@ export const Stage = memo(function Stage({ headline, phone }: StageProps) {
     <div className="stage" ref={ref} data-tool-on={targets}>
       <PointedStyle />
       <SceneMarks />
-      {size !== null && <Shown {...size} headline={headline} phone={phone} />}
+      {size !== null && <WithPd {...size} headline={headline} phone={phone} />}
       {logOpen && !phone && <EventLog />}
     </div>
   );
@@ -56,6 +58,25 @@ interface ArrangedProps {
   readonly height: number;
   readonly headline: boolean;
   readonly phone: boolean;
+}
+
+/** A PD group gets a row under the picture, unless the picture has a place for its members or is about something else. */
+function WithPd(props: ArrangedProps) {
+  const isGroup = useModel(isPdGroup);
+  const [view, hasSides, pinned] = [useView(), useSides(), usePinned()];
+  const type = typeScale();
+  const isApart = view === 'chronicle' || view === 'spacetime' || view === 'compare';
+  const isRing = view === 'ring' && !hasSides && pinned.length === 0;
+  if (!isGroup || isApart || (isRing && props.width / type >= NARROW_RING))
+    return <Shown {...props} />;
+  return (
+    <>
+      <div className="above-pd-row">
+        <Shown {...props} height={props.height - PD_ROW * type} />
+      </div>
+      <PdRow />
+    </>
+  );
 }
 
 /** The ring of one Region, or all of them; with pinned keys, these over their Regions. */

@@ -57,7 +57,7 @@ function mending(world: World): Suggestion[] {
   const nodes = Object.values(world.nodes).filter(({ kind }) => kind !== 'client');
   for (const { id: node } of nodes.filter(({ status }) => status === 'down'))
     found.push(
-      of(`restart ${node}`, `Restart ${nodeName(node)}`, 'restart', { type: 'restart', node }),
+      of(`restart ${node}`, `Restart ${nameIn(world, node)}`, 'restart', { type: 'restart', node }),
     );
   for (const node of stores.filter((store) => statusOf(world, store) === 'paused'))
     found.push(of(`resume ${node}`, `Resume ${nodeName(node)}`, 'play', { type: 'resume', node }));

@@ -3,8 +3,9 @@
 
 import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { linkSquares, type LinkSquare } from '../../../projections/facts/link.ts';
+import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
-import { nodeName } from '../../../projections/state/format.ts';
+import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
@@ -14,12 +15,13 @@ import { give, touchLink } from './touch.ts';
 import './faults.css';
 
 const squaresOf = (world: World, now: Micros) => {
-  const stores = storesOf(world);
-  return { stores, rows: linkSquares(world, stores, now) };
+  const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];
+  const names = Object.fromEntries(stores.map((node) => [node, nameIn(world, node)]));
+  return { stores, names, rows: linkSquares(world, stores, now) };
 };
 
 export const LinkSquares = memo(function LinkSquares() {
-  const { stores, rows } = useModel(squaresOf);
+  const { stores, names, rows } = useModel(squaresOf);
   const live = useLive();
   const [place, setPlace] = useState<readonly [number, number]>([0, 1]);
   const grid = useRef<HTMLDivElement>(null);
@@ -50,14 +52,14 @@ export const LinkSquares = memo(function LinkSquares() {
           </span>
           {stores.map((store) => (
             <span key={store} role="columnheader" className="link-head">
-              {nodeName(store)}
+              {names[store]}
             </span>
           ))}
         </div>
         {rows.map((row, i) => (
           <div key={stores[i]} role="row" className="link-row">
             <span role="rowheader" className="link-head link-from">
-              {nodeName(stores[i] as NodeId)}
+              {names[stores[i] as NodeId]}
             </span>
             {row.map((square, j) => (
               <Square
@@ -79,7 +81,7 @@ export const LinkSquares = memo(function LinkSquares() {
           <button
             type="button"
             className="button button-small"
-            aria-label={`Set ${nodeName(chosen.from)} to ${nodeName(chosen.to)}`}
+            aria-label={`Set ${names[chosen.from]} to ${names[chosen.to]}`}
             onClick={({ currentTarget }) =>
               openAt(
                 live,

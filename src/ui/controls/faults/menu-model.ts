@@ -3,9 +3,10 @@
 import { flightById } from '../../../projections/state/flights.ts';
 import { keyMenu, tellerEntries } from './bank-entries.ts';
 import { newLink } from '../../../projections/state/world.ts';
+import { isPdGroup, pdLeader, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { txnOf } from '../../../projections/facts/transaction.ts';
 import { isAlive, storesOf } from '../../../projections/facts/questions.ts';
-import { duration, longName, nodeName, percent } from '../../../projections/state/format.ts';
+import { duration, longName, nameIn, percent } from '../../../projections/state/format.ts';
 import { rpcName } from '../../../projections/facts/rpc-name.ts';
 import { linkKey, type World } from '../../../projections/state/world.ts';
 import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
@@ -60,8 +61,8 @@ function nodeMenu(
   if (state === undefined) return null;
   const { status, kind, diskFault, clock } = state;
   const down = status === 'down' || status === 'destroyed';
-  const why = down ? `${nodeName(node)} is ${status}` : null;
-  const gone = status === 'destroyed' ? `${nodeName(node)} lost its disk` : null;
+  const why = down ? `${nameIn(world, node)} is ${status}` : null;
+  const gone = status === 'destroyed' ? `${nameIn(world, node)} lost its disk` : null;
   const by = (tool: Tool, more?: Partial<MenuEntry>) => toolEntry(world, tool, target, more);
   const disk = (fault: 'slow' | 'full' | 'stuck' | 'lying', more: Partial<MenuEntry> = {}) =>
     by(`disk-${fault}`, {
@@ -86,8 +87,11 @@ function nodeMenu(
     commands: [{ type: 'skew', node, offset, ppm }],
   });
   const offered = kind === 'client' ? tellerEntries(world, node) : [];
+  const isMember = kind === 'pd' && isPdGroup(world);
+  const name = isMember ? nameIn(world, node) : longName(node);
+  const peers = [...(isMember ? pdMembers(world) : []), ...storesOf(world)];
   return {
-    title: target.region === undefined ? longName(node) : `${longName(node)}, Region ${region}`,
+    title: target.region === undefined ? name : `${name}, Region ${region}`,
     groups: [
       ...(offered.length === 0 ? [] : [offered]),
       [
@@ -116,9 +120,10 @@ function nodeMenu(
         ]),
       ],
       ...(down ? [] : raftEntries(world, region, node)),
-      storesOf(world).flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
+      peers.flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
       [
         ...(kind === 'store' ? [campaign(node, region, why), retire(world, node)] : []),
+        ...(isMember ? [leadPd(world, node, why)] : []),
         {
           word: 'Destroy node and disk',
           icon: 'trash',
@@ -128,6 +133,17 @@ function nodeMenu(
         INSPECT,
       ],
     ],
+  };
+}
+
+function leadPd(world: World, node: NodeId, why: string | null): MenuEntry {
+  const leader = pdLeader(world);
+  const member = leader === node ? null : node;
+  return {
+    word: member === null ? 'Resign as PD’s leader' : 'Make it PD’s leader',
+    icon: 'target',
+    commands: [{ type: 'pd', request: { type: 'transfer-pd-leader', member } }],
+    why: why ?? (leader === null ? 'PD has no leader' : null),
   };
 }
 
@@ -149,7 +165,7 @@ const under = (word: string, icon: IconName, more: readonly MenuEntry[]): MenuEn
 function linkEntry(world: World, from: NodeId, to: NodeId): MenuEntry {
   const verb = isCut(world, from, to) && isCut(world, to, from) ? 'Reconnect' : 'Cut';
   const commands = cutCommands(world, { type: 'link', from, to, both: true });
-  return { word: `${verb} the link to ${nodeName(to)}`, icon: 'cut', commands };
+  return { word: `${verb} the link to ${nameIn(world, to)}`, icon: 'cut', commands };
 }
 
 const INSPECT: MenuEntry = { word: 'Inspect', icon: 'list', commands: [], opens: 'inspector' };
@@ -168,13 +184,13 @@ function linkMenu(world: World, target: Extract<Target, { type: 'link' }>): Menu
   const cutBoth = isCut(world, from, to) && isCut(world, to, from);
   const link = world.links[linkKey(from, to)] ?? newLink(world, from, to);
   return {
-    title: `${nodeName(from)} ${target.both ? '–' : 'to'} ${nodeName(to)}`,
+    title: `${nameIn(world, from)} ${target.both ? '–' : 'to'} ${nameIn(world, to)}`,
     groups: [
       [
         ...ways.map((way): MenuEntry => {
           const verb = isCut(world, way.from, way.to) ? 'Reconnect' : 'Cut';
           return {
-            word: `${verb} ${nodeName(way.from)} to ${nodeName(way.to)}`,
+            word: `${verb} ${nameIn(world, way.from)} to ${nameIn(world, way.to)}`,
             icon: 'cut',
             commands: cutCommands(world, { ...way, both: false }),
           };
@@ -212,12 +228,12 @@ function txnMenu(world: World, target: Extract<Target, { type: 'transaction' }>)
         ? null
         : `The commit of ${name} is under way, and only its client can stop it`;
   return {
-    title: `Transaction ${name} of ${nodeName(client)}`,
+    title: `Transaction ${name} of ${nameIn(world, client)}`,
     groups: [
       [
         toolEntry(world, 'kill', target, {
-          word: `Kill its client, ${nodeName(client)}`,
-          why: isDown ? `${nodeName(client)} is down` : null,
+          word: `Kill its client, ${nameIn(world, client)}`,
+          why: isDown ? `${nameIn(world, client)} is down` : null,
         }),
         {
           word: 'Roll back',
@@ -244,7 +260,7 @@ function messageMenu(world: World, id: string): MenuModel | null {
       : { word: `Hold ${whose}`, icon: 'hold', commands: [{ type: 'hold-kind', ...hold }] };
   };
   return {
-    title: `${name}, ${nodeName(from)} to ${nodeName(to)}`,
+    title: `${name}, ${nameIn(world, from)} to ${nameIn(world, to)}`,
     groups: [
       [
         toolEntry(world, 'drop', { type: 'message', id }),
@@ -269,8 +285,8 @@ function messageMenu(world: World, id: string): MenuModel | null {
       ],
       [
         holdKind(`every ${kind}`, { from: null, to: null }),
-        holdKind(`${kind} from ${nodeName(from)}`, { from, to: null }),
-        holdKind(`${kind} to ${nodeName(to)}`, { from: null, to }),
+        holdKind(`${kind} from ${nameIn(world, from)}`, { from, to: null }),
+        holdKind(`${kind} to ${nameIn(world, to)}`, { from: null, to }),
       ],
       [INSPECT],
     ],

@@ -1,7 +1,8 @@
-// A new cluster: how many stores, which seed.
+// A new cluster: how many stores and members of PD, which seed.
 
 import { useState, type FormEvent } from 'react';
 import { plural } from '../../../projections/state/format.ts';
+import { withPds } from '../../../sim/cluster-config.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useSession } from '../../session/live.ts';
@@ -9,6 +10,7 @@ import { say } from '../../session/say-done.ts';
 import './clusters.css';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
+const PDS = [1, 3, 5];
 const MOST_SEED = 4294967295;
 
 const freshSeed = (): string => String(Math.floor(Math.random() * 10_000));
@@ -35,6 +37,7 @@ export function NewCluster({ open, onClose }: { open: boolean; onClose: () => vo
 export function NewClusterForm({ onClose }: { onClose: () => void }) {
   const session = useSession();
   const [stores, setStores] = useState(3);
+  const [pds, setPds] = useState(1);
   const [seed, setSeed] = useState(freshSeed);
   const [problem, setProblem] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
@@ -45,7 +48,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       return setProblem(`The seed must be a whole number from 0 to ${MOST_SEED}.`);
     setBusy(true);
     void session.clusters
-      .create({ stores, clients: 1, seed: number, settings: {} })
+      .create({ stores, clients: 1, seed: number, settings: withPds({}, pds) })
       .then((done) => {
         setBusy(false);
         if (!done.ok) return setProblem(done.reason);
@@ -72,6 +75,22 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         ))}
       </fieldset>
       <p className="dialog-text">{storeWords(stores)}</p>
+      <fieldset className="store-choice">
+        <legend>PD members</legend>
+        {PDS.map((count) => (
+          <label key={count} className="store-option">
+            <input
+              type="radio"
+              name="pds"
+              aria-label={plural(count, 'PD member')}
+              checked={count === pds}
+              onChange={() => setPds(count)}
+            />
+            <span>{count}</span>
+          </label>
+        ))}
+      </fieldset>
+      <p className="dialog-text">{pdWords(pds)}</p>
       <label className="field seed-field">
         Seed: the same seed and the same commands give the same history
         <input
@@ -105,3 +124,8 @@ function storeWords(stores: number): string {
       : 'A majority of two is two, so no store may fail.'
     : `A majority is ${needed} of ${stores}, so ${may} may fail.`;
 }
+
+const pdWords = (pds: number): string =>
+  pds === 1
+    ? 'With one member, no transaction can begin while it is down.'
+    : `The members elect a leader, and ${(pds - 1) / 2} of them may fail.`;

@@ -1,5 +1,6 @@
 // What a large card shows: the name, the role, and up to three writes. Nothing that a newcomer could not read.
 
+import type { MemberModel } from '../pd/member-model.ts';
 import {
   heldOf,
   recentWrites,
@@ -133,12 +134,14 @@ export interface SceneCardsModel extends CardsModel {
   readonly clients: readonly ClientCardModel[];
   /** PD is drawn only while something is wrong with it. */
   readonly pd: PdCardModel | null;
+  /** A scene that has a PD group is about it, so its members are always drawn. */
+  readonly members: readonly MemberModel[];
 }
 
 /** In a lesson or a challenge the clients take part, each with its link to the store that it needs. */
 export function sceneCardsModel(world: World, now: Micros, region: RegionId): SceneCardsModel {
   const model = cardsModel(world, now, region);
-  const { clients, pd } = ringModel(world, region);
+  const { clients, pd, members } = ringModel(world, region);
   const links = clients.flatMap(({ node: a }): LinkModel[] => {
     const asked = world.clients[a]?.open.flatMap(({ to }) => to ?? []) ?? [];
     const flying = world.flights.flatMap(({ from, to }) =>
@@ -158,6 +161,7 @@ export function sceneCardsModel(world: World, now: Micros, region: RegionId): Sc
   return {
     ...model,
     clients,
+    members,
     pd: pd?.status === 'up' ? null : pd,
     // Where two links cross, a click means the one between stores, which is drawn last.
     links: [...links, ...model.links],

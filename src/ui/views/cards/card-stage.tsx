@@ -6,6 +6,7 @@ import { nodeName } from '../../../projections/state/format.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { typeScale, useScreenKind, useSize } from '../../kit/use-size.ts';
 import { layoutCards, type ClusterLayout } from '../ring/cluster-layout.ts';
+import { MemberCard } from '../pd/member-card.tsx';
 import { ClientCard, PdCard } from '../ring/side-cards.tsx';
 import { useToolTargets, useTouch } from '../../controls/faults/use-touch.ts';
 import type { Lane, Lanes } from '../../kit/lane-route.ts';
@@ -53,8 +54,8 @@ export function CardStage(props: Props) {
 }
 
 /** Where the cards stand, their lanes, and the sentence in the middle. */
-type CardsLayout = Omit<ClusterLayout, 'size' | 'clients' | 'pd'> &
-  Partial<Pick<ClusterLayout, 'clients' | 'pd'>>;
+type CardsLayout = Omit<ClusterLayout, 'size' | 'clients' | 'pd' | 'members'> &
+  Partial<Pick<ClusterLayout, 'clients' | 'pd' | 'members'>>;
 
 /** The first visit and the wall of a talk show stores alone. */
 type Cast = CardsModel & Partial<SceneCardsModel>;
@@ -82,6 +83,7 @@ const Cards = memo(function Cards({
   const names = model.cards.map(({ node }) => node).join(' ');
   const clients = model.clients?.map(({ node }) => node).join(' ') ?? '';
   const pd = model.pd?.node ?? null;
+  const members = model.members?.map(({ node }) => node).join(' ') ?? '';
   const layout = useMemo(() => {
     const narrow = width < 760;
     const many = names.split(' ').length > 3;
@@ -97,13 +99,13 @@ const Cards = memo(function Cards({
     const least = inChallenge ? 16 : 56;
     const foot = phone ? 9 : Math.max(least, Math.min(height * 0.17, height - 560));
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
-    return layoutCards({ stores: listOf(names), clients: listOf(clients), pd }, area, {
+    return layoutCards({ stores: listOf(names), clients: listOf(clients), pd, members: listOf(members) }, area, {
       card,
       smaller: SMALLER.filter(([wide]) => wide <= card[0]),
       widest: 320,
       radius: 10,
     });
-  }, [names, clients, pd, width, height, phone, inChallenge]);
+  }, [names, clients, pd, members, width, height, phone, inChallenge]);
   return (
     <CardsPicture {...others} width={width} height={height} layout={layout} make={make} lines />
   );
@@ -222,6 +224,10 @@ function Sides({ model, layout, onChoose }: SidesProps) {
       {model.clients?.map((card, i) => {
         const box = layout.clients?.[i]?.box;
         return box && <ClientCard key={card.node} card={card} box={box} {...common} />;
+      })}
+      {model.members?.map((card, i) => {
+        const box = layout.members?.[i]?.box;
+        return box && <MemberCard key={card.node} card={card} box={box} {...common} />;
       })}
       {model.pd && layout.pd && <PdCard card={model.pd} box={layout.pd.box} {...common} />}
     </>

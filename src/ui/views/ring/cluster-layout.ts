@@ -8,7 +8,9 @@ import { routeLanes, type Lanes, type Place } from '../../kit/lane-route.ts';
 export interface ClusterNodes {
   readonly stores: readonly string[];
   readonly clients: readonly string[];
+  /** A lone PD, or else the members of a group. */
   readonly pd: string | null;
+  readonly members?: readonly string[];
   /** Those of the stores that have no vote: their cards are lower. */
   readonly learners?: readonly string[];
 }
@@ -20,6 +22,7 @@ export interface ClusterLayout {
   readonly stores: readonly Place[];
   readonly clients: readonly Place[];
   readonly pd: Place | null;
+  readonly members: readonly Place[];
   /** Where the sentence of the moment stands: its middle, and how wide it may be. Null: no room. */
   readonly centre: (Point & { readonly width: number }) | null;
   /** The radius of a message. */
@@ -31,16 +34,17 @@ interface Sizes {
   readonly card: readonly [width: number, height: number];
   readonly client: readonly [width: number, height: number];
   readonly pd: readonly [width: number, height: number];
+  readonly member: readonly [width: number, height: number];
   readonly radius: number;
   /** Cards never come closer than this. */
   readonly gap: number;
 }
 
 const SIZES: Record<CardSize, Sizes> = {
-  large: { card: [200, 96], client: [156, 66], pd: [112, 48], radius: 9, gap: 40 },
-  middle: { card: [138, 84], client: [124, 60], pd: [112, 44], radius: 7, gap: 18 },
-  small: { card: [112, 72], client: [96, 46], pd: [96, 44], radius: 6, gap: 14 },
-  tiny: { card: [96, 58], client: [84, 42], pd: [60, 36], radius: 6, gap: 6 },
+  large: { card: [200, 96], client: [156, 66], pd: [112, 48], member: [112, 28], radius: 9, gap: 40 },
+  middle: { card: [138, 84], client: [124, 60], pd: [112, 44], member: [112, 26], radius: 7, gap: 18 },
+  small: { card: [112, 72], client: [96, 46], pd: [96, 44], member: [104, 24], radius: 6, gap: 14 },
+  tiny: { card: [96, 58], client: [84, 42], pd: [60, 36], member: [44, 24], radius: 6, gap: 6 },
 };
 
 /** Of a learner's card, beside that of a voter. */
@@ -87,15 +91,15 @@ export function layoutCards(
   let placed = placeCards(nodes, area, card, widest);
   for (const next of smaller)
     if (!hasRoom(placed, area, SIZES.tiny.gap)) placed = placeCards(nodes, area, next, widest);
-  const { stores: places, clients, pd } = placed;
+  const { stores: places, clients, pd, members } = placed;
   const centre = places.length === 3 ? betweenThree(places) : centreFor(places, area);
   const words =
     centre === null
       ? null
       : { x: centre.x - centre.width / 2, y: centre.y - 42, width: centre.width, height: 84 };
   return {
-    ...{ stores: places, clients, pd, centre, radius },
-    lanes: routeLanes({ stores: places, all: everyPlace({ stores: places, clients, pd }), words }),
+    ...{ stores: places, clients, pd, members, centre, radius },
+    lanes: routeLanes({ stores: places, all: everyPlace(placed), words }),
   };
 }
 
@@ -113,13 +117,17 @@ function placeCards(nodes: ClusterNodes, area: Box, card: Card, widest: number):
 }
 
 /** The smallest cards, side by side. */
-function rowOf(nodes: ClusterNodes, area: Box): Pick<Placed, 'clients' | 'pd'> {
-  const { clients, pd } = cornersOf(nodes, { ...area, y: area.y + LIFT }, 'tiny');
+function rowOf(nodes: ClusterNodes, area: Box): Pick<Placed, 'clients' | 'pd' | 'members'> {
+  const { clients, pd, members } = cornersOf(nodes, { ...area, y: area.y + LIFT }, 'tiny');
   const beside = ({ node, box }: Place, i: number): Place => ({
     node,
     box: { ...box, x: area.x + i * (box.width + 8), y: area.y },
   });
-  return { clients: clients.map(beside), pd };
+  const fromRight = ({ node, box }: Place, i: number): Place => ({
+    node,
+    box: { ...box, x: box.x - (members.length - 1 - i) * (box.width + 4), y: area.y },
+  });
+  return { clients: clients.map(beside), pd, members: members.map(fromRight) };
 }
 
 /** Between the upper card and the two lower ones, where the triangle is wide enough for a line. */
@@ -131,7 +139,7 @@ function betweenThree([upper, lower]: readonly Place[]): ClusterLayout['centre']
   return { x, y: bottom + (lower.box.y - bottom) * 0.57, width: 270 };
 }
 
-type Placed = Pick<ClusterLayout, 'stores' | 'clients' | 'pd'>;
+type Placed = Pick<ClusterLayout, 'stores' | 'clients' | 'pd' | 'members'>;
 
 function placeAll(nodes: ClusterNodes, area: Box, size: CardSize): Placed {
   const stores = ringOf(nodes.stores, area, SIZES[size].card).map(({ node, box }) => ({
@@ -148,9 +156,10 @@ const lowered = (box: Box): Box => ({
   height: box.height * LEARNER_HEIGHT,
 });
 
-const everyPlace = ({ stores, clients, pd }: Placed): Place[] => [
+const everyPlace = ({ stores, clients, pd, members }: Placed): Place[] => [
   ...stores,
   ...clients,
+  ...members,
   ...(pd === null ? [] : [pd]),
 ];
 
@@ -159,8 +168,9 @@ function hasRoom(placed: Placed, area: Box, gap: number): boolean {
   const places = everyPlace(placed);
   // Clients stand close together, because no lane runs between them.
   const isClient = (place: Place) => placed.clients.includes(place);
+  const isMember = (place: Place) => placed.members.includes(place);
   const areApart = (a: Place, b: Place) =>
-    (isClient(a) && isClient(b)) || !overlaps(grown(a.box, gap), b.box);
+    (isClient(a) && isClient(b)) || (isMember(a) && isMember(b)) || !overlaps(grown(a.box, gap), b.box);
   return places.every(
     (place, i) =>
       within(place.box, outer) && places.slice(i + 1).every((other) => areApart(place, other)),
@@ -228,7 +238,7 @@ function cornersOf(
   nodes: ClusterNodes,
   area: Box,
   size: CardSize,
-): { clients: Place[]; pd: Place | null } {
+): Omit<Placed, 'stores'> {
   const [width, height] = SIZES[size].client;
   const [pdWidth, pdHeight] = SIZES[size].pd;
   const top = area.y - LIFT;
@@ -237,7 +247,14 @@ function cornersOf(
     box: { x: area.x, y: top + i * (height + 10), width, height },
   }));
   const pdBox = { x: area.x + area.width - pdWidth, y: top, width: pdWidth, height: pdHeight };
-  return { clients, pd: nodes.pd === null ? null : { node: nodes.pd, box: pdBox } };
+  const [memberWidth, memberHeight] = SIZES[size].member;
+  // Three members leave room for the lanes between them.
+  const pitch = memberHeight + (size === 'tiny' || nodes.members?.length !== 3 ? 6 : 22);
+  const members = (nodes.members ?? []).map((node, i) => ({
+    node,
+    box: { x: area.x + area.width - memberWidth, y: top + i * pitch, width: memberWidth, height: memberHeight },
+  }));
+  return { clients, members, pd: nodes.pd === null ? null : { node: nodes.pd, box: pdBox } };
 }
 
 function centreFor(stores: readonly Place[], area: Box): ClusterLayout['centre'] {

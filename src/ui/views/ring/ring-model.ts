@@ -8,6 +8,7 @@ import type { Replica, Role } from '../../../projections/state/raft.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { storeOfPeer } from '../../../projections/facts/region.ts';
+import { isPdGroup } from '../../../projections/facts/pd-group.ts';
 import { votersWho, votesOf } from '../../../projections/facts/vote.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
 import {
@@ -24,6 +25,7 @@ import { commas, nodeName, plural } from '../../../projections/state/format.ts';
 import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica-status.ts';
 import { installWords } from '../../controls/raft/progress-words.ts';
 import { outcomeWord, servedWord } from '../../kit/words.ts';
+import { memberModels } from '../pd/member-model.ts';
 import { candidateOf, isCut, lastLeaderOf, nodesOf } from '../../session/readings.ts';
 import { culpritOf } from '../../../projections/words/written-words.ts';
 
@@ -78,7 +80,9 @@ export function ringModel(world: World, region: RegionId) {
     region,
     stores: stores.map((node) => storeCard(world, node, region)),
     clients: nodesOf(world, 'client').map((node) => clientCard(world, node)),
-    pd: pd === undefined ? null : pdCard(world, pd, region),
+    pd: pd === undefined || isPdGroup(world) ? null : pdCard(world, pd, region),
+    members: memberModels(world),
+    memberLinks: memberLinks(world),
     links: linksOf(world, stores, region),
     /** `3 replicas` · `3 voters, 1 learner` */
     replicas: replicasWords(world, region),
@@ -279,6 +283,19 @@ function pdCard(world: World, node: NodeState, region: RegionId): PdCardModel {
           : 'leader: unknown'
         : `routes to ${nodeName(`s${known.leader.storeId}`)}`;
   return { node: node.id, status: node.status, line, ariaLabel: `Placement driver, ${line}` };
+}
+
+/** Neighbors in a group of three, and any two members whose link is cut while one of them has others. */
+function memberLinks(world: World) {
+  const members = memberModels(world);
+  return members.flatMap((a, i) =>
+    members.slice(i + 1).flatMap((b, j) => {
+      const [cutThere, cutBack] = [isCut(world, a.node, b.node), isCut(world, b.node, a.node)];
+      const isShown =
+        (members.length === 3 && j === 0) || ((cutThere || cutBack) && !a.isCutOff && !b.isCutOff);
+      return isShown ? [{ a: a.node, b: b.node, talking: true, cutThere, cutBack }] : [];
+    }),
+  );
 }
 
 /** Each pair of stores: talking (two lanes), quiet (dots), or cut one way or both. */

@@ -2,6 +2,7 @@
 // has its own units, which grow with --type as a whole.
 
 import { memo, useMemo } from 'react';
+import { NONE } from '../../../base/lists.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -14,6 +15,7 @@ import { useModel, useStageModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { layoutCluster, type ClusterLayout } from './cluster-layout.ts';
+import { MemberCard } from '../pd/member-card.tsx';
 import { JointSets } from './joint-sets.tsx';
 import { LanesView } from './lanes-view.tsx';
 import { MessageLayer } from './message-layer.tsx';
@@ -33,7 +35,11 @@ export interface RingViewProps {
   readonly bare?: boolean;
 }
 
-const NO_SIDES: Pick<RingModel, 'clients' | 'pd'> = { clients: [], pd: null };
+const NO_MEMBERS: Pick<RingModel, 'members' | 'memberLinks'> = { members: [], memberLinks: [] };
+const NO_SIDES = { ...NO_MEMBERS, clients: [], pd: null };
+
+/** A narrower ring leaves PD's members to the row below it. */
+export const NARROW_RING = 500;
 
 const makeRing = (world: World, _now: Micros, region: RegionId): RingModel =>
   ringModel(world, region);
@@ -49,7 +55,8 @@ const TIGHT = 340;
 export const RingView = memo(function RingView(props: RingViewProps) {
   const { width, ringWidth, height, bare = false } = props;
   const whole = useStageModel(makeRing);
-  const model = useMemo(() => (bare ? { ...whole, ...NO_SIDES } : whole), [whole, bare]);
+  const left = bare ? NO_SIDES : width < NARROW_RING ? NO_MEMBERS : null;
+  const model = useMemo(() => (left === null ? whole : { ...whole, ...left }), [whole, left]);
   const layout = useRingLayout(model, { width: ringWidth, height, bare });
   const tool = useViewer((viewer) => viewer.tool);
   const pointed = useViewer((viewer) => viewer.pointedMark);
@@ -81,6 +88,7 @@ function useRingLayout(
   const stores = model.stores.map((card) => card.node).join(' ');
   const clients = model.clients.map((card) => card.node).join(' ');
   const pd = model.pd?.node ?? null;
+  const members = model.members.map((card) => card.node).join(' ');
   const learners = model.stores
     .filter(({ learner }) => learner)
     .map((card) => card.node)
@@ -92,8 +100,8 @@ function useRingLayout(
     const area = { x: side, y: head, width: width - 2 * side, height: height - head - foot };
     const list = (names: string) => (names === '' ? [] : names.split(' '));
     const nodes = { stores: list(stores), clients: list(clients), pd, learners: list(learners) };
-    return layoutCluster(nodes, area);
-  }, [stores, clients, pd, learners, width, height, bare]);
+    return layoutCluster({ ...nodes, members: list(members) }, area);
+  }, [stores, clients, pd, members, learners, width, height, bare]);
 }
 
 function RingScene({
@@ -117,6 +125,7 @@ function RingScene({
     <>
       <JointSets sets={model.sets} stores={layout.stores} />
       <LanesView lanes={layout.lanes} links={model.links} busy={busy} onChoose={chooseLink} />
+      {model.members.length > 0 && <LanesView lanes={layout.lanes} links={model.memberLinks} busy={NONE} onChoose={chooseLink} />}
       {layout.centre !== null && <Centre layout={layout} />}
       {layout.pd !== null && model.pd !== null && (
         <PdCard
@@ -126,6 +135,11 @@ function RingScene({
           onChoose={chooseNode}
         />
       )}
+      {model.members.map((card, i) => {
+        const box = layout.members[i]?.box;
+        const selected = chosen === card.node;
+        return box && <MemberCard key={card.node} {...{ card, box, selected }} onChoose={chooseNode} />;
+      })}
       {layout.clients.map(({ node, box }) => {
         const card = clients.get(node);
         return (
@@ -163,7 +177,8 @@ function RingScene({
 
 /** One lane for each pair with a client or PD in it that has something under way. */
 function busySides(world: World, model: RingModel): string[] {
-  const sides = new Set([...model.clients.map((card) => card.node), model.pd?.node ?? '']);
+  const small = [...model.clients, ...model.members];
+  const sides = new Set([...small.map((card) => card.node), model.pd?.node ?? '']);
   const pairs = world.flights
     .filter((flight) => sides.has(flight.from) || sides.has(flight.to))
     .map((flight) => `${flight.from}>${flight.to}`);
@@ -174,7 +189,7 @@ function Messages({ layout, area }: { layout: ClusterLayout; area: Box }) {
   const { playing, rate, heartbeats, messages } = useTempo();
   const electing = useStageModel(makeMoment).tone === 'election';
   const obstacles = useMemo(() => {
-    const cards = [...layout.stores, ...layout.clients, ...(layout.pd ? [layout.pd] : [])];
+    const cards = [...layout.stores, ...layout.clients, ...layout.members, ...(layout.pd ? [layout.pd] : [])];
     return [...cards.map((place) => place.box), ...centreBox(layout, electing)];
   }, [layout, electing]);
   return (

@@ -5,7 +5,7 @@ import type { Diagram, Item } from '../../../projections/spacetime/diagram.ts';
 import type { Lane } from '../../../projections/spacetime/excerpt.ts';
 import type { Shape } from '../../../projections/spacetime/marks.ts';
 import { ticksOf, xAt } from '../../../projections/spacetime/time-axis.ts';
-import { clock, duration, nodeName, plural } from '../../../projections/state/format.ts';
+import { clock, duration, nameAmong, plural } from '../../../projections/state/format.ts';
 import { lookOf, type Tone } from '../../kit/message-look.ts';
 import { WORDY_FOLD, type Figure, type Layout } from './spacetime-layout.ts';
 
@@ -54,7 +54,7 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
   return (
     <g aria-hidden="true" className="st-lane" data-node={lane.node}>
       <text className="st-name" x={isNarrow ? 10 : 24} y={y + 6}>
-        {nodeName(lane.node)}
+        {nameAmong([...laneY.keys()], lane.node)}
       </text>
       {!isNarrow && (
         <text className="st-note" x={24} y={y + 22}>

@@ -1,5 +1,6 @@
 // Clients and the placement driver, which have no row in the Weave: what each does, in a few words.
 
+import { isPdGroup, pdLeader, pdNode } from '../../../projections/facts/pd-group.ts';
 import { flightCount } from '../../../projections/state/flights.ts';
 import { commas, plural } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -20,15 +21,17 @@ const CLIENTS = 3;
 
 export function sidesOf(world: World): { sides: readonly Side[]; more: number } {
   const clients = nodesOf(world, 'client');
-  const [pd] = nodesOf(world, 'pd');
+  const pd = world.nodes[pdNode(world)];
+  const state = isPdGroup(world) ? 'no leader' : (pd?.status ?? 'down');
+  const serves = pdLeader(world) !== null;
   const sides = clients.slice(0, CLIENTS).map((node) => clientSide(world, clientCard(world, node)));
   if (pd !== undefined)
     sides.push({
       node: pd.id,
       kind: 'pd',
       name: 'PD',
-      does: pd.status === 'up' ? pdDoes(world) : pd.status,
-      tone: pd.status === 'up' ? 'quiet' : 'failed',
+      does: serves ? pdDoes(world) : state,
+      tone: serves ? 'quiet' : 'failed',
     });
   return { sides, more: Math.max(0, clients.length - CLIENTS) };
 }
