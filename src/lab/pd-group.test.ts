@@ -1,6 +1,9 @@
 // PD as a group, as people meet it: on the console, with faults, and under the judges. Ids name upstream behaviors.
 
 import { describe, expect, test } from 'vitest';
+import { narrate } from '../projections/events/narrate.ts';
+import { wrongSentences } from '../testing/harness/guide-oracle.ts';
+import { JournalFacts } from '../testing/harness/journal-facts.ts';
 import { pdLeader } from '../projections/facts/pd-group.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { RecordOf } from '../sim/judges/record-of.ts';
@@ -193,6 +196,27 @@ describe('the console', () => {
     expect(cluster('pds 1')).toEqual(cluster(''));
     expect(JSON.stringify(cluster('pds 2'))).toMatch(/Line 1: PD has 1, 3 or 5 members, not 2/);
   });
+});
+
+test('the guide tells each stage of a change of leader, and only what is true', async () => {
+  const facts = new JournalFacts();
+  const lab = await labOf(7, { settings: { 'pd.members': 3 } }, (records) => {
+    for (const record of records) facts.take(record);
+  });
+  const told = new Set<string>();
+  await runAll(lab, ['wait 4s']);
+  for (const line of ['kill pd1', 'pause pd2', 'pause pd3', 'restart pd1']) {
+    await runAll(lab, [line]);
+    for (let i = 0; i < 20; i++) {
+      await lab.pass(200_000);
+      const { what, then } = narrate(lab.world, lab.conductor.now);
+      if (facts.pd() !== null) continue;
+      expect(what).toBe('PD has no leader. No timestamps or new orders.');
+      expect(wrongSentences(facts, then ?? '', lab.conductor.now)).toEqual([]);
+      told.add(then?.split(' ')[1] ?? '');
+    }
+  }
+  expect([...told].toSorted()).toEqual(['members', 'needs', 'won']);
 });
 
 test('a leader with a stuck disk hands over', async () => {

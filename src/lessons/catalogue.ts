@@ -51,6 +51,7 @@ import { followerRead } from './scenes/follower-read.ts';
 import { newLeaderRead } from './scenes/new-leader-read.ts';
 import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
+import { losePdLeader } from './scenes/lose-pd-leader.ts';
 import { STORIES } from './stories/all.ts';
 
 export interface Group {
@@ -123,6 +124,11 @@ export interface Track {
 }
 
 export const TRACKS: readonly Track[] = [
+  {
+    title: 'Operations',
+    about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
+    scenes: [losePdLeader],
+  },
   {
     title: 'True stories',
     about: 'Real bugs from TiKV’s history. You are the detective.',

@@ -61,14 +61,17 @@ function commandSentence(world: World, command: Command): [Topic, string] | null
   if (command.type === 'kill' || command.type === 'pause') {
     const { node, type } = command;
     const [only] = hasManyRegions(world) ? [] : Object.values(world.regions);
-    const led = world.pd.group.leader === node || (only !== undefined && leaderOf(world, only.region.id)?.store === node);
+    const led =
+      world.pd.group.leader === node ||
+      (only !== undefined && leaderOf(world, only.region.id)?.store === node);
     const isClient = type === 'kill' && world.nodes[node]?.kind === 'client';
     return [
       isClient ? 'kill-client' : type,
       `You ${type === 'kill' ? 'killed' : 'paused'} ${nameIn(world, node)}${led ? ', the leader' : ''}`,
     ];
   }
-  if (command.type === 'restart') return ['restart', `You restarted ${nameIn(world, command.node)}`];
+  if (command.type === 'restart')
+    return ['restart', `You restarted ${nameIn(world, command.node)}`];
   if (command.type === 'join') {
     const topic = command.node.startsWith('s') ? 'join' : 'command';
     return [topic, `You added ${nodeName(command.node)}`];

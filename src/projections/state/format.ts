@@ -23,7 +23,9 @@ export const nameIn = (world: WithNodes, node: NodeId): string =>
 
 /** The same, for a picture that has only a list of its nodes. */
 export const nameAmong = (nodes: readonly NodeId[], node: NodeId): string =>
-  node === PD_NODE && nodes.some((each) => each !== node && isPdNode(each)) ? 'PD1' : nodeName(node);
+  node === PD_NODE && nodes.some((each) => each !== node && isPdNode(each))
+    ? 'PD1'
+    : nodeName(node);
 
 export const namesIn = (world: WithNodes, nodes: readonly NodeId[]): string =>
   listed(nodes.map((node) => nameIn(world, node)));

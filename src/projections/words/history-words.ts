@@ -100,7 +100,8 @@ const EXPLANATIONS: Readonly<
   unknown: 'Without an answer, a client can’t tell whether its write happened.',
   answer: null,
   refusal: null,
-  'pd-leader': 'A new leader of PD starts above every timestamp that the old one could have given out.',
+  'pd-leader':
+    'A new leader of PD starts above every timestamp that the old one could have given out.',
   'store-down': 'PD waits before it gives up on a silent store, because most come back.',
   'store-empty': null,
   elections: 'A leader’s heartbeats keep the others from starting an election.',

@@ -12,7 +12,9 @@ const WORDS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 export const count = (word = ''): number =>
   /^\d/.test(word) ? Number(word.replaceAll(',', '')) : WORDS.indexOf(word.toLowerCase());
 export const nodes = (names = ''): string[] =>
-  (names.match(/S\d+|PD|c\d/g) ?? []).map((name) => (name === 'PD' ? 'pd1' : name.toLowerCase()));
+  (names.match(/S\d+|PD\d?|c\d/g) ?? []).map((name) =>
+    name === 'PD' ? 'pd1' : name.toLowerCase(),
+  );
 export const node = (name = ''): string => nodes(name)[0] ?? '';
 
 /** `Region 5` or `Four Regions` names exactly these. */
@@ -56,9 +58,20 @@ const hasRoom = (facts: JournalFacts): boolean =>
     .some((id) =>
       [...facts.storeStates].some(
         ([store, state]) =>
-          state === 'Up' && facts.talk('pd1', store) && !facts.holders(id).includes(store),
+          state === 'Up' &&
+          facts.talk(facts.pd() ?? '', store) &&
+          !facts.holders(id).includes(store),
       ),
     );
+
+const membersOfPd = (facts: JournalFacts): string[] =>
+  [...facts.status.keys()].filter((each) => each.startsWith('pd'));
+
+function canElectPd(facts: JournalFacts): boolean {
+  const all = membersOfPd(facts);
+  const up = all.filter((each) => facts.status.get(each) === 'up');
+  return up.some((a) => up.filter((b) => a === b || facts.talk(a, b)).length > all.length / 2);
+}
 
 const hasRole = (facts: JournalFacts, store: string, role: string, term?: number): boolean =>
   facts.leaderless().some((id) => {
@@ -176,6 +189,19 @@ const NOW: Claims = [
         (out) => Math.abs(out.at + 15e6 - at - count(seconds) * 1e6) <= 5e5,
       ),
   ],
+  [/^(PD has no leader|No timestamps or new orders)\.$/, (f) => f.pd() === null],
+  [/^Its members are electing one\.$/, (f) => f.pd() === null && canElectPd(f)],
+  [
+    /^It needs (\d) of its (\d) members, running and connected/,
+    (f, [needed, of]) =>
+      !canElectPd(f) &&
+      count(of) === membersOfPd(f).length &&
+      count(needed) === (count(of) >> 1) + 1,
+  ],
+  [
+    /^(PD\d) won the election, and waits until the lease of (PD\d|the old leader) /,
+    (f, [who]) => f.pd() === null && f.all('pd/lease-awaited').at(-1)?.node === node(who),
+  ],
   [/^PD is (down|paused)\.$/, (f, [state]) => f.status.get('pd1') === state],
   [
     RegExp(`^(S[S\\d, and]+ (?:is|are) .*(?:down|paused|cut off))\\.$`),
@@ -249,7 +275,7 @@ const NOW: Claims = [
 
 /** How Raft and TiKV work: these claim nothing about this cluster. */
 const EXPLANATIONS =
-  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica)|PD decides|A store can leave|A write is confirmed|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
+  /^(Nothing is committed yet|Each store |Each Region holds|Its writes wait|This pre-vote|The first store whose|Regions work without PD|A (killed|paused|restarted) node|Any locks|A new (store|replica|leader of PD)|PD decides|A store can leave|A write is confirmed|All of a transaction|Garbage collection|Without an answer|PD waits|A leader’s heartbeats|Each part is|No data is copied|Moving a leader)/;
 
 export const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
@@ -278,7 +304,7 @@ export function headlineOf(facts: JournalFacts): RegExp {
   if (facts.stopped().length > 0) return /stopped\.$/;
   if (facts.noSpare().length > 0) return /no replica to spare\.$/;
   if (facts.leaderless().length > 0) return /a leader\.$/;
-  if (facts.status.get('pd1') !== 'up') return /PD/;
+  if (facts.pd() === null) return /PD/;
   if (facts.ids().some(facts.isShort)) return /(down|paused|cut off)\.$/;
   return facts.operators.size > 0 ? /^PD is changing/ : /./;
 }

@@ -135,6 +135,11 @@ const PAST: Claims = [
     /^You stopped the load on (c\d)/,
     (f, [who], at) => given(f, at, (c) => c.type === 'load-stop' && c.client === who),
   ],
+  [
+    /^(PD\d) became PD’s leader\.$/,
+    (f, [who], at) =>
+      f.all('pd/became-leader').some((each) => each.at === at && each.node === node(who)),
+  ],
   [/^You asked PD to retire (S\d+)/, toPd('delete-store')],
   [/^You asked PD to keep (S\d+)/, toPd('cancel-delete-store')],
   [/^You asked PD to merge /, toPd('merge-region')],

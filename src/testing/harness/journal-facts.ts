@@ -32,12 +32,20 @@ export class JournalFacts {
   readonly splits: (Seen & { region: number; before: number; after: number })[] = [];
   /** Each finished operator, with the replicas on each store at that moment. */
   readonly moves: (Seen & { plan: OperatorPlan; counts: number[] })[] = [];
+  /** The member of a PD group that was elected last, until it steps down or dies. */
+  #elected: string | null = null;
   readonly #cut = new Set<string>();
   readonly #seen = new Map<string, Seen[]>();
   #chapter = 0;
 
   all<Type extends LoomEvent['type']>(type: Type): readonly Seen<EventOf<Type>>[] {
     return (this.#seen.get(type) ?? []) as Seen<EventOf<Type>>[];
+  }
+
+  /** The member that serves as PD now, or null. */
+  pd(): string | null {
+    const member = this.status.has('pd2') ? this.#elected : 'pd1';
+    return this.status.get(member ?? '') === 'up' ? member : null;
   }
 
   take({ at, id: { node }, event }: JournalRecord): void {
@@ -48,6 +56,11 @@ export class JournalFacts {
       if (!this.#seen.has(event.type)) this.#seen.set(event.type, []);
       this.#seen.get(event.type)?.push(seen);
     }
+    if (event.type === 'pd/became-leader') {
+      this.#elected = node;
+      this.#restartPd();
+    }
+    if (event.type === 'pd/stepped-down' && node === this.#elected) this.#elected = null;
     this.#takeNodes(event);
     this.#takeRegions(seen);
     this.#takeWork(seen);
@@ -55,6 +68,7 @@ export class JournalFacts {
 
   #endsChapter(event: LoomEvent): boolean {
     if (event.type === 'command/given') return event.command.type !== 'request';
+    if (event.type === 'pd/became-leader') return true;
     if (event.type === 'client/op-ended') return !isOfLoad(event.op);
     if (event.type !== 'pd/store-changed') return event.type === 'pd/command-refused';
     const { node, state } = event.store;
@@ -73,7 +87,11 @@ export class JournalFacts {
     for (const key of this.roles.keys())
       if (key.startsWith(`${event.node} `)) this.roles.delete(key);
     for (const [op, { node }] of this.open) if (node === event.node) this.open.delete(op);
-    if (event.node !== 'pd1') return;
+    if (event.node === this.#elected) this.#elected = null;
+    if (event.node === 'pd1' && !this.status.has('pd2')) this.#restartPd();
+  }
+
+  #restartPd(): void {
     this.operators.clear();
     for (const [node, state] of this.storeStates)
       if (state === 'Down') this.storeStates.set(node, 'Disconnected');

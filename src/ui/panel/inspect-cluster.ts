@@ -11,7 +11,8 @@ import {
   commas,
   duration,
   longName,
-  nameIn, nodeName,
+  nameIn,
+  nodeName,
   nodeNames,
   percent,
   shown,
@@ -216,7 +217,11 @@ const membersTable = (world: World): Inspected['tables'][number] => ({
   numeric: [2],
   rows: pdMembers(world).map((node) => ({
     key: node,
-    cells: [nameIn(world, node), memberWords(world, node), String(world.pd.group.roles[node]?.term ?? '')],
+    cells: [
+      nameIn(world, node),
+      memberWords(world, node),
+      String(world.pd.group.roles[node]?.term ?? ''),
+    ],
     to: { type: 'node', node },
   })),
 });
@@ -228,9 +233,11 @@ export function inspectPd(world: World, node: NodeState): Inspected {
     ...NOTHING,
     node: node.id,
     title: isPdGroup(world) ? `Placement driver ${nameIn(world, node.id)}` : 'Placement driver',
-    under: isPdGroup(world) ? memberSentence(world, node.id) : pd.bootstrapped
-      ? 'knows where every Region is, from the latest heartbeats'
-      : 'waiting for the first store',
+    under: isPdGroup(world)
+      ? memberSentence(world, node.id)
+      : pd.bootstrapped
+        ? 'knows where every Region is, from the latest heartbeats'
+        : 'waiting for the first store',
     fields: fieldsOf(
       OF_PD,
       {

@@ -1,10 +1,12 @@
 // Free play by mouse, with every sentence of the guide checked against the journal. LOOM_GUIDE_MINUTES sets how much cluster
-// time is played, and LOOM_GUIDE_SEED which game.
+// time is played, LOOM_GUIDE_SEED which game, and LOOM_GUIDE_PDS how many members PD has.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
 import { narrate } from '../../projections/events/narrate.ts';
+import { pdMembers } from '../../projections/facts/pd-group.ts';
+import { withPds } from '../../sim/cluster-config.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
 import { historyLines } from '../../projections/words/history-words.ts';
 import type { Command } from '../../sim/command.ts';
@@ -20,6 +22,7 @@ import { tryNext } from './try-next.ts';
 
 const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 1);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
+const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
 /** After each click the guide is read at these intervals, in milliseconds: at once, during an election, and after it. */
 const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
 const GESTURES = [
@@ -45,7 +48,7 @@ function click(
 ): readonly Command[] {
   const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
   const stores = storesOf(world);
-  const node = one([...stores, ...stores, 'pd1'], b);
+  const node = one([...stores, ...stores, ...pdMembers(world)], b);
   switch (gesture) {
     case 'tool':
       return (
@@ -88,7 +91,7 @@ test(
   { timeout: 60_000 * MINUTES },
   async () => {
     const facts = new JournalFacts();
-    const lab = await labOf(SEED, { clients: 1 }, (records) =>
+    const lab = await labOf(SEED, { clients: 1, settings: withPds({}, PDS) }, (records) =>
       records.forEach((each) => facts.take(each)),
     );
     await runAll(lab, [

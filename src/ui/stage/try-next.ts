@@ -11,7 +11,7 @@ import {
 } from '../../projections/facts/questions.ts';
 import { withoutRoom } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
-import { nodeName, shown } from '../../projections/state/format.ts';
+import { nameIn, nodeName, shown } from '../../projections/state/format.ts';
 import { STORES_AT_ONCE } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { nextStore } from '../../sim/commands/nodes.ts';

@@ -99,12 +99,16 @@ const Cards = memo(function Cards({
     const least = inChallenge ? 16 : 56;
     const foot = phone ? 9 : Math.max(least, Math.min(height * 0.17, height - 560));
     const area = { x: side, y: top, width: width - 2 * side, height: height - top - foot };
-    return layoutCards({ stores: listOf(names), clients: listOf(clients), pd, members: listOf(members) }, area, {
-      card,
-      smaller: SMALLER.filter(([wide]) => wide <= card[0]),
-      widest: 320,
-      radius: 10,
-    });
+    return layoutCards(
+      { stores: listOf(names), clients: listOf(clients), pd, members: listOf(members) },
+      area,
+      {
+        card,
+        smaller: SMALLER.filter(([wide]) => wide <= card[0]),
+        widest: 320,
+        radius: 10,
+      },
+    );
   }, [names, clients, pd, members, width, height, phone, inChallenge]);
   return (
     <CardsPicture {...others} width={width} height={height} layout={layout} make={make} lines />

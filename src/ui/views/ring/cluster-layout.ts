@@ -41,8 +41,22 @@ interface Sizes {
 }
 
 const SIZES: Record<CardSize, Sizes> = {
-  large: { card: [200, 96], client: [156, 66], pd: [112, 48], member: [112, 28], radius: 9, gap: 40 },
-  middle: { card: [138, 84], client: [124, 60], pd: [112, 44], member: [112, 26], radius: 7, gap: 18 },
+  large: {
+    card: [200, 96],
+    client: [156, 66],
+    pd: [112, 48],
+    member: [112, 28],
+    radius: 9,
+    gap: 40,
+  },
+  middle: {
+    card: [138, 84],
+    client: [124, 60],
+    pd: [112, 44],
+    member: [112, 26],
+    radius: 7,
+    gap: 18,
+  },
   small: { card: [112, 72], client: [96, 46], pd: [96, 44], member: [104, 24], radius: 6, gap: 14 },
   tiny: { card: [96, 58], client: [84, 42], pd: [60, 36], member: [44, 24], radius: 6, gap: 6 },
 };
@@ -170,7 +184,9 @@ function hasRoom(placed: Placed, area: Box, gap: number): boolean {
   const isClient = (place: Place) => placed.clients.includes(place);
   const isMember = (place: Place) => placed.members.includes(place);
   const areApart = (a: Place, b: Place) =>
-    (isClient(a) && isClient(b)) || (isMember(a) && isMember(b)) || !overlaps(grown(a.box, gap), b.box);
+    (isClient(a) && isClient(b)) ||
+    (isMember(a) && isMember(b)) ||
+    !overlaps(grown(a.box, gap), b.box);
   return places.every(
     (place, i) =>
       within(place.box, outer) && places.slice(i + 1).every((other) => areApart(place, other)),
@@ -234,11 +250,7 @@ function directionsOf(count: number): Point[] {
 }
 
 /** Clients in the upper left, one below the other; PD in the upper right. */
-function cornersOf(
-  nodes: ClusterNodes,
-  area: Box,
-  size: CardSize,
-): Omit<Placed, 'stores'> {
+function cornersOf(nodes: ClusterNodes, area: Box, size: CardSize): Omit<Placed, 'stores'> {
   const [width, height] = SIZES[size].client;
   const [pdWidth, pdHeight] = SIZES[size].pd;
   const top = area.y - LIFT;
@@ -252,7 +264,12 @@ function cornersOf(
   const pitch = memberHeight + (size === 'tiny' || nodes.members?.length !== 3 ? 6 : 22);
   const members = (nodes.members ?? []).map((node, i) => ({
     node,
-    box: { x: area.x + area.width - memberWidth, y: top + i * pitch, width: memberWidth, height: memberHeight },
+    box: {
+      x: area.x + area.width - memberWidth,
+      y: top + i * pitch,
+      width: memberWidth,
+      height: memberHeight,
+    },
   }));
   return { clients, members, pd: nodes.pd === null ? null : { node: nodes.pd, box: pdBox } };
 }

@@ -125,7 +125,14 @@ function RingScene({
     <>
       <JointSets sets={model.sets} stores={layout.stores} />
       <LanesView lanes={layout.lanes} links={model.links} busy={busy} onChoose={chooseLink} />
-      {model.members.length > 0 && <LanesView lanes={layout.lanes} links={model.memberLinks} busy={NONE} onChoose={chooseLink} />}
+      {model.members.length > 0 && (
+        <LanesView
+          lanes={layout.lanes}
+          links={model.memberLinks}
+          busy={NONE}
+          onChoose={chooseLink}
+        />
+      )}
       {layout.centre !== null && <Centre layout={layout} />}
       {layout.pd !== null && model.pd !== null && (
         <PdCard
@@ -138,7 +145,9 @@ function RingScene({
       {model.members.map((card, i) => {
         const box = layout.members[i]?.box;
         const selected = chosen === card.node;
-        return box && <MemberCard key={card.node} {...{ card, box, selected }} onChoose={chooseNode} />;
+        return (
+          box && <MemberCard key={card.node} {...{ card, box, selected }} onChoose={chooseNode} />
+        );
       })}
       {layout.clients.map(({ node, box }) => {
         const card = clients.get(node);
@@ -189,7 +198,12 @@ function Messages({ layout, area }: { layout: ClusterLayout; area: Box }) {
   const { playing, rate, heartbeats, messages } = useTempo();
   const electing = useStageModel(makeMoment).tone === 'election';
   const obstacles = useMemo(() => {
-    const cards = [...layout.stores, ...layout.clients, ...layout.members, ...(layout.pd ? [layout.pd] : [])];
+    const cards = [
+      ...layout.stores,
+      ...layout.clients,
+      ...layout.members,
+      ...(layout.pd ? [layout.pd] : []),
+    ];
     return [...cards.map((place) => place.box), ...centreBox(layout, electing)];
   }, [layout, electing]);
   return (
