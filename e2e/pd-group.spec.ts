@@ -1,0 +1,68 @@
+// A PD of three members on the page: tools work on them by mouse and keyboard, each has its own worker and database, and the
+// journal is the one that Node computes, also after a reload.
+
+import type { Recording } from '../src/sim/recording.ts';
+import { openStopped, reload, run } from './support/live-page.ts';
+import { inNode } from './support/recordings.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shootThemes, takesShots } from './support/shots.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const member = (page: Page, node: string) =>
+  page.locator(`:is(.member-card, .pd-member)[data-node="${node}"]`);
+
+test('members are drawn, and can be killed, paused and cut off like stores', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
+  await run(page, "wait until {leader('r1')}");
+  await expect(member(page, 'pd1')).toHaveAccessibleName('Placement driver PD1, leader');
+  await shootThemes(page, 'pd-ring');
+
+  await page.keyboard.press('k');
+  await member(page, 'pd1').click();
+  await expect(page.locator('.rail')).toContainText('PD has no leader. No timestamps or new orders.');
+  await run(page, "wait until {seen('pd/lease-awaited')}");
+  await shootThemes(page, 'pd-ring-election');
+  for (const line of ['wait until {pdLeader()}', 'restart pd1', 'wait 1s', 'split m', 'wait 2s'])
+    await run(page, line);
+
+  await page.getByRole('radio', { name: 'Weave' }).or(page.getByRole('tab', { name: 'Weave' })).or(page.getByRole('button', { name: 'Weave', exact: true })).first().click();
+  await expect(page.locator('.pd-row')).toContainText(/PD[23] leads PD/);
+  await shootThemes(page, 'pd-weave');
+  await member(page, 'pd1').focus();
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('f');
+  await expect(member(page, 'pd1')).toHaveAccessibleName('Placement driver PD1, paused');
+  await member(page, 'pd2').click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /Cut off from all/ }).click();
+  await run(page, 'wait 3s');
+  await expect(page.locator('.pd-row')).toContainText('It needs 2 of its 3 members');
+  expect(await axeFindings(page, page.locator('.pd-row'))).toEqual([]);
+  if (takesShots) await page.setViewportSize({ width: 1280, height: 720 });
+  await shootThemes(page, 'pd-weave-low');
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(member(page, 'pd3')).toBeInViewport({ ratio: 1 });
+  await shootThemes(page, 'pd-phone');
+});
+
+test('with a worker and a database for each member, the hash is Node’s, also after a reload @slow', async ({ page }) => {
+  await openStopped(page, '?seed=7&pds=3&host=workers');
+  const same = async () => {
+    const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
+    expect(await page.evaluate(() => window.lab.hash())).toBe((await inNode(recording)).hash);
+  };
+  const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
+  for (const line of [...lines, 'skew pd2 -5s drift 900', 'kill pd1', 'begin', 'wait 6s', 'restart pd1', 'wait 500ms'])
+    await run(page, line);
+  const hosts = await page.evaluate(() => window.lab.hosts());
+  expect(hosts.filter(({ node, worker }) => node.startsWith('pd') && worker)).toHaveLength(3);
+  await same();
+
+  const { notices } = await reload(page);
+  expect(notices.map(({ kind }) => kind)).not.toContain('history-begins-anew');
+  for (const line of ['wait until {pdLeader()}', 'begin', 'get ann', 'wait 8s']) await run(page, line);
+  const read = await page.evaluate(() => window.lab.until("ops().some(o => o.value == '1')", { within: '10s' }));
+  expect(read).toMatchObject({ met: true });
+  await same();
+});

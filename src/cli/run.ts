@@ -42,7 +42,7 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
                    [--perfetto FILE] [--mermaid FILE [--range A..B]]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
-                stores N, clients N, seed N and set NAME VALUE. With - the file comes from standard input.
+                stores N, clients N, pds N, seed N and set NAME VALUE. With - the file comes from standard input.
   LINK          a link to a moment, as Share copies it, in quotes
   --expect E    what must be true in the end, such as "leaders('r1').length == 1"; else the exit code is 1.
                 May be given more than once.
