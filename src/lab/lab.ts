@@ -6,6 +6,7 @@
 // (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
 // and their commands are recorded at that point.
 
+import { pdNode } from '../projections/facts/pd-group.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
@@ -458,6 +459,7 @@ export class Lab {
     return {
       nodes: nodes.map(({ id }) => id),
       running: nodes.flatMap(({ id, status }) => (status === 'up' ? [id] : [])),
+      pd: pdNode(this.world),
       regions: Object.keys(this.world.regions).map(Number),
       value: (expression) => this.#nameMeant(expression),
       nextTransaction: () => nextTransaction(this.world),

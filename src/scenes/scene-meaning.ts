@@ -1,6 +1,7 @@
 // Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
 // highlights.
 
+import { withPds } from '../sim/cluster-config.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
 import { newWorld } from '../projections/state/world.ts';
@@ -217,7 +218,7 @@ class Check {
     const { cluster, script } = scene;
     this.#scene = scene;
     this.nodes = [
-      ...nodesOfCluster(cluster),
+      ...nodesOfCluster({ ...cluster, settings: withPds(cluster.config, cluster.pds) }),
       ...script.flatMap((step) => step.do.flatMap(joining)),
     ];
     const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });

@@ -225,8 +225,7 @@ export function newWorldNode(id: NodeId, labels: readonly StoreLabel[] = []): Wo
 
 /** The nodes that a cluster begins with, in their order: stores, PD, clients. */
 export function nodesOfCluster(
-  cluster: Pick<ClusterConfig, 'stores' | 'clients' | 'joined'> &
-    Partial<Pick<ClusterConfig, 'settings'>>,
+  cluster: Pick<ClusterConfig, 'stores' | 'clients' | 'joined' | 'settings'>,
 ): NodeId[] {
   assert(
     cluster.stores >= 1 && cluster.stores <= STORES_AT_START,
@@ -235,5 +234,5 @@ export function nodesOfCluster(
   const stores = Array.from({ length: cluster.stores }, (_, i) => storeNode(i + 1));
   const clients = Array.from({ length: cluster.clients }, (_, i) => interned(`c${i + 1}`));
   const joined = (cluster.joined ?? []).map(([id]) => id);
-  return [...stores, ...joined, ...pdNodes(cluster.settings?.['pd.members']), ...clients];
+  return [...stores, ...joined, ...pdNodes(cluster.settings['pd.members']), ...clients];
 }

@@ -9,7 +9,8 @@ import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
-import { runSwarmOnce, swarmBreach } from './swarm-storm.ts';
+import { drawMix, pdGroupMix } from './swarm-mix.ts';
+import { runSwarmOnce } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
@@ -71,8 +72,9 @@ export async function stormWithout(
     const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
     return runToBreach({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
   }
-  const result = await runSwarmOnce(seed, [rule]);
+  const mix = (PD_GROUP_RULES.some((each) => each === rule) ? pdGroupMix : drawMix)(seed);
+  const result = await runSwarmOnce(seed, [rule], mix);
   // A storm that also fails with the rule on says nothing about it.
-  const isToBlame = result.breaches.length > 0 && (await swarmBreach(seed, [])) === null;
+  const isToBlame = result.breaches.length > 0 && (await runSwarmOnce(seed, [], mix)).breaches.length === 0;
   return isToBlame ? result : { ...result, breaches: [] };
 }

@@ -186,3 +186,12 @@ export const settingsOf = ({ drawn }: Mix): SettingChanges =>
 
 export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
+
+/** A storm about nothing but PD's leadership. Odd seeds have a lease that outlasts an election. */
+export const pdGroupMix = (seed: number): Mix => ({
+  ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
+  drawn: [
+    ...(['2pc', 'pd-group', 'pd-handovers', 'pd-clocks', 'no-balancing'] as const),
+    ...(seed % 2 === 0 ? [] : (['coarse-timestamps', 'pd-leader-faults', 'pd-partitions'] as const)),
+  ],
+});

@@ -25,6 +25,8 @@ export interface Names {
   readonly nodes: readonly NodeId[];
   /** The nodes that are running. The default is all of them. */
   readonly running?: readonly NodeId[];
+  /** The member that `pd` means. The default is the first. */
+  readonly pd?: NodeId;
   readonly regions: readonly number[];
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): { readonly text: string } | { readonly problem: string };
@@ -451,7 +453,7 @@ function leaderNow(region: number, token: Token, names: Names): string {
   );
 }
 
-/** Accepts `s1` and `S1`, `1` if only stores fit, `pd` for `pd1`, and `leader` for the store that leads `region`. */
+/** Accepts `s1` and `S1`, `1` if only stores fit, `pd` for PD's leader, and `leader` for the store that leads `region`. */
 export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, region = 1): NodeId {
   const typed = isLeader(token, kinds)
     ? leaderNow(region, token, names)
@@ -460,7 +462,7 @@ export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, r
       : token.text;
   const text = typed.toLowerCase();
   const id =
-    /^\d+$/.test(text) && kinds.includes('store') ? `s${text}` : text === 'pd' ? 'pd1' : text;
+    /^\d+$/.test(text) && kinds.includes('store') ? `s${text}` : text === 'pd' ? (names.pd ?? 'pd1') : text;
   const kind = parseNodeId(id)?.kind;
   if (names.nodes.includes(id) && kind !== undefined && kinds.includes(kind)) return id;
   const fitting = (wanted: NodeKind) =>
