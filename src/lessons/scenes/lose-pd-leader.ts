@@ -19,7 +19,7 @@ export const losePdLeader = defineScene({
       expect: ["pdLeader() == 'pd1'"],
       highlight: ['pd'],
       title: 'PD is a Raft group too.',
-      say: 'It has three members, and only the leader, PD1, gives out timestamps. In pd-ctl, `member` lists them.',
+      say: 'It has three members, and only the leader, PD1, gives out timestamps. The pd-ctl command “member” lists them.',
     },
     {
       id: 'kill',
@@ -93,7 +93,7 @@ export const losePdLeader = defineScene({
       until: "pdLeader() == 'pd1'",
       highlight: ['pd'],
       title: 'Move the leader before you stop it.',
-      say: 'That took a fraction of a second instead of several. So run `member leader transfer` before you restart the member that leads.',
+      say: 'That took a fraction of a second instead of several. So run “member leader transfer” before you restart the member that leads.',
     },
   ],
 });

@@ -6,7 +6,7 @@ import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { RecordId } from '../../sim/record.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
-import { duration, listed, nameIn, namesIn, percent, type WithNodes } from '../state/format.ts';
+import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { asks, breaks, mends, type Back, type WordsTable } from './table.ts';
@@ -157,7 +157,7 @@ export const network: WordsTable<NetworkCommand['type']> = {
 
 // ---- words ---------------------------------------------------------------------------------------------------
 
-const way = (world: WithNodes, from: NodeId, to: NodeId): string =>
+const way = (world: WithPds, from: NodeId, to: NodeId): string =>
   `${nameIn(world, from)} to ${nameIn(world, to)}`;
 
 const ends = (world: World, from: NodeId | null, to: NodeId | null): string =>

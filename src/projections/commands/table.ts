@@ -2,7 +2,7 @@
 
 import type { Command } from '../../sim/command.ts';
 import type { EventLine } from '../words/event-line.ts';
-import type { WithNodes } from '../state/format.ts';
+import type { WithPds } from '../state/format.ts';
 import type { World } from '../state/world.ts';
 
 /** A command in two or three words: it breaks something, mends something, or asks for something. */
@@ -21,7 +21,7 @@ export type Back = readonly Command[] | string | null;
 export interface CommandWords<C> {
   /** Its line in the list of events; null: something else tells it. `world` is as it was before the command. */
   readonly line: (command: C, world: World) => EventLine | null;
-  readonly mark: (command: C, world: WithNodes) => CommandMark;
+  readonly mark: (command: C, world: WithPds) => CommandMark;
   /** `world` is as it was before the command. */
   readonly back: (command: C, world: World) => Back;
 }

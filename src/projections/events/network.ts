@@ -16,14 +16,16 @@ export const network = {
   'network/lost': ({ sent, reason }, { world }) => {
     const flight = flightSentBy(world, sent);
     if (flight === undefined || isHeartbeat(flight.kind)) return null;
-    const { from, to, label, region } = flight;
+    const { from, to, label, region, message } = flight;
+    // Callers ask every member of a PD group who leads, several times a second.
+    if (message.type === 'pd-request' && message.call.type === 'get-members') return null;
     const whose = `${nameIn(world, from)}'s message to ${nameIn(world, to)}`;
     return {
       glyph: 'lost',
       family: 'messages',
       nodes: [from, to],
       ...(region === null ? {} : { region }),
-      pieces: [`${whose} was lost: ${lossWords(flight, reason)} (${label})`],
+      pieces: [`${whose} was lost: ${lossWords(flight, reason, world)} (${label})`],
     };
   },
 } satisfies LinesTable<'network'>;

@@ -263,7 +263,7 @@ function txnCallLabel(request: TxnRequest): string {
 const PD_WORDS: Readonly<Record<PdCall['type'] | 'gc-state', string>> = {
   bootstrap: 'bootstrap',
   'is-bootstrapped': 'bootstrapped?',
-  'get-members': 'PD’s leader',
+  'get-members': 'members',
   'put-store': 'store',
   'get-all-stores': 'stores',
   'get-region': 'Region',

@@ -13,13 +13,15 @@ export function nodeName(node: NodeId): string {
 }
 
 /** Enough of a world to name its nodes. */
-export interface WithNodes {
-  readonly nodes: object;
+export interface WithPds {
+  readonly settings: { readonly 'pd.members'?: number };
 }
 
+export const LONE_PD: WithPds = { settings: {} };
+
 /** The same as `nodeName`, but `PD1` where PD has several members. */
-export const nameIn = (world: WithNodes, node: NodeId): string =>
-  node === PD_NODE && 'pd2' in world.nodes ? 'PD1' : nodeName(node);
+export const nameIn = (world: WithPds, node: NodeId): string =>
+  node === PD_NODE && (world.settings['pd.members'] ?? 1) > 1 ? 'PD1' : nodeName(node);
 
 /** The same, for a picture that has only a list of its nodes. */
 export const nameAmong = (nodes: readonly NodeId[], node: NodeId): string =>
@@ -27,7 +29,7 @@ export const nameAmong = (nodes: readonly NodeId[], node: NodeId): string =>
     ? 'PD1'
     : nodeName(node);
 
-export const namesIn = (world: WithNodes, nodes: readonly NodeId[]): string =>
+export const namesIn = (world: WithPds, nodes: readonly NodeId[]): string =>
   listed(nodes.map((node) => nameIn(world, node)));
 
 /** `Store 1`, `PD`, `Client c1`: in sentences for those who begin. */

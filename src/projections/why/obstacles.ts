@@ -5,46 +5,33 @@ import type { DiskFault } from '../../sim/disk.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { commandMark, commandWords } from '../commands/all.ts';
-import { nodeName, plural } from '../state/format.ts';
-import { newWorld, type World } from '../state/world.ts';
-import { wordsOf } from '../words/line.ts';
+import { commandMark, commandText } from '../commands/all.ts';
+import { LONE_PD, nodeName, plural, type WithPds } from '../state/format.ts';
 import { requestWords } from '../words/request-words.ts';
 import { action, chance, fact, type Cause } from './cause.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { during, last, lastCommand, latest, withId, type Span } from './search.ts';
 import { culpritOf } from '../words/written-words.ts';
 
-/** A command's line adds what the node was doing then. With an empty world it adds nothing that could be outdated. */
-const NO_WORLD = newWorld();
-
 /** A command in the words of the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
-  causeIn(NO_WORLD, given);
+  namedCause(LONE_PD, given);
 
 /** The same for a command that may name a member of a PD group. */
-function namedCause({ world }: Asked, given: RecordOf<'command/given'> | null): Cause[] {
-  const second = world.nodes['pd2'];
-  if (second === undefined) return commandCause(given);
-  return causeIn({ ...NO_WORLD, nodes: { pd2: { ...second, status: 'up' } } }, given);
-}
-
-function causeIn(world: World, given: RecordOf<'command/given'> | null): Cause[] {
+function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
   const { command } = given.event;
   if (command.type === 'request')
     return [
       action(given, `You asked ${nodeName(command.client)} to ${requestWords(command.request)}`),
     ];
-  const line = commandWords(command).line(command, world);
-  const words =
-    line === null ? `You gave the command ${commandMark(command).text}` : wordsOf(line.pieces);
+  const words = commandText(command, world) ?? `You gave the command ${commandMark(command).text}`;
   return [action(given, words)];
 }
 
 /** The command that a record directly follows from, if there is one. */
 export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>
-  namedCause(asked, withId(asked, 'command/given', record, record.cause));
+  namedCause(asked.world, withId(asked, 'command/given', record, record.cause));
 
 /** Why a node did not run at some point in this time. */
 export function outages(asked: Asked, node: NodeId, span: Span): Cause[] {
@@ -65,7 +52,7 @@ export function whyStopped(asked: Asked, record: JournalRecord, node: NodeId): C
   if (record.event.type === 'node/panicked')
     return [fact(record, `${nodeName(node)} stopped because of ${culpritOf(asked.world)}`)];
   const given = withId(asked, 'command/given', record, record.cause);
-  if (given !== null && given.at === record.at) return namedCause(asked, given);
+  if (given !== null && given.at === record.at) return namedCause(asked.world, given);
   const plan = lastCommand(asked, record, (each) => each.type === 'kill-at' && each.node === node);
   return [fact(record, `${nodeName(node)} died`, () => commandCause(plan))];
 }

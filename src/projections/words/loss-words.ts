@@ -2,19 +2,19 @@
 
 import type { LossReason } from '../../sim/event.ts';
 import type { Flight } from '../state/messages.ts';
-import { nodeName } from '../state/format.ts';
+import { LONE_PD, nameIn, type WithPds } from '../state/format.ts';
 
-const LOST: Readonly<Record<LossReason, (flight: Flight) => string>> = {
+const LOST: Readonly<Record<LossReason, (flight: Flight, world: WithPds) => string>> = {
   cut: () => 'the link is cut',
   chance: () => 'the link loses messages',
   dropped: () => 'you dropped it',
-  'receiver-down': ({ to }) => `${nodeName(to)} is down`,
-  'receiver-full': ({ to }) => `${nodeName(to)} has too many messages waiting`,
+  'receiver-down': ({ to }, world) => `${nameIn(world, to)} is down`,
+  'receiver-full': ({ to }, world) => `${nameIn(world, to)} has too many messages waiting`,
   'power-cut': () => 'the power was cut',
 };
 
 /** `S1 is down`. */
-export const lossWords = (flight: Flight, reason: LossReason): string => LOST[reason](flight);
+export const lossWords = (flight: Flight, reason: LossReason, world: WithPds = LONE_PD): string => LOST[reason](flight, world);
 
 /** The second line of a message's label: `will be lost: S1 is down`. */
 export const doomWords = (flight: Flight): string | null =>

@@ -35,7 +35,7 @@ function newest(world: World) {
   if (step.command.type === 'kill-at') return null;
   return {
     n: step.n,
-    words: doneWords(step.command),
+    words: doneWords(step.command, world),
     undo: { at: step.at, command: step.command },
   };
 }

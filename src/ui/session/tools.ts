@@ -5,10 +5,8 @@ import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
 import type { Command } from '../../sim/command.ts';
-import { commandWords } from '../../projections/commands/all.ts';
-import { clock } from '../../projections/state/format.ts';
-import { wordsOf } from '../../projections/words/line.ts';
-import { newWorld } from '../../projections/state/world.ts';
+import { commandText } from '../../projections/commands/all.ts';
+import { clock, type WithPds } from '../../projections/state/format.ts';
 import { speedWords } from './speed.ts';
 import { showSnapshot } from './chronicle-store.ts';
 import { showComparison } from './compare-store.ts';
@@ -26,7 +24,7 @@ export async function act(session: Session, command: Command): Promise<void> {
   const line = await lineOf(command);
   setViewer({
     said: given.ok
-      ? { line, answer: doneWords(command), refused: false, op: given.op }
+      ? { line, answer: doneWords(command, session.state().cluster ?? undefined), refused: false, op: given.op }
       : { line, answer: given.reason, refused: true, op: null },
   });
 }
@@ -48,12 +46,10 @@ export async function actAll(session: Session, commands: readonly Command[]): Pr
   );
 }
 
-const NOWHERE = newWorld();
-
 /** `You killed S1.`, as the list of events begins; empty where only its consequences are told. */
-export function doneWords(command: Command): string {
-  const line = commandWords(command).line(command, NOWHERE);
-  return line === null ? '' : `${wordsOf(line.pieces)}.`;
+export function doneWords(command: Command, cluster?: WithPds): string {
+  const text = commandText(command, cluster);
+  return text === null ? '' : `${text}.`;
 }
 
 /** Runs a console line as it was typed, and says what came of it. */

@@ -1,6 +1,6 @@
 // The stage: the ring, and the logs below it (three stores and a high stage) or beside it.
 
-import { isPdGroup } from '../../projections/facts/pd-group.ts';
+import { pdMembers } from '../../projections/facts/pd-group.ts';
 import { PD_ROW, PdRow } from '../views/pd/pd-row.tsx';
 import { memo, useState } from 'react';
 import { Button } from '../kit/button.tsx';
@@ -14,7 +14,7 @@ import { LogView } from '../views/logs/log-view.tsx';
 import { QuorumRow } from '../views/logs/quorum-row.tsx';
 import { EventLog } from '../panel/event-log.tsx';
 import { PointedStyle } from '../panel/legend.tsx';
-import { NARROW_RING, RingView } from '../views/ring/ring-view.tsx';
+import { hasRoomForPd, RingView } from '../views/ring/ring-view.tsx';
 import { BankStage } from '../views/bank/bank-stage.tsx';
 import { usePinned } from '../session/pins.ts';
 import { ChronicleView } from '../views/chronicle/chronicle-view.tsx';
@@ -60,14 +60,16 @@ interface ArrangedProps {
   readonly phone: boolean;
 }
 
+const memberCount = (world: World): number => pdMembers(world).length;
+
 /** A PD group gets a row under the picture, unless the picture has a place for its members or is about something else. */
 function WithPd(props: ArrangedProps) {
-  const isGroup = useModel(isPdGroup);
+  const [members, stores] = [useModel(memberCount), useModel(storeCount)];
   const [view, hasSides, pinned] = [useView(), useSides(), usePinned()];
   const type = typeScale();
   const isApart = view === 'chronicle' || view === 'spacetime' || view === 'compare';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;
-  if (!isGroup || isApart || (isRing && props.width / type >= NARROW_RING))
+  if (members === 1 || isApart || (isRing && hasRoomForPd(props.width / type, stores, members)))
     return <Shown {...props} />;
   return (
     <>

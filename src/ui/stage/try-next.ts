@@ -59,8 +59,8 @@ function mending(world: World): Suggestion[] {
     found.push(
       of(`restart ${node}`, `Restart ${nameIn(world, node)}`, 'restart', { type: 'restart', node }),
     );
-  for (const node of stores.filter((store) => statusOf(world, store) === 'paused'))
-    found.push(of(`resume ${node}`, `Resume ${nodeName(node)}`, 'play', { type: 'resume', node }));
+  for (const { id: node } of nodes.filter(({ status }) => status === 'paused'))
+    found.push(of(`resume ${node}`, `Resume ${nameIn(world, node)}`, 'play', { type: 'resume', node }));
   if (withoutRoom(world.pd).length > 0 && stores.length < STORES_AT_ONCE) {
     const node = nextStore(stores);
     const words = `Add ${nodeName(node)}`;

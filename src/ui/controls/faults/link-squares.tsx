@@ -7,7 +7,7 @@ import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useModel } from '../../session/live.ts';
 import { openAt } from './open-menu.ts';
@@ -51,7 +51,7 @@ export const LinkSquares = memo(function LinkSquares() {
             from, to
           </span>
           {stores.map((store) => (
-            <span key={store} role="columnheader" className="link-head">
+            <span key={store} role="columnheader" className="link-head" data-long={isPdNode(store)}>
               {names[store]}
             </span>
           ))}

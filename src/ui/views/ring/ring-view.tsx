@@ -38,8 +38,9 @@ export interface RingViewProps {
 const NO_MEMBERS: Pick<RingModel, 'members' | 'memberLinks'> = { members: [], memberLinks: [] };
 const NO_SIDES = { ...NO_MEMBERS, clients: [], pd: null };
 
-/** A narrower ring leaves PD's members to the row below it. */
-export const NARROW_RING = 500;
+/** Whether a ring has room for PD's members in its corner. Otherwise the stage gives them a row below it. */
+export const hasRoomForPd = (width: number, stores: number, members: number): boolean =>
+  width >= 500 && stores <= 3 && members <= 3;
 
 const makeRing = (world: World, _now: Micros, region: RegionId): RingModel =>
   ringModel(world, region);
@@ -55,7 +56,8 @@ const TIGHT = 340;
 export const RingView = memo(function RingView(props: RingViewProps) {
   const { width, ringWidth, height, bare = false } = props;
   const whole = useStageModel(makeRing);
-  const left = bare ? NO_SIDES : width < NARROW_RING ? NO_MEMBERS : null;
+  const hasRoom = hasRoomForPd(width, whole.stores.length, whole.members.length);
+  const left = bare ? NO_SIDES : hasRoom ? null : NO_MEMBERS;
   const model = useMemo(() => (left === null ? whole : { ...whole, ...left }), [whole, left]);
   const layout = useRingLayout(model, { width: ringWidth, height, bare });
   const tool = useViewer((viewer) => viewer.tool);
