@@ -20,13 +20,20 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
 
   await page.keyboard.press('k');
   await member(page, 'pd1').click();
-  await expect(page.locator('.rail')).toContainText('PD has no leader. No timestamps or new orders.');
+  await expect(page.locator('.rail')).toContainText(
+    'PD has no leader. No timestamps or new orders.',
+  );
   await run(page, "wait until {seen('pd/lease-awaited')}");
   await shootThemes(page, 'pd-ring-election');
   for (const line of ['wait until {pdLeader()}', 'restart pd1', 'wait 1s', 'split m', 'wait 2s'])
     await run(page, line);
 
-  await page.getByRole('radio', { name: 'Weave' }).or(page.getByRole('tab', { name: 'Weave' })).or(page.getByRole('button', { name: 'Weave', exact: true })).first().click();
+  await page
+    .getByRole('radio', { name: 'Weave' })
+    .or(page.getByRole('tab', { name: 'Weave' }))
+    .or(page.getByRole('button', { name: 'Weave', exact: true }))
+    .first()
+    .click();
   await expect(page.locator('.pd-row')).toContainText(/PD[23] leads PD/);
   await shootThemes(page, 'pd-weave');
   await member(page, 'pd1').focus();
@@ -46,14 +53,24 @@ test('members are drawn, and can be killed, paused and cut off like stores', asy
   await shootThemes(page, 'pd-phone');
 });
 
-test('with a worker and a database for each member, the hash is Node’s, also after a reload @slow', async ({ page }) => {
+test('with a worker and a database for each member, the hash is Node’s, also after a reload @slow', async ({
+  page,
+}) => {
   await openStopped(page, '?seed=7&pds=3&host=workers');
   const same = async () => {
     const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
     expect(await page.evaluate(() => window.lab.hash())).toBe((await inNode(recording)).hash);
   };
   const lines = ["wait until {leader('r1')}", 'begin', 'put ann 1', 'commit', 'wait 1s'];
-  for (const line of [...lines, 'skew pd2 -5s drift 900', 'kill pd1', 'begin', 'wait 6s', 'restart pd1', 'wait 500ms'])
+  for (const line of [
+    ...lines,
+    'skew pd2 -5s drift 900',
+    'kill pd1',
+    'begin',
+    'wait 6s',
+    'restart pd1',
+    'wait 500ms',
+  ])
     await run(page, line);
   const hosts = await page.evaluate(() => window.lab.hosts());
   expect(hosts.filter(({ node, worker }) => node.startsWith('pd') && worker)).toHaveLength(3);
@@ -61,8 +78,11 @@ test('with a worker and a database for each member, the hash is Node’s, also a
 
   const { notices } = await reload(page);
   expect(notices.map(({ kind }) => kind)).not.toContain('history-begins-anew');
-  for (const line of ['wait until {pdLeader()}', 'begin', 'get ann', 'wait 8s']) await run(page, line);
-  const read = await page.evaluate(() => window.lab.until("ops().some(o => o.value == '1')", { within: '10s' }));
+  for (const line of ['wait until {pdLeader()}', 'begin', 'get ann', 'wait 8s'])
+    await run(page, line);
+  const read = await page.evaluate(() =>
+    window.lab.until("ops().some(o => o.value == '1')", { within: '10s' }),
+  );
   expect(read).toMatchObject({ met: true });
   await same();
 });

@@ -75,6 +75,7 @@ export async function stormWithout(
   const mix = (PD_GROUP_RULES.some((each) => each === rule) ? pdGroupMix : drawMix)(seed);
   const result = await runSwarmOnce(seed, [rule], mix);
   // A storm that also fails with the rule on says nothing about it.
-  const isToBlame = result.breaches.length > 0 && (await runSwarmOnce(seed, [], mix)).breaches.length === 0;
+  const isToBlame =
+    result.breaches.length > 0 && (await runSwarmOnce(seed, [], mix)).breaches.length === 0;
   return isToBlame ? result : { ...result, breaches: [] };
 }

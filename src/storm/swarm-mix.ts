@@ -191,7 +191,14 @@ export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
 export const pdGroupMix = (seed: number): Mix => ({
   ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
   drawn: [
-    ...(['2pc', 'pd-group', 'pd-handovers', 'pd-clocks', 'pd-leader-faults', 'no-balancing'] as const),
+    ...([
+      '2pc',
+      'pd-group',
+      'pd-handovers',
+      'pd-clocks',
+      'pd-leader-faults',
+      'no-balancing',
+    ] as const),
     ...(seed % 2 === 0 ? [] : (['coarse-timestamps', 'pd-partitions'] as const)),
   ],
 });

@@ -78,7 +78,11 @@ const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
 
 /** The storm that the seed draws, without its replay. */
-export function runSwarmOnce(seed: number, broken: readonly string[], mix = drawMix(seed)): Promise<StormResult> {
+export function runSwarmOnce(
+  seed: number,
+  broken: readonly string[],
+  mix = drawMix(seed),
+): Promise<StormResult> {
   const kind = new SwarmStorm(seed, mix, broken);
   kind.isRunOnce = true;
   return playStorm(seed, kind);

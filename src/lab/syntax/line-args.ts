@@ -462,7 +462,11 @@ export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, r
       : token.text;
   const text = typed.toLowerCase();
   const id =
-    /^\d+$/.test(text) && kinds.includes('store') ? `s${text}` : text === 'pd' ? (names.pd ?? 'pd1') : text;
+    /^\d+$/.test(text) && kinds.includes('store')
+      ? `s${text}`
+      : text === 'pd'
+        ? (names.pd ?? 'pd1')
+        : text;
   const kind = parseNodeId(id)?.kind;
   if (names.nodes.includes(id) && kind !== undefined && kinds.includes(kind)) return id;
   const fitting = (wanted: NodeKind) =>

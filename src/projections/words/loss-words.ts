@@ -14,7 +14,8 @@ const LOST: Readonly<Record<LossReason, (flight: Flight, world: WithPds) => stri
 };
 
 /** `S1 is down`. */
-export const lossWords = (flight: Flight, reason: LossReason, world: WithPds = LONE_PD): string => LOST[reason](flight, world);
+export const lossWords = (flight: Flight, reason: LossReason, world: WithPds = LONE_PD): string =>
+  LOST[reason](flight, world);
 
 /** The second line of a message's label: `will be lost: S1 is down`. */
 export const doomWords = (flight: Flight): string | null =>

@@ -24,7 +24,12 @@ export async function act(session: Session, command: Command): Promise<void> {
   const line = await lineOf(command);
   setViewer({
     said: given.ok
-      ? { line, answer: doneWords(command, session.state().cluster ?? undefined), refused: false, op: given.op }
+      ? {
+          line,
+          answer: doneWords(command, session.state().cluster ?? undefined),
+          refused: false,
+          op: given.op,
+        }
       : { line, answer: given.reason, refused: true, op: null },
   });
 }

@@ -60,7 +60,9 @@ function mending(world: World): Suggestion[] {
       of(`restart ${node}`, `Restart ${nameIn(world, node)}`, 'restart', { type: 'restart', node }),
     );
   for (const { id: node } of nodes.filter(({ status }) => status === 'paused'))
-    found.push(of(`resume ${node}`, `Resume ${nameIn(world, node)}`, 'play', { type: 'resume', node }));
+    found.push(
+      of(`resume ${node}`, `Resume ${nameIn(world, node)}`, 'play', { type: 'resume', node }),
+    );
   if (withoutRoom(world.pd).length > 0 && stores.length < STORES_AT_ONCE) {
     const node = nextStore(stores);
     const words = `Add ${nodeName(node)}`;

@@ -331,8 +331,11 @@ const AMONG_MEMBERS = 3.5;
 
 /** An append without entries only carries a commit index, and reports to PD are routine: smaller marks. */
 const sizeOf = (flight: Flight, radius: number): number =>
-  flight.message.type === 'pd-raft' ? AMONG_MEMBERS :
-  (flight.kind === 'append' && flight.beads === 0) || isPdReport(flight) ? radius * 0.7 : radius;
+  flight.message.type === 'pd-raft'
+    ? AMONG_MEMBERS
+    : (flight.kind === 'append' && flight.beads === 0) || isPdReport(flight)
+      ? radius * 0.7
+      : radius;
 
 /** What stores and PD tell each other all the time. */
 const isPdReport = (flight: Flight): boolean =>
