@@ -3,7 +3,13 @@
 import { assertNever } from '../../base/assert.ts';
 import { textOf } from '../../base/bytes.ts';
 import type { Message } from '../../tikv/node/message.ts';
-import type { KnownLeader, OrderedChange, PdCall, PdOrder } from '../../tikv/pd/message.ts';
+import type {
+  KnownLeader,
+  OrderedChange,
+  PdAnswer,
+  PdCall,
+  PdOrder,
+} from '../../tikv/pd/message.ts';
 import type { Message as RaftCoreMessage } from '../../tikv/raft/message.ts';
 import type { KvResponse, RawRequest, SnapshotChunk } from '../../tikv/raftstore/message.ts';
 import type { TxnKvResponse } from '../../tikv/txn/message.ts';
@@ -103,17 +109,20 @@ export function traitsOf(message: Message): MessageTraits {
       return { ...PLAIN, kind: 'pd', label: pdLabel(message.call) };
     case 'pd-raft':
       return memberTraits(message.message);
-    case 'pd-response': {
-      if (message.answer.type === 'not-leader')
-        return { ...PLAIN, kind: 'pd-answer', label: notLeaderLabel(message.answer), sign: '−' };
-      const refused = message.answer.type === 'refused';
-      const label = refused ? 'PD refused' : `${PD_WORDS[message.answer.type]} answer`;
-      return { ...PLAIN, kind: 'pd-answer', label, sign: signOf(!refused) };
-    }
+    case 'pd-response':
+      return answerTraits(message.answer);
     case 'pd-order':
       return { ...PLAIN, kind: 'pd', label: orderLabel(message), region: message.regionId };
   }
   return assertNever(message);
+}
+
+function answerTraits(answer: PdAnswer): MessageTraits {
+  if (answer.type === 'not-leader')
+    return { ...PLAIN, kind: 'pd-answer', label: notLeaderLabel(answer), sign: '−' };
+  const refused = answer.type === 'refused';
+  const label = refused ? 'PD refused' : `${PD_WORDS[answer.type]} answer`;
+  return { ...PLAIN, kind: 'pd-answer', label, sign: signOf(!refused) };
 }
 
 /** Raft among PD's members belongs to no Region. Its heartbeats also renew the leader's lease. */

@@ -29,7 +29,7 @@ import {
   whyStopped,
 } from './obstacles.ts';
 import { operation, refusal } from './operations.ts';
-import { leaseWait, pdElection, pdOutages, pdStepDown } from './pd-leadership.ts';
+import { whyOfPdGroup } from './pd-leadership.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { operator, unheardByPd, whyOrdered, whySplit } from './scheduling.ts';
@@ -54,7 +54,7 @@ const as = <T extends JournalRecord['event']['type']>(
 ): RecordOf<T> => record as RecordOf<T>;
 
 export const event = (asked: Asked, record: JournalRecord): Cause[] =>
-  whyMergeStep(asked, record) ?? otherEvent(asked, record);
+  whyMergeStep(asked, record) ?? whyOfPdGroup(asked, record) ?? otherEvent(asked, record);
 
 function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
   const { event: what, at, id } = record;
@@ -115,15 +115,6 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raftstore/peer-created':
     case 'raftstore/order-received':
       return whyOrdered(asked, what.region, record);
-    case 'pd/became-leader':
-      return [pdElection(asked, as(record, what))];
-    case 'pd/stepped-down':
-      return [pdStepDown(asked, as(record, what))];
-    case 'pd/lease-awaited':
-      return [leaseWait(asked, as(record, what))];
-    case 'pd/member-changed':
-    case 'pd/campaign-yielded':
-      return pdOutages(asked, { from: at, to: at });
     case 'pd/operator-created':
       return [operator(asked, as(record, what))];
     case 'pd/operator-started':

@@ -1,5 +1,6 @@
 // Why a member leads PD, why it stopped, and why PD had no leader.
 
+import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import { isPdGroup, pdMembers } from '../facts/pd-group.ts';
 import { duration, nameIn } from '../state/format.ts';
@@ -25,7 +26,7 @@ function leaseBefore({ world: { settings } }: Asked, to: number): Span {
   return { from: to - 3000 * Math.max(settings['pd.lease'], election), to };
 }
 
-export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
+function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
   const { node } = record.id;
   const { why } = record.event;
   const span = leaseBefore(asked, record.at);
@@ -49,7 +50,7 @@ function endOf(asked: Asked, elected: Elected, to: number): Cause[] {
   return stopped === undefined ? outages(asked, node, span) : [pdStepDown(asked, stopped)];
 }
 
-export function pdElection(asked: Asked, record: Elected): Cause {
+function pdElection(asked: Asked, record: Elected): Cause {
   const { node } = record.id;
   const name = nameIn(asked.world, node);
   const before = lastElected(asked, record);
@@ -62,7 +63,7 @@ export function pdElection(asked: Asked, record: Elected): Cause {
   ]);
 }
 
-export function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
+function leaseWait(asked: Asked, record: RecordOf<'pd/lease-awaited'>): Cause {
   const [heir, holder] = [record.id.node, record.event.holder].map((node) =>
     nameIn(asked.world, node),
   );
@@ -97,4 +98,14 @@ export function pdOutages(asked: Asked, span: Span): Cause[] {
   if (!isPdGroup(asked.world)) return outages(asked, PD_NODE, span);
   const down = pdMembers(asked.world).flatMap((member) => outages(asked, member, span));
   return [...pdVacancies(asked, span), ...down];
+}
+
+/** Null if the record is not about the leadership of a PD group. */
+export function whyOfPdGroup(asked: Asked, record: JournalRecord): Cause[] | null {
+  const { event, at } = record;
+  if (event.type === 'pd/became-leader') return [pdElection(asked, { ...record, event })];
+  if (event.type === 'pd/stepped-down') return [pdStepDown(asked, { ...record, event })];
+  if (event.type === 'pd/lease-awaited') return [leaseWait(asked, { ...record, event })];
+  const isElecting = event.type === 'pd/member-changed' || event.type === 'pd/campaign-yielded';
+  return isElecting ? pdOutages(asked, { from: at, to: at }) : null;
 }

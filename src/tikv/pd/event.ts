@@ -4,10 +4,9 @@ import type { FixedText, Micros, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { StateRole } from '../raft/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import type { PdCommand } from './command.ts';
-import type { SplitIds, StoreInfo, StoreStats } from './message.ts';
+import type { RegionAndLeader, SplitIds, StoreInfo, StoreStats } from './message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
-import type { RegionBeat } from './regions.ts';
 import type { Verdict } from './rules.ts';
 import type { StoreLimit } from './store-limit.ts';
 
@@ -45,7 +44,7 @@ export type PdEvent =
   | {
       readonly type: 'pd/state-loaded';
       readonly stores: readonly StoreInfo[];
-      readonly regions: readonly RegionBeat[];
+      readonly regions: readonly (RegionAndLeader & { readonly term: number })[];
       readonly config: Placement & { readonly limits: readonly StoreLimit[] };
     }
   /** A member stopped leading PD. */

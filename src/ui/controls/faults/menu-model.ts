@@ -2,6 +2,7 @@
 
 import { flightById } from '../../../projections/state/flights.ts';
 import { keyMenu, tellerEntries } from './bank-entries.ts';
+import type { NodeState } from '../../../projections/state/cluster.ts';
 import { newLink } from '../../../projections/state/world.ts';
 import { isPdGroup, pdLeader, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { txnOf } from '../../../projections/facts/transaction.ts';
@@ -81,11 +82,6 @@ function nodeMenu(
       },
     ],
   };
-  const skew = (word: string, offset: number, ppm: number): MenuEntry => ({
-    word,
-    icon: 'clock',
-    commands: [{ type: 'skew', node, offset, ppm }],
-  });
   const offered = kind === 'client' ? tellerEntries(world, node) : [];
   const isMember = kind === 'pd' && isPdGroup(world);
   const name = isMember ? nameIn(world, node) : longName(node);
@@ -112,12 +108,7 @@ function nodeMenu(
           disk('stuck'),
           disk('lying'),
         ]),
-        under('Clock', 'clock', [
-          { ...skew(`Clock ${duration(SKEW)} ahead`, SKEW, 0), key: 'J' },
-          skew(`Clock ${duration(SKEW)} behind`, -SKEW, 0),
-          skew(`Clock gains ${duration(10_000)} a second`, clock.offset, 10_000),
-          ...(clock.offset === 0 && clock.ppm === 0 ? [] : [skew('Correct the clock', 0, 0)]),
-        ]),
+        under('Clock', 'clock', clockEntries(node, clock)),
       ],
       ...(down ? [] : raftEntries(world, region, node)),
       peers.flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
@@ -145,6 +136,20 @@ function leadPd(world: World, node: NodeId, why: string | null): MenuEntry {
     commands: [{ type: 'pd', request: { type: 'transfer-pd-leader', member } }],
     why: why ?? (leader === null ? 'PD has no leader' : null),
   };
+}
+
+function clockEntries(node: NodeId, clock: NodeState['clock']): MenuEntry[] {
+  const skew = (word: string, offset: number, ppm: number): MenuEntry => ({
+    word,
+    icon: 'clock',
+    commands: [{ type: 'skew', node, offset, ppm }],
+  });
+  return [
+    { ...skew(`Clock ${duration(SKEW)} ahead`, SKEW, 0), key: 'J' },
+    skew(`Clock ${duration(SKEW)} behind`, -SKEW, 0),
+    skew(`Clock gains ${duration(10_000)} a second`, clock.offset, 10_000),
+    ...(clock.offset === 0 && clock.ppm === 0 ? [] : [skew('Correct the clock', 0, 0)]),
+  ];
 }
 
 const retire = (world: World, node: NodeId): MenuEntry =>
