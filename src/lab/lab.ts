@@ -198,9 +198,10 @@ export class Lab {
     const read = readLine(line, this.names());
     if (!read.ok) return { ...read, at: this.now() };
     const { action, background } = read;
+    const noted = action.type === 'command' && action.note;
+    const note = typeof noted === 'function' ? noted(this.world) : noted;
     const answer = await this.#act(action);
     if (!answer.ok || answer.kind !== 'command') return answer;
-    const note = action.type === 'command' && action.note;
     return { ...answer, ...(background && { background }), ...(note && { note }) };
   }
 

@@ -5,6 +5,7 @@ import { MUTATIONS } from '../tikv/raft/mutations.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
 import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
+import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 
@@ -17,6 +18,7 @@ const KNOWN: ReadonlySet<string> = new Set([
   ...STORE_RULES,
   ...MERGE_RULES,
   ...PD_RULES,
+  ...RECOVERY_RULES,
   ...Object.values(TXN_MUTATIONS),
   'txn/max-ts-synced',
   ...CORRECTIONS,

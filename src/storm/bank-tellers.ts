@@ -57,6 +57,7 @@ export class Tellers {
   /** When the bank opened, and when the newest transaction began: milliseconds, as in timestamps. */
   #openedMs = 0;
   #newestMs = 0;
+  #isExcused = false;
 
   constructor(of: Plan) {
     this.#of = of;
@@ -65,6 +66,12 @@ export class Tellers {
   /** Empty until the bank has opened. */
   get clients(): readonly NodeId[] {
     return [...this.#counters.keys()];
+  }
+
+  /** An unsafe recovery has lost payments, so from now on only the locks are checked. */
+  excuse(): void {
+    this.#isExcused = true;
+    this.wrong.length = 0;
   }
 
   /** An idle client rolls its open transaction back, because others may be waiting for its locks. */
@@ -98,12 +105,16 @@ export class Tellers {
     const total = totalProblem(accounts, await storm.ask('c1', [ROLLBACK, BEGIN, SCAN]));
     await storm.ask('c1', [ROLLBACK]);
     const written = await leftIn(storm, ({ key }) => accounts.includes(key));
-    return [
-      ...this.wrong,
-      ...(total === null ? [] : [total]),
+    const locks = [
       ...(locked?.status === 'ok' ? [] : [`no lock in calm weather: ${JSON.stringify(locked)}`]),
       ...read.map(({ key }) => `the lock on ${key} has outlived its time and a read`),
       ...written.map(({ key }) => `the lock on ${key} has outlived its time and a writer`),
+    ];
+    if (this.#isExcused) return locks;
+    return [
+      ...this.wrong,
+      ...(total === null ? [] : [total]),
+      ...locks,
       ...this.#everyTotal(),
       ...[...this.#acknowledged]
         .filter(([place]) => !this.#written.has(place))

@@ -4,6 +4,7 @@ import { HARMLESS_ALONE } from '../sim/broken-rules.ts';
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
+import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
@@ -54,9 +55,13 @@ export const rulesToTry = (rules: readonly string[]): string[] =>
 export const whyHarmless = (rule: string): string | null =>
   isDecoy(rule) ? 'It is a decoy, which only looks dangerous.' : (HARMLESS_ALONE[rule] ?? null);
 
-/** Corrections, and the rules of merges and of a PD group, are tried in mixed storms. */
+/** Corrections, and the rules of merges, of recovery and of a PD group, are tried in mixed storms. */
 export function profileFor(rule: string): Profile | 'swarm' {
-  if ([...CORRECTIONS, ...MERGE_RULES, ...PD_GROUP_RULES].some((each) => each === rule))
+  if (
+    [...CORRECTIONS, ...MERGE_RULES, ...RECOVERY_RULES, ...PD_GROUP_RULES].some(
+      (each) => each === rule,
+    )
+  )
     return 'swarm';
   return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
 }

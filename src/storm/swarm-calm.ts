@@ -11,6 +11,7 @@ import { isForStores, schedulerNamed } from '../tikv/pd/schedulers.ts';
 import { canPlace, servingStores, stalledOperators, unfinished } from './progress.ts';
 import type { Breach, Storm } from './storm-run.ts';
 import { joining } from './swarm-actions.ts';
+import type { Disaster } from './swarm-recovery.ts';
 
 /** Long enough for PD to start, and for membership changes under way to be applied. */
 const SETTLING: Micros = 3_000_000;
@@ -18,10 +19,14 @@ const SETTLING: Micros = 3_000_000;
 const REST: Micros = 3_500_000;
 
 /**
- * Destroys the lost store, unless a Region needs it for a majority: Loom has no unsafe recovery, so then it comes back. Adds stores
+ * Destroys the lost stores. One that a Region needs for a majority comes back instead, unless the storm is about recovery. Adds stores
  * until there are enough, and lifts the rules, limits and schedulers that would forbid a repair.
  */
-export async function makeProgressPossible(storm: Storm, lost: readonly NodeId[]): Promise<void> {
+export async function makeProgressPossible(
+  storm: Storm,
+  lost: readonly NodeId[],
+  disaster: Disaster | null,
+): Promise<void> {
   const { conductor, world } = storm;
   const ask = (request: PdCommand) => conductor.give({ type: 'pd', request });
   await storm.mend(lost);
@@ -30,11 +35,17 @@ export async function makeProgressPossible(storm: Storm, lost: readonly NodeId[]
     await storm.settle('', () => hasSteadyPd(world));
   }
   await conductor.advance(conductor.now + (lost.length > 0 ? SETTLING : 500_000));
+  const recovers = disaster?.hasStruck === true;
   for (const node of lost)
-    await conductor.give({ type: isNeeded(world, node) ? 'restart' : 'destroy', node });
+    await conductor.give({
+      type: !recovers && isNeeded(world, node) ? 'restart' : 'destroy',
+      node,
+    });
   const missing = (world.pd.maxReplicas ?? 0) - servingStores(world).length;
   for (let i = 0; i < missing; i++) await conductor.give(joining(world));
   if (missing > 0) await conductor.advance(conductor.now + 1_000_000);
+  const stuck = recovers ? await disaster.recover(storm) : null;
+  if (stuck !== null) storm.breaches.push(stuck);
   for (const { id: group } of [...world.pd.rules])
     if (!canPlaceAll(world)) await ask({ type: 'remove-rules', group });
   if (world.pd.limits.length > 0)

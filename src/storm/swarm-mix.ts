@@ -85,6 +85,7 @@ const ACTIONS = {
 
 /** How the storm aims. */
 const TACTICS = {
+  'lost-majority': { in: [], percent: 15, late: true },
   'hounded-retries': { in: [T] },
   // Its Regions are often without a leader, which leaves little time for anything else.
   'shrinking-regions': { in: [], percent: 12 },

@@ -33,6 +33,7 @@ import {
   type Mix,
 } from './swarm-mix.ts';
 import { MERGE_STEPS, Merges } from './swarm-merges.ts';
+import { Disaster } from './swarm-recovery.ts';
 import { Shrinks } from './swarm-shrinks.ts';
 
 /** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
@@ -113,6 +114,8 @@ class SwarmStorm implements StormKind {
   readonly #shrinks: Shrinks | null;
   /** Null unless the storm drew `merges`. */
   readonly #merges: Merges | null;
+  /** Null unless the storm drew `lost-majority`. */
+  readonly #disaster: Disaster | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -136,6 +139,7 @@ class SwarmStorm implements StormKind {
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
     this.#merges = this.#has('merges') ? new Merges(seed) : null;
+    this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
@@ -183,6 +187,8 @@ class SwarmStorm implements StormKind {
       shrinks === null ? undefined : () => shrinks.isDue(world),
     );
     await shrinks?.act(storm);
+    await this.#disaster?.act(storm);
+    if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
       await conductor.give(command);
     if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
@@ -306,7 +312,8 @@ class SwarmStorm implements StormKind {
 
   readonly clear = async (storm: Storm): Promise<void> => {
     this.#strikes.wanted = [];
-    await makeProgressPossible(storm, this.#lost);
+    await makeProgressPossible(storm, this.#lost, this.#disaster);
+    if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const [node, { trap }] of Object.entries(storm.world.clients))
       if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
     this.#calmSince = storm.conductor.now;

@@ -8,6 +8,8 @@ import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';
+import { RECOVERY_TIMEOUT } from '../../tikv/pd/unsafe-recovery.ts';
+import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 import {
   bytes,
@@ -106,6 +108,15 @@ const request = describe<PdCommand>(
       (asked) => `scheduler pause ${asked.name} ${printDuration(asked.duration)}`,
     ),
     'resume-scheduler': entry({ name: scheduler }, (asked) => `scheduler resume ${asked.name}`),
+    'remove-failed-stores': entry(
+      {
+        stores: v.pipe(listOf(store, STORE_NUMBER_MAX), v.minLength(1, 'must name a store')),
+        timeout: time,
+      },
+      (asked) =>
+        `unsafe remove-failed-stores ${asked.stores.map((id) => `s${id}`).join(',')}${asked.timeout === RECOVERY_TIMEOUT ? '' : ` --timeout ${printDuration(asked.timeout)}`}`,
+    ),
+    'abort-recovery': entry({}, () => 'unsafe remove-failed-stores abort'),
     'delete-store': entry({ store }, (asked) => `store delete s${asked.store}`),
     'cancel-delete-store': entry({ store }, (asked) => `store cancel-delete s${asked.store}`),
     'label-store': entry(

@@ -58,6 +58,10 @@ const admin = describe<AdminRequest, Asked>(
         return `split-at-leader r${at.region}${words}${txn} at ${at.node}`;
       },
     ),
+    'consistency-check': entry(
+      {},
+      (_, at: Asked) => `consistency-check r${at.region} at ${at.node}`,
+    ),
     'request-snapshot': entry({}, (_, at: Asked) => `snapshot ${at.node} r${at.region}`),
   },
   'is not a request that a replica knows',
@@ -124,6 +128,15 @@ export const RAFT_VERBS: readonly Verb[] = [
       const node = args.node(['store'], 'a store');
       return does({ type: 'campaign', node, region: args.done ? args.regionSoFar : args.region() });
     },
+  },
+  {
+    usage: 'consistency-check [REGION] [at STORE]',
+    what: 'Has every replica of a Region hash its members and data at the same log entry, and compare with the leader. The results appear in the event list.',
+    example: 'consistency-check r1 at s1',
+    read: (args) =>
+      asked(args, args.done || args.isWord('at') ? args.regionSoFar : args.region(), {
+        type: 'consistency-check',
+      }),
   },
   {
     usage: 'transfer-leader [REGION] STORE [at STORE]',

@@ -11,6 +11,7 @@ import { RAFT_VERBS } from '../commands/raft.ts';
 import { SETTING_VERBS } from '../commands/settings.ts';
 import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { MEMBER_VERBS } from '../verbs/pd-members.ts';
+import { UNSAFE } from '../verbs/pd-recovery.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
@@ -23,7 +24,7 @@ const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
   Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, HISTORY],
   Transactions: [...TXN_VERBS, ...LOOK_VERBS],
   Nodes: NODE_VERBS,
-  PD: [...PD_VERBS, ...MEMBER_VERBS],
+  PD: [...PD_VERBS, ...MEMBER_VERBS, UNSAFE],
   'Regions and Raft': [...RAFT_VERBS, ...SETTING_VERBS, ...RAFT_LOOK_VERBS],
   Network: NETWORK_VERBS,
   'Messages in flight': MESSAGE_VERBS,
@@ -51,14 +52,6 @@ export const verbOf = (word: string): NamedVerb | null =>
 /** Characters of an unknown word that an answer repeats. */
 const LONGEST = 24;
 
-/** pd-ctl commands that people may well try, and why Loom does not have them. */
-const NOT_HERE: ReadonlyMap<string, string> = new Map([
-  [
-    'unsafe',
-    'Loom has no unsafe recovery. TiKV can rebuild a Region from its remaining replicas (unsafe remove-failed-stores). Here a killed store still has its disk, so start it again: restart s1',
-  ],
-]);
-
 /** What other tools call it. */
 const MEANT: ReadonlyMap<string, string> = new Map([
   ...['write', 'save', 'insert', 'update'].map((word) => [word, 'put'] as const),
@@ -69,8 +62,6 @@ const MEANT: ReadonlyMap<string, string> = new Map([
 
 /** `` `kil` is not a command. Did you mean `kill`? `` */
 export function unknownWord(word: string): string {
-  const known = NOT_HERE.get(word.toLowerCase());
-  if (known !== undefined) return known;
   const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
   const meant = near === null ? 'Type `help` to see all commands.' : `Did you mean \`${near}\`?`;
   const shown = word.length <= LONGEST ? word : `${word.slice(0, LONGEST - 1)}…`;

@@ -43,8 +43,12 @@ export type Change =
 
 /** What a line asks for. */
 export type Action =
-  /** `note` goes into the answer, not into the recording. */
-  | { readonly type: 'command'; readonly command: Command; readonly note?: string }
+  /** `note` goes into the answer, not into the recording. A function gets the world before the command. */
+  | {
+      readonly type: 'command';
+      readonly command: Command;
+      readonly note?: string | ((world: World) => string);
+    }
   | { readonly type: 'wait'; readonly for: Micros }
   /** `from` is where the expression begins in the line. */
   | {

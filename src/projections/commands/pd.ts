@@ -97,6 +97,12 @@ const REQUESTS: RequestTable = {
     does: `cancel its operator on Region ${region}`,
     mark: `R${region} cancel`,
   }),
+  'remove-failed-stores': ({ stores }) => ({
+    does: `give up ${listed(stores.map(name))} for good, and recover the Regions without ${stores.length === 1 ? 'it' : 'them'}`,
+    mark: 'recover',
+    stores,
+  }),
+  'abort-recovery': () => ({ does: 'abort the unsafe recovery', mark: 'abort' }),
   'delete-store': ({ store }) => ({
     does: `move everything off ${name(store)}`,
     mark: `drain S${store}`,

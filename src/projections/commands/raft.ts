@@ -53,6 +53,7 @@ const REQUESTS: ByType<AdminRequest, readonly [words: string, mark: string]> = {
     `to transfer its leadership to ${storeName(to)}`,
     `lead to S${to}`,
   ],
+  'consistency-check': () => ['to check that all replicas are the same', 'check'],
   'request-snapshot': () => ['to request a snapshot from its leader', 'snapshot'],
   split: ({ keys, policy }) => {
     const at = listed(keys.map((bound) => `"${keyOfBound(bound)?.key ?? ''}"`));

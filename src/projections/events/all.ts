@@ -11,6 +11,7 @@ import { nodes } from './nodes.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { raftstore } from './raftstore.ts';
+import { recovery } from './recovery.ts';
 import type { SilentEvent } from './silent.ts';
 import { snapshots } from './snapshots.ts';
 import type { Scene } from './table.ts';
@@ -22,6 +23,7 @@ const EVENTS = new Map<string, unknown>(
     ...network,
     ...raft,
     ...raftstore,
+    ...recovery,
     ...snapshots,
     ...pd,
     ...clients,

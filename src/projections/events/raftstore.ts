@@ -145,6 +145,7 @@ const ROLES = {
 const DESTROYED = {
   removed: 'it is no longer a member',
   replaced: 'a newer replica takes its place',
+  outdated: 'unsafe recovery found a newer Region with its keys',
   told: 'the other members say that it was removed',
   forgotten: 'PD says that it was removed',
   merged: 'the Region was merged into another',

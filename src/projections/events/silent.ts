@@ -36,6 +36,7 @@ export type SilentEvent =
   | 'pd/operator-started'
   | 'pd/region-answered'
   | 'pd/region-measured'
+  | 'pd/regions-forgotten'
   | 'pd/regions-replaced'
   | 'pd/safe-point-moved'
   | 'pd/schedulers-changed'

@@ -1,6 +1,8 @@
 // The data of a Region, carried forward by the first replica that applies an entry.
 
 import { isInRange } from '../../base/bytes.ts';
+import { NONE } from '../../base/lists.ts';
+import { APPLIED_KEPT, type AppliedEntry } from '../state/recovery.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { EntryContent, RaftstoreEvent } from '../../tikv/raftstore/event.ts';
@@ -17,16 +19,45 @@ import { dataAt, placeOf } from '../state/region-data.ts';
 export function foldRegionData(
   world: World,
   replica: Replica,
-  { index, refused }: Extract<RaftstoreEvent, { type: 'raftstore/applied' }>,
+  { index, term, refused }: Extract<RaftstoreEvent, { type: 'raftstore/applied' }>,
 ): void {
   if (index !== (world.regions[replica.region]?.applied ?? index) + 1) return;
   const region = ownEntry(world, own(world, world, 'regions'), replica.region);
   if (region === undefined) return;
   const entry = entryAt(replica.log, index);
   region.applied = index;
-  if (refused === true) return;
-  if (entry === null) region.whole = false;
-  else apply(world, region, entry.content);
+  if (entry === null && refused !== true) region.whole = false;
+  const content = entry === null || refused === true ? NOTHING : entry.content;
+  const before = overwritten(region, content);
+  remember(world, {
+    region: replica.described ?? region.region,
+    index,
+    term,
+    at: world.at,
+    content,
+    before,
+  });
+  apply(world, region, content);
+}
+
+const NOTHING: EntryContent = { type: 'empty' };
+
+function overwritten(region: RegionState, content: EntryContent): AppliedEntry['before'] {
+  if ('key' in content) return [[content.key, dataAt(region, content.key)]];
+  if (content.type === 'batch') return content.writes.map(([key]) => [key, dataAt(region, key)]);
+  return content.type === 'delete-range' && content.space === 'raw'
+    ? region.data.filter(([key]) => isInRange(key, content))
+    : NONE;
+}
+
+/** An unsafe recovery may have to name the entry, and to take it back. */
+function remember(world: World, entry: AppliedEntry): void {
+  const recovery = own(world, world, 'recovery');
+  const applied = own(world, recovery, 'applied');
+  if (applied.push(entry) < APPLIED_KEPT) return;
+  const dropped = own(world, recovery, 'dropped');
+  for (const { region, index, term } of applied.splice(0, APPLIED_KEPT / 2))
+    dropped[region.id] = { region, index, term };
 }
 
 /** The data go with their keys; `parts` are what has become of the Region. */

@@ -6,6 +6,7 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import type { StoreInfo } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
+import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
@@ -34,6 +35,9 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
     case 'pd/region-measured':
       own(world, pd, 'flow')[event.regionId] = event.flow;
       return;
+    case 'pd/recovery-stage':
+      return foldRecoveryStage(world, at, event);
+    case 'pd/regions-forgotten':
     case 'pd/regions-replaced':
       for (const id of event.regions) {
         delete own(world, pd, 'regions')[id];
@@ -176,6 +180,7 @@ export function foldPdDown(world: World): void {
   const pd = own(world, world, 'pd');
   pd.operators = {};
   dropMergeOrders(world, world.at);
+  forgetRecovery(world);
   for (const { before } of pd.unsynced.toReversed())
     if ('id' in before) own(world, pd, 'stores')[before.id] = before;
     else Object.assign(pd, before);

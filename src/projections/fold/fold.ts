@@ -38,6 +38,7 @@ import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
 import { isPdGroup } from '../facts/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
+import { foldLoss } from './fold-recovery.ts';
 import { markFault } from './fold-timeline.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
@@ -76,6 +77,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     if (type === 'raftstore/region-merged' || type === 'raftstore/merge-rolled-back')
       noteMerge(world, at, event);
     foldMerge(world, at, node, event);
+    if ('described' in event) foldLoss(world, event);
     foldRaftstore(world, at, node, event);
     if (type === 'raftstore/read-served') foldServed(world, node, event);
     if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);

@@ -12,6 +12,7 @@ import type { HistoryItem } from './history.ts';
 import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
+import { newRecoveryState, type RecoveryState } from './recovery.ts';
 import type { Replica } from './raft.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -48,6 +49,7 @@ export interface World {
   readonly holds: readonly Hold[];
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
+  readonly recovery: RecoveryState;
   readonly timeline: Timeline;
   /** What the guide lists, oldest first. */
   readonly history: readonly HistoryItem[];
@@ -86,6 +88,7 @@ export function newWorld(): World {
     losses: [],
     holds: [],
     transactions: newTransactions(),
+    recovery: newRecoveryState(),
     heartbeats: { sent: 0, arrived: 0, lost: 0 },
     timeline: { terms: {}, campaigns: [], writes: [], faults: [], splits: [], merges: [] },
     history: [],

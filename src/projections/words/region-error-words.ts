@@ -22,6 +22,7 @@ const ERRORS: ByType<RegionError, string> = {
     `the entry has ${commas(size)} bytes, and the limit is ${commas(limit)}`,
   RegionNotInitialized: ({ regionId }) => `its replica of Region ${regionId} has no data yet`,
   ProposalInMergingMode: ({ regionId }) => `Region ${regionId} is frozen for a merge`,
+  RecoveryInProgress: ({ regionId }) => `an unsafe recovery of Region ${regionId} is under way`,
   ReadIndexNotReady: ({ reason }) => `it cannot read yet: ${reason}`,
   UndeterminedResult: ({ why }) => `outcome unknown, because ${doubtWords(why)}`,
 };

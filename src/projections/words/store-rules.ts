@@ -70,6 +70,14 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'After a merge, the leader gets a fresh timestamp before it computes commit timestamps, because another store may have served later reads.',
     found: (_, holds) => (holds ? 'it has one' : 'it waits for PD'),
   },
+  'raftstore/force-needs-survivors': {
+    rule: 'A forced leader needs the vote of every surviving voter, and commits an entry only when all of them have it.',
+    found: (_, holds) => (holds ? 'all survivors agree' : 'a survivor has not answered'),
+  },
+  'raftstore/recover-through-log': {
+    rule: 'Unsafe recovery takes failed stores out of a Region with a log entry, so that all survivors agree on the members.',
+    found: (_, holds) => (holds ? 'the change is in the log' : 'each survivor edits its own list'),
+  },
   'pd/liveness-by-heartbeat': {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),

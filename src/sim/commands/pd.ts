@@ -1,9 +1,10 @@
 // Commands for PD. Whether PD agrees is its own decision, which is journaled.
 
 import { must } from '../../base/assert.ts';
+import { storeNode } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { tellNode } from '../ask-node.ts';
-import { actorProblem, pdProblem } from './refusing.ts';
+import { actorProblem, nameOf, pdProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type AskPd =
@@ -14,6 +15,15 @@ export const pd: CommandTable<AskPd> = {
   pd: {
     nodes: () => [],
     refusal: ({ request }, world) => {
+      const running =
+        request.type === 'remove-failed-stores'
+          ? request.stores
+              .map(storeNode)
+              .find((node) => ['up', 'paused'].includes(world.statuses.get(node) ?? ''))
+          : undefined;
+      // A store that still runs would go on serving beside the recovered Region.
+      if (running !== undefined)
+        return `${nameOf(running)} is still running, and recovery is only for stores that are gone. If it is cut off, heal it. To give it up, stop it first: kill ${running}`;
       const heir = request.type === 'transfer-pd-leader' ? request.member : null;
       if (heir !== null && !world.statuses.has(heir)) return `PD has no member ${heir}.`;
       return (

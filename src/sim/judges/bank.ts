@@ -3,6 +3,8 @@
 
 import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import { encodeKey } from '../../tikv/mvcc/key.ts';
+import { regionHolds } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
 import { judgeOf, type Judge } from './judge.ts';
@@ -41,6 +43,12 @@ export function sameTotal(): Judge {
     says: 'Transactions never change the total of the accounts that a scene names.',
     reads: ['world/started', 'mvcc/write-written', 'mvcc/range-deleted', 'raftstore/applied'],
     memory,
+    // The total counts again once every account has been written since the recovery.
+    forget(region) {
+      if (![...accounts.keys()].some((key) => regionHolds(region, encodeKey(key)))) return;
+      for (const key of accounts.keys()) accounts.set(key, null);
+      memory.total = null;
+    },
     find({ event, id }, past) {
       if (event.type === 'world/started') {
         for (const key of event.cluster.accounts ?? []) accounts.set(key, null);
@@ -60,6 +68,7 @@ export function sameTotal(): Judge {
         if (event.writeType === 'Rollback' || isRewrite(event, past.txns.keys.get(event.key)))
           return null;
         const [startTs, commitTs] = [tsOf(event.startTs), tsOf(event.commitTs)];
+        if (past.txns.torn.has(startTs)) memory.total = null;
         if (!past.txns.txns.get(startTs)?.commit) takeLocks(past, startTs);
         take(event.key, event.writeType, event.shortValue);
         memory.change = { startTs, commitTs };

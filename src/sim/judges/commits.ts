@@ -125,12 +125,12 @@ export const quorumDurability = (): Judge =>
     says: 'A committed entry is on the disks of a majority, so any later majority includes one of them.',
     reads: ['raft/committed'],
     find({ event, id }, past) {
-      if (event.by !== 'quorum') return null;
+      if (event.by !== 'quorum' && event.by !== 'force') return null;
       const region = past.region(event.region);
       const peer = region?.peerOn(id.node);
       const entry = peer?.log.at(event.index);
       if (region === undefined || peer === undefined || entry === undefined) return null;
-      const short = notOnDisks(region, peer.conf, entry);
+      const short = (event.by === 'force' ? notOnSurvivors : notOnDisks)(region, peer.conf, entry);
       if (short === null) return null;
       const { holders, voters } = short;
       return {
@@ -154,6 +154,21 @@ export function notOnDisks(
   entry: Entry,
 ): { readonly holders: readonly string[]; readonly voters: readonly number[] } | null {
   return tooFew(region, conf.voters, entry) ?? tooFew(region, conf.votersOutgoing, entry);
+}
+
+/** A forced leader has no majority, so every surviving voter must have the entry. */
+function notOnSurvivors(
+  region: RegionPast,
+  conf: Voters,
+  entry: Entry,
+): ReturnType<typeof notOnDisks> {
+  const survivors = region.peers.filter(
+    ({ id }) => conf.voters.includes(id) || conf.votersOutgoing.includes(id),
+  );
+  const holders = survivors.filter((peer) => onDisk(peer, entry)).map(({ node }) => node);
+  return holders.length === survivors.length
+    ? null
+    : { holders, voters: survivors.map(({ id }) => id) };
 }
 
 function tooFew({ byId }: RegionPast, voters: readonly number[], entry: Entry) {

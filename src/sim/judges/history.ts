@@ -1,62 +1,14 @@
 // The history that clients saw, in the form that a linearizability checker needs: each operation with its call, its end
 // and its answer. An operation without an answer may or may not have happened.
 
-import type { Bytes } from '../../base/bytes.ts';
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { JournalRecord } from '../record.ts';
+import type { HistoryEntry, Timed } from './history-entry.ts';
+import { withoutLost } from './history-loss.ts';
+import { noteApplied, noteLoss, type AppliedOrder, type Loss } from './losses.ts';
+import type { RecordOf } from './record-of.ts';
 
-/**
- * How it ended. `ok`: as `answer` says. `fail`: it certainly did not happen. `unknown`: it may take effect at any moment
- * after its call, even after the client gave up, or never.
- */
-export type Status = 'ok' | 'fail' | 'unknown';
-
-interface Timed {
-  /** The recording's number of the operation. */
-  readonly op: number;
-  readonly client: NodeId;
-  /** Positions in the journal. An operation that ended before another was called precedes it. */
-  readonly call: number;
-  /** Null: it has not ended. */
-  readonly return: number | null;
-  readonly calledAt: Micros;
-  readonly returnedAt: Micros | null;
-  readonly status: Status;
-}
-
-/** Keys and values are byte strings; null is no value. Answers are null unless the status is `ok`. */
-export type HistoryEntry = Timed &
-  (
-    | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
-    | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }
-    /** `value` is the answer: null for no such key, and if there was no answer. */
-    | { readonly operation: 'get'; readonly key: Bytes; readonly value: Bytes | null }
-    /** Writes `value` where the key holds `expected`; `found` is what it held. */
-    | {
-        readonly operation: 'cas';
-        readonly key: Bytes;
-        readonly value: Bytes;
-        readonly expected: Bytes | null;
-        readonly succeeded: boolean | null;
-        readonly found: Bytes | null;
-      }
-    /** From `key` up to `to` (empty: no end). */
-    | {
-        readonly operation: 'delete-range';
-        readonly key: Bytes;
-        readonly to: Bytes;
-        readonly value: null;
-      }
-    /** From `key` up to `to` (empty: no end), at most `limit` pairs. */
-    | {
-        readonly operation: 'scan';
-        readonly key: Bytes;
-        readonly to: Bytes;
-        readonly limit: number;
-        readonly value: readonly (readonly [Bytes, Bytes])[] | null;
-      }
-  );
+export type { HistoryEntry, Status } from './history-entry.ts';
 
 interface Open {
   readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;
@@ -68,13 +20,18 @@ export class ClientHistory {
   readonly #entries: HistoryEntry[] = [];
   /** By client and operation. */
   readonly #open = new Map<string, Open>();
+  readonly #order: AppliedOrder = new Map();
+  readonly #losses: Loss[] = [];
 
   observe(records: readonly JournalRecord[]): void {
     for (const record of records) this.#take(record);
   }
 
-  #take({ event, id, n, at }: JournalRecord): void {
+  #take(record: JournalRecord): void {
+    const { event, id, n, at } = record;
     switch (event.type) {
+      case 'raftstore/applied':
+        return noteApplied(this.#order, record as RecordOf<typeof event.type>);
       case 'client/op-started': {
         const { op, request } = event;
         if (!isRaw(request)) return;
@@ -106,14 +63,18 @@ export class ClientHistory {
           this.#entries.push(...entriesOf(open, NO_END, null));
         }
         return;
-      default:
+      default: {
+        const loss = noteLoss(this.#order, record);
+        if (loss !== null) this.#losses.push(loss);
+      }
     }
   }
 
-  /** In the order of their calls; what is still open is unknown so far. */
+  /** In the order of their calls; what is still open is unknown so far. What an unsafe recovery lost is left out. */
   entries(): HistoryEntry[] {
     const open = [...this.#open.values()].flatMap((each) => entriesOf(each, NO_END, null));
-    return [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
+    const all = [...this.#entries, ...open].toSorted((a, b) => a.call - b.call);
+    return this.#losses.reduce(withoutLost, all);
   }
 }
 

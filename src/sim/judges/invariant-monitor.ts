@@ -18,6 +18,7 @@ import {
   type Memory,
   type Violation,
 } from './judge.ts';
+import { isExcused } from './excuses.ts';
 import { onlyGarbage } from './garbage.ts';
 import { leaseExclusivity } from './leases.ts';
 import { leaderAppendOnly, leaderCompleteness, logMatching } from './logs.ts';
@@ -118,6 +119,11 @@ export interface SavedInvariantMonitor {
 
 const isWrite = (type: EventType) => type === 'disk/write-started' || type === 'disk/durable';
 
+const isReset = (type: EventType) =>
+  type === 'raftstore/leader-forced' ||
+  type === 'raftstore/region-recreated' ||
+  type === 'raftstore/members-edited';
+
 export class InvariantMonitor {
   readonly #judges: readonly Judge[];
   readonly #past = new RaftHistory();
@@ -168,13 +174,16 @@ export class InvariantMonitor {
           const judge = judges[i]!;
           if (this.#violations.size > 0 && this.#violations.has(judge)) continue;
           const finding = judge.find(record, this.#past);
-          if (finding === null) continue;
+          if (finding === null || isExcused(finding, this.#past.txns)) continue;
           const violation = violationOf(judge, record, finding);
           this.#violations.set(judge, violation);
           found.push(violation);
         }
       }
       this.#past.take(record, type);
+      if (isReset(type))
+        for (const judge of this.#judges)
+          judge.forget?.((record as RecordOf<typeof type>).event.described);
     }
     return found;
   }

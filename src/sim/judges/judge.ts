@@ -3,6 +3,7 @@
 
 import type { Plain } from '../../base/plain.ts';
 import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
@@ -20,6 +21,8 @@ export interface Judge {
   readonly skipsReplication?: true;
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;
+  /** An unsafe recovery has taken these keys back to this Region, so what came after it may now happen differently. */
+  readonly forget?: (region: Region) => void;
   /**
    * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
    * only after all judges have seen it. A judge may have its own memory, so each serves one journal.
@@ -84,10 +87,11 @@ export function judgeOf<T extends EventType>(parts: {
   readonly reads: readonly T[];
   readonly skipsReplication?: true;
   readonly memory?: Memory;
+  readonly forget?: Judge['forget'];
   readonly find: (record: RecordOf<T>, past: RaftHistory) => Finding | null;
 }): Judge {
-  const { id, name, says, reads, skipsReplication, memory, find } = parts;
-  return { id, name, says, reads, skipsReplication, memory, find } as unknown as Judge;
+  const { id, name, says, reads, skipsReplication, memory, forget, find } = parts;
+  return { id, name, says, reads, skipsReplication, memory, forget, find } as unknown as Judge;
 }
 
 /** A node as people read it: S2. */

@@ -234,6 +234,7 @@ export function peerRoles(): Judge {
       'pd/region-learned',
     ],
     memory: { known },
+    forget: ({ id }) => void known.delete(id),
     find({ event, id }) {
       const region = 'to' in event ? event.to : event.region;
       const { confVer } = region.epoch;

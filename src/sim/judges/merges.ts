@@ -38,6 +38,10 @@ export function mergeHandover(): Judge {
       'raftstore/read-served',
     ],
     memory: { frozen, merged, rolledBack },
+    forget({ id }) {
+      merged.delete(id);
+      rolledBack.delete(id);
+    },
     find({ event, id }) {
       const { node } = id;
       switch (event.type) {

@@ -2,14 +2,16 @@
 // entries that every peer stored and applied long ago.
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
-import type { NodeId, PeerId, RegionId } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
+import { forgetVersions } from './excuses.ts';
+import { noteApplied, noteLoss, type AppliedOrder } from './losses.ts';
 import { Indexed } from './indexed.ts';
 import type { RecordOf } from './record-of.ts';
-import { PeerPast, type Entry, type Voters } from './peer-past.ts';
+import { PeerPast, sameEntry, type Entry, type Voters } from './peer-past.ts';
 import { newTxnsPast, takeRequest, takeTxn, type TxnsPast } from './txn-past.ts';
 
 /** The first that was ever seen committed at an index. */
@@ -111,6 +113,20 @@ export class RegionPast {
       this.applied.put(index, { term, digest, state, by });
   }
 
+  /** An unsafe recovery has made this survivor's log the only one. `kept` is the last applied entry that it has. */
+  goOnFrom(survivor: PeerPast, kept: number): void {
+    const { committed, leaders } = this;
+    let index = Math.max(survivor.committed, committed.base) + 1;
+    const isKept = (known?: Committed, own?: Entry) => known && own && sameEntry(known.entry, own);
+    while (isKept(committed.at(index), survivor.log.at(index))) index += 1;
+    if (committed.base > survivor.committed) committed.reset(survivor.committed);
+    else committed.cut(index);
+    this.applied.cut(kept + 1);
+    this.reached = kept;
+    for (const term of leaders.keys()) if (term >= survivor.term) leaders.delete(term);
+    this.lastLed = Math.min(this.lastLed, survivor.term);
+  }
+
   /** Everything up to `index` of this peer's log is committed; what is new in that is kept. */
   commit(peer: PeerPast, index: number, by: RecordId): void {
     const { committed } = this;
@@ -155,21 +171,24 @@ export interface SavedRaftHistory {
   readonly regions: ReadonlyMap<RegionId, RegionPast>;
   readonly onNode: ReadonlyMap<NodeId, PeerPast[]>;
   readonly txns: TxnsPast;
+  readonly order: AppliedOrder;
 }
 
 export class RaftHistory {
   txns: TxnsPast = newTxnsPast();
+  #order: AppliedOrder = new Map();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
   /** The last one that was asked for: several judges ask for the same at each record. */
   #lastRegion: RegionPast | undefined;
 
   save(): SavedRaftHistory {
-    return { regions: this.#regions, onNode: this.#onNode, txns: this.txns };
+    return { regions: this.#regions, onNode: this.#onNode, txns: this.txns, order: this.#order };
   }
 
   /** Takes over what `save` gave, after a structured clone: every object gets its class back. */
-  load({ regions, onNode, txns }: SavedRaftHistory): void {
+  load({ regions, onNode, txns, order }: SavedRaftHistory): void {
+    this.#order = order;
     this.txns = txns;
     this.#lastRegion = undefined;
     for (const [id, region] of regions) {
@@ -241,6 +260,7 @@ export class RaftHistory {
       }
       case 'raftstore/applied': {
         const { event } = record as RecordOf<typeof type>;
+        noteApplied(this.#order, record as RecordOf<typeof type>);
         return this.region(event.region)?.takeApplied(event, id);
       }
       default:
@@ -250,7 +270,16 @@ export class RaftHistory {
 
   #takeRare(record: JournalRecord): void {
     const { event, id } = record;
+    const loss = noteLoss(this.#order, record);
+    if (loss !== null) forgetVersions(this.txns, loss);
     switch (event.type) {
+      case 'raftstore/leader-forced': {
+        const region = this.region(event.region);
+        const survivor = region?.peerOn(id.node);
+        if (region === undefined || survivor === undefined) return;
+        for (const store of event.failed) this.#leave(region.id, storeNode(store));
+        return region.goOnFrom(survivor, loss?.kept ?? region.reached);
+      }
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);
       case 'node/killed':
@@ -291,7 +320,7 @@ export class RaftHistory {
       case 'mvcc/lock-removed':
       case 'mvcc/range-deleted':
       case 'mvcc/write-written':
-        if (this.isFirst(event.region, id.node)) takeTxn(this.txns, event, id);
+        if (this.isFirst(event.region, id.node)) takeTxn(this.txns, record);
         return;
       case 'mvcc/key-read':
       case 'txn/rolled-back':
@@ -299,7 +328,7 @@ export class RaftHistory {
       case 'pd/safe-point-moved':
       case 'client/txn-begun':
       case 'client/txn-ended':
-        return takeTxn(this.txns, event, id);
+        return takeTxn(this.txns, record);
       default:
     }
   }

@@ -53,6 +53,9 @@ export function leadersDisjoint(): Judge {
     says: 'For each key, only one Region of a version has a leader.',
     reads: [...RANGE_EVENTS, 'raft/became-leader'],
     memory: { held: atlas.held, led },
+    forget(region) {
+      for (const [id, other] of led) if (regionsOverlap(other.region, region)) led.delete(id);
+    },
     find({ event, id }) {
       if (event.type !== 'raft/became-leader') {
         atlas.take({ event, id } as Parameters<Atlas['take']>[0]);
@@ -117,6 +120,7 @@ export function epochRange(): Judge {
       'pd/region-learned',
     ],
     memory: { known },
+    forget: ({ id }) => void known.delete(id),
     find({ event, id }) {
       const told =
         event.type === 'raftstore/region-split'
@@ -139,6 +143,9 @@ export function splitConservation(): Judge {
     says: 'The parts of a split cover exactly the old Region, and are the same on every store.',
     reads: ['raftstore/region-split'],
     memory: { made },
+    forget({ id }) {
+      for (const place of made.keys()) if (place.startsWith(`${id} `)) made.delete(place);
+    },
     find({ event, id }) {
       const { from, regions, region, index } = event;
       const facts = { region, index, regions: regions.map((part) => part.id) };

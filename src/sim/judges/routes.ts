@@ -43,6 +43,7 @@ export function routeMonotonic(): Judge {
       'pd/bootstrapped',
       'pd/region-learned',
       'pd/state-loaded',
+      'pd/regions-forgotten',
       'disk/write-started',
       'disk/durable',
       'node/killed',
@@ -63,6 +64,16 @@ export function routeMonotonic(): Judge {
             event.regions.map(({ region, term }) => [region.id, { region, term, by: id }]),
           );
           return null;
+        case 'pd/regions-forgotten': {
+          const without = (tree: Tree) =>
+            new Map([...tree].filter(([each]) => !event.regions.includes(each)));
+          memory.tree = without(memory.tree);
+          memory.disk = without(memory.disk);
+          memory.staged = memory.staged.filter(
+            ({ known }) => !event.regions.includes(known.region.id),
+          );
+          return null;
+        }
         case 'disk/write-started':
           if (id.node === PD_NODE)
             memory.staged = memory.staged.map((each) => named(each, event.write));

@@ -5,7 +5,7 @@
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
-import type { LoomEvent } from '../record.ts';
+import type { JournalRecord, LoomEvent } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 
 export type Told<T extends LoomEvent['type']> = Extract<LoomEvent, { readonly type: T }>;
@@ -20,6 +20,8 @@ export interface LockPast {
   /** Null: longer than a lock holds, or none. */
   readonly value: Bytes | null;
   readonly by: RecordId;
+  /** The place of that record in the journal. */
+  readonly n: number;
 }
 
 /** A record of the column family `write`. */
@@ -32,6 +34,8 @@ export interface WritePast {
   /** The transaction that began at `ts` is rolled back here, and this record says it too. */
   readonly hasRollback: boolean;
   readonly by: RecordId;
+  /** The place of that record in the journal. */
+  readonly n: number;
 }
 
 /** The latest read that has returned one version; `startTs` null: the key did not exist. */
@@ -82,6 +86,8 @@ export interface TxnsPast {
   readonly txns: Map<Ts, TxnPast>;
   /** Versions that no read at or after it needs may be gone. */
   safePoint: Ts;
+  /** Transactions of which an unsafe recovery has lost a lock or a record. */
+  readonly torn: Set<Ts>;
 }
 
 /** Transactions and records of a key that are remembered; the oldest are forgotten first. */
@@ -93,6 +99,7 @@ export const newTxnsPast = (): TxnsPast => ({
   keys: new Map(),
   txns: new Map(),
   safePoint: 0,
+  torn: new Set(),
 });
 
 export function keyPast(past: TxnsPast, key: Bytes): KeyPast {
@@ -133,15 +140,15 @@ function txnPast(past: TxnsPast, startTs: Ts): TxnPast {
 }
 
 /** Records an event. A change to versions counts only on the replica that applies it first; RaftHistory ensures that. */
-export function takeTxn(past: TxnsPast, event: LoomEvent, by: RecordId): void {
+export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): void {
   switch (event.type) {
     case 'mvcc/lock-written':
-      return lockWritten(past, event, by);
+      return lockWritten(past, event, by, n);
     case 'mvcc/lock-removed':
       keyPast(past, event.key).lock = null;
       return;
     case 'mvcc/write-written':
-      return writeWritten(past, event, by);
+      return writeWritten(past, event, by, n);
     case 'mvcc/range-deleted':
       for (const key of past.keys.keys()) if (isInRange(key, event)) past.keys.delete(key);
       return;
@@ -183,10 +190,15 @@ export function takeRequest(past: TxnsPast, request: TxnRequest): void {
 /** What a store answers about a transaction that will never commit. */
 const ROLLED_BACK: ReadonlySet<string> = new Set(['TtlExpire', 'LockNotExist', 'RolledBack']);
 
-function lockWritten(past: TxnsPast, event: Told<'mvcc/lock-written'>, by: RecordId): void {
+function lockWritten(
+  past: TxnsPast,
+  event: Told<'mvcc/lock-written'>,
+  by: RecordId,
+  n: number,
+): void {
   const { key, primary, lockType: type, useAsyncCommit: isAsync, shortValue: value } = event;
   const [startTs, forUpdateTs] = [tsOf(event.startTs), tsOf(event.forUpdateTs)];
-  keyPast(past, key).lock = { startTs, type, primary, forUpdateTs, isAsync, value, by };
+  keyPast(past, key).lock = { startTs, type, primary, forUpdateTs, isAsync, value, by, n };
   const txn = txnPast(past, startTs);
   txn.forUpdateTs = Math.max(txn.forUpdateTs, forUpdateTs);
   txn.primary = primary;
@@ -196,12 +208,17 @@ function lockWritten(past: TxnsPast, event: Told<'mvcc/lock-written'>, by: Recor
   else if (key === primary) txn.secondaries = event.secondaries;
 }
 
-function writeWritten(past: TxnsPast, event: Told<'mvcc/write-written'>, by: RecordId): void {
+function writeWritten(
+  past: TxnsPast,
+  event: Told<'mvcc/write-written'>,
+  by: RecordId,
+  n: number,
+): void {
   const { key, writeType: type, protected: isProtected, overlappedRollback: hasRollback } = event;
   const [ts, startTs] = [tsOf(event.commitTs), tsOf(event.startTs)];
   const known = keyPast(past, key);
   if (hasRollback) txnPast(past, ts).rollback ??= { key, by };
-  put(known.writes, { ts, startTs, type, isProtected, hasRollback, by });
+  put(known.writes, { ts, startTs, type, isProtected, hasRollback, by, n });
   const txn = txnPast(past, startTs);
   if (type === 'Rollback') {
     txn.rollback ??= { key, by };

@@ -200,6 +200,10 @@ export class Calls {
       case 'RegionNotInitialized':
         yield* this.backOff('regionNotInitialized', refused(error.type));
         return true;
+      case 'RecoveryInProgress':
+        yield { type: 'invalidate', regionId: region.id, reason: error.type };
+        yield* this.backOff('regionScheduling', refused(error.type));
+        return false;
       case 'ReadIndexNotReady':
       case 'ProposalInMergingMode':
         yield* this.backOff('regionScheduling', refused(error.type));

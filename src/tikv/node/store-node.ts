@@ -166,6 +166,7 @@ export class StoreNode implements Node {
   step(input: NodeInput): NodeOutput {
     this.#out.now = input.now;
     this.#take(input);
+    if (this.#store.recovery.isActive) this.#pd.recover();
     if (this.#store.hasNews) this.#follow();
     const output = this.#out.take();
     this.#watch.onOutput(output, this.#store);

@@ -103,6 +103,10 @@ export class StorePd {
 
   /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
+    if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
+      this.#options.store.recovery.onOrder(answer.recovery);
+      return true;
+    }
     if (answer.type === 'alloc-id') {
       this.#onId(call, answer.id);
       return true;
@@ -178,6 +182,14 @@ export class StorePd {
     const { store, storeId } = this.#options;
     this.#ask({ type: 'store-heartbeat', store: storeId, stats: store.stats() });
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
+  }
+
+  /** Moves an unsafe recovery on. Its report does not wait for the next heartbeat. */
+  recover(): void {
+    const { store, storeId } = this.#options;
+    const report = store.recovery.advance();
+    if (report !== null)
+      this.#ask({ type: 'store-heartbeat', store: storeId, stats: store.stats(), report });
   }
 
   #heartbeatsOfRegions(): void {

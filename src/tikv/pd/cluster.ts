@@ -6,7 +6,7 @@ import type { Rng } from '../../base/rng.ts';
 import { equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
-import type { PeerId, StoreId } from '../ids.ts';
+import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { Region } from '../raftstore/region.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
@@ -29,6 +29,7 @@ import {
   StoreList,
   type KnownStore,
 } from './stores.ts';
+import { RECOVERY_TIMER, UnsafeRecovery } from './unsafe-recovery.ts';
 
 const STORES_TIMER = 'stores';
 
@@ -53,6 +54,7 @@ export type SavedCluster = ReturnType<RaftCluster['save']>;
 export class RaftCluster {
   readonly #parts: ClusterParts;
   readonly coordinator: Coordinator;
+  readonly recovery: UnsafeRecovery;
   stores: StoreList;
   regions: RegionTree;
   #config: PdConfig;
@@ -68,8 +70,20 @@ export class RaftCluster {
     const stores = () => this.stores;
     const regions = () => this.regions;
     const places = { stores, regions, config: () => this.#config };
+    const isHalted = () => this.recovery.isRunning;
+    this.recovery = new UnsafeRecovery(
+      {
+        sink,
+        stores: () => this.stores.all(),
+        regions: () => this.regions.all(),
+        bury: (store) => this.#putStore({ ...store, membership: 'Removed' }),
+        forget: (ids) => this.#forget(ids),
+        newId: newPeerId,
+      },
+      saved?.recovery,
+    );
     this.coordinator = new Coordinator(
-      { sink, settings, rng, broken, newPeerId, ...places },
+      { sink, settings, rng, broken, newPeerId, isHalted, ...places },
       saved?.coordinator,
     );
   }
@@ -212,6 +226,12 @@ export class RaftCluster {
     return null;
   }
 
+  #forget(regions: readonly RegionId[]): void {
+    for (const id of regions) this.regions.forget(id);
+    this.#parts.sink.emit({ type: 'pd/regions-forgotten', regions });
+    this.#parts.write(regions.map(dropRegion));
+  }
+
   #measure(beat: RegionHeartbeat): void {
     const known = this.regions.byId(beat.region.id);
     if (known === null) return;
@@ -228,6 +248,7 @@ export class RaftCluster {
 
   /** Why ids are refused; null if the Region may be split as its leader describes it. */
   splitProblem({ id, epoch }: Region): string | null {
+    if (this.recovery.isRunning) return 'an unsafe recovery is running';
     const known = this.regions.byId(id);
     if (known === null) return `Region ${id} is unknown`;
     const { version, confVer } = known.region.epoch;
@@ -261,6 +282,8 @@ export class RaftCluster {
 
   #carryOut(command: PdCommand): string | null {
     if (isOperatorCommand(command)) {
+      if (this.recovery.isRunning)
+        return 'PD starts no operator while an unsafe recovery is running.';
       const made = this.coordinator.operatorFor(command);
       return typeof made === 'string' ? sentence(made) : this.coordinator.operators.add(made);
     }
@@ -272,6 +295,14 @@ export class RaftCluster {
       // A group's leader carries this out before it gets here.
       case 'transfer-pd-leader':
         return 'PD has only one member, so no other can lead. Start a cluster with: pds 3';
+      case 'remove-failed-stores':
+      case 'abort-recovery': {
+        const problem = this.recovery.command(command);
+        if (problem === null)
+          for (const { region } of this.regions.all())
+            this.coordinator.operators.cancel(region.id, 'an unsafe recovery is running');
+        return problem;
+      }
       case 'delete-store':
         return this.#deleteStore(command.store);
       case 'cancel-delete-store':
@@ -365,8 +396,9 @@ export class RaftCluster {
 
   /** False: this is another part's timer. */
   onTimer(name: string): boolean {
-    if (name !== STORES_TIMER) return this.coordinator.onTimer(name);
-    this.#watchStores();
+    if (name === RECOVERY_TIMER) this.recovery.onTimeout();
+    else if (name === STORES_TIMER) this.#watchStores();
+    else return this.coordinator.onTimer(name);
     return true;
   }
 
@@ -376,6 +408,7 @@ export class RaftCluster {
       regions: this.regions.save(),
       config: this.#config.save(),
       coordinator: this.coordinator.save(),
+      recovery: this.recovery.save(),
     };
   }
 }

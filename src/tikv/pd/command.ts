@@ -58,7 +58,16 @@ export interface RegionTarget {
   readonly role: RuleRole;
 }
 
+export type RecoveryCommand =
+  | {
+      readonly type: 'remove-failed-stores';
+      readonly stores: readonly StoreId[];
+      readonly timeout: Micros;
+    }
+  | { readonly type: 'abort-recovery' };
+
 export type PdCommand =
+  | RecoveryCommand
   | ConfigCommand
   /** PD's leader hands over to this member. Null: to any other. */
   | { readonly type: 'transfer-pd-leader'; readonly member: NodeId | null }

@@ -39,6 +39,8 @@ export interface CoordinatorParts {
   readonly regions: () => RegionTree;
   readonly config: () => PdConfig;
   readonly newPeerId: () => PeerId | null;
+  /** An unsafe recovery is running. */
+  readonly isHalted: () => boolean;
 }
 
 export type SavedCoordinator = ReturnType<Coordinator['save']>;
@@ -167,6 +169,7 @@ export class Coordinator {
    * (PD: prepare_checker.go)
    */
   #prepared(): boolean {
+    if (this.#parts.isHalted()) return false;
     if (this.#isPrepared) return true;
     const all = this.#parts.regions().all();
     const heard = all.filter(({ leader }) => leader !== null);

@@ -7,6 +7,7 @@ import type { PdCommand } from './command.ts';
 import type { RegionAndLeader, SplitIds, StoreInfo, StoreStats } from './message.ts';
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
+import type { RecoveryStage, StorePlan } from './recovery-plan.ts';
 import type { Verdict } from './rules.ts';
 import type { StoreLimit } from './store-limit.ts';
 
@@ -119,6 +120,16 @@ export type PdEvent =
       readonly type: 'pd/config-changed';
       readonly limits: readonly StoreLimit[];
     } & Placement)
+  /** An unsafe recovery entered a stage. `plans` says what each surviving store has to do in it. */
+  | {
+      readonly type: 'pd/recovery-stage';
+      readonly stage: RecoveryStage;
+      readonly failed: readonly StoreId[];
+      readonly plans: readonly StorePlan[];
+      readonly error: FixedText | null;
+    }
+  /** During an unsafe recovery, PD forgot these Regions, because only failed stores knew them in that state. */
+  | { readonly type: 'pd/regions-forgotten'; readonly regions: readonly RegionId[] }
   /** PD refused a command. */
   | {
       readonly type: 'pd/command-refused';

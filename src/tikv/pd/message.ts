@@ -4,6 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ConfChangeType } from '../raft/conf-change.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
+import type { RecoveryOrder, StoreReport } from '../raftstore/recovery.ts';
 import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
 
 export interface StoreInfo {
@@ -92,7 +93,12 @@ export type PdCall =
   | { readonly type: 'get-region-by-id'; readonly regionId: RegionId }
   | { readonly type: 'alloc-id' }
   | { readonly type: 'tso'; readonly count: number }
-  | { readonly type: 'store-heartbeat'; readonly store: StoreId; readonly stats: StoreStats }
+  | {
+      readonly type: 'store-heartbeat';
+      readonly store: StoreId;
+      readonly stats: StoreStats;
+      readonly report?: StoreReport;
+    }
   | ({ readonly type: 'region-heartbeat' } & RegionHeartbeat)
   /** Ids for `count` new Regions, which will be split off this one. */
   | { readonly type: 'ask-batch-split'; readonly region: Region; readonly count: number }
@@ -131,7 +137,7 @@ export type PdAnswer =
   | { readonly type: 'alloc-id'; readonly id: number }
   /** The last timestamp of the batch; the caller owns `count` up to and including it. */
   | { readonly type: 'tso'; readonly timestamp: number; readonly count: number }
-  | { readonly type: 'store-heartbeat' }
+  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }
   | { readonly type: 'report-batch-split' }

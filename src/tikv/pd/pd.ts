@@ -195,7 +195,12 @@ export class PlacementDriver {
       }
       case 'store-heartbeat': {
         const reason = this.#cluster.onStoreHeartbeat(call.store, call.stats);
-        return reason === null ? now({ type: call.type }) : refused(reason);
+        if (reason !== null) return refused(reason);
+        const recovery = this.#cluster.recovery.onHeartbeat(call.store, call.report);
+        // No store may act on a plan while a power loss could still bring the failed stores back.
+        return recovery === null
+          ? now({ type: call.type })
+          : { answer: { type: call.type, recovery }, write: this.#lastWrite };
       }
       // PD has nothing to say to a heartbeat unless it wants something: then it sends an order.
       case 'region-heartbeat': {

@@ -91,6 +91,11 @@ export class RegionTree {
     return averageOf(this.#taken, this.size);
   }
 
+  forget(regionId: RegionId): void {
+    const known = this.#regions.get(regionId);
+    if (known !== undefined) this.#remove(known.region);
+  }
+
   #remove(region: Region): void {
     const known = this.#regions.get(region.id);
     if (known !== undefined) this.#count(known.flow, -1);

@@ -44,7 +44,7 @@ function firstUnappliedConfChange({ log }: Raft): number {
   return log.findConfChange(log.applied + 1, log.committed + 1);
 }
 
-function campaign(raft: Raft, kind: Campaign): void {
+export function campaign(raft: Raft, kind: Campaign): void {
   const pre = kind === 'pre-election';
   if (pre) becomePreCandidate(raft);
   else becomeCandidate(raft);
@@ -97,7 +97,7 @@ export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost'
   return result;
 }
 
-function win(raft: Raft): void {
+export function win(raft: Raft): void {
   if (raft.role === 'PreCandidate') return campaign(raft, 'election');
   becomeLeader(raft);
   openTerm(raft);

@@ -16,7 +16,14 @@ export interface LoggedEntry {
 }
 
 /** By what a commit index moved. */
-export type CommitBasis = 'quorum' | 'leader' | 'vote' | 'snapshot' | 'read-index' | 'merge';
+export type CommitBasis =
+  | 'quorum'
+  | 'leader'
+  | 'vote'
+  | 'snapshot'
+  | 'read-index'
+  | 'force'
+  | 'merge';
 
 export type RaftEvent = Happening & { readonly region: number };
 

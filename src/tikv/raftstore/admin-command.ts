@@ -13,6 +13,7 @@ import {
   mergeWords,
   type MergeCommand,
 } from './merge.ts';
+import type { HashCommand } from './consistency.ts';
 import { decodePeer, encodePeer } from './region-codec.ts';
 import type { Peer } from './region.ts';
 import type { SplitRequest } from './split.ts';
@@ -25,6 +26,7 @@ export interface PeerChange {
 /** What an entry carries. */
 export type AdminCommand =
   | MergeCommand
+  | HashCommand
   /** Entries up to `compactIndex` are given up. */
   | { readonly type: 'compact-log'; readonly compactIndex: number; readonly compactTerm: number }
   /** None: leave the joint configuration; one: a simple change; two or more: enter a joint configuration. */
@@ -56,6 +58,7 @@ export type AdminRequest =
   | { readonly type: 'transfer-leader'; readonly to: StoreId }
   | { readonly type: 'change-peer'; readonly changes: readonly WantedChange[] }
   | ({ readonly type: 'split' } & WantedSplit)
+  | { readonly type: 'consistency-check' }
   /** A follower asks its leader for a snapshot of everything. */
   | { readonly type: 'request-snapshot' };
 
@@ -72,10 +75,15 @@ const TYPES: readonly ConfChangeType[] = ['AddNode', 'RemoveNode', 'AddLearnerNo
 const COMPACT_LOG = 1;
 const CHANGE_PEER = 2;
 const BATCH_SPLIT = 3;
+const COMPUTE_HASH = 4;
+const VERIFY_HASH = 5;
 const MERGE = 16;
 
 export function encodeAdmin(command: AdminCommand): Bytes {
   if (isMergeCommand(command)) return varint(MERGE) + encodeMerge(command);
+  if (command.type === 'compute-hash') return varint(COMPUTE_HASH);
+  if (command.type === 'verify-hash')
+    return varint(VERIFY_HASH) + varint(command.index) + varint(command.hash);
   if (command.type === 'compact-log')
     return varint(COMPACT_LOG) + varint(command.compactIndex) + varint(command.compactTerm);
   if (command.type === 'batch-split') {
@@ -103,6 +111,9 @@ function decodeSplit(reader: ByteReader): SplitRequest {
 export function decodeAdmin(reader: ByteReader): AdminCommand {
   const kind = reader.varint();
   if (kind === MERGE) return decodeMerge(reader);
+  if (kind === COMPUTE_HASH) return { type: 'compute-hash' };
+  if (kind === VERIFY_HASH)
+    return { type: 'verify-hash', index: reader.varint(), hash: reader.varint() };
   if (kind === COMPACT_LOG) {
     const compactIndex = reader.varint();
     return { type: 'compact-log', compactIndex, compactTerm: reader.varint() };
@@ -123,6 +134,8 @@ export function decodeAdmin(reader: ByteReader): AdminCommand {
 /** `+s4 -s1`: the command in a few words. */
 export function adminWords(command: AdminCommand): string {
   if (isMergeCommand(command)) return mergeWords(command);
+  if (command.type === 'compute-hash') return 'hash';
+  if (command.type === 'verify-hash') return `hash of ${command.index}`;
   if (command.type === 'compact-log') return `compact to ${command.compactIndex}`;
   if (command.type === 'batch-split')
     return `+${command.requests.map(({ newRegionId }) => `r${newRegionId}`).join(' +')}`;

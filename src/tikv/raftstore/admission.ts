@@ -36,6 +36,7 @@ export function admit(context: RequestContext, here: Here): Admission {
     peer.disturb();
     return no({ type: 'NotLeader', regionId, leader: peer.leader });
   }
+  if (peer.force !== null) return no({ type: 'RecoveryInProgress', regionId });
   if (!peer.storage.initialized) return no({ type: 'RegionNotInitialized', regionId });
   if (peer.installing)
     return no({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });

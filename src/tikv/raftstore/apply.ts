@@ -16,6 +16,7 @@ import { applyMerge, type MergeExec } from './apply-merge.ts';
 import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
+import { hashOfReplica, type Computed, type HashCommand } from './consistency.ts';
 import type { Engines, RaftApplyState } from './engines.ts';
 import type { DescribedEntry, RaftstoreEvent } from './event.ts';
 import { isMergeCommand, type CommitMerge, type MergeCommand } from './merge.ts';
@@ -128,6 +129,8 @@ export class Applier {
   readonly #broken: { readonly rules: readonly string[] };
   readonly #peerWithoutData: (regionId: RegionId) => PeerId | null;
   readonly #merges: { isReady(command: CommitMerge): boolean };
+  /** The hash of the last ComputeHash, which only memory holds. */
+  computed: Computed | null = null;
   /** Within `apply`: how far it has come. */
   #state: RaftApplyState = UNINITIALIZED_APPLY_STATE;
 
@@ -231,6 +234,7 @@ export class Applier {
     const region = this.#engines.region(this.#regionId);
     const { epoch, ops, admin } = commandOf(entry);
     if (admin?.type === 'compact-log') return this.#compact(admin.compactIndex, admin.compactTerm);
+    if (admin?.type === 'compute-hash' || admin?.type === 'verify-hash') return this.#hash(admin);
     if (admin?.type === 'batch-split') return this.#split(epoch, admin);
     if (admin !== undefined && isMergeCommand(admin)) return this.#merge(epoch, admin);
     if (admin !== undefined) return this.#changePeers(epoch, admin.changes);
@@ -244,6 +248,25 @@ export class Applier {
     }
     for (let i = 0; i < ops.length; i++) this.#change(ops[i]!);
     this.#observer.onApplied(this.#regionId, ops);
+    return DONE;
+  }
+
+  /** A replica that has restarted since ComputeHash has nothing to compare. */
+  #hash(command: HashCommand): ApplyResult {
+    const region = this.#engines.region(this.#regionId);
+    if (command.type === 'compute-hash') {
+      const hash = hashOfReplica(region, measure(this.#engines.kv, region).digest);
+      this.computed = { index: this.#state.appliedIndex, hash, isNew: true };
+    } else if (this.computed?.index === command.index) {
+      const [{ index, hash }, leaderHash] = [this.computed, command.hash];
+      this.#sink.emit({
+        type: 'raftstore/hash-verified',
+        region: region.id,
+        index,
+        hash,
+        leaderHash,
+      });
+    }
     return DONE;
   }
 

@@ -21,6 +21,8 @@ const EPOCHS: Readonly<
   Record<AdminCommand['type'], readonly [needs: EpochHalves, changes: EpochHalves]>
 > = {
   'compact-log': [NEITHER, NEITHER],
+  'compute-hash': [NEITHER, NEITHER],
+  'verify-hash': [NEITHER, NEITHER],
   'change-peer': [CONF_VER, CONF_VER],
   'batch-split': [BOTH, VERSION],
   'prepare-merge': [BOTH, BOTH],

@@ -3,8 +3,10 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { LoggedEntry } from '../raft/event.ts';
+import type { ConsistencyEvent } from './consistency.ts';
 import type { KeySpace } from './key-space.ts';
 import type { RegionError } from './message.ts';
+import type { RecoveryEvent } from './recovery.ts';
 import type { Region } from './region.ts';
 import type { Verdict } from './rules.ts';
 import type { StaleState } from './stale-state.ts';
@@ -50,6 +52,8 @@ export interface DescribedEntry extends LoggedEntry {
 }
 
 export type RaftstoreEvent =
+  | RecoveryEvent
+  | ConsistencyEvent
   /** A store started, with these Regions on its disk. */
   | {
       readonly type: 'raftstore/store-started';
@@ -274,7 +278,7 @@ export type RaftstoreEvent =
       readonly type: 'raftstore/peer-destroyed';
       readonly region: RegionId;
       readonly peer: PeerId;
-      readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged';
+      readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged' | 'outdated';
     }
   // Snapshots
   /** The leader began to build a snapshot for the peer `to`. It is ready after `microseconds`. */

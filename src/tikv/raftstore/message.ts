@@ -165,6 +165,7 @@ export type RegionError =
   | { readonly type: 'RaftEntryTooLarge'; readonly size: number; readonly limit: number }
   | { readonly type: 'RegionNotInitialized'; readonly regionId: RegionId }
   | { readonly type: 'ProposalInMergingMode'; readonly regionId: RegionId }
+  | { readonly type: 'RecoveryInProgress'; readonly regionId: RegionId }
   | { readonly type: 'ReadIndexNotReady'; readonly reason: FixedText }
   | { readonly type: 'UndeterminedResult'; readonly why: WriteDoubt };
 

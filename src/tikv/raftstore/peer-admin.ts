@@ -23,6 +23,7 @@ import type { DiskUsage } from './disk-usage.ts';
 import type { PeerHeartbeats } from './peer-heartbeats.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
+import type { Force } from './recovery.ts';
 import { peerOn, type Peer, type Region, type RegionEpoch } from './region.ts';
 import { confVerCurrent, epochCurrent, transferReady } from './rules.ts';
 import { checkSplit, halfKey, splitLimits } from './split-check.ts';
@@ -51,6 +52,7 @@ export interface AdministeredPeer {
   readonly admin: PeerAdmin;
   readonly epochChecker: CmdEpochChecker;
   readonly heartbeats: PeerHeartbeats;
+  readonly force: Force | null;
   readonly merge: { readonly isFrozen: boolean };
   propose(data: Bytes, tag: number): Place;
   proposeChange(changes: readonly PeerChange[], context: Bytes): Place;
@@ -164,6 +166,8 @@ export class PeerAdmin {
   propose(admin: AdminCommand): string | null {
     const peer = this.#peer;
     if (peer.merge.isFrozen && admin.type !== 'rollback-merge') return 'the Region is being merged';
+    if (peer.force !== null && admin.type !== 'change-peer' && admin.type !== 'rollback-merge')
+      return 'an unsafe recovery is under way';
     const conflict = peer.epochChecker.conflict(epochNeeds(admin.type), peer.term);
     if (conflict !== null) return `entry ${conflict} will change the Region first`;
     // Members may change on a full disk: that may bring room. And a frozen Region must get to the end of its merge.

@@ -147,4 +147,4 @@ export interface Changing {
 }
 
 /** Why a peer has to go. */
-export type Doom = 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged';
+export type Doom = 'removed' | 'replaced' | 'told' | 'forgotten' | 'outdated' | 'merged';

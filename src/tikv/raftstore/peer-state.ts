@@ -33,6 +33,7 @@ import { PeerHeartbeats } from './peer-heartbeats.ts';
 import { PeerMerge } from './peer-merge.ts';
 import { PeerReads } from './peer-reads.ts';
 import { ProposalQueue, type Proposal } from './proposals.ts';
+import type { Force } from './recovery.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
 import { createsPeers } from './route-raft-message.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
@@ -76,6 +77,8 @@ export abstract class PeerState {
   protected urgentIndex: number | null;
   /** A leader's `standingOf` when its store last looked and waited for nothing else. 0: it looks after every step. */
   seenAt: number;
+  /** Not null during an unsafe recovery that forces it to lead. */
+  force: Force | null;
 
   constructor(options: PeerOptions, state?: Saved) {
     this.options = options;
@@ -114,6 +117,8 @@ export abstract class PeerState {
     this.heartbeats = new PeerHeartbeats(state?.heartbeats);
     this.compacted = [...(state?.compacted ?? [])];
     this.seenAt = state?.seenAt ?? 0;
+    this.force = state?.force ? { ...state.force } : null;
+    this.applier.computed = state?.computed ?? null;
     this.urgentIndex = state?.urgentIndex ?? null;
   }
 
@@ -518,6 +523,8 @@ export abstract class PeerState {
       changing: this.changing === null ? null : { ...this.changing, rest: [...this.changing.rest] },
       compacted: [...this.compacted],
       seenAt: this.seenAt,
+      force: this.force && { ...this.force },
+      computed: this.applier.computed,
       urgentIndex: this.urgentIndex,
       epochs: this.epochChecker.save(),
       hibernation: this.hibernation.save(),

@@ -30,6 +30,7 @@ import {
 
 import type { MergeExec } from './apply-merge.ts';
 import type { ApplyResult, SlowExec } from './apply.ts';
+import type { Computed } from './consistency.ts';
 import { PeerState } from './peer-state.ts';
 
 type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
@@ -71,10 +72,17 @@ export class PeerFsm extends PeerState {
     if (this.isLeader) this.stale.heard();
     else this.stale.silent(this.options.sink.now);
     this.reads.tick();
+    if (this.applier.computed?.isNew === true) this.#verifyHash(this.applier.computed);
     this.handleReady();
     const next = this.hibernation.afterTick();
     if (next === 'ask') this.sayBeside('hibernate-request');
     else if (next === 'sleep') this.tell({ type: 'raftstore/hibernated' });
+  }
+
+  /** The leader logs its own hash, for every replica to compare. */
+  #verifyHash({ index, hash }: Computed): void {
+    this.applier.computed = { index, hash, isNew: false };
+    if (this.isLeader) this.admin.propose({ type: 'verify-hash', index, hash });
   }
 
   /** Now and then, while the Region sleeps. */

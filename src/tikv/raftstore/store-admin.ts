@@ -70,6 +70,7 @@ export class StoreAdmin {
       return 'the Region is being merged';
     if (request.type === 'request-snapshot') return peer.requestSnapshot();
     if (!peer.isLeader) return 'it is not the leader of the Region';
+    if (request.type === 'consistency-check') return peer.admin.propose({ type: 'compute-hash' });
     if (request.type === 'compact-log') return peer.admin.compact(request.index);
     if (request.type === 'transfer-leader') return peer.admin.transferLeader(request.to);
     if (request.type === 'split') return peer.admin.wantSplit(request);

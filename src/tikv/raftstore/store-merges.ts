@@ -157,7 +157,7 @@ export class StoreMerges implements MergeDesk {
   #destroy(source: PeerFsm): void {
     source.destroy('merged');
     this.#remove(source);
-    this.#store.burials.bury(source.regionId, source.me);
+    this.#store.burials.bury(source.regionId, source.me, this.#parts.broken.rules);
   }
 
   #remove({ regionId }: PeerFsm): void {
@@ -210,7 +210,7 @@ export class StoreMerges implements MergeDesk {
     if (me !== undefined) {
       const { id: region } = source;
       sink.emit({ type: 'raftstore/peer-destroyed', region, peer: me.id, reason: 'merged' });
-      this.#store.burials.bury(region, me);
+      this.#store.burials.bury(region, me, broken.rules);
     }
     if (!keepsMaxTs(true, broken.rules)) this.#grown.push(target);
   }

@@ -42,6 +42,7 @@ import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
 import { StoreAdmin } from './store-admin.ts';
 import { StoreMerges } from './store-merges.ts';
+import { StoreRecovery } from './store-recovery.ts';
 import { statsOf } from './store-stats.ts';
 import { StoreSplits } from './store-splits.ts';
 import {
@@ -95,6 +96,7 @@ export class Store {
   readonly #splits = newList<RegionSplit>();
   readonly admin: StoreAdmin;
   readonly merges: StoreMerges;
+  readonly recovery: StoreRecovery;
   readonly #after: StoreSplits;
   readonly #snapshots: SnapshotStreams;
   /** Regions of which PD has to be asked whether this store is still a member. */
@@ -118,6 +120,11 @@ export class Store {
       { engines, peers: this.#peers, create, onRaftMessage },
       state?.splits,
     );
+    const bury = (peer: PeerFsm) => {
+      if (!peer.condemn('outdated')) this.#destroy(peer, 'outdated');
+    };
+    const recovering = { peers: this.#peers, bringUp: create, bury, sweep: () => this.#sweep() };
+    this.recovery = new StoreRecovery(options, recovering, state?.recovery);
     if (state === undefined) return;
     this.#startedAt = state.startedAt;
     this.#tags = state.tags;
@@ -404,6 +411,7 @@ export class Store {
   /** The same for the kv queue. */
   onKvPersisted(write: number): void {
     this.#burials.persisted(write);
+    this.recovery.persisted(write);
     for (const peer of this.#peers.values()) peer.persistedKv(write);
     this.#sweep();
   }
@@ -509,6 +517,7 @@ export class Store {
       peers: [...this.#peers].map(([regionId, peer]) => [regionId, peer.save()] as const),
       results: [...this.#results],
       burials: this.#burials.save(),
+      recovery: this.recovery.save(),
       splits: this.#after.save(),
       merges: this.merges.save(),
       snapshots: this.#snapshots.save(),

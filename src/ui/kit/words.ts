@@ -37,6 +37,8 @@ const CONTENTS: ByType<EntryContent, string> = {
 const ADMIN_WORDS: Readonly<Record<string, string>> = {
   'change-peer': 'conf',
   'compact-log': 'trim',
+  'compute-hash': 'hash',
+  'verify-hash': 'verify',
   'batch-split': 'split',
 };
 

@@ -1,0 +1,51 @@
+// pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can say beforehand what it will lose.
+
+import { forecastRecovery } from '../../projections/facts/recovery-forecast.ts';
+import type { World } from '../../projections/state/world.ts';
+import { forecastText, recoveryText } from '../../projections/words/recovery-words.ts';
+import { parseNodeId, type Micros, type StoreId } from '../../tikv/ids.ts';
+import { RECOVERY_TIMEOUT } from '../../tikv/pd/unsafe-recovery.ts';
+import { durationOf, nodeOf, type Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { asks } from './pd-answers.ts';
+import { looks, type Action, type Verb } from './verb.ts';
+
+export const UNSAFE: Verb = {
+  usage:
+    'unsafe remove-failed-stores STORE,… [--timeout DURATION] [--dry-run] | unsafe remove-failed-stores show|abort',
+  what: 'Gives up stores for good, and brings back the Regions that lost their majority with them. Writes that only those stores had are lost. Loom names them first, and with --dry-run does nothing else.',
+  example: 'unsafe remove-failed-stores s2,s3 --dry-run',
+  read(args): Action {
+    args.oneOf(['remove-failed-stores'], 'an unsafe operation');
+    if (args.has('show')) return looks(recoveryText, null);
+    if (args.has('abort')) return asks({ type: 'abort-recovery' });
+    const isDryRun = args.flag('dry-run');
+    const timeout = timeoutOf(args);
+    const stores = storesOf(args);
+    const forecast = (world: World): string => forecastText(forecastRecovery(world, stores));
+    if (isDryRun) return looks(forecast, null);
+    return { ...asks({ type: 'remove-failed-stores', stores, timeout }), note: forecast };
+  },
+};
+
+/** pd-ctl takes a number of seconds. */
+function timeoutOf(args: Args): Micros {
+  const token = args.option('timeout', { type: 'duration' });
+  if (token === null) return RECOVERY_TIMEOUT;
+  const timeout = durationOf(/^\d+$/.test(token.text) ? `${token.text}s` : token.text);
+  if (timeout !== null && timeout > 0) return timeout;
+  throw new LineProblem(`\`${token.text}\` is not a timeout. Try 60s.`, token);
+}
+
+/** `s2,s3`, `2,3` or `s2 s3`. */
+function storesOf(args: Args): StoreId[] {
+  const stores = new Set<StoreId>();
+  for (const token of args.rest({ type: 'node', kinds: ['store'] }))
+    for (const text of token.text.split(',').filter((each) => each !== ''))
+      stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);
+  if (stores.size > 0) return [...stores];
+  throw new LineProblem(
+    'Name the stores that are gone: unsafe remove-failed-stores s2,s3',
+    args.place(),
+  );
+}

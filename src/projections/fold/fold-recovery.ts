@@ -1,0 +1,96 @@
+// Folds an unsafe recovery. A forced leader or a recreated Region takes its keys back to what survived.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import type { PdEvent } from '../../tikv/pd/event.ts';
+import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import { covers } from '../../tikv/raftstore/merge.ts';
+import type { RecoveryEvent } from '../../tikv/raftstore/recovery.ts';
+import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { own } from '../state/copy-on-write.ts';
+import { isRecovering, lacks, type AppliedEntry, type SurvivingLog } from '../state/recovery.ts';
+import type { World } from '../state/world.ts';
+import { foldDestroyed } from './fold-mvcc.ts';
+
+export function foldRecoveryStage(
+  world: World,
+  at: Micros,
+  { stage, failed, plans, error }: Extract<PdEvent, { type: 'pd/recovery-stage' }>,
+): void {
+  const recovery = own(world, world, 'recovery');
+  const before = stage === 'CollectReport' ? null : recovery.run;
+  const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
+  recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
+  // A buried store never starts again, so the versions on its disk count for nothing.
+  if (before === null) for (const id of failed) foldDestroyed(world, storeNode(id));
+}
+
+/** PD has started anew. */
+export function forgetRecovery(world: World): void {
+  const { run } = world.recovery;
+  if (run !== null && isRecovering(world.recovery))
+    own(world, world, 'recovery').run = { ...run, isForgotten: true };
+}
+
+export function foldLoss(world: World, event: Extract<RecoveryEvent, { described: Region }>): void {
+  const { described: region } = event;
+  const known = world.regions[region.id];
+  if (event.type === 'raftstore/members-edited') {
+    if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
+    return;
+  }
+  const survivor: SurvivingLog =
+    event.type === 'raftstore/leader-forced'
+      ? { region, applied: event.applied, tail: event.tail }
+      : null;
+  const isLost = (entry: AppliedEntry) =>
+    regionsOverlap(entry.region, region) && lacks(survivor, entry);
+  const lost = world.recovery.applied.filter(isLost);
+  const isWhole = !Object.values(world.recovery.dropped).some(
+    (place) => regionsOverlap(place.region, region) && lacks(survivor, place),
+  );
+  const parts = Object.values(world.regions).filter((part) => regionsOverlap(part.region, region));
+  const isInside = ([key]: readonly [Bytes, unknown]) => regionHolds(region, boundOf('raw', key));
+  const data = new Map<Bytes, Bytes | null>(parts.flatMap((part) => part.data.filter(isInside)));
+  for (const { before } of lost.toReversed())
+    for (const [key, value] of before.filter(isInside)) data.set(key, value);
+  const regions = own(world, world, 'regions');
+  for (const part of parts)
+    if (covers(region, part.region)) delete regions[part.region.id];
+    else
+      regions[part.region.id] = {
+        ...part,
+        region: without(part.region, region),
+        data: part.data.filter((pair) => !isInside(pair)),
+      };
+  const firstLost = lost.find((entry) => entry.region.id === region.id)?.index ?? Infinity;
+  const lastIndex =
+    survivor === null ? RAFT_INIT_LOG_INDEX : survivor.applied + survivor.tail.length;
+  regions[region.id] = {
+    region,
+    applied: Math.min(known?.applied ?? lastIndex, lastIndex, firstLost - 1),
+    data: [...(survivor === null ? [] : data)]
+      .flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]))
+      .toSorted(([a], [b]) => (a < b ? -1 : 1)),
+    whole: survivor === null || (isWhole && parts.every(({ whole }) => whole)),
+  };
+  const recovery = own(world, world, 'recovery');
+  // An entry of a merged Region may also have keys of another survivor, which has yet to take them back.
+  recovery.applied = recovery.applied.filter(
+    (entry) =>
+      !isLost(entry) ||
+      !(
+        covers(region, entry.region) ||
+        (entry.region.id === region.id && entry.before.every(isInside))
+      ),
+  );
+  const { run } = recovery;
+  if (run !== null) recovery.run = { ...run, lost: [...new Set([...run.lost, ...lost])] };
+}
+
+/** What is left of a Region until the survivor of its other keys is forced too. */
+const without = (region: Region, taken: Region): Region =>
+  region.startKey < taken.startKey
+    ? { ...region, endKey: taken.startKey }
+    : { ...region, startKey: taken.endKey };

@@ -1,0 +1,78 @@
+// Unsafe recovery: how far PD has come, and the recent writes that a recovery could lose.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, RegionId, StoreId } from '../../tikv/ids.ts';
+import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
+import type { EntryContent } from '../../tikv/raftstore/event.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+
+/** Where an entry stands in the history of its keys. */
+export interface EntryPlace {
+  /** The Region as it was when the entry was applied. */
+  readonly region: Region;
+  readonly index: number;
+  readonly term: number;
+}
+
+/** An entry, as the first replica applied it. */
+export interface AppliedEntry extends EntryPlace {
+  readonly at: Micros;
+  /** `empty` if the entry was refused. */
+  readonly content: EntryContent;
+  /** The raw keys that it changed, with the values that they had. */
+  readonly before: readonly (readonly [Bytes, Bytes | null])[];
+}
+
+export interface StageMark {
+  readonly at: Micros;
+  readonly stage: RecoveryStage;
+  readonly plans: readonly StorePlan[];
+  /** Why the recovery fails. */
+  readonly error: string | null;
+}
+
+export interface RecoveryRun {
+  readonly failed: readonly StoreId[];
+  /** Oldest first. */
+  readonly stages: readonly StageMark[];
+  /** PD restarted or lost its leader before the end, and has forgotten this recovery. */
+  readonly isForgotten: boolean;
+  /** The entries that it has lost so far, as far as they were still remembered. */
+  readonly lost: readonly AppliedEntry[];
+}
+
+export interface RecoveryState {
+  /** The newest recovery. */
+  readonly run: RecoveryRun | null;
+  /** The newest entries of all Regions, oldest first. */
+  readonly applied: readonly AppliedEntry[];
+  /** For each Region, the newest entry that is no longer in `applied`. */
+  readonly dropped: Readonly<Record<RegionId, EntryPlace>>;
+}
+
+/** `applied` holds at most this many entries, and drops the older half when it is full. */
+export const APPLIED_KEPT = 2048;
+
+export const newRecoveryState = (): RecoveryState => ({ run: null, applied: [], dropped: {} });
+
+export const isRecovering = ({ run }: RecoveryState): boolean =>
+  run !== null &&
+  !run.isForgotten &&
+  !['Finished', 'Failed'].includes(run.stages.at(-1)?.stage ?? '');
+
+/** What a surviving replica has. Null stands for keys of which no replica is left. */
+export type SurvivingLog = {
+  readonly region: Region;
+  readonly applied: number;
+  /** The terms of its entries after `applied`. */
+  readonly tail: readonly number[];
+} | null;
+
+/** Whether the survivor lacks what an entry did to the survivor's keys. */
+export function lacks(survivor: SurvivingLog, { region, index, term }: EntryPlace): boolean {
+  if (survivor === null) return true;
+  if (region.id === survivor.region.id)
+    return index > survivor.applied && survivor.tail[index - survivor.applied - 1] !== term;
+  // Another Region held these keys either before the survivor did, or after a split or merge that it missed.
+  return region.epoch.version > survivor.region.epoch.version;
+}

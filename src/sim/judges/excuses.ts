@@ -1,0 +1,26 @@
+// Applies a recovery's loss to what the judges remember. Lost entries, locks and versions are forgotten, as if they had
+// never been written. Everything that survived must still be there.
+
+import type { Plain } from '../../base/plain.ts';
+import { isLostKey, type Loss } from './losses.ts';
+import type { TxnsPast } from './txn-past.ts';
+
+/** A transaction that lost a lock or a record may end differently on each key, so it is no longer judged. */
+export function forgetVersions(past: TxnsPast, loss: Loss): void {
+  for (const [key, known] of past.keys) {
+    if (!isLostKey(loss, 'txn', key)) continue;
+    for (const { n, startTs } of known.lock === null ? known.writes : [...known.writes, known.lock])
+      if (n > loss.since) past.torn.add(startTs);
+    known.writes = known.writes.filter(({ n }) => n <= loss.since);
+    if (known.lock !== null && known.lock.n > loss.since) known.lock = null;
+    known.reads = known.reads.filter(({ startTs }) => startTs !== null && !past.torn.has(startTs));
+  }
+}
+
+/** Whether a finding is about such a transaction. */
+export const isExcused = (
+  { facts }: { readonly facts: Readonly<Record<string, Plain>> },
+  { torn }: TxnsPast,
+): boolean =>
+  torn.size > 0 &&
+  [facts['startTs'], facts['returned']].some((ts) => typeof ts === 'number' && torn.has(ts));

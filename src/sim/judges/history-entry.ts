@@ -1,0 +1,56 @@
+// One operation of the history that clients saw.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+
+/**
+ * How it ended. `ok`: as `answer` says. `fail`: it certainly did not happen. `unknown`: it may take effect at any moment
+ * after its call, even after the client gave up, or never.
+ */
+export type Status = 'ok' | 'fail' | 'unknown';
+
+export interface Timed {
+  /** The recording's number of the operation. */
+  readonly op: number;
+  readonly client: NodeId;
+  /** Positions in the journal. An operation that ended before another was called precedes it. */
+  readonly call: number;
+  /** Null: it has not ended. */
+  readonly return: number | null;
+  readonly calledAt: Micros;
+  readonly returnedAt: Micros | null;
+  readonly status: Status;
+}
+
+/** Keys and values are byte strings; null is no value. Answers are null unless the status is `ok`. */
+export type HistoryEntry = Timed &
+  (
+    | { readonly operation: 'put'; readonly key: Bytes; readonly value: Bytes }
+    | { readonly operation: 'delete'; readonly key: Bytes; readonly value: null }
+    /** `value` is the answer: null for no such key, and if there was no answer. */
+    | { readonly operation: 'get'; readonly key: Bytes; readonly value: Bytes | null }
+    /** Writes `value` where the key holds `expected`; `found` is what it held. */
+    | {
+        readonly operation: 'cas';
+        readonly key: Bytes;
+        readonly value: Bytes;
+        readonly expected: Bytes | null;
+        readonly succeeded: boolean | null;
+        readonly found: Bytes | null;
+      }
+    /** From `key` up to `to` (empty: no end). */
+    | {
+        readonly operation: 'delete-range';
+        readonly key: Bytes;
+        readonly to: Bytes;
+        readonly value: null;
+      }
+    /** From `key` up to `to` (empty: no end), at most `limit` pairs. */
+    | {
+        readonly operation: 'scan';
+        readonly key: Bytes;
+        readonly to: Bytes;
+        readonly limit: number;
+        readonly value: readonly (readonly [Bytes, Bytes])[] | null;
+      }
+  );

@@ -1,0 +1,166 @@
+// Online unsafe recovery: PD buries the failed stores, and leads the others through stages. Each stage is a plan in the
+// answer to a store's heartbeat, and a report in a later heartbeat. As in PD, a restart forgets the recovery.
+// (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
+
+import { clonePlain } from '../../base/plain.ts';
+import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
+import { sameEpoch } from '../raftstore/region.ts';
+import type { RecoveryCommand } from './command.ts';
+import type { PdSink } from './operator-controller.ts';
+import { nextStage, type Planned, type Survivor } from './recovery-plan.ts';
+import type { KnownRegion } from './regions.ts';
+import { isUp, type KnownStore } from './stores.ts';
+
+export const RECOVERY_TIMER = 'unsafe-recovery';
+/** (pd-ctl: 300 s) */
+export const RECOVERY_TIMEOUT: Micros = 60_000_000;
+/** A plan that gets no report is sent again after this long. (PD: 60 s) */
+const PLAN_PATIENCE: Micros = 5_000_000;
+
+interface RecoveryParts {
+  readonly sink: PdSink;
+  readonly stores: () => readonly KnownStore[];
+  readonly regions: () => readonly KnownRegion[];
+  readonly bury: (store: KnownStore) => void;
+  readonly forget: (regions: readonly RegionId[]) => void;
+  readonly newId: () => number | null;
+}
+
+export interface Running extends Planned {
+  readonly failed: readonly StoreId[];
+  readonly step: number;
+  /** When each store was last sent its plan. */
+  readonly sentAt: Record<StoreId, Micros>;
+  readonly reports: Record<StoreId, StoreReport>;
+  readonly error: string | null;
+}
+
+export class UnsafeRecovery {
+  readonly #parts: RecoveryParts;
+  #running: Running | null;
+
+  constructor(parts: RecoveryParts, saved: Running | null = null) {
+    this.#parts = parts;
+    this.#running = clonePlain(saved);
+  }
+
+  /** Meanwhile PD schedules nothing and allows no split. */
+  get isRunning(): boolean {
+    return this.#running !== null;
+  }
+
+  /** Null, or why not. */
+  command(command: RecoveryCommand): string | null {
+    if (command.type === 'abort-recovery') {
+      if (this.#running === null) return 'No unsafe recovery is running.';
+      if (this.#running.error === null) this.#fail('you aborted it');
+      return null;
+    }
+    if (this.#running !== null)
+      return 'An unsafe recovery is already running. See how far it is: unsafe remove-failed-stores show';
+    const { stores: failed, timeout } = command;
+    const known = this.#parts.stores();
+    for (const id of failed) {
+      const store = known.find((each) => each.id === id);
+      if (store === undefined) return `PD knows no store S${id}.`;
+      if (isUp(store))
+        return `S${id} is up and connected, as far as PD knows. Wait until PD shows it as Disconnected: store s${id}`;
+    }
+    const members = known.filter(({ membership }) => membership !== 'Removed');
+    const alive = members.filter(({ id }) => !failed.includes(id));
+    if (alive.length === 0) return 'No store would be left. Add one first, with join.';
+    for (const store of members) if (failed.includes(store.id)) this.#parts.bury(store);
+    this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + timeout);
+    // Stores that an earlier recovery buried are gone too.
+    const gone = known.filter((store) => !alive.includes(store)).map(({ id }) => id);
+    this.#enter(
+      { stage: 'CollectReport', plans: alive.map(({ id }) => ({ store: id })) },
+      gone,
+      null,
+    );
+    return null;
+  }
+
+  /** Takes a store's report, if there is one, and returns what the store has to do next. */
+  onHeartbeat(store: StoreId, report?: StoreReport): RecoveryOrder | null {
+    if (this.#running === null) return null;
+    if (report?.step === this.#running.step) this.#collect(this.#running, store, report);
+    return this.#orderFor(store);
+  }
+
+  #orderFor(store: StoreId): RecoveryOrder | null {
+    const running = this.#running;
+    const planned = running?.plans.find((each) => each.store === store);
+    if (running === null || planned === undefined || store in running.reports) return null;
+    const { now } = this.#parts.sink;
+    if (now - (running.sentAt[store] ?? -PLAN_PATIENCE) < PLAN_PATIENCE) return null;
+    running.sentAt[store] = now;
+    const { store: _store, ...plan } = planned;
+    return { ...plan, step: running.step, failed: running.failed };
+  }
+
+  #collect(running: Running, store: StoreId, report: StoreReport): void {
+    const { failed, reports, error } = running;
+    const stores = running.plans.map((plan) => plan.store);
+    reports[store] = report;
+    if (!stores.every((id) => id in reports)) return;
+    if (error !== null) return this.#enter({ stage: 'Failed', plans: [] }, failed, error);
+    const survivors = stores.flatMap((id) =>
+      (reports[id]?.peers ?? []).map((peer): Survivor => ({ ...peer, store: id })),
+    );
+    this.#forgetLost(survivors, failed);
+    const next = nextStage({ survivors, stores, failed, newId: this.#parts.newId });
+    if (typeof next === 'string') this.#fail(next);
+    else this.#enter(next, failed, null);
+  }
+
+  /** What only the failed stores knew would make PD refuse the survivors' heartbeats as stale. (ResetRegionCache) */
+  #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): void {
+    const isKnown = ({ region, term }: KnownRegion): boolean =>
+      survivors.some(
+        (one) =>
+          one.region.id === region.id &&
+          sameEpoch(one.region.epoch, region.epoch) &&
+          one.term >= term,
+      );
+    const lost = this.#parts
+      .regions()
+      .filter((known) => !canElect(known.region, failed) && !isKnown(known));
+    if (lost.length > 0) this.#parts.forget(lost.map(({ region }) => region.id));
+  }
+
+  onTimeout(): void {
+    const running = this.#running;
+    if (running === null) return;
+    const silent = running.plans.filter(({ store }) => !(store in running.reports));
+    const names = silent.map(({ store }) => `S${store}`).join(' and ');
+    if (running.error === null) this.#fail(`it timed out while it waited for ${names}`);
+    else this.#enter({ stage: 'Failed', plans: [] }, running.failed, running.error);
+  }
+
+  /** Forced leaders would block their Regions, so they are told to step down first. */
+  #fail(error: string): void {
+    const { plans = [], failed = [] } = this.#running ?? {};
+    this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + 2 * PLAN_PATIENCE);
+    this.#enter(
+      { stage: 'ExitForceLeader', plans: plans.map(({ store }) => ({ store })) },
+      failed,
+      error,
+    );
+  }
+
+  #enter({ stage, plans }: Planned, failed: readonly StoreId[], error: string | null): void {
+    const { sink } = this.#parts;
+    sink.emit({ type: 'pd/recovery-stage', stage, failed, plans, error });
+    // The clock keeps the steps of different recoveries apart, even across a restart of PD.
+    const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
+    const isOver = stage === 'Finished' || stage === 'Failed';
+    this.#running = isOver ? null : { stage, plans, failed, step, sentAt: {}, reports: {}, error };
+    if (isOver) sink.timer(RECOVERY_TIMER, null);
+  }
+
+  save(): Running | null {
+    return clonePlain(this.#running);
+  }
+}

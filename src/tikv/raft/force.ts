@@ -1,0 +1,27 @@
+// Leadership without a quorum, for unsafe recovery. The host decides whose votes and logs are enough.
+// (TiKV: fsm/peer.rs on_enter_force_leader, peer.rs maybe_force_forward_commit_index)
+
+import { campaign, win } from './campaign.ts';
+import { commitTo } from './commit-rule.ts';
+import { becomeFollower, type Raft } from './raft.ts';
+import { bcastAppend } from './replicate.ts';
+
+/** Asks for votes in a new term. A pre-vote could never succeed, and even a learner may ask. */
+export function campaignByForce(raft: Raft): void {
+  if (raft.role === 'Leader') becomeFollower(raft, raft.term, 0);
+  campaign(raft, 'election');
+}
+
+export function leadByForce(raft: Raft): void {
+  raft.checkQuorum = false;
+  win(raft);
+}
+
+/** Commits what this peer and all of `others` have on disk, once that includes an entry of its own term. */
+export function commitByForce(raft: Raft, others: readonly number[]): void {
+  const { log, tracker } = raft;
+  const index = Math.min(log.persisted, ...others.map((id) => tracker.indexOf(id)));
+  if (index <= log.committed || log.term(index) !== raft.term) return;
+  commitTo(raft, index, 'force');
+  bcastAppend(raft);
+}

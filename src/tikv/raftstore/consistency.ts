@@ -1,0 +1,36 @@
+// The consistency check. Every replica hashes its members and data when it applies ComputeHash, so all hash the same
+// state. The leader then logs its own hash in VerifyHash, and each replica compares.
+// (TiKV: fsm/peer.rs on_ready_compute_hash, on_ready_verify_hash; worker/consistency_check.rs)
+
+import { hashOfHead, hashPlain } from '../../base/hash.ts';
+import type { RegionId } from '../ids.ts';
+import type { Region } from './region.ts';
+
+export type HashCommand =
+  | { readonly type: 'compute-hash' }
+  /** The leader's hash after entry `index`. */
+  | { readonly type: 'verify-hash'; readonly index: number; readonly hash: number };
+
+export interface Computed {
+  readonly index: number;
+  readonly hash: number;
+  /** No tick has passed since. */
+  readonly isNew: boolean;
+}
+
+export type ConsistencyEvent =
+  /** A replica compared its members and data after entry `index` with the leader’s. They agree if the hashes are equal. */
+  {
+    readonly type: 'raftstore/hash-verified';
+    readonly region: RegionId;
+    readonly index: number;
+    readonly hash: number;
+    readonly leaderHash: number;
+  };
+
+/** `digest` is the fingerprint of the Region's data. */
+export function hashOfReplica({ startKey, endKey, epoch, peers }: Region, digest: number): number {
+  const hash = hashOfHead(5, [startKey, endKey, [epoch.version, epoch.confVer], digest]);
+  hashPlain(hash, peers.map(({ id, role }) => `${id} ${role}`).toSorted());
+  return (hash.a ^ hash.b) >>> 0;
+}

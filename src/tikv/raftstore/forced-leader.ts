@@ -1,0 +1,148 @@
+// One replica's way to forced leadership and back. It needs the vote of every surviving voter, commits what all of them
+// have, and changes the members until they are a majority again. It serves no requests meanwhile.
+// (TiKV: fsm/peer.rs on_enter_pre_force_leader, check_force_leader, on_unsafe_recovery_demote_failed_voters)
+
+import { microsOf, type Settings } from '../config.ts';
+import type { Micros, StoreId } from '../ids.ts';
+import { campaignByForce, commitByForce, leadByForce } from '../raft/force.ts';
+import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
+import type { PeerChange } from './admin-command.ts';
+import { commandOf } from './command.ts';
+import { spanning } from './merge.ts';
+import type { PeerSink } from './peer-context.ts';
+import { isJoint } from './peer-storage.ts';
+import type { PeerFsm } from './peer.ts';
+import {
+  canElect,
+  survivorsOf,
+  type Force,
+  type PeerReport,
+  type RecoveryEvent,
+} from './recovery.ts';
+import type { Region } from './region.ts';
+
+/** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
+const FORCE_LIMIT: Micros = 30_000_000;
+
+export interface ForceParts {
+  readonly sink: PeerSink;
+  readonly settings: Settings;
+  readonly broken: { readonly rules: readonly string[] };
+}
+
+type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
+
+/** Moves a replica on as far as it can go now. */
+export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
+  const { raft } = peer.raw;
+  if (parts.sink.now - force.orderedAt > FORCE_LIMIT) return endForce(peer, 'timed-out', parts);
+  if (!force.isLeading) seekVotes(peer, force, parts);
+  if (!force.isLeading) return;
+  if (raft.role !== 'Leader') return endForce(peer, 'deposed', parts);
+  peer.wake('request');
+  commitByForce(raft, survivorsOf(peer, force.failed, parts.broken.rules));
+  peer.handleReady();
+}
+
+function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
+  const { sink, settings, broken } = parts;
+  const { raft } = peer.raw;
+  if (canElect(peer.region, force.failed)) return endForce(peer, 'refused', parts);
+  const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
+  const patience = settings['raftstore.raft-election-timeout-ticks'] * tick;
+  // A survivor that still trusts its old leader ignores the request, so it is repeated.
+  if (force.asked === null || sink.now - force.asked.at >= patience) {
+    // Another survivor leads already, or its lease has not run out.
+    if (raft.leaderId !== 0 && raft.promotable && raft.leaderId !== raft.id)
+      return peer.wake('doubt');
+    if (!peer.settled || peer.installing || raft.log.unstable.snapshot !== null) return;
+    if (peer.applied < raft.log.committed && peer.merge.held === null) return;
+    peer.wake('request');
+    campaignByForce(raft);
+    force.asked = { term: raft.term, at: sink.now };
+    peer.handleReady();
+  }
+  if (raft.role !== 'Candidate' || raft.term !== force.asked.term) return;
+  const votes = survivorsOf(peer, force.failed, broken.rules).map((id) =>
+    raft.tracker.votes.get(id),
+  );
+  if (votes.includes(false)) return endForce(peer, 'refused', parts);
+  if (votes.includes(undefined)) return;
+  force.isLeading = true;
+  sink.emit({
+    type: 'raftstore/leader-forced',
+    region: peer.regionId,
+    described: sourcesInLog(peer).reduce(spanning, peer.region),
+    failed: force.failed,
+    applied: peer.applied,
+    tail: unapplied(peer).map(({ term }) => term),
+  });
+  leadByForce(raft);
+  peer.handleReady();
+}
+
+function unapplied({ raw, applied }: PeerFsm) {
+  const { log } = raw.raft;
+  return applied < log.lastIndex() ? (log.slice(applied + 1, log.lastIndex() + 1) ?? []) : [];
+}
+
+/** The sources of the CommitMerge entries that it has not applied. */
+const sourcesInLog = (peer: PeerFsm): Region[] =>
+  unapplied(peer).flatMap((entry) => {
+    const admin = entry.data === '' ? undefined : commandOf(entry).admin;
+    return admin?.type === 'commit-merge' ? [admin.source] : [];
+  });
+
+/** Becomes an ordinary peer again, and runs for an ordinary election. (on_exit_force_leader) */
+export function endForce(peer: PeerFsm, why: Why, { sink }: ForceParts): void {
+  const { raft } = peer.raw;
+  const led = peer.force?.isLeading === true;
+  peer.force = null;
+  sink.emit({ type: 'raftstore/force-ended', region: peer.regionId, why });
+  if (!led) return;
+  raft.checkQuorum = raft.settings.checkQuorum;
+  if (raft.role !== 'Leader') return;
+  becomeFollower(raft, raft.term, 0);
+  peer.campaign();
+}
+
+/** Whether the forced leader has applied its whole log. */
+export const hasCaughtUp = (peer: PeerFsm): boolean =>
+  peer.appliedOwnTerm && peer.settled && peer.applied >= peer.raw.raft.log.lastIndex();
+
+/** Proposes the next step toward a configuration that needs no failed store. True once it is reached. */
+export function demoteFailed(peer: PeerFsm, { failed }: Force): boolean {
+  if (!hasCaughtUp(peer) || hasPendingConf(peer.raw.raft)) return false;
+  const { region, admin, merge } = peer;
+  if (merge.state !== null) admin.propose({ type: 'rollback-merge', commit: merge.state.commit });
+  else if (isJoint(region)) admin.propose({ type: 'change-peer', changes: [] });
+  else if (canElect(region, failed)) return true;
+  else admin.propose({ type: 'change-peer', changes: demotions(peer, failed) });
+  return false;
+}
+
+/** Failed voters become learners, failed learners go, and a forced learner gets a vote. (demote_failed_voters_request) */
+function demotions({ region, me }: PeerFsm, failed: readonly StoreId[]): PeerChange[] {
+  const changes = region.peers
+    .filter(({ storeId }) => failed.includes(storeId))
+    .map((peer): PeerChange =>
+      peer.role === 'Learner'
+        ? { type: 'RemoveNode', peer }
+        : { type: 'AddLearnerNode', peer: { ...peer, role: 'Learner' } },
+    );
+  if (me.role === 'Learner') changes.push({ type: 'AddNode', peer: { ...me, role: 'Voter' } });
+  return changes;
+}
+
+export function reportOfPeer(peer: PeerFsm): PeerReport {
+  const { log } = peer.raw.raft;
+  return {
+    region: peer.region,
+    term: peer.term,
+    lastTerm: log.lastTerm(),
+    lastIndex: log.lastIndex(),
+    applied: peer.applied,
+    isForced: peer.force?.isLeading === true,
+    hasCommitMerge: sourcesInLog(peer).length > 0,
+  };
+}

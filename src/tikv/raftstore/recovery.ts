@@ -1,0 +1,113 @@
+// What PD and the stores tell each other during unsafe recovery, and the rules that both follow.
+// (kvproto: pdpb.proto RecoveryPlan, StoreReport)
+
+import type { Micros, RegionId, StoreId } from '../ids.ts';
+import type { Peer, Region } from './region.ts';
+
+/** The state of one replica that has data. */
+export interface PeerReport {
+  readonly region: Region;
+  readonly term: number;
+  readonly lastTerm: number;
+  readonly lastIndex: number;
+  readonly applied: number;
+  readonly isForced: boolean;
+  /** Its log holds a CommitMerge that it has not applied. */
+  readonly hasCommitMerge: boolean;
+}
+
+export interface StoreReport {
+  /** The step of the plan that the store has carried out. */
+  readonly step: number;
+  readonly peers: readonly PeerReport[];
+}
+
+/** What one store has to do before it reports. A plan without `force` also ends all forced leadership. */
+export interface RecoveryPlan {
+  readonly force?: readonly RegionId[];
+  /** Regions in which the forced leader turns the failed voters into learners. */
+  readonly demote?: readonly RegionId[];
+  /** Replicas whose keys a newer Region holds. */
+  readonly bury?: readonly RegionId[];
+  /** Empty Regions for keys of which no replica is left. */
+  readonly create?: readonly Region[];
+}
+
+export interface RecoveryOrder extends RecoveryPlan {
+  readonly step: number;
+  readonly failed: readonly StoreId[];
+}
+
+/** A replica that is a forced leader, or tries to be one. */
+export interface Force {
+  readonly failed: readonly StoreId[];
+  /** When PD last gave the store a plan. */
+  orderedAt: Micros;
+  /** The term in which it asks for votes, and since when. Null: it has not asked yet. */
+  asked: { readonly term: number; readonly at: Micros } | null;
+  isLeading: boolean;
+}
+
+/** Whether the stores that have not failed are a majority of the voters, and in a joint configuration of both sets. */
+export function canElect({ peers }: Region, failed: readonly StoreId[]): boolean {
+  const isMajority = (role: Peer['role']): boolean => {
+    const voters = peers.filter((peer) => peer.role === 'Voter' || peer.role === role);
+    return 2 * voters.filter(({ storeId }) => failed.includes(storeId)).length < voters.length;
+  };
+  return isMajority('IncomingVoter') && isMajority('DemotingVoter');
+}
+
+/** The guards of recovery. Each can be switched off by its name. */
+export const RECOVERY_RULES = [
+  'raftstore/force-needs-survivors',
+  'raftstore/recover-through-log',
+] as const;
+
+/** The voters that a forced leader must hear from: for its election, and for every entry that it commits. */
+export function survivorsOf(
+  { region, peerId }: { readonly region: Region; readonly peerId: number },
+  failed: readonly StoreId[],
+  broken: readonly string[],
+): number[] {
+  if (broken.includes('raftstore/force-needs-survivors')) return [];
+  return region.peers
+    .filter(
+      ({ id, role, storeId }) => id !== peerId && role !== 'Learner' && !failed.includes(storeId),
+    )
+    .map(({ id }) => id);
+}
+
+/** Whether failed members leave by a log entry. Otherwise each survivor edits its own list, as tikv-ctl once did. */
+export const recoversThroughLog = (broken: readonly string[]): boolean =>
+  !broken.includes('raftstore/recover-through-log');
+
+export type RecoveryEvent =
+  /** A surviving replica made itself the leader without a majority. Whatever its log lacks is lost. */
+  | {
+      readonly type: 'raftstore/leader-forced';
+      readonly region: RegionId;
+      /** With the keys that it will have once it has applied the merges in its log. */
+      readonly described: Region;
+      readonly failed: readonly StoreId[];
+      readonly applied: number;
+      /** The terms of its entries after `applied`. */
+      readonly tail: readonly number[];
+    }
+  /** A replica stopped being a forced leader, or gave up becoming one. */
+  | {
+      readonly type: 'raftstore/force-ended';
+      readonly region: RegionId;
+      readonly why: 'done' | 'refused' | 'deposed' | 'timed-out';
+    }
+  /** A store created an empty Region for keys of which no replica survived. */
+  | {
+      readonly type: 'raftstore/region-recreated';
+      readonly region: RegionId;
+      readonly described: Region;
+    }
+  /** A store struck the failed stores from a Region’s members without a log entry, because a rule is switched off. */
+  | {
+      readonly type: 'raftstore/members-edited';
+      readonly region: RegionId;
+      readonly described: Region;
+    };
