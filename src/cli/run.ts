@@ -183,7 +183,8 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     say(
       `${clock(at).padStart(9)}  ${shown}${answer.kind === 'command' && answer.op !== null ? `  (operation ${answer.op})` : ''}`,
     );
-    if (answer.kind === 'command' && answer.note) say(`${''.padStart(9)}  ${answer.note}`);
+    if (answer.kind === 'command' && answer.note)
+      for (const line of answer.note.split('\n')) say(`${''.padStart(9)}  ${line}`);
     if (answer.kind === 'command') telling.follow(answer);
     for (const news of telling.news(lab)) say(news);
   }

@@ -158,7 +158,7 @@ describe('asking PD', () => {
     ['scheduler resume evict-leader', /scheduler add evict-leader-scheduler/],
     ['scheduler add evict-leader', /needs a store/],
     ['scheduler add shuffle', /There is no scheduler `shuffle`/],
-    ['unsafe remove-failed-stores 1,2', /no unsafe recovery/],
+    ['unsafe remove-failed-stores 1,2', /S1 is still running/],
     ['config set pd.max-store-down-time 20s', 'command'],
     [
       'config set pd.max-store-down-time soon',

@@ -17,6 +17,7 @@ import {
 } from '../words/operator-words.ts';
 import { STEP_DOWN_WORDS } from '../words/pd-group-words.ts';
 import { verdictWords } from '../words/rule-words.ts';
+import { storeCounts } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
 import type { LinesTable } from './table.ts';
 
@@ -52,7 +53,12 @@ export const pd = {
   },
   'pd/store-changed': ({ store: { id, node, state } }, { world }) => {
     const before = world.pd.stores[id]?.state;
-    return before === state ? null : line([node], storeWords(nodeName(node), before, state));
+    return before === state
+      ? null
+      : line(
+          [node],
+          storeWords(nodeName(node), before, state, storeCounts(world.pd, id).regions > 0),
+        );
   },
   'pd/region-learned': ({ region, leader, term }) => {
     const node = storeNode(leader.storeId);
@@ -104,7 +110,12 @@ const ofMember = (member: NodeId, ...pieces: (string | Part)[]): EventLine => ({
 
 type StoreState = Extract<PdEvent, { type: 'pd/store-changed' }>['store']['state'];
 
-function storeWords(name: string, before: StoreState | undefined, state: StoreState): string {
+function storeWords(
+  name: string,
+  before: StoreState | undefined,
+  state: StoreState,
+  holdsRegions: boolean,
+): string {
   switch (state) {
     case 'Up':
       if (before === undefined) return `${name} registered with PD`;
@@ -112,7 +123,7 @@ function storeWords(name: string, before: StoreState | undefined, state: StoreSt
     case 'Offline':
       return `PD started to move everything off ${name}`;
     case 'Tombstone':
-      return `PD removed ${name} from the cluster: it holds no Region`;
+      return `PD removed ${name} from the cluster${holdsRegions ? ' for good' : ': it holds no Region'}`;
     case 'Disconnected':
     case 'Down':
       if (before === 'Offline')

@@ -102,6 +102,8 @@ const regionsIn = (detail: string): string => detail.replace(/\br(\d+)/, 'Region
 
 const PROPOSED: Readonly<Record<string, (detail: string) => string>> = {
   'change-peer': (detail) => `a membership change (${changeWords(detail)})`,
+  'compute-hash': () => 'that every replica hashes its state',
+  'verify-hash': () => 'its own hash, for the others to compare,',
   'compact-log': () => 'to compact the log',
   'batch-split': () => 'to split the Region',
   'prepare-merge': (detail) => `to freeze the Region and merge it ${regionsIn(detail)}`,

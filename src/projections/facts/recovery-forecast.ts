@@ -7,13 +7,14 @@ import {
   bestSurvivor,
   holesIn,
   newestRegions,
+  removedFrom,
   type Survivor,
 } from '../../tikv/pd/recovery-plan.ts';
 import { unknownRegion } from '../../tikv/raftstore/bootstrap.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
-import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { peerOn, regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { Operation } from '../state/clients.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import { lacks, type AppliedEntry, type SurvivingLog } from '../state/recovery.ts';
@@ -67,16 +68,6 @@ interface Rescue {
   readonly log: SurvivingLog;
 }
 
-/** Stores that are destroyed, or that an earlier recovery has buried. */
-export const goneStores = (world: World): StoreId[] =>
-  Object.values(world.nodes)
-    .filter(
-      ({ kind, status, number }) =>
-        kind === 'store' &&
-        (status === 'destroyed' || world.pd.stores[number]?.state === 'Tombstone'),
-    )
-    .map(({ number }) => number);
-
 function rescues(world: World, failed: readonly StoreId[]): Rescue[] {
   const survivors = Object.values(world.nodes)
     .filter(
@@ -101,8 +92,16 @@ function rescues(world: World, failed: readonly StoreId[]): Rescue[] {
       ),
     );
   const newest = newestRegions(survivors);
+  const tombstones = Object.values(world.regions).flatMap(({ region }) =>
+    Object.values(world.nodes)
+      .filter(
+        ({ id, kind, number }) =>
+          kind === 'store' && !peerOn(region, number) && !world.replicas[id]?.[region.id],
+      )
+      .map(({ number: store }) => ({ ...region, store })),
+  );
   const forced = newest
-    .filter((region) => !canElect(region, failed))
+    .filter((region) => !canElect(region, [...failed, ...removedFrom(region, tombstones)]))
     .flatMap((region): Rescue[] => {
       const best = bestSurvivor(region, survivors);
       if (best === undefined) return [];

@@ -157,7 +157,7 @@ export function notOnDisks(
 }
 
 /** A forced leader has no majority, so every surviving voter must have the entry. */
-function notOnSurvivors(
+export function notOnSurvivors(
   region: RegionPast,
   conf: Voters,
   entry: Entry,

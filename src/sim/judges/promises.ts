@@ -5,7 +5,7 @@ import { isReplication } from '../../tikv/raft/message.ts';
 import { isRawWrite, type KvResponse, type RaftMessage } from '../../tikv/raftstore/message.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { RecordId } from '../record-id.ts';
-import { notOnDisks, onlySomeHave } from './commits.ts';
+import { notOnDisks, notOnSurvivors, onlySomeHave } from './commits.ts';
 import { toldTerm, toldVote, type RaftHistory, type RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
@@ -180,7 +180,11 @@ function ackedEarly(
       facts,
       witnesses: [by, committed?.by],
     };
-  const short = notOnDisks(region, committed.conf, committed.entry);
+  const short = (committed.term === region.forcedTerm ? notOnSurvivors : notOnDisks)(
+    region,
+    committed.conf,
+    committed.entry,
+  );
   if (short === null) return null;
   return {
     text: `${called(node)} told ${called(client)} that its write is done. ${onlySomeHave(short.holders, short.voters)} its entry ${index} on disk.`,

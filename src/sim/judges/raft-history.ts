@@ -58,6 +58,8 @@ export class RegionPast {
   lastLed = 0;
   readonly committed: Indexed<Committed>;
   readonly applied: Indexed<Applied>;
+  /** The term of its newest forced leader, which commits without a majority. */
+  forcedTerm = 0;
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
@@ -123,6 +125,7 @@ export class RegionPast {
     else committed.cut(index);
     this.applied.cut(kept + 1);
     this.reached = kept;
+    this.forcedTerm = survivor.term;
     for (const term of leaders.keys()) if (term >= survivor.term) leaders.delete(term);
     this.lastLed = Math.min(this.lastLed, survivor.term);
   }

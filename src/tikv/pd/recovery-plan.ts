@@ -5,6 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import { canElect, type PeerReport, type RecoveryPlan } from '../raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Region } from '../raftstore/region.ts';
+import { epochStale } from '../raftstore/rules.ts';
 
 export type RecoveryStage =
   | 'CollectReport'
@@ -70,8 +71,22 @@ export function bestSurvivor(region: Region, survivors: readonly Survivor[]): Su
   return survivors.filter((one) => one.region.id === region.id).toSorted(ahead)[0];
 }
 
+export interface Tombstone extends Pick<Region, 'id' | 'epoch'> {
+  readonly store: StoreId;
+}
+
+/** The stores that this description still counts on, although their replicas were removed since. They can never vote. */
+export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
+  tombstones
+    .filter(
+      ({ id, epoch, store }) =>
+        id === region.id && epochStale(region.epoch, epoch) && peerOn(region, store) !== undefined,
+    )
+    .map(({ store }) => store);
+
 export interface Planning {
   readonly survivors: readonly Survivor[];
+  readonly tombstones: readonly Tombstone[];
   /** The stores that reported. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];
@@ -85,9 +100,26 @@ export interface Planned {
 }
 
 /** The first stage that still has something to do, or the reason why there is no way on. */
-export function nextStage({ survivors, stores, failed, newId }: Planning): Planned | string {
+export function nextStage({
+  survivors,
+  tombstones,
+  stores,
+  failed,
+  newId,
+}: Planning): Planned | string {
   const newest = newestRegions(survivors);
-  const lost = newest.filter((region) => !canElect(region, failed));
+  const isLost = (region: Region) =>
+    !canElect(region, [...failed, ...removedFrom(region, tombstones)]);
+  const forcing =
+    (chosen: readonly Survivor[]) =>
+    (store: StoreId): RecoveryPlan => {
+      const removed = chosen
+        .filter((one) => one.store === store)
+        .map(({ region }) => [region.id, removedFrom(region, tombstones)] as const)
+        .filter(([, gone]) => gone.length > 0);
+      return { force: idsOn(store, chosen), ...(removed.length > 0 && { removed }) };
+    };
+  const lost = newest.filter(isLost);
   const forced = survivors.filter(({ isForced }) => isForced);
   const stage = (name: RecoveryStage, planOf: (store: StoreId) => RecoveryPlan): Planned => ({
     stage: name,
@@ -98,12 +130,11 @@ export function nextStage({ survivors, stores, failed, newId }: Planning): Plann
     .flatMap((region) => bestSurvivor(region, survivors) ?? []);
   // A merge that its target will commit must not be rolled back by its source.
   const merging = chosen.filter(({ hasCommitMerge }) => hasCommitMerge);
-  if (merging.length > 0)
-    return stage('ForceLeaderForCommitMerge', (store) => ({ force: idsOn(store, merging) }));
-  if (chosen.length > 0) return stage('ForceLeader', (store) => ({ force: idsOn(store, chosen) }));
+  if (merging.length > 0) return stage('ForceLeaderForCommitMerge', forcing(merging));
+  if (chosen.length > 0) return stage('ForceLeader', forcing(chosen));
   const demoting = forced.filter(({ region }) => lost.some(({ id }) => id === region.id));
   const stale = survivors.filter(
-    ({ region }) => !newest.some(({ id }) => id === region.id) && !canElect(region, failed),
+    ({ region }) => !newest.some(({ id }) => id === region.id) && isLost(region),
   );
   if (demoting.length + stale.length > 0)
     return stage('DemoteFailedVoter', (store) => ({
@@ -126,7 +157,7 @@ const idsOn = (store: StoreId, survivors: readonly Survivor[]): RegionId[] =>
 
 function emptyRegions(
   holes: readonly Hole[],
-  { survivors, stores, newId }: Omit<Planning, 'failed'>,
+  { survivors, stores, newId }: Pick<Planning, 'survivors' | 'stores' | 'newId'>,
 ): Region[] | string {
   const regions: Region[] = [];
   for (const [i, hole] of holes.entries()) {

@@ -109,8 +109,11 @@ export class UnsafeRecovery {
     const survivors = stores.flatMap((id) =>
       (reports[id]?.peers ?? []).map((peer): Survivor => ({ ...peer, store: id })),
     );
+    const tombstones = stores.flatMap((id) =>
+      (reports[id]?.tombstones ?? []).map((each) => ({ ...each, store: id })),
+    );
     this.#forgetLost(survivors, failed);
-    const next = nextStage({ survivors, stores, failed, newId: this.#parts.newId });
+    const next = nextStage({ survivors, tombstones, stores, failed, newId: this.#parts.newId });
     if (typeof next === 'string') this.#fail(next);
     else this.#enter(next, failed, null);
   }

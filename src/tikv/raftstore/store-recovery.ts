@@ -75,11 +75,13 @@ export class StoreRecovery {
     state.targets = null;
     for (const peer of this.#store.peers.values()) {
       if (peer.force !== null) peer.force.orderedAt = now;
-      if (!peer.storage.initialized || canElect(peer.region, order.failed)) continue;
+      const [, removed = []] = order.removed?.find(([id]) => id === peer.regionId) ?? [];
+      const failed = [...order.failed, ...removed];
+      if (!peer.storage.initialized || canElect(peer.region, failed)) continue;
       peer.wake('doubt');
       if (order.force?.includes(peer.regionId) !== true || peer.force !== null) continue;
       if (!recoversThroughLog(this.#parts.broken.rules)) continue;
-      peer.force = { failed: order.failed, orderedAt: now, asked: null, isLeading: false };
+      peer.force = { failed, orderedAt: now, asked: null, isLeading: false };
       state.forced.push(peer.regionId);
     }
     for (const id of order.bury ?? []) {
@@ -147,7 +149,13 @@ export class StoreRecovery {
     if (!state.targets.every(isThere)) return null;
     state.order = state.targets = null;
     const peers = replicas.filter(({ storage }) => storage.initialized).map(reportOfPeer);
-    return { step: order.step, peers };
+    const { engines } = this.#parts;
+    const tombstones = engines
+      .regionIds()
+      .filter((id) => !this.#store.peers.has(id))
+      .flatMap((id) => engines.regionState(id)?.region ?? [])
+      .map(({ id, epoch }) => ({ id, epoch }));
+    return { step: order.step, peers, tombstones };
   }
 
   #forced(): PeerFsm[] {
