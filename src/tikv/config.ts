@@ -2,6 +2,8 @@
 // watch, and TiKV's default. Durations are in milliseconds and sizes in bytes. All are integers, because the journal's
 // hash accepts no fractions.
 
+/* oxlint-disable max-lines -- one table lists every setting */
+
 export interface NumberSetting {
   readonly teach: number;
   readonly tikv: number;

@@ -19,6 +19,7 @@ import './panel/event-log.css';
 import './views/ring/messages.css';
 import './views/ring/members.css';
 import './views/ring/ring.css';
+import './views/pd/pd.css';
 import './views/bank/bank-regions.css';
 import './views/bank/bank-threads.css';
 import './views/bank/bank.css';
