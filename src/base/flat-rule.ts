@@ -1,5 +1,5 @@
 // A yes-or-no rule that somebody wrote as an expression over a few named facts. Its types are checked before it runs,
-// and it has no lists, calls or loops, so a rule that compiles always gives an answer, within a few hundred steps.
+// and it has no functions or loops, so a rule that compiles always gives an answer, within a few hundred steps.
 
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
@@ -74,8 +74,8 @@ function vocabularyOf(facts: Facts): Vocabulary {
 }
 
 /** Words that the parser has an answer for. */
-const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is']);
-const NO_LISTS = 'A rule only compares its facts. It has no lists, fields or functions.';
+const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
+const NO_LISTS = 'A rule only compares its facts. It has no functions or loops.';
 
 function strayToken(text: string, names: readonly string[]): ExpressionProblem | null {
   const read = readTokens(text);
@@ -91,9 +91,10 @@ function strayToken(text: string, names: readonly string[]): ExpressionProblem |
   for (const [i, { type, text: word, from, to }] of read.tokens.entries()) {
     if (type === 'sign' && word === '=>')
       return { from, to, message: 'Write `>=` instead of `=>`.' };
-    if (type === 'sign' && (word === '[' || word === '.')) return { from, to, message: NO_LISTS };
-    if (type !== 'word' || names.includes(word) || KNOWN_WORDS.has(word)) continue;
     const next = read.tokens[i + 1];
+    if (type === 'sign' && word === '.' && next?.text !== 'includes')
+      return { from, to: next?.to ?? to, message: NO_LISTS };
+    if (type !== 'word' || names.includes(word) || KNOWN_WORDS.has(word)) continue;
     const near = closestWord(word, [...names, 'true', 'false', 'null']);
     if (near === null && next?.type === 'sign' && ['(', '.'].includes(next.text))
       return { from, to, message: NO_LISTS };
@@ -138,13 +139,21 @@ function typeOf(node: Expression, types: FactTypes): Type {
       return types[node.name] ?? 'null';
     case 'unary':
       return node.operator === '!'
-        ? asAnswer(node.operand, types, 'What follows `!`')
+        ? asCondition(node.operand, types, 'What follows `!`')
         : asNumber(node.operand, types, '-');
     case 'choice':
-      asAnswer(node.condition, types, 'What comes before `?`');
+      asCondition(node.condition, types, 'What comes before `?`');
       return commonType(node, typeOf(node.then, types), typeOf(node.otherwise, types));
     case 'binary':
       return typeOfBinary(node, types);
+    case 'method': {
+      const [wanted] = node.args;
+      if (node.of.type !== 'list' || wanted === undefined || wanted.type === 'arrow')
+        throw new Mistyped(node, NO_LISTS);
+      const type = typeOf(wanted, types);
+      for (const item of node.of.items) commonType(node, typeOf(item, types), type);
+      return 'boolean';
+    }
     default:
       throw new Mistyped(node, NO_LISTS);
   }
@@ -154,9 +163,13 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
   const { operator, left, right } = node;
   switch (operator) {
     case '&&':
-    case '||':
-      asAnswer(left, types, `Each side of \`${operator}\``);
-      return asAnswer(right, types, `Each side of \`${operator}\``);
+    case '||': {
+      const [a, b] = [typeOf(left, types), typeOf(right, types)];
+      // As in JavaScript, `term - myTerm || index - myIndex` is the first difference that is not 0.
+      if (isNumeric(a) && isNumeric(b)) return commonType(node, a, b);
+      checkSide(left, a, operator);
+      return checkSide(right, b, operator);
+    }
     case '??':
       return commonType(node, typeOf(left, types), typeOf(right, types));
     case '==':
@@ -171,10 +184,16 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
   }
 }
 
-/** A fact that may be null can stand for "is not null", as in `!votedFor`. */
-function asAnswer(node: Expression, types: FactTypes, what: string): 'boolean' {
-  const type = typeOf(node, types);
+/** A fact that may be null can stand for "is not null", as in `lockStart && lockStart == myStart`. */
+function checkSide(node: Expression, type: Type, operator: string): 'boolean' {
   if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
+  throw new Mistyped(node, notAnAnswer(`Each side of \`${operator}\``, type));
+}
+
+/** Here a number counts as true unless it is 0 or null, as in `!votedFor`. */
+function asCondition(node: Expression, types: FactTypes, what: string): 'boolean' {
+  const type = typeOf(node, types);
+  if (type === 'boolean' || isNumeric(type)) return 'boolean';
   throw new Mistyped(node, notAnAnswer(what, type));
 }
 

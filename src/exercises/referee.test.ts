@@ -53,7 +53,7 @@ test.each([
   ['index => myIndex', '=>', 'Write `>=` instead of `=>`.'],
   ['index > 1 & term > 1', '&', 'Write `&&` instead of `&`.'],
   ['index > 1 and term > 1', 'and', 'Write `&&` instead of `and`.'],
-  ['[1, 2].every(a => a > 0)', '[', 'It has no lists, fields or functions.'],
+  ['[1, 2].every(a => a > 0)', '.every', 'It has no functions or loops.'],
   [`${'('.repeat(200)}true${')'.repeat(200)}`, '(', 'nested too deeply'],
   [`true${' '.repeat(496)}x`, 'x', 'A rule has at most 500 characters'],
 ])('%.30s is refused in place', (text, place, message) => {
@@ -61,6 +61,18 @@ test.each([
   if (checked.ok) throw new Error('It was accepted.');
   expect(checked.problem.message).toContain(message);
   expect(text.slice(checked.problem.from, checked.problem.to)).toBe(place);
+});
+
+test.each([
+  ['vote', '(term - myTerm || index - myIndex) >= 0'],
+  ['vote', 'term - myTerm ? term > myTerm : index >= myIndex'],
+  ['vote', 'term * 1000 + index >= myTerm * 1000 + myIndex'],
+  ['vote-again', '[null, candidate].includes(votedFor)'],
+  ['fit', 'prevTerm === (myTermThere ?? 0)'],
+  ['commit', 'copies >= (voters - voters % 2) / 2 + 1 && !(myTerm - entryTerm)'],
+  ['commit-key', 'lockStart && lockStart == myStart'],
+])('%s: %s agrees on every case', (name, text) => {
+  expect(compareOnCases(named(name), ownRule(named(name), text)).wrongCase).toBeNull();
 });
 
 test('the longest rule still answers', () => {

@@ -1,9 +1,12 @@
 // Judges every answer of fixtures/rule-answers.ts, or those of the exercises that the arguments name. Each story must
 // replay to its hash from a file, and show the wrong answer that it blames.
 
+import { readFileSync } from 'node:fs';
 import { must } from '../base/assert.ts';
 import { runProgram, say } from '../cli/program.ts';
 import { findExercise } from '../exercises/catalog.ts';
+import { checkExercise, type Check } from '../exercises/check-exercise.ts';
+import { readExerciseText } from '../exercises/exercise-text.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { RuleVerdict } from '../exercises/verdict.ts';
 import { replayProblem } from '../storm/replays.ts';
@@ -16,6 +19,13 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
   if (kind !== 'right' && wrongCase === null) return 'it shows no wrong answer';
   if (kind === 'right' || kind === 'differs') return null;
   return story === null ? 'it has no story' : replayProblem(story.recording, story.hash);
+}
+
+/** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */
+async function checkManual(): Promise<Check[]> {
+  const [, yaml = ''] = /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
+  const read = readExerciseText(yaml);
+  return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
 
 await runProgram('rule-check [EXERCISE|VERDICT…]', async (names) => {
@@ -36,6 +46,9 @@ await runProgram('rule-check [EXERCISE|VERDICT…]', async (names) => {
     const how = `${verdict?.kind} (${verdict?.label}, ${Math.round(thread)} ms)`;
     say(`${row.exercise}: ${row.text}: ${how}${problem === null ? '' : ` WRONG: ${problem}`}`);
   }
-  say(`${rows.length - failed} passed, ${failed} failed`);
+  const checks = names.length === 0 || names.includes('manual') ? await checkManual() : [];
+  for (const { ok, says } of checks) say(`rules.md: ${says}${ok ? '' : ' WRONG'}`);
+  failed += checks.filter(({ ok }) => !ok).length;
+  say(`${rows.length + checks.length - failed} passed, ${failed} failed`);
   return failed === 0 ? 0 : 1;
 });
