@@ -104,8 +104,11 @@ function tally(outcomes: readonly Outcome[]): string {
   return count('skipped') > 0 ? 'skipped' : `${count('passed')} of ${outcomes.length} passed`;
 }
 
-const progressWords = ({ stage, storms }: RefereeProgress): string =>
-  stage === 'shrinking' ? 'Shortening the story' : `Storms: ${tally(storms)}`;
+function progressWords({ stage, scenes, storms }: RefereeProgress): string {
+  if (stage === 'shrinking') return 'Shortening the story';
+  if (stage === 'storms') return `Storms: ${tally(storms)}`;
+  return `Scenes: ${tally(scenes.map(({ outcome }) => outcome))}`;
+}
 
 function printEvidence(exercise: Exercise, { progress, story, text, think }: RuleVerdict): void {
   const { cases, scenes, storms } = progress;

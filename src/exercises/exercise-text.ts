@@ -12,7 +12,6 @@ import {
 } from '../lab/recording/recording-format.ts';
 import { plainLines } from '../lab/files/decode.ts';
 import { LONGEST } from '../scenes/scene-text.ts';
-import type { SettingChanges } from '../tikv/config.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { ownRule, smallCases } from './cases.ts';
 import { EXERCISES, findExercise } from './catalog.ts';
@@ -211,7 +210,7 @@ function exerciseOf(file: File): Exercise {
     scenes: file.scenes.map(({ title, stores, script, config }, i) => {
       const problem = clusterShapeProblem({ stores, clients: 3, settings: config });
       if (problem !== null) throw new Refused(['scenes', i, 'config'], problem);
-      return { title, stores, script, settings: config as SettingChanges };
+      return { title, stores, script, settings: config };
     }),
   };
   const cases = smallCases(draft);

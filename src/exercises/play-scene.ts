@@ -152,8 +152,13 @@ class Play {
         ({ store, applied }) =>
           world.nodes[store]?.status === 'up' && applied < (leaderOf(world, 1)?.applied ?? 0),
       );
-    if (await this.#within(() => behind() === undefined)) return null;
-    return this.#stall({ what: 'replica', store: behind()?.store ?? 's1' });
+    // A leader that is stopped for talking forever leaves nobody to compare with.
+    let store = 's1';
+    const isLevel = (): boolean => {
+      store = behind()?.store ?? store;
+      return hasLeader() && behind() === undefined && this.#witness.talker === null;
+    };
+    return (await this.#within(isLevel)) ? null : { what: 'replica', store };
   }
 
   #stall(stall: Stall): Stall {

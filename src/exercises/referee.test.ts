@@ -124,6 +124,13 @@ describe('the referee', () => {
     expect(story?.decisions).toMatchObject([{ node: 's1', said: false }]);
   });
 
+  test('a replica that never catches up is a stall, even if its leader is stopped first', async () => {
+    const fit = named('fit');
+    const text = 'prevIndex == myLastIndex && prevTerm == myTermThere';
+    const { stall, witness } = await playScene(fit, text, must(scenesOf(fit)[1], 'the old leader'));
+    expect([stall, witness.talker]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
+  });
+
   test('refuses a text that is no rule without running anything', async () => {
     expect(await judgeRule(vote, '')).toMatchObject({ ok: false, problem: { from: 0 } });
   });

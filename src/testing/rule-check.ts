@@ -23,7 +23,8 @@ async function problemOf({ kind }: RuleAnswerRow, verdict: RuleVerdict): Promise
 
 /** The teacher's exercise in rules.md. Only a storm refutes its wrong answer, so this runs the shrinker too. */
 async function checkManual(): Promise<Check[]> {
-  const [, yaml = ''] = /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
+  const [, yaml = ''] =
+    /```yaml.*\n([^`]*)/.exec(readFileSync('src/manual/rules.md', 'utf8')) ?? [];
   const read = readExerciseText(yaml);
   return read.ok ? checkExercise(read) : [{ ok: false, says: read.reason }];
 }
