@@ -21,7 +21,7 @@ import { keepClock, keepView } from './session/page-memory.ts';
 import { drawHome } from './player/scene-player.ts';
 import { followLinks, linkToOpen } from './session/page-link.ts';
 import { watchForUpdates } from './session/updates.ts';
-import { useViewer } from './session/viewer-store.ts';
+import { setViewer, useViewer } from './session/viewer-store.ts';
 import { WorldSource } from './session/world-source.ts';
 
 declare global {
@@ -41,6 +41,7 @@ const LEADS_ON = /[?&](?:scene|challenge)=|#s=/;
 async function openPage(): Promise<Session> {
   const query = new URLSearchParams(location.search);
   if (query.has('type')) enlargeType(typeOf(query));
+  setViewer({ rule: query.get('rule') });
   if (query.has('still')) {
     const { waitForStaticPage } = await import('./static-page/static-page.ts');
     return waitForStaticPage();

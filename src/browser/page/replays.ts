@@ -1,6 +1,8 @@
 // Replays runs for the page, in threads that have no cluster: hand-ins to grade, a run that becomes a lesson, and
 // storms in search of a story.
 
+import type { Exercise } from '../../exercises/exercise.ts';
+import type { RefereeProgress } from '../../exercises/verdict.ts';
 import { ungraded, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
@@ -9,7 +11,7 @@ import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { SearchProgress } from '../../storm/find-story.ts';
 import type { StoryAnswer } from '../../storm/tell-story.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
-import type { ReplayCalls } from '../protocol/replay-calls.ts';
+import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
 /** More would take memory, not time: phones and laptops have few fast cores. */
@@ -78,32 +80,64 @@ export async function handOut(
   }
 }
 
-export type { SearchProgress, StoryAnswer };
+export type { SearchProgress, StoryAnswer, Tested };
 
 const PROGRESS_MS = 250;
 
-/** As in storm/tell-story.ts. An aborted signal ends the thread, and the answer is null. */
-export async function searchStory(
-  { rule, from }: { readonly rule: string; readonly from: number },
-  onProgress: (progress: SearchProgress) => void,
+type Call = Awaited<ReturnType<typeof startReplays>>['call'];
+
+/** Long work in a thread of its own, which is asked for its progress. An aborted signal ends it, and the answer is null. */
+async function watched<Answer, Progress>(
+  work: (call: Call) => Promise<Answer>,
+  progressOf: (call: Call) => Promise<Progress | null>,
+  onProgress: (progress: Progress) => void,
   signal: AbortSignal,
-): Promise<StoryAnswer | null> {
+): Promise<Answer | null> {
   const aborted = new Promise<null>((done) => signal.addEventListener('abort', () => done(null)));
   const { call, end } = await startReplays([]);
+  let isOver = false;
   const poll = async (): Promise<void> => {
-    const progress = await call.storyProgress().catch(() => null);
-    if (progress !== null && !signal.aborted) onProgress(progress);
+    const progress = await progressOf(call).catch(() => null);
+    if (progress !== null && !signal.aborted && !isOver) onProgress(progress);
   };
   const timer = setInterval(() => void poll(), PROGRESS_MS);
   try {
-    return await Promise.race([call.findStory(rule, from), aborted]);
+    return await Promise.race([work(call), aborted]);
   } finally {
+    isOver = true;
     clearInterval(timer);
-    // Without workers the search runs in the page's own thread, which `end` cannot stop.
+    // Without workers the work runs in the page's own thread, which `end` cannot stop.
     call.stopStory().catch(() => undefined);
     end();
   }
 }
+
+/** As in storm/tell-story.ts. */
+export const searchStory = (
+  { rule, from }: { readonly rule: string; readonly from: number },
+  onProgress: (progress: SearchProgress) => void,
+  signal: AbortSignal,
+): Promise<StoryAnswer | null> =>
+  watched(
+    (call) => call.findStory(rule, from),
+    (call) => call.storyProgress(),
+    onProgress,
+    signal,
+  );
+
+/** As in exercises/referee.ts, with the pictures of the story. */
+export const testRule = (
+  exercise: Exercise,
+  text: string,
+  onProgress: (progress: RefereeProgress) => void,
+  signal: AbortSignal,
+): Promise<Tested | null> =>
+  watched(
+    (call) => call.testRule(exercise, text),
+    (call) => call.ruleProgress(),
+    onProgress,
+    signal,
+  );
 
 /** A thread for the calls of `ReplayCalls`. Whoever starts it ends it. */
 export async function startReplays(challenges: readonly Scene[]) {

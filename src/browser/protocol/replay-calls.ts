@@ -1,6 +1,9 @@
 // Calls that need no cluster: they replay a run in memory, to grade it, to change it or to turn it into a lesson, or
 // they search for a story.
 
+import type { Exercise } from '../../exercises/exercise.ts';
+import type { StepPicture } from '../../exercises/story-pictures.ts';
+import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
@@ -15,6 +18,12 @@ import type { SearchProgress } from '../../storm/find-story.ts';
 import type { StoryAnswer } from '../../storm/tell-story.ts';
 import type { Answering } from './rpc.ts';
 
+export interface Tested {
+  readonly verdict: RuleVerdict;
+  /** Of the verdict's story, if it has one. */
+  readonly pictures: readonly StepPicture[] | null;
+}
+
 export interface ReplayCalls {
   /** The challenges that runs may be of. */
   know(challenges: readonly Scene[]): void;
@@ -26,7 +35,10 @@ export interface ReplayCalls {
   /** Runs storms with the rule off, from this seed on. */
   findStory(rule: string, from: number): StoryAnswer;
   storyProgress(): SearchProgress | null;
+  /** Ends a search for a story, or the test of a rule. */
   stopStory(): void;
+  testRule(exercise: Exercise, text: string): Tested;
+  ruleProgress(): RefereeProgress | null;
   /** A later call makes one that is still running fail. */
   whatIf(recording: Recording, change: Change): Playable;
   /** The share of the newest `whatIf` that is done. */
@@ -42,6 +54,7 @@ const BUSY_MS = 40;
 export function replayTable(): Answering<ReplayCalls> {
   let graders: readonly Grader[] = [];
   let progress: SearchProgress | null = null;
+  let testing: RefereeProgress | null = null;
   let isStopped = false;
   let comparing = { done: 0 };
   return {
@@ -53,6 +66,21 @@ export function replayTable(): Answering<ReplayCalls> {
         return isStopped ? 'stop' : undefined;
       });
     },
+    async testRule(exercise, text) {
+      const [{ judgeRule }, { storyPictures }] = await Promise.all([
+        import('../../exercises/referee.ts'),
+        import('../../exercises/story-pictures.ts'),
+      ]);
+      const judged = await judgeRule(exercise, text, async (now) => {
+        testing = now;
+        await breathe();
+        if (isStopped) throw new Error('The test was stopped.');
+      });
+      if (!judged.ok) throw new Error(judged.problem.message);
+      const { verdict } = judged;
+      return { verdict, pictures: verdict.story && (await storyPictures(exercise, verdict.story)) };
+    },
+    ruleProgress: () => testing,
     storyProgress: () => progress,
     stopStory: () => void (isStopped = true),
     know: (challenges) => {

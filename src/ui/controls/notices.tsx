@@ -8,18 +8,24 @@ import { clock, listed, longName, plural } from '../../projections/state/format.
 import { CloseButton } from '../kit/close-button.tsx';
 import { copy } from '../session/copy.ts';
 import { saveHistory } from '../session/say-done.ts';
-import { useSession, useSessionState } from '../session/live.ts';
+import { useModel, useSession, useSessionState } from '../session/live.ts';
 import { act } from '../session/tools.ts';
 import { useOffline } from '../session/offline.ts';
 import { useUpdates } from '../session/updates.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { useState, type ReactNode } from 'react';
+import { later } from '../kit/later.ts';
+import type { World } from '../../projections/state/world.ts';
+import { Suspense, useState, type ReactNode } from 'react';
 import type { Micros } from '../../tikv/ids.ts';
 
 const SKIPPED =
   'The cluster goes on from its disks. You can replay the history later, under All clusters.';
 
+const WrittenRules = later(() => import('./raft/written-rules.tsx'), 'WrittenRules');
+const writtenOf = (world: World): World['written'] => world.written;
+
 export function Notices() {
+  const written = useModel(writtenOf);
   const session = useSession();
   const { notices, storage, phase, linking, violations, edition, cluster } = useSessionState();
   const refused = useViewer((viewer) => viewer.refusedFile);
@@ -70,6 +76,7 @@ export function Notices() {
           text="Loom goes on without it, but do not load this page again until the network is back."
         />
       )}
+      <Suspense>{Object.keys(written).length > 0 && <WrittenRules written={written} />}</Suspense>
       {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
       {storage.kind === 'memory' && <MemoryOnly reason={storage.reason} />}
       {notices.map((notice) => (

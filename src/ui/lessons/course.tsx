@@ -1,9 +1,12 @@
 // All lessons in their groups, and the challenges. Each lesson is the question that one can answer after it.
 
+import { EXERCISES } from '../../exercises/catalog.ts';
 import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
 import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
 import { goToBank } from '../views/bank/open-bank.ts';
 import { Icon } from '../kit/icon.tsx';
+import { useOwnExercises } from '../player/own-exercises.ts';
+import { useRuleWork, workOn } from '../player/rule-work.ts';
 import { closeScene, openSceneNamed } from '../player/scene-player.ts';
 import { useLive } from '../session/live.ts';
 import { setViewer } from '../session/viewer-store.ts';
@@ -160,9 +163,27 @@ const trackSections = (progress: Progress): Section[] =>
     })),
   }));
 
+function useRuleSection(): Section {
+  const works = useRuleWork();
+  const { own } = useOwnExercises();
+  return {
+    title: 'Write the rule',
+    about: 'You write one line, the cluster runs on it, and Loom tries to break it.',
+    cards: [...EXERCISES, ...own.map(({ exercise }) => exercise)].map(({ name, number, title }) => {
+      const { solved, tries } = workOn(name, works);
+      const tried = tries === 0 ? '' : ` · ${tries} ${tries === 1 ? 'try' : 'tries'}`;
+      return {
+        ...{ id: name, title, done: solved !== null },
+        note: `${number === null ? 'Your own' : `Rule ${number}`}${tried}`,
+        open: () => void closeScene().then(() => setViewer({ rule: name, courseOpen: false })),
+      };
+    }),
+  };
+}
+
 /** What there is to do beside the course. */
 function Sections({ progress }: { progress: Progress }) {
-  return trackSections(progress).map(({ title, about, cards }) => (
+  return [useRuleSection(), ...trackSections(progress)].map(({ title, about, cards }) => (
     <section key={title} className="course-group course-section" aria-label={title}>
       <h2>
         {title}

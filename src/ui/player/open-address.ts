@@ -4,13 +4,12 @@
 import type { Done } from '../../browser/protocol/session-types.ts';
 import { findHandIns } from '../../scenes/hand-in.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
-import { SCENE_BYTES_MAX } from '../../lab/recording/limits.ts';
 import { refuse } from '../../lab/recording/recording-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../scenes/scene-link.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { sceneNamed } from './known-scenes.ts';
 import { keepScene, wouldReplace } from './own-scenes.ts';
-import { readBody } from './read-body.ts';
+import { fetchBeside } from './read-body.ts';
 import { openHandIn, openScene, openSceneNamed, openSceneText } from './scene-player.ts';
 import { placeOf, type Place } from './scene-places.ts';
 
@@ -74,26 +73,8 @@ const openNamed = async (name: string, place: Place): Promise<Done> =>
 
 /** A file that a teacher has put beside Loom. */
 async function openFileAt(path: string, place: Place): Promise<Done> {
-  const address = new URL(path, document.baseURI);
-  const shown = address.pathname.slice(0, 80);
-  if (address.origin !== location.origin)
-    return refuse(
-      'A lesson must be on the same server as Loom. Put its file there, or open it from your computer.',
-    );
-  try {
-    const response = await fetch(address);
-    const missing = refuse(`There is no lesson at ${shown} on this server.`);
-    if (!response.ok) {
-      await response.body?.cancel();
-      return missing;
-    }
-    const read = await readBody(response, SCENE_BYTES_MAX);
-    if (!read.ok) return refuse(`${shown}: ${read.reason}`);
-    // Some servers answer with the page itself where there is no such file.
-    if (/^\s*</.test(read.text)) return missing;
-    const done = await openSceneText(read.text, place);
-    return done.ok ? done : refuse(`${shown}: ${done.reason}`);
-  } catch {
-    return refuse(`${shown} cannot be loaded. Check the network, then load the page again.`);
-  }
+  const file = await fetchBeside(path, 'lesson');
+  if (!file.ok) return file;
+  const done = await openSceneText(file.text, place);
+  return done.ok ? done : refuse(`${file.shown}: ${done.reason}`);
 }

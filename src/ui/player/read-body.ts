@@ -1,6 +1,6 @@
 // Reads the text of a response, and stops at a limit.
 
-import { sizeProblem } from '../../lab/recording/limits.ts';
+import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { textOfFile } from '../session/say-done.ts';
 
@@ -27,4 +27,31 @@ export async function readBody(
   }
   const name = response.url.split('/').at(-1) ?? '';
   return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
+}
+
+/** A file that a teacher has put beside Loom. `shown` is its path, for messages. */
+export async function fetchBeside(
+  path: string,
+  what: 'lesson' | 'exercise',
+): Promise<Read<{ readonly text: string; readonly shown: string }>> {
+  const address = new URL(path, document.baseURI);
+  if (address.origin !== location.origin)
+    return refuse(
+      `${what === 'lesson' ? 'A' : 'An'} ${what} must be on the same server as Loom. Put its file there, or open it from your computer.`,
+    );
+  const shown = address.pathname.slice(0, 80);
+  try {
+    const response = await fetch(address);
+    const missing = refuse(`There is no ${what} at ${shown} on this server.`);
+    if (!response.ok) {
+      await response.body?.cancel();
+      return missing;
+    }
+    const read = await readBody(response, SCENE_BYTES_MAX);
+    if (!read.ok) return refuse(`${shown}: ${read.reason}`);
+    // Some servers answer with the page itself where there is no such file.
+    return /^\s*</.test(read.text) ? missing : { ...read, shown };
+  } catch {
+    return refuse(`${shown} cannot be loaded. Check the network, then load the page again.`);
+  }
 }

@@ -161,6 +161,8 @@ function showView(event: KeyboardEvent): boolean {
 /** Listens until the answer is called. */
 export function listenToKeys(live: Live): () => void {
   const onKey = (event: KeyboardEvent) => {
+    // An exercise hides the cluster, and a stray key must not act on it.
+    if (useViewer.getState().rule !== null) return undefined;
     if (isUndo(event)) return takeBack(live, event);
     if (event.altKey && !event.ctrlKey && !event.metaKey && showView(event)) return;
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;

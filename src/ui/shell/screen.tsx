@@ -29,6 +29,7 @@ const Handouts = later(() => import('../lessons/teach/handouts.tsx'), 'Handouts'
 const HandIns = later(() => import('../lessons/teach/hand-ins.tsx'), 'HandIns');
 const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
+const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
@@ -66,6 +67,8 @@ export function Screen() {
 function useListPage(): ReactNode {
   const course = useViewer((viewer) => viewer.courseOpen);
   const teaching = useViewer((viewer) => viewer.teaching);
+  const rule = useViewer((viewer) => viewer.rule);
+  if (rule !== null) return <RulePage which={rule} />;
   if (teaching === 'hand-ins') return <HandIns />;
   if (teaching === 'class-links') return <ClassLinks />;
   if (teaching === 'handouts') return <Handouts />;

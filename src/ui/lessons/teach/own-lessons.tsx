@@ -9,6 +9,8 @@ import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { askForFile } from '../../session/say-done.ts';
 import { openRun } from '../../player/open-address.ts';
+import { exerciseAddress, keepExercise, removeExercise, useOwnExercises } from '../../player/own-exercises.ts';
+import { copy } from '../../session/copy.ts';
 import { freeSceneId, keepScene, removeScene, useOwnScenes } from '../../player/own-scenes.ts';
 import { saveScene, sceneText } from '../../player/scene-file.ts';
 import { openSceneNamed, openSceneText } from '../../player/scene-player.ts';
@@ -37,6 +39,14 @@ export function OwnLessons() {
     const opened = isHandInFile(file.text) ? openRun(file.text) : await openSceneText(file.text);
     if (!opened.ok) say(`Loom could not open ${file.name}. ${opened.reason}`);
   };
+  const openExercise = async () => {
+    const refused = (name: string, reason: string) => say(`Loom could not open ${name}. ${reason}`);
+    const file = await askForFile('.yaml,.yml,.json', refused);
+    if (file === null) return;
+    const kept = keepExercise(file.text);
+    if (kept.ok) setViewer({ rule: kept.exercise.name, courseOpen: false });
+    else refused(file.name, kept.reason);
+  };
   const saveRun = async () => {
     say('Replaying what you did.');
     const read = readRecording(await session.exportRecording());
@@ -57,6 +67,7 @@ export function OwnLessons() {
         {scenes.map((scene) => (
           <OwnLesson key={scene.id} scene={scene} stored={!unstored.includes(scene)} say={say} />
         ))}
+        <OwnExercises />
         <DraftRows edit={phone ? null : write} say={say} />
         <UnreadableRows say={say} />
       </ul>
@@ -67,6 +78,9 @@ export function OwnLessons() {
       )}
       <Button icon="upload" onClick={() => void openFile()}>
         Open a lesson from a file
+      </Button>
+      <Button icon="upload" onClick={() => void openExercise()}>
+        Open a rule exercise
       </Button>
       <Button icon="add" disabled={!hasCluster} onClick={() => void saveRun()}>
         Save what I did as a lesson
@@ -140,4 +154,25 @@ function OwnLesson({ scene, stored, say }: OwnLessonProps) {
       {!stored && <span className="own-text link-warning">Not stored</span>}
     </li>
   );
+}
+
+function OwnExercises() {
+  return useOwnExercises().own.map((own) => {
+    const { name, title } = own.exercise;
+    const copyLink = () =>
+      copy({ text: exerciseAddress(own.exercise, ''), title: 'Link to this exercise', link: {} });
+    return (
+      <li key={name}>
+        <button
+          type="button"
+          className="lesson-link"
+          onClick={() => setViewer({ rule: name, courseOpen: false })}
+        >
+          Write the rule: {title}
+        </button>
+        <Button look="bare" icon="link" hint={`Copy a link to ${title}`} onClick={() => void copyLink()} />
+        <Button look="bare" icon="trash" hint={`Remove ${title}`} onClick={() => removeExercise(own)} />
+      </li>
+    );
+  });
 }

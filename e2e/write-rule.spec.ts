@@ -1,0 +1,150 @@
+// Rule exercises and true stories, as a student meets them: from the list of lessons, by mouse, keyboard and touch.
+
+import { EXERCISES } from '../src/exercises/catalog.ts';
+import { openStopped, reload } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const CHEAP = '?seed=7&host=one&storage=memory';
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const editor = (page: Page) => page.locator('.rule-editor').getByRole('textbox');
+const headline = (page: Page) => page.getByRole('heading', { level: 1 });
+const picture = (page: Page) => page.getByRole('region', { name: 'The facts' });
+
+async function judge(page: Page, text: string, verdict: string | RegExp): Promise<void> {
+  await editor(page).fill(text);
+  await button(page, 'Test my rule').click();
+  await expect(headline(page)).toHaveText(verdict, { timeout: 150_000 });
+}
+
+test('a wrong rule is written, refuted by its story, and kept across a reload', async ({ page }) => {
+  await openStopped(page, `${CHEAP}&rule=1`);
+  await expect(button(page, 'Test my rule')).toBeDisabled();
+  await button(page, 'Insert index').click();
+  await page.keyboard.insertText(' >= myindex');
+  await expect(page.locator('.rule-mistake')).toHaveText(
+    'Unknown fact myindex. Did you mean myIndex?',
+  );
+  await expect(page.locator('.rule-wrong')).toHaveText('myindex');
+  await expect(button(page, 'Test my rule')).toBeDisabled();
+  await editor(page).fill('index >= myIndex');
+  await expect(picture(page)).toContainText('Your rule says yes.');
+
+  const end = page.getByRole('slider', { name: 'index', exact: true });
+  await end.press('Home');
+  await expect(picture(page)).toContainText('Your rule says no.');
+  await end.dragTo(page.getByRole('slider', { name: 'myIndex' }));
+  await expect(picture(page)).toContainText('index = 4');
+  await button(page, 'term 1, entry 4').click();
+  await expect(picture(page)).toContainText('term = 2');
+  await page.getByRole('row', { name: 'older term' }).getByRole('button').first().click();
+  await expect(picture(page)).toContainText('Your rule says no.');
+  await button(page, 'Show a hint').click();
+
+  await editor(page).press('Control+Enter');
+  await expect(headline(page)).toHaveText('Your rule lost a confirmed write.');
+  const steps = page.getByRole('region', { name: 'The story' });
+  await expect(steps.locator('[aria-current]')).toContainText('Your rule says yes');
+  await expect(page.getByRole('group', { name: 'S1' })).toContainText('Without joe');
+  await expect(page.getByRole('group', { name: 'S3' })).toContainText('joe = 30');
+  const asked = await page.locator('.rule-row .rule-tag').allTextContents();
+  expect(asked).toHaveLength(4);
+  await button(page, 'Play the story').click();
+  await expect(button(page, 'Pause')).toBeVisible();
+  await button(page, 'Fix the rule').click();
+  await expect(editor(page)).toBeFocused();
+  await expect(picture(page).locator('.rule-tag')).toHaveText(asked);
+
+  await page.keyboard.insertText(' && (');
+  await reload(page);
+  await expect(editor(page)).toHaveText('index >= myIndex && (');
+  await expect(page.locator('.rule-hints')).toContainText('Can a longer log be older?');
+  await button(page, 'Lessons').click();
+  await expect(button(page, /Who gets a vote/)).toContainText('1 try');
+  expect(page.url()).not.toContain('rule=');
+});
+
+test('the other verdicts, a stopped test, a shared rule, and the rule in a cluster @slow', async ({
+  page,
+}) => {
+  await openStopped(page, `${CHEAP}&rule=vote&answer=true`);
+  await expect(editor(page)).toHaveText('true');
+  await editor(page).fill('myT');
+  await page.keyboard.press('Control+Space');
+  await expect(page.getByRole('option', { name: /myTerm/ })).toBeVisible();
+  expect(await axeFindings(page, page.locator('.rules'))).toEqual([]);
+  for (const [text, mistake] of [
+    ['index + '.repeat(10_000), /at most 500 characters/],
+    [`${'('.repeat(200)}true${')'.repeat(200)}`, /nested/],
+    ['index', /must be true or false/],
+  ] as const) {
+    await editor(page).fill(text);
+    await expect(page.locator('.rule-mistake')).toHaveText(mistake);
+  }
+
+  await judge(page, 'term >= myTerm && index >= myIndex', 'Your rule is safe, but nobody can win.');
+  await expect(page.locator('.rule-pill')).toHaveText('No leader for 30 s');
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, /ask why/).click();
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('your rule said no');
+  await button(page, 'Open the exercise').click();
+
+  await editor(page).fill(EXERCISES[0]?.answer ?? '');
+  await button(page, 'Test my rule').click();
+  await button(page, 'Stop the test').click();
+  await expect(page.getByText('You stopped the test')).toBeVisible();
+  await judge(page, EXERCISES[0]?.answer ?? '', 'Your rule holds.');
+  await button(page, 'Next rule').click();
+  await judge(page, 'votedFor == null', /found no harm/);
+  await expect(picture(page)).toContainText('Your rule says no.');
+
+  await openStopped(page, `${CHEAP}&rule=vote-again&answer=true`);
+  await expect(editor(page)).toHaveText('votedFor == null');
+  await button(page, 'Use it instead').click();
+  await editor(page).press('Control+z');
+  await expect(editor(page)).toHaveText('votedFor == null');
+  await button(page, 'Run it in a cluster').click();
+  await expect(page.locator('.notice-written')).toContainText('votedFor == null');
+  await button(page, 'Restore Raft’s rule').click();
+  await expect(page.locator('.notice-written')).toBeHidden();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('every picture answers a tap, fits the screen and passes axe @slow', async ({ page }) => {
+    await openStopped(page, `${CHEAP}&rule=1`);
+    for (const { title, answer, facts } of EXERCISES) {
+      await button(page, 'Lessons').tap();
+      await button(page, title).tap();
+      await button(page, new RegExp(`^Insert ${facts[0]?.name}$`)).tap();
+      await expect(editor(page)).toHaveText(facts[0]?.name ?? '');
+      await editor(page).fill(answer);
+      const before = await picture(page).locator('.rule-tag').allTextContents();
+      await picture(page).getByRole('button', { name: /^Increase/, disabled: false }).last().tap();
+      await expect(picture(page).locator('.rule-tag'), title).not.toHaveText(before);
+      const main = page.locator('.rule-main');
+      expect(await main.evaluate((e) => e.scrollWidth - e.clientWidth), title).toBe(0);
+      expect(await axeFindings(page), title).toEqual([]);
+    }
+  });
+});
+
+test('a true story offers why and what if, and ends with its guard and report @slow', async ({
+  page,
+}) => {
+  await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
+  await button(page, 'Ask c1 why').click();
+  await expect(page.getByRole('region', { name: 'Why' })).toContainText('lease');
+  await button(page, 'S3 voted too early').click();
+  await expect(page.locator('.lesson-head')).toHaveText('Right. S3 forgot its promise.');
+  await page.locator('.scene-next', { hasText: 'Next' }).click();
+  await expect(page.getByRole('link', { name: 'tikv/tikv#15035' })).toHaveAttribute(
+    'href',
+    'https://github.com/tikv/tikv/issues/15035',
+  );
+  expect(await axeFindings(page, page.locator('.lesson'))).toEqual([]);
+  await button(page, 'See the same run with the guard').click();
+  await expect(page.getByRole('dialog')).toContainText('would not have been broken');
+});

@@ -1,0 +1,70 @@
+// A refuting story as one picture for each step. The recording is replayed, and each picture is read from the world at the
+// end of its step: the stores' logs for a rule of Raft, the keys' versions for a rule of transactions.
+
+import { filledIn, type Facts } from '../base/flat-rule.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { keepWorld } from '../projections/state/copy-on-write.ts';
+import { placeOf } from '../projections/state/mvcc.ts';
+import { newWorld, type World } from '../projections/state/world.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import { replay } from '../sim/replay.ts';
+import type { RegionId } from '../tikv/ids.ts';
+import type { Exercise } from './exercise.ts';
+import { isAboutTransactions } from './scenes.ts';
+import { keyRows, logRows, type Row } from './story-rows.ts';
+import type { Decision, RuleStory, RuleStoryStep } from './verdict.ts';
+
+export interface StepPicture extends RuleStoryStep {
+  readonly rows: readonly Row[];
+  /** Of a step at which the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
+  readonly decision: Decision | null;
+}
+
+/** Indexes, terms and counts stay far below this, and PD's timestamps far above. */
+const SMALLEST_TIMESTAMP = 1_000_000;
+
+function withPositions({ transactions }: World, facts: Facts): Facts {
+  const entries = Object.entries(facts).map(([name, value]) => {
+    const isTimestamp = typeof value === 'number' && value >= SMALLEST_TIMESTAMP;
+    const place = isTimestamp ? placeOf(transactions, value) : null;
+    return [name, place === null ? value : Math.round(place * 100) / 100] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+export async function storyPictures(exercise: Exercise, story: RuleStory): Promise<StepPicture[]> {
+  const { steps, decisions, recording } = story;
+  const world = newWorld();
+  const worlds: World[] = [];
+  const asked = new Map<number, Decision>();
+  let region: RegionId | null = null;
+  await replay(recording, {
+    hosts: memoryHosts(),
+    onRecords: (records) => {
+      for (const record of records) {
+        const { n, event } = record;
+        while (n >= (steps[worlds.length]?.records ?? Infinity)) worlds.push(keepWorld(world));
+        foldRecord(world, record);
+        // What follows from the rule's answer says which Region it was asked in.
+        if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
+          region ??= Number(event.region);
+        const decision = decisions.find(({ seq }) => seq === n);
+        if (decision === undefined || event.type !== 'node/rule-asked') continue;
+        const facts = withPositions(world, event.facts);
+        const text = world.written[exercise.rule] ?? '';
+        asked.set(n + 1, { ...decision, facts, filledIn: filledIn(text, facts) });
+      }
+    },
+  });
+  while (worlds.length < steps.length) worlds.push(world);
+  const first = [story.decision?.from, story.decision?.node].flatMap((node) => node ?? []);
+  const rows = isAboutTransactions(exercise.rule)
+    ? worlds.map(keyRows)
+    : logRows(worlds, region ?? 1, first);
+  return steps.map((step, i) => {
+    const decision = step.kind === 'decision' ? (asked.get(step.records) ?? null) : null;
+    const told = decisions.find(({ seq }) => seq === decision?.seq);
+    const text = told && decision ? step.text.replace(told.filledIn, () => decision.filledIn) : step.text;
+    return { ...step, text, decision, rows: rows[i] ?? [] };
+  });
+}

@@ -1,0 +1,196 @@
+// What the picture of a story's step shows: a row of cells for each store's log, or for each key.
+
+import { lastIndexOf } from '../projections/facts/entry.ts';
+import { isAlive, isPaused, replicasOf } from '../projections/facts/questions.ts';
+import { canTalk } from '../projections/facts/reach.ts';
+import { hasEntry } from '../projections/facts/writes.ts';
+import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
+import { entryAt } from '../projections/state/log-window.ts';
+import { isVersion, valueOf, type KeyVersions } from '../projections/state/mvcc.ts';
+import type { LogEntry, Replica } from '../projections/state/raft.ts';
+import type { World } from '../projections/state/world.ts';
+import { tsWord, txnName, txnStateWords } from '../projections/words/txn-words.ts';
+import type { NodeId, RegionId } from '../tikv/ids.ts';
+
+export interface Cell {
+  /** Its place in the row, from 0. */
+  readonly column: number;
+  /** Of a log entry. */
+  readonly index: number | null;
+  readonly what: string;
+  readonly when: string;
+  /** For the small picture. */
+  readonly short: string;
+  /** `first`: a leader's empty entry. `open`: not committed. `confirmed`: its client has the answer. */
+  readonly look: 'first' | 'open' | 'committed' | 'confirmed' | 'lock';
+}
+
+export interface Row {
+  readonly id: string;
+  readonly name: string;
+  readonly role: string;
+  /** It cannot talk to the store in the row above. */
+  readonly isCut: boolean;
+  readonly cells: readonly Cell[];
+  readonly head: string;
+  readonly note: string;
+}
+
+export const COLUMNS = 5;
+
+const idOf = ({ index, term }: LogEntry): string => `${index}/${term}`;
+
+interface Confirmed {
+  readonly entry: LogEntry;
+  readonly key: string;
+  readonly client: NodeId;
+}
+
+/** What has ever been true of entries. A store that overwrites an entry does not make it uncommitted. */
+class Past {
+  readonly committed = new Set<string>();
+  readonly confirmed = new Map<string, Confirmed>();
+
+  take(world: World, region: RegionId): void {
+    const ended = Object.values(world.clients).flatMap((client) => client.ended);
+    for (const replica of replicasOf(world, region))
+      for (const entry of replica.log.entries) {
+        if (hasEntry(world, replica, entry) === 'yes') this.committed.add(idOf(entry));
+        const { content } = entry;
+        if (content.type !== 'put' || !this.committed.has(idOf(entry))) continue;
+        const write = ended.find(
+          ({ request, outcome }) =>
+            outcome?.status === 'ok' &&
+            request.type === 'put' &&
+            request.key === content.key &&
+            request.value === content.value,
+        );
+        if (write !== undefined)
+          this.confirmed.set(idOf(entry), { entry, key: shown(content.key), client: write.client });
+      }
+  }
+}
+
+function entryCell(world: World, region: RegionId, entry: LogEntry, past: Past) {
+  const { index, term, content } = entry;
+  const isCommitted = past.committed.has(idOf(entry));
+  const cell = { index, when: `term ${term}` };
+  if (content.type === 'empty') {
+    const leader = world.timeline.terms[region]?.find((span) => span.term === term)?.leader;
+    const what = leader ? `${nodeName(leader)} elected` : 'new term';
+    return { ...cell, what, short: `T${term}`, look: isCommitted ? 'first' : 'open' } as const;
+  }
+  const short = 'key' in content ? shown(content.key) : content.type;
+  const what = 'value' in content ? `${short} = ${shown(content.value)}` : short;
+  const look = past.confirmed.has(idOf(entry)) ? 'confirmed' : isCommitted ? 'committed' : 'open';
+  return { ...cell, what, short, look } as const;
+}
+
+function roleOf(world: World, { store, role }: Replica): string {
+  if (!isAlive(world, store)) return 'down';
+  if (isPaused(world, store)) return 'frozen';
+  return role === 'pre-candidate' ? 'candidate' : role;
+}
+
+function holds(world: World, replica: Replica, { index, term }: LogEntry): boolean {
+  if (index < replica.log.firstIndex) return true;
+  return index <= lastIndexOf(world, replica) && entryAt(replica.log, index)?.term === term;
+}
+
+/** The confirmed writes that tell this log from the others. */
+function logWords(world: World, replica: Replica, cells: readonly Cell[], past: Past) {
+  const replicas = replicasOf(world, replica.region);
+  const telling = [...past.confirmed.values()]
+    .filter(({ entry }) => replicas.some((each) => !holds(world, each, entry)))
+    .slice(-2);
+  const lacked = telling.filter(({ entry }) => !holds(world, replica, entry));
+  const keys = (writes: readonly Confirmed[]): string =>
+    listed([...new Set(writes.map(({ key }) => key))]);
+  const newest = telling.at(-1);
+  const open = cells.filter(({ look }) => look === 'open').length;
+  const unsure =
+    open === 0 ? '' : `${capital(counted(open))} ${open === 1 ? 'entry is' : 'entries are'} not committed.`;
+  const ends = cells.length === 0 ? `Its log ends at ${lastIndexOf(world, replica)}.` : unsure;
+  if (lacked.length > 0) return { head: `Without ${keys(lacked)}`, note: ends };
+  if (newest === undefined) return { head: '', note: ends };
+  return {
+    head: `With ${keys(telling)}`,
+    note: `Client ${newest.client} heard that ${newest.key} is saved.`,
+  };
+}
+
+/** The rows of each world, in the order of time. The stores in `first` come first in all of them. */
+export function logRows(
+  worlds: readonly World[],
+  region: RegionId,
+  first: readonly NodeId[],
+): Row[][] {
+  const past = new Past();
+  const rank = ({ store }: Replica): number =>
+    first.includes(store) ? first.indexOf(store) : first.length;
+  return worlds.map((world) => {
+    past.take(world, region);
+    const replicas = replicasOf(world, region).toSorted((a, b) => rank(a) - rank(b));
+    const last = Math.max(...replicas.map((each) => lastIndexOf(world, each)));
+    const from = Math.max(last - COLUMNS + 1, Math.min(...replicas.map(({ log }) => log.firstKept)));
+    return replicas.map((replica, i) => {
+      const { store, log } = replica;
+      const cells = log.entries
+        .filter(({ index }) => index >= from && index <= lastIndexOf(world, replica))
+        .map((entry) => ({ ...entryCell(world, region, entry, past), column: entry.index - from }));
+      const above = replicas[i - 1];
+      return {
+        ...{ id: store, name: nodeName(store), role: roleOf(world, replica), cells },
+        isCut: above !== undefined && !canTalk(world, above.store, store),
+        ...logWords(world, replica, cells, past),
+      };
+    });
+  });
+}
+
+function keyRow(world: World, versions: KeyVersions): Row {
+  const { key, lock, writes } = versions;
+  const written = writes
+    .toReversed()
+    .filter((write) => isVersion(write) || write.writeType === 'Rollback')
+    .map((write): Omit<Cell, 'column' | 'index'> => {
+      const name = txnName(world, write.startTs);
+      if (!isVersion(write)) return { what: name, when: 'rolled back', short: 'undo', look: 'first' };
+      const value = valueOf(versions, write);
+      const short = value === null ? 'deleted' : shown(value);
+      const when = `commit ${tsWord(world, write.commitTs)}`;
+      return { what: `${name}: ${short}`, when, short, look: 'confirmed' };
+    });
+  if (lock !== null) {
+    const what = `lock of ${txnName(world, lock.startTs)}`;
+    written.push({ what, when: `start ${tsWord(world, lock.startTs)}`, short: 'lock', look: 'lock' });
+  }
+  const writer = world.transactions.list.findLast(({ buffer }) =>
+    buffer.some(([each]) => each === key),
+  );
+  return {
+    ...{ id: key, name: shown(key), role: 'key', isCut: false },
+    cells: written.slice(-COLUMNS).map((cell, column) => ({ ...cell, column, index: null })),
+    head: writer === undefined ? '' : `${writer.name} started at ${tsWord(world, writer.startTs)}`,
+    note: writer === undefined ? '' : `${capital(txnStateWords(world, writer))}.`,
+  };
+}
+
+const KEYS_SHOWN = 4;
+
+/** The keys that changed last, each from the store that has applied the most. */
+export function keyRows(world: World): Row[] {
+  const newest = new Map<string, { versions: KeyVersions; applied: number }>();
+  for (const [store, all] of Object.entries(world.transactions.versions))
+    for (const versions of all) {
+      const applied = world.replicas[store]?.[versions.region]?.applied ?? 0;
+      if (applied > (newest.get(versions.key)?.applied ?? -1))
+        newest.set(versions.key, { versions, applied });
+    }
+  return [...newest.values()]
+    .map(({ versions }) => versions)
+    .toSorted((a, b) => b.changedAt - a.changedAt)
+    .slice(0, KEYS_SHOWN)
+    .toSorted((a, b) => (a.key < b.key ? -1 : 1))
+    .map((versions) => keyRow(world, versions));
+}

@@ -1,0 +1,33 @@
+// The notice that a cluster runs on a rule that somebody wrote, with the way back.
+
+import { EXERCISES } from '../../../exercises/catalog.ts';
+import { Button } from '../../kit/button.tsx';
+import { useSession } from '../../session/live.ts';
+import { act } from '../../session/tools.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+
+export function WrittenRules({ written }: { written: Readonly<Record<string, string>> }) {
+  const session = useSession();
+  return Object.entries(written).map(([rule, text]) => {
+    const exercise = EXERCISES.find((each) => each.rule === rule);
+    return (
+      <div key={rule} className="notice notice-written">
+        <p>
+          <strong>This cluster runs on a written rule.</strong> {exercise?.prompt ?? `${rule}:`}{' '}
+          <code>{text}</code>
+        </p>
+        {exercise !== undefined && (
+          <Button look="small" onClick={() => setViewer({ rule: exercise.name })}>
+            Open the exercise
+          </Button>
+        )}
+        <Button
+          look="small"
+          onClick={() => void act(session, { type: 'write-rule', rule, text: null })}
+        >
+          Restore {exercise?.source ?? 'TiKV'}’s rule
+        </Button>
+      </div>
+    );
+  });
+}

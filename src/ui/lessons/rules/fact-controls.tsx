@@ -1,0 +1,149 @@
+// The controls that the pictures of facts are made of. Each works by mouse, touch and keyboard.
+
+import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
+import type { Facts, FactValue } from '../../../base/flat-rule.ts';
+import type { Exercise, Fact } from '../../../exercises/exercise.ts';
+import { Tag } from './rule-parts.tsx';
+
+export interface PictureProps {
+  readonly exercise: Exercise;
+  readonly facts: Facts;
+  /** Changes these facts, and others as far as needed for a case that can occur. */
+  readonly set: (changed: Facts) => void;
+  /** The rule and its answer, between the two cards. */
+  readonly children: ReactNode;
+}
+
+export const numberOf = (facts: Facts, name: string): number => Number(facts[name] ?? 0);
+
+interface CardProps {
+  readonly name: string;
+  readonly note: string;
+  /** The one who asks. */
+  readonly theirs?: boolean;
+  readonly children: ReactNode;
+}
+
+export const Card = ({ name, note, theirs = false, children }: CardProps) => (
+  <div className="rule-card" data-theirs={theirs || undefined} role="group" aria-label={name}>
+    <div className="rule-who">
+      <strong>{name}</strong> <span>{note}</span>
+    </div>
+    <div className="rule-holds">{children}</div>
+  </div>
+);
+
+interface StepsProps {
+  readonly what: string;
+  readonly less: (() => void) | null;
+  readonly more: (() => void) | null;
+  readonly children?: ReactNode;
+}
+
+/** At the end of its range a button stays focusable, so that the keyboard's place is not lost. */
+export function Steps({ what, less, more, children }: StepsProps) {
+  const button = (label: string, sign: string, act: (() => void) | null) => (
+    <button type="button" aria-label={label} aria-disabled={act === null} onClick={() => act?.()}>
+      {sign}
+    </button>
+  );
+  return (
+    <span className="rule-steps">
+      {button(`Decrease ${what}`, '−', less)}
+      {children}
+      {button(`Increase ${what}`, '+', more)}
+    </span>
+  );
+}
+
+const order = (value: FactValue): number => (typeof value === 'number' ? value : -1);
+
+/** A switch for a fact that is true or false; − and + for any other. */
+export function FactControl({ fact, facts, set }: { fact: Fact } & Pick<PictureProps, 'facts' | 'set'>) {
+  const { name, type } = fact;
+  const value = facts[name] ?? null;
+  const tag = <Tag name={name} value={value} />;
+  if (type === 'boolean')
+    return (
+      <label className="rule-steps">
+        <input type="checkbox" checked={value === true} onChange={() => set({ [name]: !value })} />
+        {tag}
+      </label>
+    );
+  // A story's facts may lie outside the small cases.
+  const near = typeof value === 'number' && value > 1 && value < 12 ? [value - 1, value] : [value];
+  const values = [...new Set([...fact.values, ...near])].toSorted((a, b) => order(a) - order(b));
+  const step = (by: number) => {
+    const next = values[values.indexOf(value) + by];
+    return next === undefined ? null : () => set({ [name]: next });
+  };
+  return (
+    <Steps what={name} less={step(-1)} more={step(1)}>
+      {tag}
+    </Steps>
+  );
+}
+
+/** The controls of these facts. */
+export const Controls = ({ names, of }: { names: readonly string[]; of: PictureProps }) => (
+  <div className="rule-controls">
+    {of.exercise.facts
+      .filter(({ name }) => names.includes(name))
+      .map((fact) => (
+        <FactControl key={fact.name} fact={fact} facts={of.facts} set={of.set} />
+      ))}
+  </div>
+);
+
+interface HandleProps {
+  readonly label: string;
+  /** The value of each column of the track that it lies in. */
+  readonly values: readonly number[];
+  readonly at: number;
+  /** It is drawn in the column after its own. */
+  readonly trails?: boolean;
+  readonly onMove: (column: number) => void;
+  readonly children?: ReactNode;
+}
+
+const KEYS: Readonly<Record<string, number>> = {
+  ...{ ArrowLeft: -1, ArrowDown: -1, Home: -Infinity },
+  ...{ ArrowRight: 1, ArrowUp: 1, End: Infinity },
+};
+
+export function Handle({ label, values, at, trails = false, onMove, children }: HandleProps) {
+  const move = (wanted: number): void => {
+    const column = Math.min(values.length - 1, Math.max(0, wanted));
+    if (column !== at) onMove(column);
+  };
+  const drag = ({ currentTarget: handle, pointerId, clientX }: PointerEvent<HTMLElement>): void => {
+    const track = handle.parentElement;
+    if (!handle.hasPointerCapture(pointerId) || track === null) return;
+    const { left, width } = track.getBoundingClientRect();
+    const place = ((clientX - left) / (width - (trails ? handle.offsetWidth : 0))) * values.length;
+    move(trails ? Math.round(place - 0.15) - 1 : Math.floor(place));
+  };
+  const press = (event: KeyboardEvent): void => {
+    const by = KEYS[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    move(at + by);
+  };
+  return (
+    <div
+      className={trails ? 'rule-handle' : 'rule-marker'}
+      style={{ gridColumn: at + (trails ? 2 : 1) }}
+      role="slider"
+      tabIndex={0}
+      aria-label={label}
+      aria-valuemin={values[0]}
+      aria-valuemax={values.at(-1)}
+      aria-valuenow={values[at]}
+      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
+      onPointerMove={drag}
+      onKeyDown={press}
+    >
+      {children}
+    </div>
+  );
+}

@@ -1,0 +1,44 @@
+// Takes a written rule, or the story that refutes it, into a cluster of its own, where all tools work.
+
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { RuleStory } from '../../../exercises/verdict.ts';
+import { writeLink } from '../../../lab/recording/moment-link.ts';
+import { askWhy } from '../../controls/console/ask-why.tsx';
+import type { Live } from '../../session/live.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { select, setAllTools, setViewer } from '../../session/viewer-store.ts';
+
+const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
+
+/** Leaves the exercise for the cluster, or says why that did not work. */
+function enter(done: Done): boolean {
+  if (!done.ok) {
+    showNote({ topic: 'lesson', text: done.reason });
+    return false;
+  }
+  setAllTools(true);
+  setViewer({ rule: null, selection: null, region: null, sheet: 'stage' });
+  showNote({
+    topic: 'lesson',
+    text: 'This is a cluster of its own. Yours keeps its data, and you can return to it under All clusters.',
+    seconds: 10,
+  });
+  return true;
+}
+
+export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
+  const made = await session.clusters.create(PLAN);
+  if (enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) session.play();
+}
+
+/** Opens the story at its end, with the reasons for the rule's wrong answer. */
+export async function askAbout(live: Live, { recording, hash, decision }: RuleStory): Promise<void> {
+  const link = writeLink({ recording, hash, build: __BUILD_ID__ });
+  if (!enter(link.ok ? await live.session.openLink(link.fragment) : link) || decision === null)
+    return;
+  // Only after an answer from this cluster has the page all its records.
+  await live.session.run('hash');
+  select({ type: 'event', key: `${decision.seq}` });
+  askWhy(live);
+}

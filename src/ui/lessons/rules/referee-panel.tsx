@@ -1,0 +1,176 @@
+// The referee's three stages: what the rule says to each kind of case, the prepared scenes, and the storms.
+
+import { useMemo, useState } from 'react';
+import { caseTable, cellOf } from '../../../exercises/cases.ts';
+import { scenesOf, STORMS } from '../../../exercises/scenes.ts';
+import type { Outcome, RefereeProgress } from '../../../exercises/verdict.ts';
+import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import type { Attempt, Test } from './use-attempt.ts';
+
+const OUTCOMES: Readonly<Record<Outcome, string>> = {
+  waiting: 'not run yet',
+  passed: 'passed',
+  failed: 'failed',
+  skipped: 'skipped',
+};
+
+const STAGES: Readonly<Record<RefereeProgress['stage'], string>> = {
+  cases: 'Comparing the cases…',
+  scenes: 'Playing the scenes…',
+  storms: 'Running the storms…',
+  shrinking: 'Found harm. Shortening the story…',
+  done: 'Drawing the story…',
+};
+
+function statusOf(test: Test): string {
+  switch (test.type) {
+    case 'none':
+      return 'Not tested yet';
+    case 'canceled':
+      return 'You stopped the test';
+    case 'crashed':
+      return `The test stopped with an error: ${test.reason} Your rule is kept.`;
+    case 'running':
+      return test.progress === null ? 'Starting…' : STAGES[test.progress.stage];
+    case 'done':
+      return test.verdict.label;
+  }
+}
+
+function progressOf(test: Test): RefereeProgress | null {
+  if (test.type === 'done') return test.verdict.progress;
+  return test.type === 'running' ? test.progress : null;
+}
+
+export function RefereePanel({ attempt }: { attempt: Attempt }) {
+  const { exercise, test } = attempt;
+  const { lowPanel, phone } = useScreenKind();
+  const [chosen, setChosen] = useState<boolean | null>(null);
+  const folds = lowPanel && !phone;
+  const isOpen = !folds || (chosen ?? (test.type === 'running' || test.type === 'done'));
+  const progress = progressOf(test);
+  const scenes =
+    progress?.scenes ??
+    scenesOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' as const }));
+  const storms = progress?.storms ?? Array.from({ length: STORMS }, () => 'waiting' as const);
+  const passed = storms.filter((outcome) => outcome === 'passed').length;
+  return (
+    <section className="rule-referee" aria-label="The referee">
+      <header>
+        <h2>
+          <strong>The referee</strong> tests your rule in three stages.
+        </h2>
+        <span role="status">{statusOf(test)}</span>
+        {folds && (
+          <button
+            type="button"
+            className="lesson-link"
+            aria-expanded={isOpen}
+            onClick={() => setChosen(!isOpen)}
+          >
+            {isOpen ? 'Hide' : 'Show'} the stages
+          </button>
+        )}
+      </header>
+      {isOpen && (
+        <div className="rule-stages">
+          <div>
+            <h3 data-number="1">Cases</h3>
+            <p>{exercise.table.caption}</p>
+            <Cases attempt={attempt} />
+          </div>
+          <div>
+            <h3 data-number="2">Scenes</h3>
+            <p>Stories built to trip a wrong rule.</p>
+            <ul className="rule-scenes">
+              {scenes.map(({ title, outcome }, i) => (
+                <li key={i}>
+                  <i data-outcome={outcome}>
+                    {outcome === 'passed' && <Icon name="check" />}
+                    {outcome === 'failed' && <Icon name="close" />}
+                  </i>
+                  {title}
+                  <span className="unseen">, {OUTCOMES[outcome]}</span>
+                </li>
+              ))}
+            </ul>
+          </div>
+          <div>
+            <h3 data-number="3">Storms</h3>
+            <p>Random crashes and cut links.</p>
+            <div
+              className="rule-storms"
+              role="progressbar"
+              aria-label="Storms passed"
+              aria-valuenow={passed}
+              aria-valuemax={storms.length}
+            >
+              {storms.map((outcome, i) => (
+                <i key={i} data-outcome={outcome} />
+              ))}
+            </div>
+            <p>
+              {passed === 0 ? `${storms.length} runs.` : `${passed} of ${storms.length} passed.`} You
+              can replay any run that fails.
+            </p>
+          </div>
+        </div>
+      )}
+    </section>
+  );
+}
+
+function Cases({ attempt }: { attempt: Attempt }) {
+  const { exercise, compiled, facts } = attempt;
+  // Without a rule, the cells still load their cases.
+  const cells = useMemo(
+    () => caseTable(exercise, compiled.ok ? compiled.rule : SILENT),
+    [exercise, compiled],
+  );
+  const shown = cellOf(exercise, facts);
+  const { rows, columns } = exercise.table;
+  return (
+    <table className="rule-cases">
+      <thead>
+        <tr>
+          <td />
+          {columns.map(({ label }) => (
+            <th key={label} scope="col">
+              {label}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ label }, row) => (
+          <tr key={label}>
+            <th scope="row">{label}</th>
+            {cells[row]?.map((cell, column) => (
+              <td key={column}>
+                {cell === null ? (
+                  <span className="unseen">cannot occur</span>
+                ) : (
+                  <button
+                    type="button"
+                    data-says={compiled.ok ? cell.says : undefined}
+                    aria-pressed={row === shown.row && column === shown.column}
+                    title="Show this case in the picture"
+                    onClick={() => attempt.load(cell.example)}
+                  >
+                    {compiled.ok ? cell.says : '?'}
+                  </button>
+                )}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+const SILENT = {
+  text: 'false',
+  expression: { type: 'literal', value: false, from: 0, to: 5 },
+} as const;

@@ -1,0 +1,188 @@
+// The parts that both rule screens share: the count of exercises, the question and its answer, and the rule with its facts
+// filled in.
+
+import { Fragment, type ReactNode } from 'react';
+import type { Expression } from '../../../base/expression.ts';
+import { isTrue } from '../../../base/expression-interpreter.ts';
+import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../base/flat-rule.ts';
+import { EXERCISES } from '../../../exercises/catalog.ts';
+import type { Exercise, Picture } from '../../../exercises/exercise.ts';
+import { useRuleWork, workOn } from '../../player/rule-work.ts';
+
+export function RuleCount({ exercise }: { exercise: Exercise }) {
+  const works = useRuleWork();
+  if (exercise.number === null) return <div className="lesson-count">Your teacher’s exercise</div>;
+  return (
+    <div className="lesson-count">
+      <span>
+        Rule {exercise.number} of {EXERCISES.length}
+      </span>
+      <span className="lesson-dots" aria-hidden="true">
+        {EXERCISES.map(({ name }) => (
+          <i
+            key={name}
+            data-done={workOn(name, works).solved !== null}
+            data-now={name === exercise.name}
+          />
+        ))}
+      </span>
+    </div>
+  );
+}
+
+/** A sentence whose `quoted` parts are code. */
+export const Ticked = ({ children }: { children: string }) =>
+  children.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
+
+export const Think = ({ children }: { children: string | null }) =>
+  children !== null && (
+    <div className="lesson-rule">
+      <small>Think about it</small>
+      {children}
+    </div>
+  );
+
+export const Tag = ({ name, value }: { name: string; value: FactValue | undefined }) => (
+  <code className="rule-tag">
+    {name} = {String(value ?? null)}
+  </code>
+);
+
+/** What is asked, and the two answers. */
+const EXCHANGES: Readonly<Record<Picture, readonly [string, string, string]>> = {
+  'two-logs': ['Vote for me?', 'Yes', 'No'],
+  ballot: ['Vote for me?', 'Yes', 'No'],
+  terms: ['Follow me?', 'Accept', 'Refuse'],
+  append: ['Do they fit?', 'Take', 'Refuse'],
+  copies: ['I have it', 'Commit', 'Wait'],
+  tail: ['Entries', 'Delete', 'Keep'],
+  acks: ['You lead', 'Answer', 'Wait'],
+  transactions: ['Conflict?', 'Abort', 'Write'],
+  lock: ['Locked', 'Stop', 'Pass'],
+  'own-lock': ['Commit?', 'Commit', 'Refuse'],
+  facts: ['Facts', 'Yes', 'No'],
+};
+
+interface ExchangeProps {
+  readonly picture: Picture;
+  /** Null while there is no rule to ask. */
+  readonly says: boolean | null;
+  readonly children: ReactNode;
+}
+
+/** The question goes down and the answer comes back, with the rule between them. */
+export function Exchange({ picture, says, children }: ExchangeProps) {
+  const [asks, yes, no] = EXCHANGES[picture];
+  return (
+    <div className="rule-exchange">
+      <span className="rule-arrow">{asks}</span>
+      <div className="rule-between">{children}</div>
+      <span className="rule-arrow" data-up data-waits={says === null || undefined}>
+        {says === null ? '?' : says ? yes : no}
+      </span>
+    </div>
+  );
+}
+
+type Word = { readonly fact: string } | { readonly sign: string };
+
+const isJoin = (node: Expression): node is Expression & { type: 'binary' } =>
+  node.type === 'binary' && (node.operator === '&&' || node.operator === '||');
+
+const TIGHTNESS = ['??', '||', '&&', '== !=', '< <= > >=', '+ -', '* / %'].map((signs) =>
+  signs.split(' '),
+);
+
+/** The words of a part of a rule, in parentheses if it binds less tightly than `around`. */
+function wordsOf(node: Expression, around = -1): Word[] {
+  const wrapped = (level: number, words: Word[]): Word[] =>
+    level < around ? [{ sign: '(' }, ...words, { sign: ')' }] : words;
+  switch (node.type) {
+    case 'name':
+      return [{ fact: node.name }];
+    case 'literal':
+      return [{ sign: JSON.stringify(node.value) }];
+    case 'unary':
+      return [{ sign: node.operator }, ...wordsOf(node.operand, TIGHTNESS.length)];
+    case 'binary': {
+      const level = TIGHTNESS.findIndex((signs) => signs.includes(node.operator));
+      const [left, right] = [wordsOf(node.left, level), wordsOf(node.right, level + 1)];
+      return wrapped(level, [...left, { sign: node.operator }, ...right]);
+    }
+    case 'choice':
+      return wrapped(-1, [
+        ...[...wordsOf(node.condition, 0), { sign: '?' }, ...wordsOf(node.then)],
+        ...[{ sign: ':' }, ...wordsOf(node.otherwise)],
+      ]);
+    default:
+      return [];
+  }
+}
+
+interface Line {
+  readonly join: string;
+  readonly depth: number;
+  readonly part: Expression;
+}
+
+/** One comparison per line. A group in parentheses is indented. */
+function linesOf(node: Expression, join = '', depth = -1, within = ''): Line[] {
+  if (!isJoin(node)) return [{ join, depth: Math.max(0, depth), part: node }];
+  const { operator, left, right } = node;
+  const deeper = operator === within ? depth : depth + 1;
+  const [first, ...rest] = linesOf(left, join, deeper, operator);
+  return [...(first ? [first] : []), ...rest, ...linesOf(right, operator, deeper, operator)];
+}
+
+const LONGEST_LARGE = 5;
+
+interface SaysProps {
+  readonly rule: FlatRule;
+  readonly facts: Facts;
+  readonly says: boolean;
+  /** Such as "Your rule said". */
+  readonly lead: string;
+}
+
+export function RuleSays({ rule, facts, says, lead }: SaysProps) {
+  const valueText = (word: Word): string =>
+    'sign' in word ? word.sign : String(facts[word.fact] ?? null);
+  const lines = linesOf(rule.expression);
+  const words = wordsOf(rule.expression);
+  const named = (word: Word, i: number) => (
+    <Fragment key={i}>
+      {'fact' in word ? <b className="rule-name">{word.fact}</b> : word.sign}{' '}
+    </Fragment>
+  );
+  return (
+    <div className="rule-says">
+      {lines.length === 1 && words.length <= LONGEST_LARGE ? (
+        <div className="rule-large">
+          {words.map((word, i) => (
+            <span key={i} data-sign={'sign' in word || undefined}>
+              <code>{named(word, i)}</code>
+              <strong>{valueText(word)}</strong>
+            </span>
+          ))}
+        </div>
+      ) : (
+        <div className="rule-lines" role="group" aria-label="Your rule, part by part" tabIndex={0}>
+          {lines.map(({ join, depth, part }, i) => {
+            const holds = isTrue(valueOf(part, facts));
+            return (
+              <div key={i} data-holds={holds}>
+                <code>{{ '&&': 'and', '||': 'or' }[join]}</code>
+                <code data-depth={Math.min(depth, 2)}>{wordsOf(part).map(named)}</code>
+                <code>{wordsOf(part).map(valueText).join(' ')}</code>
+                <span>{String(holds)}</span>
+              </div>
+            );
+          })}
+        </div>
+      )}
+      <p>
+        {lead} <em>{says ? 'yes' : 'no'}</em>.
+      </p>
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+// The steps of a refuting story, side by side, each with a small picture. A phone shows one at a time.
+
+import { useEffect, useRef } from 'react';
+import type { StepPicture } from '../../../exercises/story-pictures.ts';
+import type { Cell } from '../../../exercises/story-rows.ts';
+import { clock } from '../../../projections/state/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+
+interface Props {
+  readonly steps: readonly StepPicture[];
+  readonly at: number;
+  readonly show: (step: number) => void;
+}
+
+const LEGEND: readonly (readonly [Cell['look'], string])[] = [
+  ['open', 'not committed'],
+  ['confirmed', 'confirmed write'],
+  ['lock', 'lock'],
+];
+
+export function StoryStrip({ steps, at, show }: Props) {
+  const { phone } = useScreenKind();
+  const list = useRef<HTMLOListElement>(null);
+  useEffect(() => {
+    const [strip, step] = [list.current, list.current?.children[at]];
+    if (strip !== null && step instanceof HTMLElement)
+      strip.scrollLeft = step.offsetLeft - (strip.clientWidth - step.offsetWidth) / 2;
+  }, [at]);
+  const rows = steps.flatMap((step) => step.rows);
+  const cells = rows.flatMap((row) => row.cells);
+  const first = cells.findLast(({ look, index }) => look === 'first' && index !== null);
+  const turn = (by: number, hint: string) => (
+    <Button
+      icon={by < 0 ? 'left' : 'right'}
+      aria-label={hint}
+      disabled={steps[at + by] === undefined}
+      onClick={() => show(at + by)}
+    />
+  );
+  return (
+    <section className="rule-story" aria-label="The story">
+      <header>
+        <h2 className="rule-caption">
+          <strong>The shortest story that breaks your rule.</strong>{' '}
+          {!phone && <span>Click a step to see it above.</span>}
+        </h2>
+        <p className="rule-legend">
+          {first !== undefined && (
+            <span>
+              <i data-look="first">{first.short}</i> first entry of {first.when}
+            </span>
+          )}
+          {LEGEND.filter(([look]) => cells.some((cell) => cell.look === look)).map(([look, text]) => (
+            <span key={look}>
+              <i data-look={look} /> {text}
+            </span>
+          ))}
+          {rows.some(({ role }) => role === 'leader') && (
+            <span>
+              <i data-role="leader" /> leader
+            </span>
+          )}
+          {rows.some(({ isCut }) => isCut) && (
+            <span>
+              <i data-cut /> network cut
+            </span>
+          )}
+        </p>
+      </header>
+      {phone && turn(-1, 'Previous step')}
+      <ol ref={list}>
+        {steps.map((step, i) => (
+          <li key={i} hidden={phone && i !== at}>
+            <button
+              type="button"
+              data-kind={step.kind}
+              aria-current={i === at ? 'step' : undefined}
+              onClick={() => show(i)}
+            >
+              <span className="rule-step-head">
+                <strong>{i + 1}</strong>
+                {step.decision !== null && <b>Your rule says {step.decision.said ? 'yes' : 'no'}</b>}
+                <span>{clock(step.at).slice(0, -1)} s</span>
+              </span>
+              <Small step={step} />
+              <span>{step.text}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+      {phone && turn(1, 'Next step')}
+    </section>
+  );
+}
+
+const Small = ({ step }: { step: StepPicture }) => (
+  <span className="rule-small" aria-hidden="true">
+    {step.rows.map(({ id, name, role, isCut, cells }) => (
+      <span key={id} data-cut={isCut || undefined} data-down={role === 'down' || undefined}>
+        <b data-role={role}>{name}</b>
+        {cells.map(({ column, short, look }) => (
+          <i key={column} data-look={look} style={{ gridColumn: column + 2 }}>
+            {short}
+          </i>
+        ))}
+      </span>
+    ))}
+  </span>
+);

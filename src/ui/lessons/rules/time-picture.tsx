@@ -1,0 +1,102 @@
+// Timestamps to play with: markers on a line of time, one line for the other transaction and one for yours.
+
+import type { Facts } from '../../../base/flat-rule.ts';
+import { canOccur } from '../../../exercises/cases.ts';
+import type { Picture } from '../../../exercises/exercise.ts';
+import { Card, Controls, Handle, numberOf, type PictureProps } from './fact-controls.tsx';
+
+export type TimePicture = Extract<Picture, 'transactions' | 'lock' | 'own-lock'>;
+
+interface Party {
+  readonly name: string;
+  readonly note: string;
+  /** Each timestamp's fact, with the word on its marker. */
+  readonly marks: Readonly<Record<string, string>>;
+  readonly more?: readonly string[];
+}
+
+const PARTIES: Readonly<Record<TimePicture, readonly [Party, Party]>> = {
+  transactions: [
+    { name: 'They', note: 'wrote the key', marks: { theirStart: 'start', theirCommit: 'commit' } },
+    { name: 'You', note: 'want to write it', marks: { myStart: 'start' } },
+  ],
+  lock: [
+    { name: 'The lock', note: 'on this key', marks: { lockStart: 'start' }, more: ['expired'] },
+    { name: 'You', note: 'read the key', marks: { readAt: 'read' } },
+  ],
+  'own-lock': [
+    { name: 'The lock', note: 'on this key', marks: { lockStart: 'start' } },
+    { name: 'You', note: 'want to commit', marks: { myStart: 'start' } },
+  ],
+};
+
+const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+/** A story's timestamps may not fit on the line. They are then replaced by smaller ones in the same order. */
+export function onTheLine(facts: Facts): Facts {
+  const times = [...new Set(Object.values(facts).filter((value) => typeof value === 'number'))];
+  if (times.every((time) => TIMES.includes(time))) return facts;
+  const ranked = times.toSorted((a, b) => a - b);
+  return Object.fromEntries(
+    Object.entries(facts).map(([name, value]) => [
+      name,
+      typeof value === 'number' ? 2 * ranked.indexOf(value) + 3 : value,
+    ]),
+  );
+}
+
+export function Timestamps({ picture, ...given }: PictureProps & { picture: TimePicture }) {
+  const { exercise, facts, children } = given;
+  // PD never issues a timestamp twice, so a marker hops over one that is taken.
+  const set = (changed: Facts): void => {
+    const [name = '', to = null] = Object.entries(changed)[0] ?? [];
+    if (typeof to !== 'number') return given.set(changed);
+    const free = [to, to + Math.sign(to - numberOf(facts, name))].find(
+      (time) => TIMES.includes(time) && canOccur(exercise, { ...facts, [name]: time }),
+    );
+    return free === undefined ? undefined : given.set({ [name]: free });
+  };
+  const [theirs, mine] = PARTIES[picture].map((party, i) => (
+    <Card key={party.name} name={party.name} note={party.note} theirs={i === 0}>
+      <Line party={party} facts={facts} set={set} />
+      <Controls names={[...Object.keys(party.marks), ...(party.more ?? [])]} of={{ ...given, set }} />
+    </Card>
+  ));
+  return (
+    <>
+      {theirs}
+      {children}
+      {mine}
+    </>
+  );
+}
+
+function Line({ party, facts, set }: { party: Party } & Pick<PictureProps, 'facts' | 'set'>) {
+  const marks = Object.entries(party.marks).filter(([name]) => facts[name] !== null);
+  const [from, to] = marks.map(([name]) => numberOf(facts, name));
+  return (
+    <div className="rule-time">
+      {TIMES.map((time) => (
+        <span key={time} style={{ gridColumn: time }} aria-hidden="true">
+          {time}
+        </span>
+      ))}
+      {from === undefined ? (
+        <em>The key has no lock.</em>
+      ) : (
+        to !== undefined && <i style={{ gridColumn: `${from} / ${to + 1}` }} />
+      )}
+      {marks.map(([name, word]) => (
+        <Handle
+          key={name}
+          label={name}
+          values={TIMES}
+          at={numberOf(facts, name) - 1}
+          onMove={(column) => set({ [name]: column + 1 })}
+        >
+          {word}
+        </Handle>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,98 @@
+// Two small logs that illustrate the facts of an exercise about logs, and the facts that two such logs give.
+
+import type { Facts } from '../../../base/flat-rule.ts';
+import type { Picture } from '../../../exercises/exercise.ts';
+
+export const LENGTH = 7;
+
+export interface Log {
+  /** The column of its last entry. */
+  readonly last: number;
+  /** One for each column, also past the end, so that a log that is dragged shorter and back keeps its entries. */
+  readonly terms: readonly number[];
+}
+
+export interface Logs {
+  /** The index of each column. */
+  readonly indexes: readonly number[];
+  readonly lowestTerm: number;
+  readonly highestTerm: number;
+  readonly theirs: Log;
+  readonly mine: Log;
+}
+
+export type LogPicture = Extract<Picture, 'two-logs' | 'append' | 'tail'>;
+export type Side = 'theirs' | 'mine';
+
+/** The facts that name the last index of each log. */
+export const ENDS: Readonly<Record<LogPicture, Readonly<Record<Side, string>>>> = {
+  'two-logs': { theirs: 'index', mine: 'myIndex' },
+  append: { theirs: 'prevIndex', mine: 'myLastIndex' },
+  tail: { theirs: 'lastSent', mine: 'myLastIndex' },
+};
+
+const run = (from: number, length: number): number[] => Array.from({ length }, (_, i) => from + i);
+
+/** Seven indexes that include both. If they are far apart, those between them are left out. */
+function indexesAround(low: number, high: number): number[] {
+  if (high - low >= LENGTH) return [...run(low, 3), ...run(high - 2, 4)];
+  return run(Math.min(low, high <= LENGTH ? 1 : high - LENGTH + 2), LENGTH);
+}
+
+/** A log with the term `before` up to a column, and `from` from there on. */
+const stepped = (before: number, column: number, from: number): number[] =>
+  run(0, LENGTH).map((i) => (i < column ? before : from));
+
+function termsOf(picture: LogPicture, facts: Facts, theirs: number, mine: number) {
+  const fact = (name: string): number => Number(facts[name] ?? facts['prevTerm']);
+  if (picture === 'tail') {
+    const shared = Math.min(theirs, mine);
+    if (facts['conflict'] === true) return [stepped(1, shared, 2), stepped(1, 0, 1)] as const;
+    return [stepped(1, 2, 2), stepped(1, 2, 2)] as const;
+  }
+  const [a, b] = picture === 'append' ? ['prevTerm', 'myTermThere'] : ['term', 'myTerm'];
+  const older = Math.min(fact(a), fact(b));
+  const myStep = picture === 'append' ? theirs : mine;
+  return [stepped(older, theirs - 1, fact(a)), stepped(older, myStep - 1, fact(b))] as const;
+}
+
+export function logsOf(picture: LogPicture, facts: Facts): Logs {
+  const [a, b] = [Number(facts[ENDS[picture].theirs]), Number(facts[ENDS[picture].mine])];
+  const indexes = indexesAround(Math.min(a, b), Math.max(a, b));
+  const [theirs, mine] = [indexes.indexOf(a), indexes.indexOf(b)];
+  const [theirTerms, myTerms] = termsOf(picture, facts, theirs, mine);
+  const terms = [...theirTerms, ...myTerms];
+  const lowestTerm = Math.min(...terms, Math.max(1, Math.max(...terms) - 2));
+  return {
+    ...{ indexes, lowestTerm, highestTerm: Math.max(...terms, lowestTerm + 3) },
+    theirs: { last: theirs, terms: theirTerms },
+    mine: { last: mine, terms: myTerms },
+  };
+}
+
+export function factsOf(picture: LogPicture, { indexes, theirs, mine }: Logs): Facts {
+  const ends = {
+    [ENDS[picture].theirs]: indexes[theirs.last] ?? 0,
+    [ENDS[picture].mine]: indexes[mine.last] ?? 0,
+  };
+  const theirTerm = theirs.terms[theirs.last] ?? 0;
+  if (picture === 'two-logs') return { ...ends, term: theirTerm, myTerm: mine.terms[mine.last] ?? 0 };
+  if (picture === 'append') {
+    const myTermThere = theirs.last > mine.last ? null : (mine.terms[theirs.last] ?? null);
+    return { ...ends, prevTerm: theirTerm, myTermThere };
+  }
+  const shared = theirs.terms.slice(0, Math.min(theirs.last, mine.last) + 1);
+  return { ...ends, conflict: shared.some((term, i) => term !== mine.terms[i]) };
+}
+
+/** The entry gets the next term, or the lowest after the highest. Its neighbors follow, so that terms never decrease. */
+export function withNextTerm(logs: Logs, side: Side, column: number): Logs {
+  const { terms, last } = logs[side];
+  const now = terms[column] ?? logs.lowestTerm;
+  const next = now >= logs.highestTerm ? logs.lowestTerm : now + 1;
+  const changed = terms.map((term, i) => {
+    if (i === column || (i > last && column === last)) return next;
+    return i < column ? Math.min(term, next) : Math.max(term, next);
+  });
+  return { ...logs, [side]: { last, terms: changed } };
+}

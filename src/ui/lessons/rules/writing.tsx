@@ -1,0 +1,240 @@
+// The screen on which the learner writes a rule: the editor on the left, the facts to play with on the right, and the
+// referee below them.
+
+import type { EditorView } from '@codemirror/view';
+import { useEffect, useRef, type RefObject } from 'react';
+import { EXERCISES } from '../../../exercises/catalog.ts';
+import type { Exercise } from '../../../exercises/exercise.ts';
+import type { RuleVerdict } from '../../../exercises/verdict.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { noteWork } from '../../player/rule-work.ts';
+import { useLive } from '../../session/live.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { Terms } from '../learn/terms.tsx';
+import { FactPicture } from './fact-picture.tsx';
+import { runLive } from './in-a-cluster.ts';
+import { RefereePanel } from './referee-panel.tsx';
+import { insertWord, MISTAKE_ID, newRuleEditor, PROMPT_ID, replaceText } from './rule-editor.ts';
+import { RuleCount, Think, Ticked } from './rule-parts.tsx';
+import type { Attempt } from './use-attempt.ts';
+
+export function Writing({ attempt }: { attempt: Attempt }) {
+  const { exercise, test } = attempt;
+  const view = useRef<EditorView | null>(null);
+  const verdict = test.type === 'done' && test.pictures === null ? test.verdict : null;
+  return (
+    <main className="rule-main">
+      <section className="rule-words" aria-label="Your rule">
+        <div className="rule-head" role="status">
+          <RuleCount exercise={exercise} />
+          {verdict === null ? <Task exercise={exercise} /> : <Judged verdict={verdict} />}
+        </div>
+        <div className="rule-form">
+          <Offer attempt={attempt} />
+          <Editor attempt={attempt} view={view} />
+          <Vocabulary exercise={exercise} view={view} />
+          <Actions attempt={attempt} />
+        </div>
+      </section>
+      <FactPicture key={attempt.loads} attempt={attempt} />
+      <RefereePanel attempt={attempt} />
+    </main>
+  );
+}
+
+function Task({ exercise: { title, intro, number } }: { exercise: Exercise }) {
+  const question = number === null ? title : title.charAt(0).toLowerCase() + title.slice(1);
+  return (
+    <>
+      <h1 className="lesson-head">
+        Write the rule: <span>{question}</span>
+      </h1>
+      <p className="lesson-say">
+        <Terms>{intro}</Terms>
+      </p>
+    </>
+  );
+}
+
+function Judged({ verdict: { headline, text, think, kind } }: { verdict: RuleVerdict }) {
+  return (
+    <>
+      <h1 className="lesson-head" data-verdict={kind}>
+        {headline}
+      </h1>
+      <p className="lesson-say">
+        <Ticked>{text}</Ticked>
+      </p>
+      <Think>{think}</Think>
+    </>
+  );
+}
+
+function Offer({ attempt }: { attempt: Attempt }) {
+  const { offered } = attempt;
+  if (offered === null) return null;
+  const take = (): void => {
+    attempt.write(offered);
+    attempt.dismissOffer();
+  };
+  return (
+    <div className="rule-offer">
+      <p>
+        This link brings another rule: <code>{offered.slice(0, 200)}</code>
+      </p>
+      <Button look="small" onClick={take}>
+        Use it instead
+      </Button>
+      <Button look="small" onClick={() => attempt.dismissOffer()}>
+        Keep mine
+      </Button>
+    </div>
+  );
+}
+
+type View = RefObject<EditorView | null>;
+
+function Editor({ attempt, view }: { attempt: Attempt; view: View }) {
+  const { exercise, work, compiled } = attempt;
+  const place = useRef<HTMLDivElement>(null);
+  const newest = useRef(attempt);
+  useEffect(() => {
+    newest.current = attempt;
+  });
+  useEffect(() => {
+    if (place.current === null) return undefined;
+    const made = newRuleEditor(place.current, exercise, newest.current.work.text, {
+      changed: (text) => newest.current.write(text),
+      test: () => newest.current.start(),
+    });
+    view.current = made;
+    if (newest.current.isFixing) made.focus();
+    return () => made.destroy();
+  }, [exercise, view]);
+  // The text also changes through a link, or in another tab.
+  useEffect(() => {
+    if (view.current !== null) replaceText(view.current, work.text);
+  }, [work.text, view]);
+  const mistake = compiled.ok || work.text.trim() === '' ? '' : compiled.problem.message;
+  return (
+    <div>
+      <h2 id={PROMPT_ID}>{exercise.prompt}</h2>
+      <div className="rule-editor" ref={place} data-wrong={mistake !== '' || undefined} />
+      <p id={MISTAKE_ID} className="rule-mistake" aria-live="polite">
+        <Ticked>{mistake}</Ticked>
+      </p>
+    </div>
+  );
+}
+
+const COMPARE = ['==', '!=', '<', '<=', '>', '>='];
+const PHONE_SIGNS = [...COMPARE, '&&', '||', '!', '(', ')', '/', '2', 'null'];
+
+function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
+  const { phone } = useScreenKind();
+  const word = (text: string, look: string) => (
+    <button
+      key={text}
+      type="button"
+      className={look}
+      aria-label={`Insert ${text}`}
+      // The editor keeps the focus, so a phone's keyboard stays open.
+      onMouseDown={(event) => event.preventDefault()}
+      onClick={() => view.current && insertWord(view.current, text)}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <>
+      {phone && (
+        <div className="rule-keys">
+          {exercise.facts.map(({ name }) => word(name, 'rule-tag'))}
+          {PHONE_SIGNS.map((sign) => word(sign, 'rule-sign'))}
+        </div>
+      )}
+      <dl className="rule-facts">
+        {exercise.facts.map(({ name, about }) => (
+          <div key={name}>
+            <dt>{phone ? <code className="rule-name">{name}</code> : word(name, 'rule-tag')}</dt>
+            <dd>
+              <Terms>{about}</Terms>
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <p className="rule-signs">
+        Compare with <code>{COMPARE.join(' ')}</code>
+        <br />
+        Combine with <code>&&</code> (and), <code>||</code> (or), <code>!</code> (not)
+      </p>
+    </>
+  );
+}
+
+/** The black button is one element in all its roles, so that the focus stays on it. */
+function mainAction(attempt: Attempt): { label: string; act: () => void } {
+  const { exercise, test } = attempt;
+  if (test.type === 'running') return { label: 'Stop the test', act: () => attempt.cancel() };
+  if (test.type !== 'done' || test.verdict.kind !== 'right')
+    return { label: 'Test my rule', act: () => attempt.start() };
+  const next = EXERCISES.find(({ number }) => number === (exercise.number ?? -1) + 1);
+  return next === undefined
+    ? { label: 'All lessons', act: () => setViewer({ rule: null, courseOpen: true }) }
+    : { label: 'Next rule', act: () => setViewer({ rule: next.name }) };
+}
+
+function Actions({ attempt }: { attempt: Attempt }) {
+  const { exercise, work, compiled, test } = attempt;
+  const live = useLive();
+  const { label, act } = mainAction(attempt);
+  const hints = exercise.hints.slice(0, work.hints);
+  const link = (text: string, onClick: () => void) => (
+    <button type="button" className="lesson-link" onClick={onClick}>
+      {text}
+    </button>
+  );
+  const { solved } = work;
+  return (
+    <>
+      <div className="rule-go">
+        <button
+          type="button"
+          className={`big-button ${test.type === 'running' ? '' : 'big-primary'}`}
+          aria-keyshortcuts="Control+Enter"
+          disabled={!compiled.ok}
+          onClick={act}
+        >
+          {label === 'Test my rule' && <Icon name="play" />}
+          <strong>{label}</strong>
+          {label === 'Next rule' && <Icon name="right" />}
+        </button>
+      </div>
+      <div className="rule-hints" aria-live="polite">
+        {hints.map((hint, i) => (
+          <p key={hint}>
+            <strong>Hint {i + 1}.</strong> {hint}
+          </p>
+        ))}
+      </div>
+      <div className="rule-links">
+        {hints.length < exercise.hints.length &&
+          link(hints.length === 0 ? 'Show a hint' : 'Show another hint', () =>
+            noteWork(exercise.name, { hints: hints.length + 1 }),
+          )}
+        {test.type === 'done' &&
+          test.pictures !== null &&
+          link('See the story again', () => attempt.showStory())}
+        {compiled.ok && link('Run it in a cluster', () => void runLive(live, exercise, work.text))}
+        {solved !== null &&
+          solved !== work.text &&
+          link('Back to my right rule', () => attempt.write(solved))}
+      </div>
+      <p className="lesson-foot">
+        {solved === null ? 'Test as often as you like.' : 'You have solved this exercise.'}
+      </p>
+    </>
+  );
+}

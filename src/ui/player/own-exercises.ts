@@ -1,0 +1,92 @@
+// Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
+
+import { create } from 'zustand';
+import { findExercise, EXERCISES } from '../../exercises/catalog.ts';
+import { readExerciseText } from '../../exercises/exercise-text.ts';
+import type { Exercise } from '../../exercises/exercise.ts';
+import { readBody, writeBody } from '../../lab/recording/link-body.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { forget, itemsOf, NO_ROOM, watchOtherTabs, writeText } from '../session/memory.ts';
+import { addressOf } from '../session/page-link.ts';
+import { showNote } from '../session/page-notes.ts';
+import { fetchBeside } from './read-body.ts';
+
+export interface OwnExercise {
+  readonly exercise: Exercise;
+  readonly text: string;
+}
+
+export type Found = Read<{ readonly exercise: Exercise }>;
+
+const KIND = 'exercise';
+const MARK = '#x=';
+
+/** A text that this version cannot read stays in storage. */
+const readAll = (): { own: readonly OwnExercise[] } => ({
+  own: itemsOf(KIND).flatMap(({ text }) => {
+    const read = readExerciseText(text);
+    return read.ok ? [{ exercise: read.exercise, text }] : [];
+  }),
+});
+
+export const useOwnExercises = create(readAll);
+watchOtherTabs(`${KIND}.`, () => useOwnExercises.setState(readAll()));
+
+const ownNamed = (name: string): OwnExercise | undefined =>
+  useOwnExercises.getState().own.find(({ exercise }) => exercise.name === name);
+
+const othersThan = (name: string): OwnExercise[] =>
+  useOwnExercises.getState().own.filter(({ exercise }) => exercise.name !== name);
+
+/** A new version replaces the one of the same name, which the user can take back. The learner's rule stays. */
+export function keepExercise(text: string): Found {
+  const read = readExerciseText(text);
+  if (!read.ok) return read;
+  const { exercise } = read;
+  const old = ownNamed(exercise.name);
+  useOwnExercises.setState({ own: [{ exercise, text }, ...othersThan(exercise.name)] });
+  if (!writeText('localStorage', `${KIND}.${exercise.name}`, text))
+    showNote({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
+  else if (old !== undefined && old.text !== text)
+    offerUndo(`This replaced your earlier version of “${old.exercise.title}”`, old);
+  return read;
+}
+
+export function removeExercise(own: OwnExercise): void {
+  forget(`${KIND}.${own.exercise.name}`);
+  useOwnExercises.setState({ own: othersThan(own.exercise.name) });
+  offerUndo(`Removed the exercise “${own.exercise.title}”`, own);
+}
+
+const offerUndo = (text: string, old: OwnExercise): void =>
+  showNote({
+    topic: 'lesson',
+    text,
+    actions: [{ label: 'Undo', run: () => void keepExercise(old.text) }],
+  });
+
+/** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */
+export async function exerciseAt(which: string, fragment: string): Promise<Found> {
+  const builtIn = findExercise(which);
+  if (builtIn !== null) return { ok: true, exercise: builtIn };
+  if (fragment.startsWith(MARK)) {
+    const body = readBody(fragment.slice(MARK.length), 'the exercise');
+    if (!body.ok) return body;
+    return keepExercise(typeof body.content === 'string' ? body.content : '');
+  }
+  if (/[/.]/.test(which)) {
+    const file = await fetchBeside(which, 'exercise');
+    return file.ok ? keepExercise(file.text) : file;
+  }
+  const own = ownNamed(which);
+  if (own !== undefined) return { ok: true, exercise: own.exercise };
+  const names = EXERCISES.map(({ name }) => name).join(', ');
+  return refuse(`There is no exercise \`${which.slice(0, 40)}\`. Use one of: ${names}.`);
+}
+
+/** A link to the exercise, with a rule for it unless that is empty. A teacher's exercise is in the link itself. */
+export function exerciseAddress({ name }: Exercise, answer: string): string {
+  const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
+  const own = ownNamed(name);
+  return addressOf(`?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`);
+}
