@@ -18,7 +18,9 @@ async function judge(page: Page, text: string, verdict: string | RegExp): Promis
   await expect(headline(page)).toHaveText(verdict, { timeout: 150_000 });
 }
 
-test('a wrong rule is written, refuted by its story, and kept across a reload', async ({ page }) => {
+test('a wrong rule is written, refuted by its story, and kept across a reload', async ({
+  page,
+}) => {
   await openStopped(page, `${CHEAP}&rule=1`);
   await expect(button(page, 'Test my rule')).toBeDisabled();
   await button(page, 'Insert index').click();
@@ -122,7 +124,10 @@ test.describe('on a phone', () => {
       await expect(editor(page)).toHaveText(facts[0]?.name ?? '');
       await editor(page).fill(answer);
       const before = await picture(page).locator('.rule-tag').allTextContents();
-      await picture(page).getByRole('button', { name: /^Increase/, disabled: false }).last().tap();
+      await picture(page)
+        .getByRole('button', { name: /^Increase/, disabled: false })
+        .last()
+        .tap();
       await expect(picture(page).locator('.rule-tag'), title).not.toHaveText(before);
       const main = page.locator('.rule-main');
       expect(await main.evaluate((e) => e.scrollWidth - e.clientWidth), title).toBe(0);

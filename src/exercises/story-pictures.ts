@@ -14,10 +14,14 @@ import { isAboutTransactions } from './scenes.ts';
 import { keyRows, logRows, type Row } from './story-rows.ts';
 import type { Decision, RuleStory, RuleStoryStep } from './verdict.ts';
 
+type Refusal = Pick<Decision, 'node' | 'facts' | 'said'>;
+
 export interface StepPicture extends RuleStoryStep {
   readonly rows: readonly Row[];
   /** Of a step at which the rule answered wrongly. Its timestamps are positions, as in the rows and on every other screen. */
   readonly decision: Decision | null;
+  /** If that answer refused a store, the last time that this store said no as well. Two such answers block each other. */
+  readonly refusal: Refusal | null;
 }
 
 /** Indexes, terms and counts stay far below this, and PD's timestamps far above. */
@@ -36,7 +40,8 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
   const { steps, decisions, recording } = story;
   const world = newWorld();
   const worlds: World[] = [];
-  const asked = new Map<number, Decision>();
+  const asked = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
+  const answers = new Map<string, Refusal>();
   let region: RegionId | null = null;
   await replay(recording, {
     hosts: memoryHosts(),
@@ -48,11 +53,18 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
         // What follows from the rule's answer says which Region it was asked in.
         if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
           region ??= Number(event.region);
-        const decision = decisions.find(({ seq }) => seq === n);
-        if (decision === undefined || event.type !== 'node/rule-asked') continue;
+        if (event.type !== 'node/rule-asked') continue;
+        const { node } = record.id;
+        answers.set(node, { node, facts: event.facts, said: event.said });
+        const told = decisions.find(({ seq }) => seq === n);
+        if (told === undefined) continue;
         const facts = withPositions(world, event.facts);
         const text = world.written[exercise.rule] ?? '';
-        asked.set(n + 1, { ...decision, facts, filledIn: filledIn(text, facts) });
+        const theirs = told.from === node ? undefined : answers.get(told.from ?? '');
+        asked.set(n + 1, {
+          decision: { ...told, facts, filledIn: filledIn(text, facts) },
+          refusal: exercise.rule === 'vote' && !told.said && theirs?.said === false ? theirs : null,
+        });
       }
     },
   });
@@ -61,10 +73,8 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
   const rows = isAboutTransactions(exercise.rule)
     ? worlds.map(keyRows)
     : logRows(worlds, region ?? 1, first);
-  return steps.map((step, i) => {
-    const decision = step.kind === 'decision' ? (asked.get(step.records) ?? null) : null;
-    const told = decisions.find(({ seq }) => seq === decision?.seq);
-    const text = told && decision ? step.text.replace(told.filledIn, () => decision.filledIn) : step.text;
-    return { ...step, text, decision, rows: rows[i] ?? [] };
-  });
+  return steps.map((step, i) => ({
+    ...{ ...step, rows: rows[i] ?? [], decision: null, refusal: null },
+    ...(step.kind === 'decision' && asked.get(step.records)),
+  }));
 }

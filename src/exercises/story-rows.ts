@@ -6,7 +6,7 @@ import { canTalk } from '../projections/facts/reach.ts';
 import { hasEntry } from '../projections/facts/writes.ts';
 import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
 import { entryAt } from '../projections/state/log-window.ts';
-import { isVersion, valueOf, type KeyVersions } from '../projections/state/mvcc.ts';
+import { isVersion, valueOf, type KeyVersions, type Transaction } from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
 import { tsWord, txnName, txnStateWords } from '../projections/words/txn-words.ts';
@@ -31,6 +31,8 @@ export interface Row {
   readonly role: string;
   /** It cannot talk to the store in the row above. */
   readonly isCut: boolean;
+  /** It shows what a client's transaction has done, not what is stored. */
+  readonly isClient?: true;
   readonly cells: readonly Cell[];
   readonly head: string;
   readonly note: string;
@@ -109,13 +111,15 @@ function logWords(world: World, replica: Replica, cells: readonly Cell[], past: 
   const newest = telling.at(-1);
   const open = cells.filter(({ look }) => look === 'open').length;
   const unsure =
-    open === 0 ? '' : `${capital(counted(open))} ${open === 1 ? 'entry is' : 'entries are'} not committed.`;
+    open === 0
+      ? ''
+      : `${capital(counted(open))} ${open === 1 ? 'entry is' : 'entries are'} not committed.`;
   const ends = cells.length === 0 ? `Its log ends at ${lastIndexOf(world, replica)}.` : unsure;
   if (lacked.length > 0) return { head: `Without ${keys(lacked)}`, note: ends };
   if (newest === undefined) return { head: '', note: ends };
   return {
     head: `With ${keys(telling)}`,
-    note: `Client ${newest.client} heard that ${newest.key} is saved.`,
+    note: `${newest.client} heard that ${newest.key} is saved.`,
   };
 }
 
@@ -132,7 +136,10 @@ export function logRows(
     past.take(world, region);
     const replicas = replicasOf(world, region).toSorted((a, b) => rank(a) - rank(b));
     const last = Math.max(...replicas.map((each) => lastIndexOf(world, each)));
-    const from = Math.max(last - COLUMNS + 1, Math.min(...replicas.map(({ log }) => log.firstKept)));
+    const from = Math.max(
+      last - COLUMNS + 1,
+      Math.min(...replicas.map(({ log }) => log.firstKept)),
+    );
     return replicas.map((replica, i) => {
       const { store, log } = replica;
       const cells = log.entries
@@ -153,9 +160,10 @@ function keyRow(world: World, versions: KeyVersions): Row {
   const written = writes
     .toReversed()
     .filter((write) => isVersion(write) || write.writeType === 'Rollback')
-    .map((write): Omit<Cell, 'column' | 'index'> => {
+    .map((write): Loose => {
       const name = txnName(world, write.startTs);
-      if (!isVersion(write)) return { what: name, when: 'rolled back', short: 'undo', look: 'first' };
+      if (!isVersion(write))
+        return { what: name, when: 'rolled back', short: 'undo', look: 'first' };
       const value = valueOf(versions, write);
       const short = value === null ? 'deleted' : shown(value);
       const when = `commit ${tsWord(world, write.commitTs)}`;
@@ -163,22 +171,49 @@ function keyRow(world: World, versions: KeyVersions): Row {
     });
   if (lock !== null) {
     const what = `lock of ${txnName(world, lock.startTs)}`;
-    written.push({ what, when: `start ${tsWord(world, lock.startTs)}`, short: 'lock', look: 'lock' });
+    written.push({
+      what,
+      when: `start ${tsWord(world, lock.startTs)}`,
+      short: 'lock',
+      look: 'lock',
+    });
   }
-  const writer = world.transactions.list.findLast(({ buffer }) =>
-    buffer.some(([each]) => each === key),
-  );
+  const stored = { id: `key ${key}`, name: shown(key), role: 'key', isCut: false };
+  return { ...stored, cells: inColumns(written), head: '', note: '' };
+}
+
+type Loose = Omit<Cell, 'column' | 'index'>;
+
+const inColumns = (cells: readonly Loose[]): Cell[] =>
+  cells.slice(-COLUMNS).map((cell, column) => ({ ...cell, column, index: null }));
+
+function transactionRow(world: World, txn: Transaction): Row {
+  const { name, client, startTs, reads, buffer, commitTs, phase } = txn;
+  const did = (what: string, when: string, look: Cell['look'] = 'committed'): Loose => ({
+    ...{ what, when, look, short: '' },
+  });
+  const isCommitted = phase === 'committed';
+  const cells = [
+    did('starts', `at ${tsWord(world, startTs)}`),
+    ...reads.slice(-2).map(({ key, commitTs: found }) => {
+      return did(`reads ${shown(key)}`, found === null ? 'empty' : `from ${tsWord(world, found)}`);
+    }),
+    ...buffer.slice(-2).map(([key, value]) => {
+      const when = value === null ? 'deleted' : shown(value);
+      return did(`writes ${shown(key)}`, when, isCommitted ? 'confirmed' : 'open');
+    }),
+    ...(isCommitted && commitTs !== null ? [did('commits', `at ${tsWord(world, commitTs)}`)] : []),
+  ];
   return {
-    ...{ id: key, name: shown(key), role: 'key', isCut: false },
-    cells: written.slice(-COLUMNS).map((cell, column) => ({ ...cell, column, index: null })),
-    head: writer === undefined ? '' : `${writer.name} started at ${tsWord(world, writer.startTs)}`,
-    note: writer === undefined ? '' : `${capital(txnStateWords(world, writer))}.`,
+    ...{ id: `txn ${startTs}`, name, role: `on ${client}`, isCut: false, isClient: true },
+    ...{ cells: inColumns(cells), head: '', note: `${capital(txnStateWords(world, txn))}.` },
   };
 }
 
-const KEYS_SHOWN = 4;
+const TRANSACTIONS_SHOWN = 3;
+const KEYS_SHOWN = 2;
 
-/** The keys that changed last, each from the store that has applied the most. */
+/** The newest transactions, and the keys that changed last, each from the store that has applied the most. */
 export function keyRows(world: World): Row[] {
   const newest = new Map<string, { versions: KeyVersions; applied: number }>();
   for (const [store, all] of Object.entries(world.transactions.versions))
@@ -187,10 +222,12 @@ export function keyRows(world: World): Row[] {
       if (applied > (newest.get(versions.key)?.applied ?? -1))
         newest.set(versions.key, { versions, applied });
     }
-  return [...newest.values()]
+  const keys = [...newest.values()]
     .map(({ versions }) => versions)
     .toSorted((a, b) => b.changedAt - a.changedAt)
     .slice(0, KEYS_SHOWN)
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
     .map((versions) => keyRow(world, versions));
+  const transactions = world.transactions.list.slice(-TRANSACTIONS_SHOWN);
+  return [...transactions.map((txn) => transactionRow(world, txn)), ...keys];
 }

@@ -88,5 +88,7 @@ export async function exerciseAt(which: string, fragment: string): Promise<Found
 export function exerciseAddress({ name }: Exercise, answer: string): string {
   const query = new URLSearchParams({ rule: name, ...(answer !== '' && { answer }) });
   const own = ownNamed(name);
-  return addressOf(`?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`);
+  return addressOf(
+    `?${query}${own === undefined ? '' : MARK + writeBody(JSON.stringify(own.text))}`,
+  );
 }

@@ -59,7 +59,11 @@ export function Steps({ what, less, more, children }: StepsProps) {
 const order = (value: FactValue): number => (typeof value === 'number' ? value : -1);
 
 /** A switch for a fact that is true or false; − and + for any other. */
-export function FactControl({ fact, facts, set }: { fact: Fact } & Pick<PictureProps, 'facts' | 'set'>) {
+export function FactControl({
+  fact,
+  facts,
+  set,
+}: { fact: Fact } & Pick<PictureProps, 'facts' | 'set'>) {
   const { name, type } = fact;
   const value = facts[name] ?? null;
   const tag = <Tag name={name} value={value} />;

@@ -11,7 +11,10 @@ import { Exchange, RuleSays } from './rule-parts.tsx';
 import { onTheLine, Timestamps } from './time-picture.tsx';
 import type { Attempt } from './use-attempt.ts';
 
-const LOGS = ['Try it on two logs.', 'Drag the end of a log. Click an entry to change its term.'] as const;
+const LOGS = [
+  'Try it on two logs.',
+  'Drag the end of a log. Click an entry to change its term.',
+] as const;
 const VOTERS = ['Try it on a few voters.', 'Click a voter, or change a number.'] as const;
 const TIMES = ['Try it on a few timestamps.', 'Drag a marker along the line.'] as const;
 
@@ -50,7 +53,9 @@ export function FactPicture({ attempt }: { attempt: Attempt }) {
     <section className="rule-picture" aria-label="The facts">
       <p className="rule-caption">
         <strong>{head}</strong>{' '}
-        <span>{phone && CAPTIONS[picture] === LOGS ? 'Tap an entry to change its term.' : how}</span>
+        <span>
+          {phone && CAPTIONS[picture] === LOGS ? 'Tap an entry to change its term.' : how}
+        </span>
       </p>
       <Drawing exercise={exercise} facts={facts} set={set}>
         <Exchange picture={picture} says={says}>

@@ -29,11 +29,15 @@ function enter(done: Done): boolean {
 
 export async function runLive({ session }: Live, { rule }: Exercise, text: string): Promise<void> {
   const made = await session.clusters.create(PLAN);
-  if (enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made)) session.play();
+  if (enter(made.ok ? await session.give({ type: 'write-rule', rule, text }) : made))
+    session.play();
 }
 
 /** Opens the story at its end, with the reasons for the rule's wrong answer. */
-export async function askAbout(live: Live, { recording, hash, decision }: RuleStory): Promise<void> {
+export async function askAbout(
+  live: Live,
+  { recording, hash, decision }: RuleStory,
+): Promise<void> {
   const link = writeLink({ recording, hash, build: __BUILD_ID__ });
   if (!enter(link.ok ? await live.session.openLink(link.fragment) : link) || decision === null)
     return;

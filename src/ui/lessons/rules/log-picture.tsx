@@ -89,7 +89,10 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
                   <span>term</span> <strong>{terms[column]}</strong>
                 </button>
               ) : (
-                <span className="rule-cell" data-look={isSent && column === last + 1 ? 'open' : 'none'}>
+                <span
+                  className="rule-cell"
+                  data-look={isSent && column === last + 1 ? 'open' : 'none'}
+                >
                   {column === last + 1 && (isSent ? 'new' : phone ? '' : 'drag')}
                 </span>
               )}

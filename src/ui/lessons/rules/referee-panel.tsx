@@ -111,8 +111,9 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
               ))}
             </div>
             <p>
-              {passed === 0 ? `${storms.length} runs.` : `${passed} of ${storms.length} passed.`} You
-              can replay any run that fails.
+              {passed === 0 ? `${storms.length} runs.` : `${passed} of ${storms.length} passed.`}
+              <br />
+              You can replay any run that fails.
             </p>
           </div>
         </div>

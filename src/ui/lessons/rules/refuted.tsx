@@ -1,12 +1,14 @@
 // The story that refutes a rule. It opens paused at the moment at which the rule decided wrongly.
 
 import { Fragment, useEffect, useRef, useState, type ReactNode } from 'react';
+import type { Facts } from '../../../base/flat-rule.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { StepPicture } from '../../../exercises/story-pictures.ts';
 import type { Row } from '../../../exercises/story-rows.ts';
 import type { Decision, Outcome, RefereeProgress } from '../../../exercises/verdict.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
 import { useLive } from '../../session/live.ts';
 import { askAbout } from './in-a-cluster.ts';
 import { Exchange, RuleCount, RuleSays, Tag, Think, Ticked } from './rule-parts.tsx';
@@ -31,7 +33,12 @@ function usePlayer(stop: number) {
   };
 }
 
-export function Refuted({ attempt, rule, verdict, pictures: steps }: Refutation & { attempt: Attempt }) {
+export function Refuted({
+  attempt,
+  rule,
+  verdict,
+  pictures: steps,
+}: Refutation & { attempt: Attempt }) {
   const { exercise } = attempt;
   const { story } = verdict;
   const live = useLive();
@@ -42,14 +49,12 @@ export function Refuted({ attempt, rule, verdict, pictures: steps }: Refutation 
   useEffect(() => head.current?.focus(), []);
   const step = steps[at];
   const decision = step?.decision ?? undefined;
-  // A cluster is stuck when stores refuse each other, so the last refusal comes with the one before it.
-  const earlier = at === stop ? steps.slice(0, at).findLast((each) => each.decision) : undefined;
-  const shown = [earlier?.decision, decision].flatMap((each) => each ?? []);
+  const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
   const between = (
     <Exchange picture={exercise.picture} says={decision?.said ?? null}>
-      {shown.map(({ seq, node, facts, said }) => (
+      {shown.map(({ node, facts, said }) => (
         <RuleSays
-          key={seq}
+          key={node}
           {...{ rule, facts, says: said }}
           lead={shown.length > 1 ? `On ${nodeName(node)} it said` : 'Your rule said'}
         />
@@ -81,7 +86,11 @@ export function Refuted({ attempt, rule, verdict, pictures: steps }: Refutation 
             </button>
           </div>
           {story !== null && (
-            <button type="button" className="lesson-link" onClick={() => void askAbout(live, story)}>
+            <button
+              type="button"
+              className="lesson-link"
+              onClick={() => void askAbout(live, story)}
+            >
               Open it in a cluster, and ask why
             </button>
           )}
@@ -143,22 +152,23 @@ function Rows({ exercise, step: { rows, text }, decision, children }: RowsProps)
     if (row === asker) return names.filter(isTheirs);
     return row.id === decision?.node ? names.filter((name) => !isTheirs(name)) : [];
   };
-  const tags = (names: readonly string[]) =>
-    names.map((name) => <Tag key={name} name={name} value={decision?.facts[name]} />);
+  const facts = decision?.facts ?? {};
   return (
     <>
       {decision === undefined && <p className="rule-caption rule-step-text">{text}</p>}
       {decision !== undefined && !hasDecider && (
         <p className="rule-controls">
-          {nodeName(decision.node)} asked your rule: {tags(Object.keys(decision.facts))}
+          {nodeName(decision.node)} asked your rule: {tags(Object.keys(facts), facts)}
         </p>
       )}
       {asker === undefined && children}
       {rows.map((row) => (
         <Fragment key={row.id}>
-          <StoryRow row={row} theirs={row === asker} small={hasDecider && factsOf(row).length === 0}>
-            {tags(factsOf(row))}
-          </StoryRow>
+          <StoryRow
+            {...{ row, facts, names: factsOf(row), theirs: row === asker }}
+            small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
+            shows={!hasDecider}
+          />
           {row === asker && children}
         </Fragment>
       ))}
@@ -166,45 +176,74 @@ function Rows({ exercise, step: { rows, text }, decision, children }: RowsProps)
   );
 }
 
+const tags = (names: readonly string[], facts: Facts) =>
+  names.map((name) => <Tag key={name} name={name} value={facts[name]} />);
+
 /** The facts that describe the sender of a message. */
 const THEIRS = 'index term candidate longerLog senderTerm prevIndex prevTerm lastSent'.split(' ');
 
+/** Indexes are written above their entry, and its term below it. */
+const INDEXES = ['index', 'myIndex', 'prevIndex', 'myLastIndex', 'lastSent'];
+const INDEX_OF_TERM: Readonly<Record<string, string>> = {
+  term: 'index',
+  myTerm: 'myIndex',
+  prevTerm: 'prevIndex',
+  myTermThere: 'prevIndex',
+};
+
 interface StoryRowProps {
   readonly row: Row;
+  readonly facts: Facts;
+  /** The facts that are about this row. */
+  readonly names: readonly string[];
   readonly theirs: boolean;
-  /** It has no part in the decision. */
   readonly small: boolean;
-  readonly children: ReactNode[];
+  /** Nothing else is in focus, so the row and its cut are shown on every screen. */
+  readonly shows: boolean;
 }
 
-const StoryRow = ({ row, theirs, small, children }: StoryRowProps) => (
-  <div
-    className="rule-card rule-row"
-    role="group"
-    aria-label={row.name}
-    data-theirs={theirs || undefined}
-    data-small={small || undefined}
-    data-role={row.role}
-    data-cut={(row.isCut && !small && children.length === 0) || undefined}
-  >
-    <div className="rule-who">
-      <strong>{row.name}</strong> <span>{row.role}</span>
-    </div>
-    <div className="rule-holds">
-      <div className="rule-cells">
-        {row.cells.map(({ column, index, what, when, look }) => (
-          <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
-            {index !== null && <span>{index}</span>}
-            <span className="rule-cell" data-look={look} title={what}>
-              <span>{what}</span> <strong>{when}</strong>
-            </span>
-          </div>
-        ))}
+function StoryRow({ row, facts, names, theirs, small, shows }: StoryRowProps) {
+  const { phone } = useScreenKind();
+  const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
+    phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);
+  const cells = row.cells.map((cell) => ({
+    ...cell,
+    above: at(cell.index, (name) => INDEXES.find((each) => each === name)),
+    below: at(cell.index, (name) => INDEX_OF_TERM[name]),
+  }));
+  const placed = cells.flatMap(({ above, below }) => [...above, ...below]);
+  const rest = names.filter((name) => !placed.includes(name));
+  return (
+    <div
+      className="rule-card rule-row"
+      role="group"
+      aria-label={row.name}
+      hidden={phone && small && !shows}
+      data-theirs={theirs || undefined}
+      data-small={small || undefined}
+      data-role={row.role}
+      data-cut={(row.isCut && shows) || undefined}
+    >
+      <div className="rule-who">
+        <strong>{row.name}</strong> <span>{row.role}</span>
       </div>
-      {children.length > 0 && <div className="rule-controls">{children}</div>}
+      <div className="rule-holds">
+        <div className="rule-cells">
+          {cells.map(({ column, index, what, when, look, above, below }) => (
+            <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
+              {index !== null && <span>{above.length > 0 ? tags(above, facts) : index}</span>}
+              <span className="rule-cell" data-look={look} title={what}>
+                <span>{what}</span> <strong>{when}</strong>
+              </span>
+              {tags(below, facts)}
+            </div>
+          ))}
+        </div>
+        {rest.length > 0 && <div className="rule-controls">{tags(rest, facts)}</div>}
+      </div>
+      <p className="rule-note">
+        <strong>{row.head}</strong> <span>{row.note}</span>
+      </p>
     </div>
-    <p className="rule-note">
-      <strong>{row.head}</strong> <span>{row.note}</span>
-    </p>
-  </div>
-);
+  );
+}

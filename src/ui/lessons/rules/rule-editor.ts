@@ -20,7 +20,7 @@ export interface EditorWishes {
   test(): void;
 }
 
-const FACT = Decoration.mark({ class: 'rule-name' });
+const FACT = Decoration.mark({ class: 'rule-fact' });
 const WRONG = Decoration.mark({ class: 'rule-wrong' });
 
 const marks = (exercise: Exercise) =>
@@ -83,7 +83,10 @@ export function newRuleEditor(
     }),
   ];
   const selection = { anchor: text.length };
-  return new EditorView({ parent, state: EditorState.create({ doc: text, selection, extensions }) });
+  return new EditorView({
+    parent,
+    state: EditorState.create({ doc: text, selection, extensions }),
+  });
 }
 
 /** Types a fact or a sign at the cursor, with a space before it where one belongs. */

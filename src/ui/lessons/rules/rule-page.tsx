@@ -75,7 +75,11 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
           Share
         </Button>
       </LearnBar>
-      {refuted === null ? <Writing attempt={attempt} /> : <Refuted attempt={attempt} {...refuted} />}
+      {refuted === null ? (
+        <Writing attempt={attempt} />
+      ) : (
+        <Refuted attempt={attempt} {...refuted} />
+      )}
     </div>
   );
 }

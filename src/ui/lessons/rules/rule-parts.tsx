@@ -151,7 +151,8 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
   const words = wordsOf(rule.expression);
   const named = (word: Word, i: number) => (
     <Fragment key={i}>
-      {'fact' in word ? <b className="rule-name">{word.fact}</b> : word.sign}{' '}
+      {'fact' in word ? <b className="rule-fact">{word.fact}</b> : word.sign}
+      {'sign' in word && word.sign === '!' ? '' : ' '}
     </Fragment>
   );
   return (
@@ -173,7 +174,7 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
               <div key={i} data-holds={holds}>
                 <code>{{ '&&': 'and', '||': 'or' }[join]}</code>
                 <code data-depth={Math.min(depth, 2)}>{wordsOf(part).map(named)}</code>
-                <code>{wordsOf(part).map(valueText).join(' ')}</code>
+                <code>{wordsOf(part).map(valueText).join(' ').replaceAll(/([!(]) | (\))/g, '$1$2')}</code>
                 <span>{String(holds)}</span>
               </div>
             );

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { StepPicture } from '../../../exercises/story-pictures.ts';
 import type { Cell } from '../../../exercises/story-rows.ts';
-import { clock } from '../../../projections/state/format.ts';
+import { clock, nodeName } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 
@@ -51,11 +51,13 @@ export function StoryStrip({ steps, at, show }: Props) {
               <i data-look="first">{first.short}</i> first entry of {first.when}
             </span>
           )}
-          {LEGEND.filter(([look]) => cells.some((cell) => cell.look === look)).map(([look, text]) => (
-            <span key={look}>
-              <i data-look={look} /> {text}
-            </span>
-          ))}
+          {LEGEND.filter(([look]) => cells.some((cell) => cell.look === look)).map(
+            ([look, text]) => (
+              <span key={look}>
+                <i data-look={look} /> {text}
+              </span>
+            ),
+          )}
           {rows.some(({ role }) => role === 'leader') && (
             <span>
               <i data-role="leader" /> leader
@@ -80,11 +82,18 @@ export function StoryStrip({ steps, at, show }: Props) {
             >
               <span className="rule-step-head">
                 <strong>{i + 1}</strong>
-                {step.decision !== null && <b>Your rule says {step.decision.said ? 'yes' : 'no'}</b>}
-                <span>{clock(step.at).slice(0, -1)} s</span>
+                {step.decision === null ? (
+                  <span>{clock(step.at).slice(0, -1)} s</span>
+                ) : (
+                  <b>Your rule says {step.decision.said ? 'yes' : 'no'}</b>
+                )}
               </span>
               <Small step={step} />
-              <span>{step.text}</span>
+              <span>
+                {step.decision === null
+                  ? step.text
+                  : `${nodeName(step.decision.node)} asks it: ${step.decision.filledIn}`}
+              </span>
             </button>
           </li>
         ))}
@@ -96,7 +105,7 @@ export function StoryStrip({ steps, at, show }: Props) {
 
 const Small = ({ step }: { step: StepPicture }) => (
   <span className="rule-small" aria-hidden="true">
-    {step.rows.map(({ id, name, role, isCut, cells }) => (
+    {step.rows.filter(({ isClient }) => !isClient).map(({ id, name, role, isCut, cells }) => (
       <span key={id} data-cut={isCut || undefined} data-down={role === 'down' || undefined}>
         <b data-role={role}>{name}</b>
         {cells.map(({ column, short, look }) => (

@@ -59,7 +59,10 @@ export function Timestamps({ picture, ...given }: PictureProps & { picture: Time
   const [theirs, mine] = PARTIES[picture].map((party, i) => (
     <Card key={party.name} name={party.name} note={party.note} theirs={i === 0}>
       <Line party={party} facts={facts} set={set} />
-      <Controls names={[...Object.keys(party.marks), ...(party.more ?? [])]} of={{ ...given, set }} />
+      <Controls
+        names={[...Object.keys(party.marks), ...(party.more ?? [])]}
+        of={{ ...given, set }}
+      />
     </Card>
   ));
   return (

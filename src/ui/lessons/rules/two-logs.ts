@@ -76,7 +76,8 @@ export function factsOf(picture: LogPicture, { indexes, theirs, mine }: Logs): F
     [ENDS[picture].mine]: indexes[mine.last] ?? 0,
   };
   const theirTerm = theirs.terms[theirs.last] ?? 0;
-  if (picture === 'two-logs') return { ...ends, term: theirTerm, myTerm: mine.terms[mine.last] ?? 0 };
+  if (picture === 'two-logs')
+    return { ...ends, term: theirTerm, myTerm: mine.terms[mine.last] ?? 0 };
   if (picture === 'append') {
     const myTermThere = theirs.last > mine.last ? null : (mine.terms[theirs.last] ?? null);
     return { ...ends, prevTerm: theirTerm, myTermThere };

@@ -88,7 +88,8 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
         ...(verdict.kind === 'right' && { solved: text }),
       });
       show({ type: 'done', ...tested });
-      const wrongCase = pictures?.findLast(({ decision }) => decision)?.decision ?? verdict.wrongCase;
+      const wrongCase =
+        pictures?.findLast(({ decision }) => decision)?.decision ?? verdict.wrongCase;
       if (wrongCase !== null) load(wrongCase.facts);
       if (pictures !== null) setScreen('story');
     } catch (error) {

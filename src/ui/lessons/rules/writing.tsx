@@ -158,10 +158,8 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
       <dl className="rule-facts">
         {exercise.facts.map(({ name, about }) => (
           <div key={name}>
-            <dt>{phone ? <code className="rule-name">{name}</code> : word(name, 'rule-tag')}</dt>
-            <dd>
-              <Terms>{about}</Terms>
-            </dd>
+            <dt>{phone ? <code className="rule-fact">{name}</code> : word(name, 'rule-tag')}</dt>
+            <dd>{about}</dd>
           </div>
         ))}
       </dl>

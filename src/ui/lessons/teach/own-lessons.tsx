@@ -9,7 +9,12 @@ import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { askForFile } from '../../session/say-done.ts';
 import { openRun } from '../../player/open-address.ts';
-import { exerciseAddress, keepExercise, removeExercise, useOwnExercises } from '../../player/own-exercises.ts';
+import {
+  exerciseAddress,
+  keepExercise,
+  removeExercise,
+  useOwnExercises,
+} from '../../player/own-exercises.ts';
 import { copy } from '../../session/copy.ts';
 import { freeSceneId, keepScene, removeScene, useOwnScenes } from '../../player/own-scenes.ts';
 import { saveScene, sceneText } from '../../player/scene-file.ts';
@@ -170,8 +175,18 @@ function OwnExercises() {
         >
           Write the rule: {title}
         </button>
-        <Button look="bare" icon="link" hint={`Copy a link to ${title}`} onClick={() => void copyLink()} />
-        <Button look="bare" icon="trash" hint={`Remove ${title}`} onClick={() => removeExercise(own)} />
+        <Button
+          look="bare"
+          icon="link"
+          hint={`Copy a link to ${title}`}
+          onClick={() => void copyLink()}
+        />
+        <Button
+          look="bare"
+          icon="trash"
+          hint={`Remove ${title}`}
+          onClick={() => removeExercise(own)}
+        />
       </li>
     );
   });
