@@ -156,7 +156,7 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
     </Fragment>
   );
   return (
-    <div className="rule-says">
+    <div className="rule-answer">
       {lines.length === 1 && words.length <= LONGEST_LARGE ? (
         <div className="rule-large">
           {words.map((word, i) => (
