@@ -112,6 +112,46 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await expect(page.locator('.notice-written')).toBeHidden();
 });
 
+const OWN_EXERCISE = `format: loom-rule/1
+name: own-term
+title: Which entries may a leader count?
+rule: raft/commit-current-term
+facts: { entryTerm: the entry’s term, term: your term }
+possible: entryTerm <= term
+answer: entryTerm == term
+`;
+
+test('a teacher’s exercise opens from a file, and its link works in another browser @slow', async ({
+  page,
+}) => {
+  await openStopped(page, `${CHEAP}&rule=own-term`);
+  await expect(page.getByText('There is no exercise')).toBeVisible();
+  await button(page, 'All exercises').click();
+  const choose = async (text: string): Promise<void> => {
+    const chooser = page.waitForEvent('filechooser');
+    await button(page, 'Open a rule exercise').click();
+    const file = { name: 'own.yaml', mimeType: 'text/yaml', buffer: Buffer.from(text) };
+    await (await chooser).setFiles(file);
+  };
+  await choose(OWN_EXERCISE.replace('== term', '== tern'));
+  await expect(page.getByText(/could not open own.yaml. Line 7/)).toBeVisible();
+  await choose(OWN_EXERCISE);
+  await editor(page).fill('entryTerm == term');
+  await expect(picture(page)).toContainText('Your rule says yes.');
+  await button(page, 'Increase term').click();
+  await expect(picture(page)).toContainText('Your rule says no.');
+
+  // Without a clipboard, the link is shown in a dialog.
+  await page.evaluate(() => void (navigator.clipboard.writeText = () => Promise.reject(new Error())));
+  await button(page, 'Share').click();
+  const { search, hash } = new URL(await page.getByRole('dialog').getByRole('textbox').first().inputValue());
+  await page.evaluate(() => localStorage.clear());
+  await openStopped(page, `${CHEAP}&${search.slice(1)}${hash}`);
+  await expect(editor(page)).toHaveText('entryTerm == term');
+  await reload(page);
+  await expect(headline(page)).toContainText('Which entries may a leader count?');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

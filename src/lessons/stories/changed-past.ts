@@ -7,7 +7,7 @@ const GUARD = 'txn/max-ts-synced';
 
 export const changedPast: TrueStory = {
   guard: GUARD,
-  clue: { step: 'half', about: 'c2' },
+  clue: { step: 'half', about: 'B' },
   reports: [
     { name: 'tikv/tikv#8468', address: 'https://github.com/tikv/tikv/pull/8468' },
     { name: 'tikv/tikv#8508', address: 'https://github.com/tikv/tikv/pull/8508' },
@@ -31,15 +31,16 @@ export const changedPast: TrueStory = {
         do: ['hold kv-prewrite from c1', 'c1: move 30 ann bob async as B'],
         until: "txn('B').phase == 'locking'",
         highlight: ['client:c1'],
-        say: 'c1 moves 30 from ann to bob, with async commit: the store will compute the commit timestamp. The prewrite is slow.',
+        say: 'c1 moves 30 from ann to bob in transaction B. With async commit, the store will compute the commit timestamp. The prewrite is slow.',
       },
       {
         id: 'first-read',
         do: ['c2: begin as R', 'c2: get ann'],
         until: 'op(7).ended',
         expect: ["op(7).value == '100'"],
+        bind: { $snapshot: "position(txn('R').startTs)" },
         highlight: ['client:c2'],
-        say: 'c2 takes a snapshot and reads ann from S1, the leader. There is no lock yet, and ann has 100.',
+        say: 'c2 takes a snapshot at timestamp {{$snapshot}}, and reads ann from S1, the leader. There is no lock yet, and ann has 100.',
       },
       {
         id: 'new-leader',
@@ -62,7 +63,7 @@ export const changedPast: TrueStory = {
         expect: ["op(8).value == '130'"],
         highlight: ['client:c2'],
         title: 'c2 counts 230.',
-        say: 'In the same snapshot in which ann had 100, c2 now reads 130 for bob. Look around before you name the cause.',
+        say: 'At timestamp {{$snapshot}}, ann had 100. At the same timestamp, c2 now reads 130 for bob. Look around before you name the cause.',
       },
       {
         id: 'cause',
@@ -78,7 +79,7 @@ export const changedPast: TrueStory = {
             {
               id: 'snapshot',
               text: 'c2 took a new snapshot',
-              why: 'Both reads used the same timestamp. S2 put the commit inside that snapshot, because it did not know about the first read.',
+              why: 'Both reads used the same timestamp. S2 dated the commit no later than that, because it did not know about the first read.',
             },
           ],
           answer: "txn('B').commitTs <= txn('R').startTs ? 'dated' : 'lock'",
@@ -86,7 +87,7 @@ export const changedPast: TrueStory = {
         },
         highlight: ['client:c2'],
         title: 'S2 did not know about the read.',
-        say: 'A leader remembers its newest read as max_ts, and commits above it. That number is only in S1’s memory. So S2 dated the commit inside c2’s snapshot.',
+        say: 'A leader remembers its newest read as max_ts, and commits above it. That number is only in S1’s memory. So S2 chose a commit timestamp inside c2’s snapshot.',
       },
       {
         id: 'guard',

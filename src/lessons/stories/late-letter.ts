@@ -4,7 +4,7 @@ import { STILL_PD, type TrueStory } from './true-story.ts';
 
 export const lateLetter: TrueStory = {
   guard: null,
-  clue: { step: 'stale', about: 'c1' },
+  clue: { step: 'stale', about: 's2' },
   reports: [{ name: 'tikv/raft-rs#234', address: 'https://github.com/tikv/raft-rs/issues/234' }],
   scene: {
     format: 'loom/1',

@@ -7,7 +7,7 @@ export interface TrueStory {
   readonly scene: SceneSource;
   /** The rule that prevents the harm; null if TiKV has none yet. */
   readonly guard: string | null;
-  /** The step that shows the harm, and the node that “why” should be asked about. */
+  /** The step that shows the harm, and the node or transaction that “why” should be asked about. */
   readonly clue: { readonly step: string; readonly about: string };
   readonly reports: readonly { readonly name: string; readonly address: string }[];
 }

@@ -45,6 +45,7 @@ export function Course() {
   const progress = useProgress();
   const done = LESSONS.filter((lesson) => isDone(progress, lesson)).length;
   const next = nextOf(progress);
+  const sections = [useRuleSection(), ...trackSections(progress)];
   return (
     <div className="course-page">
       <LearnBar
@@ -56,7 +57,10 @@ export function Course() {
         title="Lessons"
       />
       <main className="course">
-        <h1>{headline(done)}</h1>
+        <div className="course-head">
+          <h1>{headline(done)}</h1>
+          <Shortcuts sections={sections} />
+        </div>
         {next !== null && (
           <button type="button" className="course-next" onClick={() => open(next.lesson.id)}>
             <span>
@@ -81,7 +85,7 @@ export function Course() {
             />
           ))}
         </div>
-        <Sections progress={progress} />
+        <Sections sections={sections} />
         <More />
         <OwnLessons />
       </main>
@@ -181,10 +185,26 @@ function useRuleSection(): Section {
   };
 }
 
+const sectionId = (i: number): string => `course-section-${i}`;
+
+/** The course fills the window, so these say what lies below it. */
+function Shortcuts({ sections }: { sections: readonly Section[] }) {
+  const goTo = (i: number): void => {
+    const section = document.getElementById(sectionId(i));
+    section?.scrollIntoView();
+    section?.querySelector('button')?.focus({ preventScroll: true });
+  };
+  return sections.map(({ title }, i) => (
+    <button key={title} type="button" className="lesson-link" onClick={() => goTo(i)}>
+      {title}
+    </button>
+  ));
+}
+
 /** What there is to do beside the course. */
-function Sections({ progress }: { progress: Progress }) {
-  return [useRuleSection(), ...trackSections(progress)].map(({ title, about, cards }) => (
-    <section key={title} className="course-group course-section" aria-label={title}>
+function Sections({ sections }: { sections: readonly Section[] }) {
+  return sections.map(({ title, about, cards }, i) => (
+    <section key={title} id={sectionId(i)} className="course-group course-section" aria-label={title}>
       <h2>
         {title}
         <small>

@@ -4,6 +4,7 @@
 import { STORIES } from '../../../lessons/stories/all.ts';
 import type { TrueStory } from '../../../lessons/stories/true-story.ts';
 import { nodeName } from '../../../projections/state/format.ts';
+import { parseNodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive } from '../../session/live.ts';
@@ -21,13 +22,14 @@ export function StoryTools() {
 function Tools({ about }: { about: string }) {
   const live = useLive();
   const why = async (): Promise<void> => {
-    select({ type: 'node', node: about });
+    const txn = live.source.world.transactions.list.find(({ name }) => name === about);
+    select(txn ? { type: 'transaction', startTs: txn.startTs } : { type: 'node', node: about });
     (await import('../../controls/console/ask-why.tsx')).askWhy(live);
   };
   return (
     <div className="story-tools" role="group" aria-label="Detective’s tools">
       <Button icon="help" onClick={() => void why()}>
-        Ask {nodeName(about)} why
+        Ask {parseNodeId(about) === null ? about : nodeName(about)} why
       </Button>
       <Button icon="branch" onClick={() => setViewer({ whatIf: { at: live.source.shownAt() } })}>
         What if

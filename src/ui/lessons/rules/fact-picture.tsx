@@ -110,5 +110,8 @@ const PlainFacts = ({ exercise, facts, set, children }: PictureProps) => (
       ))}
     </Card>
     {children}
+    <Card name="You" note="decide">
+      <p className="rule-controls">{exercise.prompt} your rule is true for these facts.</p>
+    </Card>
   </>
 );

@@ -60,7 +60,7 @@ const EXCHANGES: Readonly<Record<Picture, readonly [string, string, string]>> = 
   transactions: ['Conflict?', 'Abort', 'Write'],
   lock: ['Locked', 'Stop', 'Pass'],
   'own-lock': ['Commit?', 'Commit', 'Refuse'],
-  facts: ['Facts', 'Yes', 'No'],
+  facts: ['Asks', 'Yes', 'No'],
 };
 
 interface ExchangeProps {
@@ -121,17 +121,23 @@ function wordsOf(node: Expression, around = -1): Word[] {
 
 interface Line {
   readonly join: string;
-  readonly depth: number;
   readonly part: Expression;
+  /** The parentheses of the groups that begin and end on this line. */
+  readonly opens: string;
+  readonly closes: string;
 }
 
-/** One comparison per line. A group in parentheses is indented. */
-function linesOf(node: Expression, join = '', depth = -1, within = ''): Line[] {
-  if (!isJoin(node)) return [{ join, depth: Math.max(0, depth), part: node }];
+/** One comparison per line. */
+function linesOf(node: Expression, join = '', within = ''): Line[] {
+  if (!isJoin(node)) return [{ join, part: node, opens: '', closes: '' }];
   const { operator, left, right } = node;
-  const deeper = operator === within ? depth : depth + 1;
-  const [first, ...rest] = linesOf(left, join, deeper, operator);
-  return [...(first ? [first] : []), ...rest, ...linesOf(right, operator, deeper, operator)];
+  const lines = [...linesOf(left, join, operator), ...linesOf(right, operator, operator)];
+  if (within === '' || within === operator) return lines;
+  return lines.map((line, i) => ({
+    ...line,
+    ...(i === 0 && { opens: `(${line.opens}` }),
+    ...(i === lines.length - 1 && { closes: `${line.closes})` }),
+  }));
 }
 
 const LONGEST_LARGE = 5;
@@ -168,12 +174,16 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
         </div>
       ) : (
         <div className="rule-lines" role="group" aria-label="Your rule, part by part" tabIndex={0}>
-          {lines.map(({ join, depth, part }, i) => {
+          {lines.map(({ join, part, opens, closes }, i) => {
             const holds = isTrue(valueOf(part, facts));
             return (
               <div key={i} data-holds={holds}>
                 <code>{{ '&&': 'and', '||': 'or' }[join]}</code>
-                <code data-depth={Math.min(depth, 2)}>{wordsOf(part).map(named)}</code>
+                <code>
+{opens && `${opens} `}
+{wordsOf(part).map(named)}
+{closes}
+</code>
                 <code>{wordsOf(part).map(valueText).join(' ').replaceAll(/([!(]) | (\))/g, '$1$2')}</code>
                 <span>{String(holds)}</span>
               </div>

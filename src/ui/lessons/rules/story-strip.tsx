@@ -34,8 +34,8 @@ export function StoryStrip({ steps, at, show }: Props) {
     <Button
       icon={by < 0 ? 'left' : 'right'}
       aria-label={hint}
-      disabled={steps[at + by] === undefined}
-      onClick={() => show(at + by)}
+      look="plain"
+      onClick={() => show(Math.min(steps.length - 1, Math.max(0, at + by)))}
     />
   );
   return (
@@ -70,7 +70,7 @@ export function StoryStrip({ steps, at, show }: Props) {
           )}
         </p>
       </header>
-      {phone && turn(-1, 'Previous step')}
+      {turn(-1, 'Previous step')}
       <ol ref={list}>
         {steps.map((step, i) => (
           <li key={i} hidden={phone && i !== at}>
@@ -92,13 +92,13 @@ export function StoryStrip({ steps, at, show }: Props) {
               <span>
                 {step.decision === null
                   ? step.text
-                  : `${nodeName(step.decision.node)} asks it: ${step.decision.filledIn}`}
+                  : `On ${nodeName(step.decision.node)}: ${step.decision.filledIn}`}
               </span>
             </button>
           </li>
         ))}
       </ol>
-      {phone && turn(1, 'Next step')}
+      {turn(1, 'Next step')}
     </section>
   );
 }

@@ -9,7 +9,7 @@ import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { noteWork } from '../../player/rule-work.ts';
+import { noteWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../session/live.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import { Terms } from '../learn/terms.tsx';
@@ -115,8 +115,8 @@ function Editor({ attempt, view }: { attempt: Attempt; view: View }) {
   }, [exercise, view]);
   // The text also changes through a link, or in another tab.
   useEffect(() => {
-    if (view.current !== null) replaceText(view.current, work.text);
-  }, [work.text, view]);
+    if (view.current !== null) replaceText(view.current, workOn(exercise.name).text);
+  }, [exercise, work.text, view]);
   const mistake = compiled.ok || work.text.trim() === '' ? '' : compiled.problem.message;
   return (
     <div>
