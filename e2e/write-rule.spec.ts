@@ -142,9 +142,13 @@ test('a teacher’s exercise opens from a file, and its link works in another br
   await expect(picture(page)).toContainText('Your rule says no.');
 
   // Without a clipboard, the link is shown in a dialog.
-  await page.evaluate(() => void (navigator.clipboard.writeText = () => Promise.reject(new Error())));
+  await page.evaluate(
+    () => void (navigator.clipboard.writeText = () => Promise.reject(new Error())),
+  );
   await button(page, 'Share').click();
-  const { search, hash } = new URL(await page.getByRole('dialog').getByRole('textbox').first().inputValue());
+  const { search, hash } = new URL(
+    await page.getByRole('dialog').getByRole('textbox').first().inputValue(),
+  );
   await page.evaluate(() => localStorage.clear());
   await openStopped(page, `${CHEAP}&${search.slice(1)}${hash}`);
   await expect(editor(page)).toHaveText('entryTerm == term');

@@ -21,7 +21,11 @@ export interface Moment {
 }
 
 /** Each lesson at its middle question and at its last step, and each challenge once it is open. */
-export const MOMENTS: readonly Moment[] = [...SCENES, ...CHALLENGES, ...STORIES.map(({ scene }) => scene)].flatMap((scene) => {
+export const MOMENTS: readonly Moment[] = [
+  ...SCENES,
+  ...CHALLENGES,
+  ...STORIES.map(({ scene }) => scene),
+].flatMap((scene) => {
   const { id, script, challenge } = scene;
   const questions = script.filter(({ ask }) => ask !== undefined).length;
   const places = [

@@ -11,7 +11,10 @@ async function picturesOf(name: string, text: string) {
   const judged = await judgeRule(exercise, text);
   const story = must(judged.ok ? judged.verdict.story : null, 'a story');
   const steps = await storyPictures(exercise, story);
-  const { rows, decision } = must(steps.findLast((step) => step.decision), 'a deciding step');
+  const { rows, decision } = must(
+    steps.findLast((step) => step.decision),
+    'a deciding step',
+  );
   return { rows, facts: must(decision, 'a decision').facts };
 }
 

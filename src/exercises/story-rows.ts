@@ -6,7 +6,12 @@ import { canTalk } from '../projections/facts/reach.ts';
 import { hasEntry } from '../projections/facts/writes.ts';
 import { capital, counted, listed, nodeName, shown } from '../projections/state/format.ts';
 import { entryAt } from '../projections/state/log-window.ts';
-import { isVersion, valueOf, type KeyVersions, type Transaction } from '../projections/state/mvcc.ts';
+import {
+  isVersion,
+  valueOf,
+  type KeyVersions,
+  type Transaction,
+} from '../projections/state/mvcc.ts';
 import type { LogEntry, Replica } from '../projections/state/raft.ts';
 import type { World } from '../projections/state/world.ts';
 import { tsWord, txnName, txnStateWords } from '../projections/words/txn-words.ts';

@@ -204,7 +204,12 @@ function Shortcuts({ sections }: { sections: readonly Section[] }) {
 /** What there is to do beside the course. */
 function Sections({ sections }: { sections: readonly Section[] }) {
   return sections.map(({ title, about, cards }, i) => (
-    <section key={title} id={sectionId(i)} className="course-group course-section" aria-label={title}>
+    <section
+      key={title}
+      id={sectionId(i)}
+      className="course-group course-section"
+      aria-label={title}
+    >
       <h2>
         {title}
         <small>

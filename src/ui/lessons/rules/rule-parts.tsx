@@ -180,11 +180,16 @@ export function RuleSays({ rule, facts, says, lead }: SaysProps) {
               <div key={i} data-holds={holds}>
                 <code>{{ '&&': 'and', '||': 'or' }[join]}</code>
                 <code>
-{opens && `${opens} `}
-{wordsOf(part).map(named)}
-{closes}
-</code>
-                <code>{wordsOf(part).map(valueText).join(' ').replaceAll(/([!(]) | (\))/g, '$1$2')}</code>
+                  {opens && `${opens} `}
+                  {wordsOf(part).map(named)}
+                  {closes}
+                </code>
+                <code>
+                  {wordsOf(part)
+                    .map(valueText)
+                    .join(' ')
+                    .replaceAll(/([!(]) | (\))/g, '$1$2')}
+                </code>
                 <span>{String(holds)}</span>
               </div>
             );

@@ -105,15 +105,17 @@ export function StoryStrip({ steps, at, show }: Props) {
 
 const Small = ({ step }: { step: StepPicture }) => (
   <span className="rule-small" aria-hidden="true">
-    {step.rows.filter(({ isClient }) => !isClient).map(({ id, name, role, isCut, cells }) => (
-      <span key={id} data-cut={isCut || undefined} data-down={role === 'down' || undefined}>
-        <b data-role={role}>{name}</b>
-        {cells.map(({ column, short, look }) => (
-          <i key={column} data-look={look} style={{ gridColumn: column + 2 }}>
-            {short}
-          </i>
-        ))}
-      </span>
-    ))}
+    {step.rows
+      .filter(({ isClient }) => !isClient)
+      .map(({ id, name, role, isCut, cells }) => (
+        <span key={id} data-cut={isCut || undefined} data-down={role === 'down' || undefined}>
+          <b data-role={role}>{name}</b>
+          {cells.map(({ column, short, look }) => (
+            <i key={column} data-look={look} style={{ gridColumn: column + 2 }}>
+              {short}
+            </i>
+          ))}
+        </span>
+      ))}
   </span>
 );

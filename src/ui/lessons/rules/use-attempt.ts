@@ -46,13 +46,11 @@ export interface Attempt {
 }
 
 function useOffer(name: string, given: string | null) {
-  const [offered, setOffered] = useState(given);
+  const [isAsked] = useState(() => !['', given?.trim()].includes(workOn(name).text.trim()));
+  const [offered, setOffered] = useState(isAsked ? given : null);
   useEffect(() => {
-    const { text } = workOn(name);
-    if (given === null || (text.trim() !== '' && text.trim() !== given.trim())) return;
-    noteWork(name, { text: given });
-    setOffered(null);
-  }, [name, given]);
+    if (given !== null && !isAsked) noteWork(name, { text: given });
+  }, [name, given, isAsked]);
   return { offered, dismissOffer: () => setOffered(null) };
 }
 
@@ -66,7 +64,15 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
   const [screen, setScreen] = useState<'write' | 'story' | 'fix'>('write');
   const running = useRef<AbortController | null>(null);
   // A test is about one text, so it ends when that text changes.
-  useEffect(() => () => running.current?.abort(), [text]);
+  useEffect(() => {
+    const stop = useRuleWork.subscribe((now, before) => {
+      if (workOn(name, now).text !== workOn(name, before).text) running.current?.abort();
+    });
+    return () => {
+      stop();
+      running.current?.abort();
+    };
+  }, [name]);
   const load = (facts: Facts): void => setPicture(({ loads }) => ({ facts, loads: loads + 1 }));
 
   async function start(): Promise<void> {

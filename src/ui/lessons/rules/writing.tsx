@@ -9,7 +9,7 @@ import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { noteWork, workOn } from '../../player/rule-work.ts';
+import { noteWork, useRuleWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../session/live.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import { Terms } from '../learn/terms.tsx';
@@ -33,7 +33,7 @@ export function Writing({ attempt }: { attempt: Attempt }) {
         </div>
         <div className="rule-form">
           <Offer attempt={attempt} />
-          <Editor attempt={attempt} view={view} />
+          <Editor attempt={attempt} viewRef={view} />
           <Vocabulary exercise={exercise} view={view} />
           <Actions attempt={attempt} />
         </div>
@@ -96,7 +96,7 @@ function Offer({ attempt }: { attempt: Attempt }) {
 
 type View = RefObject<EditorView | null>;
 
-function Editor({ attempt, view }: { attempt: Attempt; view: View }) {
+function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
   const { exercise, work, compiled } = attempt;
   const place = useRef<HTMLDivElement>(null);
   const newest = useRef(attempt);
@@ -109,14 +109,15 @@ function Editor({ attempt, view }: { attempt: Attempt; view: View }) {
       changed: (text) => newest.current.write(text),
       test: () => newest.current.start(),
     });
-    view.current = made;
+    viewRef.current = made;
     if (newest.current.isFixing) made.focus();
-    return () => made.destroy();
-  }, [exercise, view]);
-  // The text also changes through a link, or in another tab.
-  useEffect(() => {
-    if (view.current !== null) replaceText(view.current, workOn(exercise.name).text);
-  }, [exercise, work.text, view]);
+    // The text also changes through a link, or in another tab.
+    const stop = useRuleWork.subscribe((works) => replaceText(made, workOn(exercise.name, works).text));
+    return () => {
+      stop();
+      made.destroy();
+    };
+  }, [exercise, viewRef]);
   const mistake = compiled.ok || work.text.trim() === '' ? '' : compiled.problem.message;
   return (
     <div>
