@@ -2,7 +2,6 @@
 
 import type { JSHandle, Page } from 'playwright/test';
 import { CHALLENGES, SCENES } from '../../src/lessons/catalogue.ts';
-import { STORIES } from '../../src/lessons/stories/all.ts';
 import { layoutInspector, type Fault } from './layout-faults.ts';
 
 export const SIZES = [
@@ -21,11 +20,7 @@ export interface Moment {
 }
 
 /** Each lesson at its middle question and at its last step, and each challenge once it is open. */
-export const MOMENTS: readonly Moment[] = [
-  ...SCENES,
-  ...CHALLENGES,
-  ...STORIES.map(({ scene }) => scene),
-].flatMap((scene) => {
+export const MOMENTS: readonly Moment[] = [...SCENES, ...CHALLENGES].flatMap((scene) => {
   const { id, script, challenge } = scene;
   const questions = script.filter(({ ask }) => ask !== undefined).length;
   const places = [

@@ -68,7 +68,9 @@ function LogCard({ picture, side, logs, facts, change }: LogCardProps) {
   const moveEnd = (to: number): void => change({ ...logs, [side]: { terms, last: to } });
   const from = phone ? Math.max(0, last - ON_A_PHONE + 1) : 0;
   const columns = logs.indexes.slice(from, phone ? from + ON_A_PHONE : LENGTH);
-  const tags = [end, under].map((fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />);
+  const tags = [end, under].map(
+    (fact) => fact !== null && <Tag key={fact} name={fact} value={facts[fact]} />,
+  );
   const isSent = picture === 'append' && side === 'theirs';
   return (
     <Card name={name} note={note} theirs={side === 'theirs'}>

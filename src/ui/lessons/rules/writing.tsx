@@ -112,7 +112,9 @@ function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
     viewRef.current = made;
     if (newest.current.isFixing) made.focus();
     // The text also changes through a link, or in another tab.
-    const stop = useRuleWork.subscribe((works) => replaceText(made, workOn(exercise.name, works).text));
+    const stop = useRuleWork.subscribe((works) =>
+      replaceText(made, workOn(exercise.name, works).text),
+    );
     return () => {
       stop();
       made.destroy();
