@@ -69,6 +69,7 @@ import './shell/page-overlays.css';
 import './lessons/rules/rules.css';
 import './lessons/rules/rule-pictures.css';
 import './lessons/rules/rule-story.css';
+import './lessons/rules/rule-fits.css';
 import './lessons/teach/handouts.css';
 import './lessons/teach/editor.css';
 import './views/what-if/history-bands.css';
