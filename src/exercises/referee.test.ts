@@ -131,6 +131,12 @@ describe('the referee', () => {
     expect([stall, witness.talker]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
   });
 
+  test('a rollback record does not hide the newest commit from a rule on conflicts', async () => {
+    const conflict = named('conflict');
+    const { stall } = await playScene(conflict, 'true', must(scenesOf(conflict)[0], 'a scene'));
+    expect(stall).toEqual({ what: 'transaction' });
+  });
+
   test('refuses a text that is no rule without running anything', async () => {
     expect(await judgeRule(vote, '')).toMatchObject({ ok: false, problem: { from: 0 } });
   });

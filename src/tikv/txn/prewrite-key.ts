@@ -14,6 +14,7 @@ import type { Refusable, TxnError, WriteConflictReason } from './error.ts';
 import type { Mutation, MutationOp, PrewriteRequest } from './request.ts';
 import { amendAllowed, minCommitTsAboveReads, selfRolledBack, writeConflict } from './rules.ts';
 import type { Work } from './work.ts';
+import { writtenIn } from '../written-rules.ts';
 
 /** How the transaction wants to commit; the request falls back to `two-phase` for all keys that follow. */
 export type CommitKind = 'two-phase' | 'async' | 'one-phase';
@@ -133,6 +134,10 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
       if (work.judge(writeConflict(found, { key, ts: startTs }, work.broken))) {
         return refused(conflict(at, found, reason));
       }
+      const hidden = commitUnderRollback(work, key, found);
+      if (hidden !== null && work.judge(writeConflict(hidden, { key, ts: startTs }, work.broken))) {
+        return refused(conflict(at, hidden, reason));
+      }
     }
     if (isPessimistic(request) && found.commitTs > forUpdateTs) {
       // Others may roll back here although the row is locked; only real versions are conflicts.
@@ -145,6 +150,14 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
     return exists === null ? granted(found) : refused(exists);
   }
   return granted(null);
+}
+
+/** A written rule is asked about the newest commit, even if a rollback record lies above it. TiKV need not look. */
+function commitUnderRollback(work: Work, key: Bytes, newest: WriteAt): WriteAt | null {
+  if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has('conflict') !== true)
+    return null;
+  for (const found of work.reader.writes(key)) if (found.write.type !== 'Rollback') return found;
+  return null;
 }
 
 function conflict(at: PrewriteKey, found: WriteAt, reason: WriteConflictReason): TxnError {
