@@ -19,7 +19,7 @@ import { Witness, type RuleHarm } from './witness.ts';
 
 const RECORDS_MAX = 30_000;
 /** The shrinker's work, in records: a few seconds. */
-const WORK = 1_000_000;
+const WORK = 250_000;
 
 /** The ten exercises keep their three or five voters. Other rules get the storm that is known to need them. */
 function planOf(rule: string, seed: number): { profile: Profile; seconds: number } {
