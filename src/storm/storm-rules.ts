@@ -47,9 +47,12 @@ const TWINS: ReadonlyMap<string, string> = new Map(
 /** Decoys change how something is done, and break no rule. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
+/** Their harm needs one exact order of events, which a true story plays. */
+const SHOWN_BY_STORIES = ['raftstore/tombstone-keeps-id', 'txn/max-ts-synced'];
+
 /** Those of the rules that are worth a storm of their own. */
 export const rulesToTry = (rules: readonly string[]): string[] =>
-  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule));
+  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule) && !SHOWN_BY_STORIES.includes(rule));
 
 /** Why no storm can do harm with only this rule off; null if one may. */
 export const whyHarmless = (rule: string): string | null =>
