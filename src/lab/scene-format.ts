@@ -46,6 +46,9 @@ import type { Micros } from '../tikv/ids.ts';
 
 export const SCENE_FORMAT = 'loom/1';
 
+/** The `answer` of a question in a student's copy of a scene. The step is played, and no option is called right. */
+export const WITHHELD = 'null';
+
 /** Virtual time that one wait of a scene may take: an hour. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 

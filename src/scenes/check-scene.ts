@@ -93,7 +93,7 @@ async function checkChallenge(scene: Scene): Promise<Finding[]> {
 }
 
 /** Plays the scene up to its challenge, then these lines, and lets the cluster come to rest. */
-async function attemptWith(
+export async function attemptWith(
   scene: Scene,
   lines: readonly string[],
 ): Promise<{ readonly solved: boolean; readonly says: string }> {

@@ -5,15 +5,16 @@
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import type { Scene } from '../lab/scene-format.ts';
+import { forClass, packScene, unpackScene } from './for-students.ts';
 import { problemWords, readScene, writeScene } from './scene-reader.ts';
 
 const MARK = '#s=';
 /** Many programs cut longer links off. */
 export const MADE_MAX = 16_000;
 
-/** The fragment of an address. */
+/** The fragment of an address. Links go to students, so a challenge loses its solutions. */
 export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }> {
-  const fragment = `${MARK}${writeBody(writeScene(scene))}`;
+  const fragment = `${MARK}${writeBody(writeScene(packScene(forClass(scene))))}`;
   return fragment.length <= MADE_MAX
     ? { ok: true, fragment }
     : refuse(
@@ -27,7 +28,7 @@ export const isSceneLink = (fragment: string): boolean => fragment.startsWith(MA
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
   const body = readBody(fragment.slice(MARK.length).trim(), 'the lesson');
   if (!body.ok) return body;
-  const read = readScene(body.content);
+  const read = readScene(unpackScene(body.content));
   return read.ok ? read : refuse(problemWords(read.problem, body.content));
 }
 

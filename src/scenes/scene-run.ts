@@ -11,7 +11,7 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
-import type { Ask, OtherWorld, Scene, Step } from '../lab/scene-format.ts';
+import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from '../lab/scene-format.ts';
 import { steerLines } from './scene-meaning.ts';
 import { plainText, sayText } from './scene-words.ts';
 
@@ -146,7 +146,7 @@ export class SceneRun {
     const failed =
       (await this.#wait(step)) ?? (await this.#remember(step)) ?? (await this.#expect(step));
     if (failed !== null) return failed;
-    const answer = ask === null ? null : await this.#answerOf(step, ask);
+    const answer = ask === null || ask.answer === WITHHELD ? null : await this.#answerOf(step, ask);
     if (typeof answer === 'object' && answer !== null) return answer;
     return {
       ok: true,

@@ -162,7 +162,7 @@ const withPlainSpaces = (text: string): string =>
 export const writeSceneText = (scene: Scene): string =>
   stringify(withoutDefaults(scene), { lineWidth: 100 });
 
-function withoutDefaults(value: unknown): unknown {
+export function withoutDefaults(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutDefaults);
   if (typeof value !== 'object' || value === null) return value;
   const fields = Object.entries(value).map(([name, field]): [string, unknown] => [

@@ -3,6 +3,7 @@
 import { create } from 'zustand';
 import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
 import type { Scene } from '../../lab/scene-format.ts';
+import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';
 import { NO_ROOM, watchOtherTabs, type Item, type Unreadable } from '../session/memory.ts';
@@ -45,6 +46,8 @@ export function keepScene(given: Scene): Scene {
   const builtIn = ours === undefined ? null : readScene(ours);
   if (builtIn?.ok === true && isSame(builtIn.scene, given)) return given;
   const scene = ours === undefined ? given : { ...given, id: `my-${given.id}`.slice(0, 40) };
+  const original = originalOf(scene);
+  if (original !== undefined) return original;
   const problem = store(scene);
   refresh([...(problem === null ? [] : [scene]), ...unstoredExcept(scene.id)]);
   if (problem !== null)
@@ -54,6 +57,14 @@ export function keepScene(given: Scene): Scene {
     });
   return scene;
 }
+
+/** An author who tries the link for the class must not lose the solutions to it. */
+const originalOf = (given: Scene): Scene | undefined =>
+  lacksSolution(given)
+    ? useOwnScenes
+        .getState()
+        .scenes.find((scene) => scene.id === given.id && isSame(forClass(scene), given))
+    : undefined;
 
 /** Null if it is stored now; otherwise the reason why not. */
 function store(scene: Scene): string | null {

@@ -47,7 +47,7 @@ function Content({ text: given, about, link, copied }: Copy & { readonly copied:
   };
   const notCopied =
     onClipboard === null
-      ? `Nothing was copied yet, so copy it from here. ${whyBlocked()}`
+      ? `Nothing was copied yet. Copy this by hand. ${whyBlocked()}`
       : 'The address has changed, so copy the link again.';
   return (
     <>

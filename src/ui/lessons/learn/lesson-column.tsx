@@ -73,7 +73,7 @@ const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== nul
 function Count({ scene, steps, asking, phase, world }: SceneState) {
   if (scene === null) return null;
   const asked = scene.script.filter(({ ask }) => ask !== null);
-  const done = steps.filter(({ answer: right }) => right !== null).length;
+  const done = scene.script.slice(0, steps.length).filter(isAsked).length;
   const isOpen =
     asking || (phase === 'running' && world === null && isAsked(scene.script[steps.length]));
   const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;

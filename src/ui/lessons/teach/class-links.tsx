@@ -2,6 +2,7 @@
 
 import { useMemo, useState } from 'react';
 import type { Scene } from '../../../lab/scene-format.ts';
+import { forClass } from '../../../scenes/for-students.ts';
 import { Button } from '../../kit/button.tsx';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';
@@ -89,7 +90,7 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
   const [copied, setCopied] = useState<string | null>(null);
   const made = sceneAddress(scene, place);
   const address = made.ok ? made.address : '';
-  const save = () => saveScene(scene);
+  const save = () => saveScene(forClass(scene));
   const copyLink = async () => {
     const link = { text: address, title: 'Class link', link: { save } };
     setCopied((await copy({ ...link, feedback: 'caller-warns' })) ? address : null);

@@ -1,0 +1,40 @@
+// The one link that a class gets for an assignment.
+//
+//   #a=1.<the students' copy as JSON, deflated, base64url>.<checksum>
+
+import { readBody, writeBody } from '../../lab/recording/link-body.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { MADE_MAX } from '../scene-link.ts';
+import {
+  assignmentData,
+  readAssignment,
+  studentsCopy,
+  type Assignment,
+  type AssignmentRead,
+  type Library,
+} from './assignment.ts';
+
+export const ASSIGNMENT_MARK = '#a=';
+
+export const assignmentBody = (assignment: Assignment): string =>
+  writeBody(JSON.stringify(assignmentData(assignment)));
+
+export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fragment: string }> {
+  const fragment = `${ASSIGNMENT_MARK}${assignmentBody(studentsCopy(assignment))}`;
+  return fragment.length <= MADE_MAX
+    ? { ok: true, fragment }
+    : refuse(
+        `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Divide the assignment in two, or use a SCORM package.`,
+      );
+}
+
+/** Reads what follows the mark. Punctuation after it belongs to the sentence around the link. */
+export function readAssignmentBody(body: string, library: Library): AssignmentRead {
+  const whole = /^\d+\.[\w-]+\.[0-9a-f]{8}/.exec(body.replaceAll(/\s|%20|%0[AD]/gi, ''));
+  const read = readBody(whole?.[0] ?? body, 'the assignment');
+  return read.ok ? readAssignment(read.content, library) : read;
+}
+
+/** Whether a file means to be an assignment, of any version. */
+export const isAssignmentText = (text: string): boolean =>
+  /\bformat["']?\s*:\s*["']?loom-assignment\//i.test(text);

@@ -1,0 +1,255 @@
+// An assignment: challenges, rule exercises and lessons with questions, which a student hands in together.
+// (homework.md#the-assignments-file)
+
+import * as v from 'valibot';
+import { closestWord } from '../../base/closest-word.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import type { Scene, ScenePath } from '../../lab/scene-format.ts';
+import { forStudents, hidesAnswers, lacksSolution, packScene, unpackScene } from '../for-students.ts';
+import { problemWords, readScene } from '../scene-reader.ts';
+
+export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
+export const TASKS_MAX = 30;
+
+interface Named {
+  readonly id: string;
+  readonly title: string;
+}
+
+interface WithScene extends Named {
+  readonly scene: Scene;
+  /** A teacher's own scene travels with the assignment. A built-in one is only named. */
+  readonly isOwn: boolean;
+}
+
+export interface ChallengeTask extends WithScene {
+  readonly kind: 'challenge';
+  /** `name`: each student's seed follows from their name. */
+  readonly seed: 'name' | 'fixed';
+}
+
+export interface LessonTask extends WithScene {
+  readonly kind: 'lesson';
+  /** Built-in lessons always show theirs, because they ship with the page. */
+  readonly answers: 'shown' | 'hidden';
+}
+
+export interface RuleTask extends Named {
+  readonly kind: 'rule';
+}
+
+export type Task = ChallengeTask | LessonTask | RuleTask;
+
+export interface Assignment extends Named {
+  /** What the teacher says above the tasks. */
+  readonly about: string | null;
+  /** The score, in percent, from which a learning platform hears "passed". */
+  readonly pass: number | null;
+  readonly tasks: readonly Task[];
+}
+
+/** What an assignment can name. */
+export interface Library {
+  readonly sceneIds: readonly string[];
+  /** The revisions of a built-in scene, oldest first; empty if there is none with this id. */
+  revisions(id: string): readonly Scene[];
+  readonly rules: readonly Named[];
+}
+
+/** Finds a teacher's own scene by the name of its file; null if there is none. */
+export type OpenScene = (name: string) => Read<{ readonly scene: Scene }> | null;
+
+export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
+  readonly path?: ScenePath;
+};
+
+/** A lesson and a rule exercise may have the same id. */
+export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kind}:${id}`;
+
+export const questionCount = ({ script }: Scene): number =>
+  script.filter(({ ask }) => ask !== null).length;
+
+/** A case ends in a question instead of a goal, so it is graded as a lesson is. */
+export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonTask {
+  const { id, title } = scene;
+  return scene.challenge === null
+    ? { kind: 'lesson', id, title, scene, isOwn, answers: isOwn ? 'hidden' : 'shown' }
+    : { kind: 'challenge', id, title, scene, isOwn, seed: 'name' };
+}
+
+/** One challenge as it is handed out by a class link, where everybody has the same seed. */
+export function assignmentOfChallenge(scene: Scene, isOwn: boolean): Assignment {
+  const { id, title } = scene;
+  const task = { kind: 'challenge', id, title, scene, isOwn, seed: 'fixed' } as const;
+  return { id, title, about: null, pass: null, tasks: [task] };
+}
+
+const text = (longest: number) =>
+  v.pipe(
+    v.string('must be text. Put it in quotes'),
+    v.trim(),
+    v.nonEmpty('is empty. Fill it in or remove it'),
+    v.maxLength(longest, `is longer than ${longest} characters`),
+  );
+
+const PERCENT = 'must be a whole number from 1 to 100, such as 70';
+const ID = 'must be a name of lowercase letters, digits and hyphens, such as week-3';
+
+const TaskSchema = v.strictObject(
+  {
+    challenge: v.optional(v.unknown()),
+    lesson: v.optional(v.unknown()),
+    rule: v.optional(v.unknown()),
+    seed: v.optional(v.picklist(['name', 'fixed'], 'must be name or fixed')),
+    answers: v.optional(v.picklist(['shown', 'hidden'], 'must be shown or hidden')),
+  },
+  'must name its kind, as in challenge: stop-writes',
+);
+
+const Schema = v.strictObject({
+  format: v.literal(ASSIGNMENT_FORMAT),
+  id: v.pipe(v.string(ID), v.regex(/^[a-z][a-z0-9-]{0,39}$/, ID)),
+  title: text(80),
+  about: v.nullish(text(600), null),
+  pass: v.nullish(
+    v.pipe(v.number(PERCENT), v.integer(PERCENT), v.minValue(1, PERCENT), v.maxValue(100, PERCENT)),
+    null,
+  ),
+  tasks: v.pipe(
+    v.array(TaskSchema, 'must be a list, with lines such as - challenge: stop-writes'),
+    v.minLength(1, 'is empty. Add a line such as - challenge: stop-writes'),
+    v.maxLength(TASKS_MAX, `has more than ${TASKS_MAX} tasks. Divide this assignment in two`),
+  ),
+});
+
+const FIELDS = [...Object.keys(Schema.entries), ...Object.keys(TaskSchema.entries)];
+
+function issueWords({ type, expected, received, input, message }: v.BaseIssue<unknown>): string {
+  if (type !== 'strict_object') return `${message}.`;
+  if (received === 'undefined') return 'is missing.';
+  if (expected !== 'never') return `${message}.`;
+  const meant = closestWord(String(input), FIELDS);
+  return `is not a field here. ${meant === null || meant === input ? 'Remove it.' : `Did you mean ${meant}?`}`;
+}
+
+/** Accepts it whole, or refuses it with the place and a remedy. Never throws for what it is given. */
+export function readAssignment(
+  data: unknown,
+  library: Library,
+  open: OpenScene = () => null,
+): AssignmentRead {
+  const refuseAt = (path: ScenePath, message: string) => ({
+    ...refuse(problemWords({ path, message }, data)),
+    path,
+  });
+  const format = (data as { readonly format?: unknown } | null)?.format;
+  if (format !== ASSIGNMENT_FORMAT)
+    return refuse(
+      typeof format === 'string' && /^loom-assignment\/\d+$/.test(format)
+        ? 'A newer version of Loom made this assignment. Open it with that version.'
+        : `This is not an assignment. An assignment begins with format: ${ASSIGNMENT_FORMAT}`,
+    );
+  const checked = v.safeParse(Schema, data);
+  if (!checked.success) {
+    // A misspelled field is also a missing one, and its spelling is the cause.
+    const issue = checked.issues.find(({ expected }) => expected === 'never') ?? checked.issues[0];
+    return refuseAt(issue.path?.map(({ key }) => key as string | number) ?? [], issueWords(issue));
+  }
+  const { id, title, about, pass } = checked.output;
+  const tasks: Task[] = [];
+  for (const [i, given] of checked.output.tasks.entries()) {
+    const read = readTask(given, library, open);
+    if (!read.ok) return refuseAt(['tasks', i], read.reason);
+    if (tasks.some((task) => keyOf(task) === keyOf(read.task)))
+      return refuseAt(['tasks', i], `${read.task.id} is in this assignment twice. Remove one.`);
+    tasks.push(read.task);
+  }
+  return { ok: true, assignment: { id, title, about, pass, tasks } };
+}
+
+function readTask(
+  { seed, answers, ...kinds }: v.InferOutput<typeof TaskSchema>,
+  library: Library,
+  open: OpenScene,
+): Read<{ readonly task: Task }> {
+  const [[kind, what] = [], more] = Object.entries(kinds);
+  if (kind === undefined || more !== undefined)
+    return refuse('A task has exactly one of challenge, rule and lesson. Start each with a hyphen.');
+  const read = kind === 'rule' ? readRule(what, library) : readSceneTask(what, library, open);
+  if (!read.ok) return read;
+  const { task } = read;
+  if (seed !== undefined && task.kind !== 'challenge')
+    return refuse('Only a challenge with goals has a seed to choose. Remove `seed`.');
+  if (answers !== undefined && (task.kind !== 'lesson' || !task.isOwn))
+    return refuse('Only a lesson of your own can hide its answers. Remove `answers`.');
+  return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
+}
+
+function readRule(what: unknown, { rules }: Library): Read<{ readonly task: Task }> {
+  const name = typeof what === 'string' ? what.toLowerCase() : '';
+  const rule = typeof what === 'number' ? rules[what - 1] : rules.find(({ id }) => id === name);
+  if (rule !== undefined) return { ok: true, task: { kind: 'rule', id: rule.id, title: rule.title } };
+  return refuse(
+    `There is no rule exercise of that name. Use one of: ${rules.map(({ id }) => id).join(', ')}.`,
+  );
+}
+
+function readSceneTask(
+  what: unknown,
+  library: Library,
+  open: OpenScene,
+): Read<{ readonly task: Task }> {
+  const builtIn = typeof what === 'string' ? library.revisions(what.toLowerCase()).at(-1) : null;
+  const read = builtIn ? ({ ok: true, scene: builtIn } as const) : ownScene(what, library, open);
+  if (!read.ok) return read;
+  const { scene } = read;
+  if (scene.challenge === null && questionCount(scene) === 0)
+    return refuse(`${scene.id} has neither a question nor a challenge, so it cannot be graded.`);
+  return { ok: true, task: sceneTask(scene, !builtIn) };
+}
+
+function ownScene(
+  what: unknown,
+  { sceneIds }: Library,
+  open: OpenScene,
+): Read<{ readonly scene: Scene }> {
+  if (typeof what !== 'string') {
+    const data = unpackScene(what);
+    const read = readScene(data);
+    return read.ok ? read : refuse(problemWords(read.problem, data));
+  }
+  const name = what.slice(0, 200);
+  const read = open(what);
+  if (read !== null) return read.ok ? read : refuse(`${name}: ${read.reason}`);
+  const meant = closestWord(name, sceneIds);
+  const remedy = meant === null ? 'Put its file with the assignment’s.' : `Did you mean ${meant}?`;
+  return refuse(`There is no built-in scene or file ${name}. ${remedy}`);
+}
+
+/** What `readAssignment` reads. Own scenes are inside it, so it needs no other file. */
+export function assignmentData({ id, title, about, pass, tasks }: Assignment): object {
+  return { format: ASSIGNMENT_FORMAT, id, title, about, pass, tasks: tasks.map(taskData) };
+}
+
+function taskData(task: Task): object {
+  if (task.kind === 'rule') return { rule: task.id };
+  const named = { [task.kind]: task.isOwn ? packScene(task.scene) : task.id };
+  if (task.kind === 'challenge') return task.seed === 'fixed' ? { ...named, seed: 'fixed' } : named;
+  return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
+}
+
+/** Without solutions and hidden answers. With `scoresItself` lessons keep their answers, because no teacher adds them up. */
+export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
+  const tasks = assignment.tasks.map((task): Task => {
+    if (task.kind === 'rule' || !task.isOwn) return task;
+    if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
+    const answers = scoresItself ? 'shown' : task.answers;
+    return { ...task, answers, scene: forStudents(task.scene, answers) };
+  });
+  return { ...assignment, tasks };
+}
+
+export const isStudentsCopy = ({ tasks }: Assignment): boolean =>
+  tasks.some(
+    (task) => task.kind !== 'rule' && (hidesAnswers(task.scene) || lacksSolution(task.scene)),
+  );

@@ -1,0 +1,56 @@
+// Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
+
+import { plural } from '../../projections/state/format.ts';
+import { attemptWith, checkScene } from '../check-scene.ts';
+import { playScene } from '../play-scene.ts';
+import { failureWords } from '../scene-run.ts';
+import type { Finding } from '../scene-warnings.ts';
+import { questionCount, type Assignment, type ChallengeTask, type Task } from './assignment.ts';
+import { seededScene } from './names.ts';
+
+export const SEEDS_TRIED = 20;
+
+const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
+
+/** `roster`: the names whose seeds are tried, if they are known. */
+export async function checkTask(
+  assignment: Assignment,
+  task: Task,
+  roster: readonly string[] = [],
+): Promise<Finding[]> {
+  if (task.kind === 'rule') return [{ ok: true, says: 'a built-in rule exercise' }];
+  const wrong = task.isOwn ? (await checkScene(task.scene)).filter(({ ok }) => !ok) : [];
+  if (wrong.length > 0) return wrong;
+  if (task.kind === 'lesson')
+    return [{ ok: true, says: plural(questionCount(task.scene), 'question') }];
+  if (task.seed === 'fixed') return [{ ok: true, says: 'every student gets the same seed' }];
+  const names = roster.length > 0 ? roster : SOME_NAMES;
+  for (const name of names) {
+    const problem = await seedProblem(assignment, task, name);
+    if (problem === null) continue;
+    const whose = roster.length > 0 ? `the seed of ${name}` : 'another seed';
+    const says = `${NEEDS_FIXED}, because with ${whose} ${problem}. Add \`seed: fixed\` to the task`;
+    return [{ ok: false, says }];
+  }
+  return [{ ok: true, says: `solved with each of ${plural(names.length, 'seed')}` }];
+}
+
+export const NEEDS_FIXED = 'this challenge needs a fixed seed';
+
+async function seedProblem(
+  assignment: Assignment,
+  task: ChallengeTask,
+  name: string,
+): Promise<string | null> {
+  const scene = seededScene(assignment, task, name);
+  const played = await playScene(scene);
+  const failed = played.steps.find((step) => !step.ok);
+  if (failed !== undefined && !failed.ok) return `its script fails (${failureWords(failed)})`;
+  let first: string | null = null;
+  for (const lines of scene.challenge?.solution ?? []) {
+    const { solved, says } = await attemptWith(scene, lines);
+    if (solved) return (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
+    first ??= says;
+  }
+  return `its solution fails (${first})`;
+}

@@ -1,0 +1,75 @@
+// Students' names: when two spellings are one name, and the seed that follows from it.
+//
+// Hand-ins depend on `nameKey` and `seedFor`, so neither may ever change.
+
+import { closestWord } from '../../base/closest-word.ts';
+import { digestOf } from '../../base/hash.ts';
+import type { Scene } from '../../lab/scene-format.ts';
+import type { Assignment, ChallengeTask } from './assignment.ts';
+
+/** Lowercase, without accents and apostrophes. Marks of other scripts are part of their letters. */
+const wordsOf = (name: string): string[] =>
+  name
+    .normalize('NFKD')
+    .toLowerCase()
+    .replaceAll(/[\u0300-\u036f'’‘`ʼ]/g, '')
+    .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+
+/** The same for `Zoë O’Brien` and `OBRIEN, Zoe`. */
+export const nameKey = (name: string): string => wordsOf(name).toSorted().join(' ') || name.trim();
+
+export const seedFor = ({ id }: Assignment, task: ChallengeTask, name: string): number =>
+  Number.parseInt(digestOf([id, task.id, nameKey(name)]).slice(0, 8), 16);
+
+/** The challenge as this student plays it. */
+export const seededScene = (
+  assignment: Assignment,
+  task: ChallengeTask,
+  name: string,
+  scene: Scene = task.scene,
+): Scene => (task.seed === 'fixed' ? scene : { ...scene, seed: seedFor(assignment, task, name) });
+
+/** Canvas writes `leeann` for Ann Lee, and nobody knows which words are the family name. */
+function squashed(name: string): string[] {
+  const words = wordsOf(name);
+  return words.map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(''));
+}
+
+/** Finds students by any spelling of their names, in constant time. */
+export class Names {
+  readonly #exact = new Map<string, Set<string>>();
+  readonly #squashed = new Map<string, Set<string>>();
+  readonly #byWord = new Map<string, Set<string>>();
+
+  /** `student` is what `find` returns for this name. */
+  add(name: string, student = name): void {
+    const put = (map: Map<string, Set<string>>, key: string) =>
+      map.set(key, (map.get(key) ?? new Set<string>()).add(student));
+    put(this.#exact, nameKey(name));
+    for (const form of squashed(name)) put(this.#squashed, form);
+    for (const word of wordsOf(name)) put(this.#byWord, word);
+  }
+
+  /** More than one if students share the name. */
+  find(name: string): string[] {
+    return [...(this.#exact.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? [])];
+  }
+
+  /** The student whom an unknown name most likely means; null if there is no single best guess. */
+  suggest(name: string): string | null {
+    const points = new Map<string, number>();
+    const award = (students: Iterable<string> | undefined, count: number) => {
+      for (const student of students ?? []) points.set(student, (points.get(student) ?? 0) + count);
+    };
+    for (const word of wordsOf(name).filter(({ length }) => length > 1)) {
+      award(this.#byWord.get(word), 3);
+      if (this.#byWord.has(word) || word.length < 3) continue;
+      for (const [known, students] of this.#byWord)
+        if (known.length >= 3 && (word.startsWith(known) || known.startsWith(word)))
+          award(students, 2);
+      award(this.#byWord.get(closestWord(word, this.#byWord.keys()) ?? ''), 1);
+    }
+    const [best, second] = [...points].toSorted(([, a], [, b]) => b - a);
+    return best === undefined || best[1] === second?.[1] ? null : best[0];
+  }
+}

@@ -1,0 +1,134 @@
+// What a student hands in for an assignment: runs, rules and answers under one name. Nothing in it says what is solved.
+//
+//   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
+
+import * as v from 'valibot';
+import { readBody, writeBody } from '../../lab/recording/link-body.ts';
+import { MADE_MAX, type Moment } from '../../lab/recording/moment-link.ts';
+import {
+  canonicalJson,
+  HASH,
+  readRecording,
+  refuse,
+  type Read,
+} from '../../lab/recording/recording-format.ts';
+import { NAME_MAX, type HandIn } from '../hand-in.ts';
+
+export const WORK_FORMAT = 'loom-work/1';
+export const WORK_MARK = '#w=';
+
+export interface RunWork {
+  readonly kind: 'challenge';
+  /** Of the challenge with its own seed. */
+  readonly revision: string | null;
+  readonly hints: number | null;
+  readonly moment: Moment;
+}
+
+export interface RuleWork {
+  readonly kind: 'rule';
+  readonly text: string;
+  readonly tries: number;
+}
+
+export interface LessonWork {
+  readonly kind: 'lesson';
+  /** The first answer to each question, by the id of its step; null: "I don't know". */
+  readonly answers: Readonly<Record<string, string | null>>;
+}
+
+/** One damaged task does not cost a student the others. */
+interface DamagedWork {
+  readonly kind: 'damaged';
+  readonly reason: string;
+}
+
+export type TaskWork = RunWork | RuleWork | LessonWork | DamagedWork;
+
+export interface Work {
+  /** The assignment's id; null: the hand-in of a single challenge. */
+  readonly assignment: string | null;
+  readonly by: string;
+  /** By `keyOf` each task. */
+  readonly tasks: Readonly<Record<string, TaskWork>>;
+}
+
+export const writeWork = (work: Work): string => canonicalJson({ format: WORK_FORMAT, ...work });
+
+/** The name also stands before the `#`, so that a link that was cut off still says whose it is. */
+export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
+  const by = encodeURIComponent(work.by.toWellFormed()).replaceAll(
+    /['()!*.]/g,
+    (sign) => `%${sign.charCodeAt(0).toString(16)}`,
+  );
+  const rest = `?by=${by}${WORK_MARK}${writeBody(writeWork(work))}`;
+  return rest.length <= MADE_MAX
+    ? { ok: true, rest }
+    : refuse(
+        `This link would have ${rest.length} characters, and many programs cut off links longer than ${MADE_MAX}. Save a file and hand that in.`,
+      );
+}
+
+const short = v.pipe(v.string(), v.maxLength(100));
+const count = v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(1_000_000));
+
+const TaskSchema = v.variant('kind', [
+  v.object({
+    kind: v.literal('challenge'),
+    revision: v.nullable(short),
+    hints: v.nullable(count),
+    moment: v.object({ recording: v.unknown(), hash: v.pipe(short, v.regex(HASH)), build: short }),
+  }),
+  v.object({ kind: v.literal('rule'), text: v.pipe(v.string(), v.maxLength(4000)), tries: count }),
+  v.object({ kind: v.literal('lesson'), answers: v.record(short, v.nullable(short)) }),
+]);
+
+const Schema = v.object({
+  format: v.literal(WORK_FORMAT),
+  assignment: short,
+  by: v.string(),
+  tasks: v.record(short, v.unknown()),
+});
+
+/** One line, not too long. */
+export const tidyName = (name: string): string =>
+  name.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim().slice(0, NAME_MAX).toWellFormed();
+
+/** Never throws for bad input. */
+export function readWork(data: unknown): Read<{ readonly work: Work }> {
+  const checked = v.safeParse(Schema, data);
+  if (!checked.success) {
+    const format = (data as { readonly format?: unknown } | null)?.format;
+    return refuse(
+      format !== WORK_FORMAT && typeof format === 'string' && format.startsWith('loom-work/')
+        ? 'A newer version of Loom made this hand-in. Open it with that version.'
+        : 'This hand-in is damaged. Ask for it again.',
+    );
+  }
+  const { assignment, by, tasks } = checked.output;
+  const read = Object.entries(tasks).map(([key, task]) => [key, readTask(task)] as const);
+  return { ok: true, work: { assignment, by: tidyName(by), tasks: Object.fromEntries(read) } };
+}
+
+function readTask(data: unknown): TaskWork {
+  const checked = v.safeParse(TaskSchema, data);
+  if (!checked.success) return { kind: 'damaged', reason: 'This part of the hand-in is damaged.' };
+  const task = checked.output;
+  if (task.kind !== 'challenge') return task;
+  const read = readRecording(task.moment.recording);
+  return read.ok
+    ? { ...task, moment: { ...task.moment, recording: read.recording } }
+    : { kind: 'damaged', reason: read.reason };
+}
+
+/** Reads what follows the mark of a link. */
+export function readWorkBody(body: string): Read<{ readonly work: Work }> {
+  const read = readBody(body, 'the hand-in');
+  return read.ok ? readWork(read.content) : read;
+}
+
+/** The hand-in of a single challenge, as work on that one task. */
+export function workOfHandIn({ by, revision = null, hints, moment }: HandIn, id: string): Work {
+  const run = { kind: 'challenge', revision, hints, moment } as const;
+  return { assignment: null, by, tasks: { [`challenge:${id}`]: run } };
+}
