@@ -10,8 +10,7 @@ export const PACKAGED = 'loom-assignment';
 /** XML 1.0 has no way to write most control characters. */
 const xml = (text: string): string =>
   text
-    .toWellFormed()
-    .replaceAll(/[\p{Cc}\uFFFE\uFFFF]/gu, ' ')
+    .replaceAll(/[\p{Cc}\p{Cs}\uFFFE\uFFFF]/gu, ' ')
     .replaceAll(/[<>&"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 // There is no mastery score: a platform would use it to fail a student who only takes a break.

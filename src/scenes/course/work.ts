@@ -57,7 +57,7 @@ export const writeWork = (work: Work): string => canonicalJson({ format: WORK_FO
 
 /** The name also stands before the `#`, so that a link that was cut off still says whose it is. */
 export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
-  const by = encodeURIComponent(work.by.toWellFormed()).replaceAll(
+  const by = encodeURIComponent(tidyName(work.by)).replaceAll(
     /['()!*.]/g,
     (sign) => `%${sign.charCodeAt(0).toString(16)}`,
   );
@@ -92,7 +92,7 @@ const Schema = v.object({
 
 /** One line, not too long. */
 export const tidyName = (name: string): string =>
-  name.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim().slice(0, NAME_MAX).toWellFormed();
+  name.trim().slice(0, NAME_MAX).replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ').trim();
 
 /** Never throws for bad input. */
 export function readWork(data: unknown): Read<{ readonly work: Work }> {

@@ -1,6 +1,7 @@
 // Sharing: copies a link to the moment on the screen. If the history is too long for a link, a dialog offers the recording.
 
 import { create } from 'zustand';
+import { forClass } from '../../scenes/for-students.ts';
 import { Button } from '../kit/button.tsx';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Scene } from '../../lab/scene-format.ts';
@@ -29,7 +30,7 @@ export function showLessonLink(scene: Scene, address: string): void {
     text: address,
     title: 'Link to this lesson',
     about: 'This link opens the lesson where it is now.',
-    link: { save: () => saveScene(scene) },
+    link: { save: () => saveScene(forClass(scene)) },
     feedback: 'dialog',
   });
 }

@@ -1,0 +1,25 @@
+// The built-in scenes and rule exercises, as assignments name them.
+
+import { EXERCISES } from '../exercises/catalog.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import type { Library } from '../scenes/course/assignment.ts';
+import { readScene } from '../scenes/scene-reader.ts';
+import { BUILT_IN } from './catalogue.ts';
+import { RETIRED } from './challenges/retired.ts';
+
+const read = new Map<string, Scene[]>();
+
+export const LIBRARY: Library = {
+  sceneIds: BUILT_IN.map(({ id }) => id),
+  revisions(id) {
+    const revisions =
+      read.get(id) ??
+      [...RETIRED, ...BUILT_IN]
+        .filter((source) => source.id === id)
+        .map((source) => readScene(source))
+        .flatMap((each) => (each.ok ? [each.scene] : []));
+    if (revisions.length > 0) read.set(id, revisions);
+    return revisions;
+  },
+  rules: EXERCISES.map(({ name, title }) => ({ id: name, title })),
+};

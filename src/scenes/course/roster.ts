@@ -1,0 +1,97 @@
+// The class: read from pasted names or a table, or else gathered from the hand-ins. It says whose each hand-in is.
+
+import { plainLines } from '../../lab/files/decode.ts';
+import { headerOf, peopleOf, type Person } from '../../lab/files/people.ts';
+import { readTable } from '../../lab/files/table.ts';
+import type { Entry } from './entry.ts';
+import { nameKey, Names } from './names.ts';
+
+/** Canvas puts these rows into the table of a class. */
+const NOBODY = /^(?:points possible|student, test|test student)$/i;
+
+/** One name on each line, or a table with a header or with mail addresses. */
+export function readRoster(text: string): Person[] {
+  const rows = readTable(text);
+  const isTable = headerOf(rows) !== null || /\S[\t;,] *\S+@|\S\t\S/.test(text);
+  const people = isTable
+    ? peopleOf(rows).map(({ person }) => ({ ...person, name: person.name || person.email }))
+    : plainLines(text)
+        .split('\n')
+        .map((line) => ({ name: unquoted(line.trim()), email: '', id: '' }));
+  return people.filter(({ name }) => name !== '' && !NOBODY.test(name));
+}
+
+const unquoted = (line: string): string =>
+  /^"(?:[^"]|"")*"$/.test(line) ? line.slice(1, -1).replaceAll('""', '"') : line;
+
+function isSpellingOf(one: string, other: string): boolean {
+  const names = new Names();
+  names.add(one);
+  return names.find(other).length > 0;
+}
+
+/** Everybody who handed something in. A platform's word for who that was comes before the name on the hand-in. */
+export function gatherRoster(entries: readonly Entry[]): Person[] {
+  const people = new Map<string, Person>();
+  for (const { owner, by } of entries) {
+    if (owner === null) continue;
+    const key = `${nameKey(owner.name)} ${owner.id || owner.email}`;
+    if (by !== '' && isSpellingOf(by, owner.name)) people.set(key, { ...owner, name: by });
+    else if (!people.has(key))
+      people.set(key, { ...owner, name: owner.name || owner.email || owner.id });
+  }
+  const known = new Set([...people.values()].map(({ name }) => nameKey(name)));
+  for (const { owner, by } of entries)
+    if (owner === null && by !== '' && !known.has(nameKey(by))) {
+      known.add(nameKey(by));
+      people.set(`by ${by}`, { name: by, email: '', id: '' });
+    }
+  const order = ({ name }: Person) => name.normalize('NFKD').toLowerCase();
+  return [...people.values()].toSorted((a, b) =>
+    order(a) < order(b) ? -1 : Number(order(a) > order(b)),
+  );
+}
+
+export class Roster {
+  /** Students who share a name are told apart: `Ann Lee`, `Ann Lee (2)`. */
+  readonly students = new Map<string, Person>();
+  readonly names = new Names();
+  readonly #byEmail = new Map<string, string>();
+  readonly #byId = new Map<string, string>();
+
+  constructor(people: readonly Person[]) {
+    for (const person of people) {
+      let student = person.name;
+      for (let n = 2; this.students.has(student); n++) student = `${person.name} (${n})`;
+      this.students.set(student, person);
+      this.names.add(person.name, student);
+      if (person.email !== '') this.#byEmail.set(person.email.toLowerCase(), student);
+      if (person.id !== '') this.#byId.set(person.id, student);
+    }
+  }
+
+  /** Null if it is nobody's for certain. */
+  whose({ owner, by, source }: Entry): string | null {
+    const signed = only(this.names.find(by));
+    if (owner === null) return by === '' ? only(this.names.find(stemOf(source))) : signed;
+    const named = this.names.find(owner.name);
+    const byId = this.#byId.get(owner.id);
+    // Moodle numbers its folders anew for each assignment, so a platform's number alone proves nothing.
+    const isIdSure = owner.saidBy === 'table' || !/^\d+$/.test(owner.id);
+    const known =
+      this.#byEmail.get(owner.email.toLowerCase()) ??
+      only(named) ??
+      (byId !== undefined && (isIdSure || named.includes(byId)) ? byId : null);
+    if (known !== null || named.length > 0) return known;
+    // A stranger who hands in a student's link must not vanish into that student's row.
+    const isNameless = owner.name === '' || owner.name === owner.id;
+    return isNameless || this.names.suggest(owner.name) === signed ? signed : null;
+  }
+}
+
+const only = ([first, second]: readonly string[]): string | null =>
+  second === undefined ? (first ?? null) : null;
+
+/** `mia-park.txt` is Mia's. */
+export const stemOf = (source: string): string =>
+  source.replace(/^.*\//, '').replace(/(?:\.loom)?\.\w+$/, '');
