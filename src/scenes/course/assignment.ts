@@ -253,3 +253,6 @@ export const isStudentsCopy = ({ tasks }: Assignment): boolean =>
   tasks.some(
     (task) => task.kind !== 'rule' && (hidesAnswers(task.scene) || lacksSolution(task.scene)),
   );
+
+export const STUDENTS_COPY =
+  'This is a copy for students: its solutions or answers are missing. Use the teacher’s file.';

@@ -3,9 +3,9 @@
 import { writeSpreadsheet, writeTable } from '../../lab/files/table.ts';
 import { listed, plural } from '../../projections/state/format.ts';
 import { goalWords } from '../grade.ts';
-import { keyOf } from './assignment.ts';
+import { keyOf, type Task } from './assignment.ts';
 import { scoreIn, solvedIn, type Cell, type Gradebook, type Row } from './gradebook.ts';
-import type { MarkState } from './marks.ts';
+import type { MarkState, Question } from './marks.ts';
 
 const RESULTS: Readonly<Record<MarkState, string>> = {
   solved: 'Solved',
@@ -79,4 +79,21 @@ export function summaryLines(book: Gradebook): string[] {
     ),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),
   ];
+}
+
+/** How many students chose each option of a question. Copied hand-ins do not count. */
+export function tallyOf(
+  { assignment, rows }: Gradebook,
+  task: Task,
+  { id, options, right }: Question,
+): { readonly text: string; readonly count: number; readonly isRight: boolean }[] {
+  const at = assignment.tasks.indexOf(task);
+  const given = rows.map(({ cells }) => cells[at]?.best?.mark.answers?.[id]);
+  const chosen = [...options, { id: null, text: 'I don’t know' }].map((option) => ({
+    text: option.text,
+    count: given.filter((answer) => answer === option.id).length,
+    isRight: option.id !== null && option.id === right,
+  }));
+  const count = chosen.reduce((left, each) => left - each.count, rows.length);
+  return [...chosen, { text: 'No answer', count, isRight: false }];
 }

@@ -1,0 +1,45 @@
+// Threads that judge the tasks of an assignment. They start when they are needed, and one that crashes is replaced.
+
+import type { Judges } from '../../scenes/course/marks.ts';
+import { startReplays, WORKERS_MAX } from './replays.ts';
+
+type Thread = Awaited<ReturnType<typeof startReplays>>;
+
+export interface JudgePool {
+  readonly judges: Judges;
+  /** How many calls are worth making at once. Each gets a thread. */
+  readonly size: number;
+  end(): void;
+}
+
+export function startJudges(): JudgePool {
+  const all = new Set<Thread>();
+  const idle: Thread[] = [];
+  let isEnded = false;
+  async function inThread<T>(work: (call: Thread['call']) => Promise<T>): Promise<T> {
+    if (isEnded) throw new Error('Grading was stopped.');
+    const thread = idle.pop() ?? (await startReplays([]));
+    all.add(thread);
+    try {
+      const result = await work(thread.call);
+      if (isEnded) thread.end();
+      idle.push(thread);
+      return result;
+    } catch (error) {
+      thread.end();
+      throw error;
+    }
+  }
+  return {
+    judges: {
+      run: (scene, handIn) => inThread((call) => call.gradeRun(scene, handIn)),
+      rule: (id, text) => inThread((call) => call.markRule(id, text)),
+      questions: (scene) => inThread((call) => call.questionsOf(scene)),
+    },
+    size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),
+    end() {
+      isEnded = true;
+      for (const thread of all) thread.end();
+    },
+  };
+}

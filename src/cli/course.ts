@@ -1,0 +1,192 @@
+// Assignments on the command line: `loom assign`, `loom scorm`, and what `check` and `grade` do with one.
+
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { judgesOf } from '../exercises/judges.ts';
+import { collect } from '../lab/files/collect.ts';
+import type { Person } from '../lab/files/people.ts';
+import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
+import { LIBRARY } from '../lessons/library.ts';
+import { builtPage } from '../package/built-page.ts';
+import { plural } from '../projections/state/format.ts';
+import { isAssignmentText, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
+import { readAssignmentText } from '../scenes/course/assignment-text.ts';
+import {
+  assignmentOfChallenge,
+  isStudentsCopy,
+  STUDENTS_COPY,
+  type Assignment,
+} from '../scenes/course/assignment.ts';
+import { checkTask } from '../scenes/course/check-assignment.ts';
+import { entryOf } from '../scenes/course/entry.ts';
+import { gradebookOf, type Gradebook, type Marked } from '../scenes/course/gradebook.ts';
+import { Marker } from '../scenes/course/marks.ts';
+import { readRoster } from '../scenes/course/roster.ts';
+import { scormPackage } from '../scenes/course/scorm.ts';
+import { gradebookCsv, resultsCsv, summaryLines } from '../scenes/course/tables.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
+import { ExitError, orExit, readOptions } from './exit-error.ts';
+import { gradeFolder } from './grade.ts';
+import { say } from './program.ts';
+import { Progress } from './progress.ts';
+import { readLimited } from './read-file.ts';
+import { checkFiles, sceneNamed } from './scenes.ts';
+import { sourcesUnder } from './sources.ts';
+
+function textOf(file: string, max?: number): string {
+  let read: ReturnType<typeof readLimited>;
+  try {
+    read = readLimited(file, max);
+  } catch (error) {
+    throw new ExitError(2, `Cannot read ${file}: ${(error as Error).message}`);
+  }
+  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  return read.text;
+}
+
+/** A pipe can be read only once, so only a file is looked into. */
+function isAssignment(name: string): boolean {
+  try {
+    return statSync(name).isFile() && isAssignmentText(textOf(name, SCENE_BYTES_MAX));
+  } catch {
+    return false;
+  }
+}
+
+function assignmentIn(file: string): Assignment {
+  const read = readAssignmentText(textOf(file, SCENE_BYTES_MAX), LIBRARY, (name) => {
+    const path = resolve(dirname(file), name);
+    return existsSync(path) ? readSceneText(textOf(path, SCENE_BYTES_MAX)) : null;
+  });
+  if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
+  if (isStudentsCopy(read.assignment)) throw new ExitError(2, `${file}: ${STUDENTS_COPY}`);
+  return read.assignment;
+}
+
+function rosterIn(file: string | undefined): Person[] {
+  if (file === undefined) return [];
+  const text = textOf(file);
+  const people = text.includes('\0') ? [] : readRoster(text);
+  if (people.length > 0) return people;
+  throw new ExitError(2, `${file} has no names. Write one on each line, or save the table as CSV.`);
+}
+
+/** Ends the program if a task is not ready for a class. `print` hears every finding. */
+async function checkTasks(
+  assignment: Assignment,
+  roster: readonly Person[],
+  print?: (line: string) => void,
+): Promise<void> {
+  const progress = new Progress();
+  const names = roster.map(({ name }) => name);
+  const wrong: string[] = [];
+  for (const task of assignment.tasks) {
+    progress.show(() => `Checking ${task.id}`);
+    const findings = await checkTask(assignment, task, names);
+    progress.clear();
+    for (const { ok, says } of findings) {
+      print?.(`  ${ok ? 'ok   ' : 'WRONG'} ${task.id}: ${says}`);
+      if (!ok) wrong.push(`${task.id}: ${says}.`);
+    }
+  }
+  if (wrong.length === 0) return;
+  throw new ExitError(1, print ? `${plural(wrong.length, 'thing is', 'things are')} wrong.` : wrong.join('\n'));
+}
+
+/** `loom check`, for assignments and scenes in any mix. */
+export async function checkAny(names: readonly string[]): Promise<void> {
+  const files = names.filter(isAssignment);
+  const others = names.filter((name) => !files.includes(name));
+  if (others.length > 0 || files.length === 0) await checkFiles(others);
+  for (const assignment of files.map(assignmentIn)) {
+    say(`${assignment.title} (${assignment.id})`);
+    await checkTasks(assignment, [], say);
+  }
+}
+
+export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster FILE]
+
+  ASSIGNMENT      a YAML file that lists the tasks
+  --page ADDRESS  where your students reach Loom; without it, only the link's ending is printed
+  --roster FILE   tries the solutions with the seeds of exactly these students`;
+
+export async function printLink(args: readonly string[]): Promise<void> {
+  const { name, page = '', roster } = readOptions(
+    args,
+    { page: { type: 'string' }, roster: { type: 'string' } },
+    { usage: ASSIGN_USAGE, which: 'The assignment is missing.' },
+  );
+  if (page !== '' && !/^https?:\/\/[^\s#]+$/.test(page))
+    throw new ExitError(2, `${page} is not the address of a page. Try https://example.org/loom/.`);
+  const assignment = assignmentIn(name);
+  await checkTasks(assignment, rosterIn(roster));
+  const made = writeAssignmentLink(assignment);
+  if (!made.ok) throw new ExitError(1, made.reason);
+  say(`${page}${made.fragment}`);
+}
+
+export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
+
+  ASSIGNMENT  a YAML file that lists the tasks
+  --out FILE  the zip to write; without it, the assignment's id names it`;
+
+export async function writeScorm(args: readonly string[]): Promise<void> {
+  const { name, out } = readOptions(
+    args,
+    { out: { type: 'string' } },
+    { usage: SCORM_USAGE, which: 'The assignment is missing.' },
+  );
+  const assignment = assignmentIn(name);
+  await checkTasks(assignment, []);
+  const page = await orExit(builtPage);
+  const zip = await scormPackage(assignment, (path) => readFileSync(join(page, path)));
+  const file = out ?? `${assignment.id}.zip`;
+  await orExit(() => writeFileSync(file, zip), `Cannot write ${file}`);
+  say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
+}
+
+/** Only marks are kept, so a class takes little memory beyond its archive. */
+export async function gradeClass(
+  assignment: Assignment,
+  place: string,
+  roster: readonly Person[],
+): Promise<Gradebook> {
+  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__));
+  const progress = new Progress();
+  const entries: Marked[] = [];
+  for await (const submission of collect(sourcesUnder(place))) {
+    progress.show(() => `Checking hand-in ${entries.length + 1}`);
+    const { entry, work } = entryOf(submission, assignment);
+    entries.push({ ...entry, marks: work === null ? {} : await marker.mark(work) });
+  }
+  progress.clear();
+  if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
+  return gradebookOf(assignment, entries, roster);
+}
+
+const GRADE_OPTIONS = { out: { type: 'string' }, roster: { type: 'string' } } as const;
+
+/** `loom grade`. A single challenge has a row for each run, unless there is a roster to check it against. */
+export async function gradeAnything(args: string[]): Promise<void> {
+  const loose = parseArgs({ args, options: GRADE_OPTIONS, allowPositionals: true, strict: false });
+  const [name = '', place = '', more] = loose.positionals;
+  const { out, roster, ...unknown } = loose.values;
+  if (!isAssignment(name) && roster === undefined) return gradeFolder(args);
+  if (place === '' || more !== undefined || Object.keys(unknown).length > 0 || typeof out === 'boolean' || typeof roster === 'boolean')
+    throw new ExitError(2, 'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE]');
+  const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
+  if (out !== undefined && !existsSync(dirname(out)))
+    throw new ExitError(2, `Cannot write ${out}: there is no folder ${dirname(out)}.`);
+  const book = await gradeClass(assignment, place, rosterIn(roster));
+  process.stdout.write(resultsCsv(book));
+  process.stderr.write(`${summaryLines(book).join('\n')}\n`);
+  if (out !== undefined) await orExit(() => writeFileSync(out, gradebookCsv(book)), `Cannot write ${out}`);
+}
+
+function singleChallenge(name: string): Assignment {
+  const scene = sceneNamed(name);
+  if (scene.challenge === null)
+    throw new ExitError(2, `${scene.id} has no challenge. To grade its questions, put it in an assignment.`);
+  return assignmentOfChallenge(scene, !LIBRARY.sceneIds.includes(name));
+}

@@ -1,0 +1,102 @@
+// The assignments that a teacher has set in this browser, with their solutions. All tabs share them.
+
+import { create } from 'zustand';
+import { decodeText } from '../../../lab/files/decode.ts';
+import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
+import { refuse } from '../../../lab/recording/recording-format.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import { isAssignmentText } from '../../../scenes/course/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../../../scenes/course/assignment-text.ts';
+import {
+  assignmentData,
+  isStudentsCopy,
+  readAssignment,
+  STUDENTS_COPY,
+  type Assignment,
+  type AssignmentRead,
+} from '../../../scenes/course/assignment.ts';
+import { readSceneText } from '../../../scenes/scene-text.ts';
+import { forget, itemsOf, NO_ROOM, parseJson, remember, watchOtherTabs } from '../../session/memory.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { askToPersist } from '../../session/persistence.ts';
+import { offerFile } from '../../session/say-done.ts';
+
+const KIND = 'assignment';
+
+interface Assignments {
+  readonly all: readonly Assignment[];
+  /** What this version cannot read. It stays in storage. */
+  readonly unreadable: readonly string[];
+}
+
+function readAll(): Assignments {
+  const read = itemsOf(KIND).map(({ key, text }) => ({
+    ...readAssignment(parseJson(text), LIBRARY),
+    id: key.slice(KIND.length + 1),
+  }));
+  return {
+    all: read.flatMap((each) => (each.ok ? [each.assignment] : [])).toReversed(),
+    unreadable: read.flatMap((each) => (each.ok ? [] : [`${each.id}: ${each.reason}`])),
+  };
+}
+
+export const useAssignments = create<Assignments>()(readAll);
+
+watchOtherTabs(`${KIND}.`, () => useAssignments.setState(readAll()));
+
+export const assignmentNamed = (id: string): Assignment | undefined =>
+  useAssignments.getState().all.find((each) => each.id === id);
+
+/** Stores it in place of the one with its id. */
+export function keepAssignment(assignment: Assignment): void {
+  const { all } = useAssignments.getState();
+  const old = assignmentNamed(assignment.id);
+  useAssignments.setState({
+    all: old ? all.map((each) => (each === old ? assignment : each)) : [...all, assignment],
+  });
+  if (remember('localStorage', `${KIND}.${assignment.id}`, assignmentData(assignment)))
+    return askToPersist();
+  return showNote({
+    topic: 'lesson',
+    text: `“${assignment.title}” is not stored. ${NO_ROOM} Save its file before you close this tab.`,
+  });
+}
+
+export function removeAssignment(assignment: Assignment): void {
+  forget(`${KIND}.${assignment.id}`);
+  useAssignments.setState(({ all }) => ({ all: all.filter(({ id }) => id !== assignment.id) }));
+  showNote({
+    topic: 'lesson',
+    text: `Removed “${assignment.title}”.`,
+    actions: [{ label: 'Undo', run: () => keepAssignment(assignment) }],
+  });
+}
+
+export const saveAssignment = (assignment: Assignment): void =>
+  offerFile(writeAssignmentText(assignment), `${assignment.id}.yaml`, 'application/yaml');
+
+/** An assignment's file, chosen together with the files of the scenes that it names. */
+export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {
+  const texts = new Map<string, string>();
+  for (const file of files) {
+    const problem = sizeProblem(file.size, SCENE_BYTES_MAX);
+    if (problem !== null) return refuse(`${file.name}: ${problem}`);
+    texts.set(file.name, decodeText(new Uint8Array(await file.arrayBuffer())).text);
+  }
+  const [name, text] = [...texts].find(([, each]) => isAssignmentText(each)) ?? [...texts][0] ?? [];
+  const read = readAssignmentText(text ?? '', LIBRARY, (path) => {
+    const scene = texts.get(path.replace(/^.*[/\\]/, ''));
+    return scene === undefined ? null : readSceneText(scene);
+  });
+  if (!read.ok) return refuse(`${name}: ${read.reason}`);
+  if (isStudentsCopy(read.assignment)) return refuse(`${name}: ${STUDENTS_COPY}`);
+  const old = assignmentNamed(read.assignment.id);
+  keepAssignment(read.assignment);
+  if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
+    showNote({
+      topic: 'lesson',
+      text: `This file replaced your stored “${old.title}”, because both have the id ${old.id}.`,
+      actions: [{ label: 'Undo', run: () => keepAssignment(old) }],
+    });
+  return read;
+}

@@ -1,0 +1,302 @@
+// The gradebook: who has done what, and what needs the teacher.
+
+import { useEffect, useMemo, useState, type DragEvent } from 'react';
+import { capital, counted, listed, plural } from '../../../projections/state/format.ts';
+import {
+  gradebookOf,
+  solvedIn,
+  someOf,
+  type Gradebook as Book,
+  type Look,
+  type Row,
+} from '../../../scenes/course/gradebook.ts';
+import { readRoster } from '../../../scenes/course/roster.ts';
+import { gradebookCsv, handInCount, withoutHandIn } from '../../../scenes/course/tables.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { sourcesOfDrop, sourcesOfFiles } from '../../player/dropped-files.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { offerFile } from '../../session/say-done.ts';
+import { reportFailure, setViewer } from '../../session/viewer-store.ts';
+import { TeachBar } from '../learn/learn-bar.tsx';
+import { openAssignmentFiles, useAssignments } from './assignments-store.ts';
+import { FileButton } from './file-button.tsx';
+import { GradebookDialog } from './gradebook-dialogs.tsx';
+import {
+  addSources,
+  chooseAssignment,
+  clearHandIns,
+  decide,
+  useGradebook,
+} from './gradebook-store.ts';
+import { Legend, MarksTable } from './marks-table.tsx';
+import { canReplay, replay, show } from './open-cell.ts';
+import './gradebook.css';
+
+const addText = (text: string): void =>
+  void (text.trim() !== '' && addSources([{ path: 'pasted', text }]).catch(reportFailure));
+
+function onDrop(event: DragEvent): void {
+  event.preventDefault();
+  const { dataTransfer } = event;
+  if (dataTransfer.files.length === 0) addText(dataTransfer.getData('text'));
+  else sourcesOfDrop(dataTransfer).then(addSources).catch(reportFailure);
+}
+
+function onPaste({ target, clipboardData }: ClipboardEvent): void {
+  if (!(target instanceof Element && target.closest('.dialog')))
+    addText(clipboardData?.getData('text') ?? '');
+}
+
+export function Gradebook() {
+  const assignment = useGradebook((state) => state.assignment);
+  const entries = useGradebook((state) => state.entries);
+  const roster = useGradebook((state) => state.roster);
+  const decisions = useGradebook((state) => state.decisions);
+  const { phone } = useScreenKind();
+  const people = useMemo(() => readRoster(roster ?? ''), [roster]);
+  const book = useMemo(
+    () => assignment && gradebookOf(assignment, entries, people, decisions),
+    [assignment, entries, people, decisions],
+  );
+  useEffect(() => {
+    setViewer({ fromGradebook: false });
+    document.addEventListener('paste', onPaste);
+    return () => document.removeEventListener('paste', onPaste);
+  }, []);
+  return (
+    <div className="desk-page" onDragOver={(event) => event.preventDefault()} onDrop={onDrop}>
+      <TeachBar title="Gradebook" />
+      <main className="desk">
+        <section className="desk-words" aria-label="What needs a look">
+          {book === null ? <NoAssignment /> : <Words book={book} students={people.length} />}
+        </section>
+        {book !== null && (
+          <section className="desk-sheet book" aria-label="Students by tasks">
+            <Legend book={book} />
+            <MarksTable book={book} phone={phone} />
+            <Waiting book={book} />
+          </section>
+        )}
+      </main>
+      {book !== null && <GradebookDialog book={book} />}
+    </div>
+  );
+}
+
+function NoAssignment() {
+  const [problem, setProblem] = useState('');
+  const waiting = useGradebook(({ submissions }) => submissions.length);
+  const open = async (files: File[]) => {
+    const read = await openAssignmentFiles(files);
+    if (!read.ok) setProblem(read.reason);
+  };
+  return (
+    <>
+      <h1 className="lesson-head">Which assignment is it?</h1>
+      <p className="lesson-say">
+        This browser knows none yet. Open your file, together with any lessons that it names.
+        {waiting > 0 && ` Loom then checks ${plural(waiting, 'hand-in')}.`}
+      </p>
+      <FileButton className="big-button big-primary" onFiles={(files) => void open(files)}>
+        <Icon name="upload" />
+        <strong>Open the assignment’s file</strong>
+      </FileButton>
+      <button type="button" className="big-button" onClick={() => setViewer({ teaching: 'assignments' })}>
+        <strong>Set an assignment</strong>
+      </button>
+      <p className="desk-note" role="status">
+        {problem}
+      </p>
+    </>
+  );
+}
+
+function Words({ book, students }: { book: Book; students: number }) {
+  const { all } = useAssignments();
+  const isAsked = useGradebook(({ roster }) => roster !== null);
+  const progress = useGradebook((state) => state.progress);
+  const count = handInCount(book);
+  return (
+    <>
+      <p className="desk-over">
+        {students === 0 ? 'No roster' : `Roster: ${plural(students, 'student')}`}
+        <button type="button" className="lesson-link" aria-label="Change the roster" onClick={() => show({ kind: 'roster' })}>
+          Change
+        </button>
+      </p>
+      {all.length > 1 && (
+        <select
+          className="input"
+          aria-label="Assignment"
+          value={book.assignment.id}
+          onChange={({ target }) => chooseAssignment(target.value)}
+        >
+          {all.map(({ id, title }) => (
+            <option key={id} value={id}>
+              {title}
+            </option>
+          ))}
+        </select>
+      )}
+      {progress !== null && (
+        <>
+          <h1 className="lesson-head">Loom is checking the hand-ins.</h1>
+          <p className="lesson-say">
+            {progress.of === 0 ? 'Reading the files.' : `${progress.done} of ${progress.of} are checked.`}
+          </p>
+          <progress aria-label="Checked" value={progress.done} max={progress.of || 1} />
+        </>
+      )}
+      {progress === null && count > 0 && <Checked book={book} count={count} />}
+      {progress === null && count === 0 && (
+        <h1 className="lesson-head">{isAsked ? 'Add the hand-ins.' : 'Who is in your class?'}</h1>
+      )}
+      {progress === null && count === 0 && (
+        <p className="lesson-say">
+          {isAsked ? 'Loom checks them against' : 'With a roster, Loom also shows who is missing from'}{' '}
+          “{book.assignment.title}”
+        </p>
+      )}
+      {!isAsked && count === 0 && (
+        <button type="button" className="big-button big-primary" onClick={() => show({ kind: 'roster' })}>
+          <strong>Add the roster</strong>
+        </button>
+      )}
+      <Inbox canClear={count > 0 || progress !== null} />
+    </>
+  );
+}
+
+/** The list scrolls with the column, so beyond these the buttons below it would be out of sight. */
+const LOOKS_AT_ONCE = 4;
+
+function Checked({ book, count }: { book: Book; count: number }) {
+  const [isWhole, setWhole] = useState(false);
+  const { looks, short } = book;
+  const missing = withoutHandIn(book);
+  const same = looks.find(({ kind }) => kind === 'same-run');
+  const [sameCell] = same?.cells ?? [];
+  const save = () => offerFile(gradebookCsv(book), `${book.assignment.id}.csv`, 'text/csv');
+  return (
+    <>
+      <h1 className="lesson-head">
+        {looks.length === 0
+          ? 'Everything is checked.'
+          : `${capital(counted(looks.length))} ${looks.length === 1 ? 'thing needs' : 'things need'} a look.`}
+      </h1>
+      <p className="lesson-say" role="status">
+        Loom checked {plural(count, 'hand-in')}.
+        <br />
+        {missing.length > 0 &&
+          `${listed(someOf(missing.map(short)))} ${missing.length === 1 ? 'hasn’t' : 'haven’t'} handed in anything.`}
+      </p>
+      {looks.length > 0 && (
+        <ol className="looks">
+          {looks.slice(0, isWhole ? undefined : LOOKS_AT_ONCE).map((look) => (
+            <li key={look.number}>
+              <button type="button" onClick={() => openLook(look)}>
+                <i className="look-number">{look.number}</i>
+                <span>
+                  <strong>{look.title}</strong> {look.text}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+      {!isWhole && looks.length > LOOKS_AT_ONCE && (
+        <button type="button" className="lesson-link" onClick={() => setWhole(true)}>
+          Show all {looks.length}
+        </button>
+      )}
+      {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
+        <button type="button" className="big-button big-primary" onClick={() => replay(sameCell)}>
+          <Icon name="play" />
+          <strong>
+            {same.rows.length === 2 ? `Open ${listed(same.rows.map(({ name }) => short(name)))}’s run` : 'Open their run'}
+          </strong>
+        </button>
+      )}
+      <button type="button" className={`big-button ${same ? '' : 'big-primary'}`} onClick={save}>
+        <Icon name="download" />
+        <strong>Save as a table (CSV)</strong>
+      </button>
+    </>
+  );
+}
+
+function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
+  if (kind === 'unknown') document.querySelector<HTMLElement>(`#look-${number} button`)?.focus();
+  else if (row !== undefined) show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
+}
+
+function Inbox({ canClear }: { canClear: boolean }) {
+  return (
+    <div className="book-inbox desk-foot">
+      <FileButton className="book-add" onFiles={(files) => void addSources(sourcesOfFiles(files)).catch(reportFailure)}>
+        <Icon name="inbox" />
+        <span>
+          <strong>Add hand-ins.</strong> Paste links, or drop files, a folder or a zip. Nothing leaves this browser.
+        </span>
+      </FileButton>
+      <div className="teach-line">
+        {/* A touch screen can paste only into a field. The page's own listener takes the text. */}
+        <input className="input" aria-label="Paste links" placeholder="Paste links" value="" onChange={() => undefined} />
+        {canClear && (
+          <Button look="plain" icon="trash" onClick={clearHandIns}>
+            Clear
+          </Button>
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** Each has a list of the whole class. */
+const WAITING_AT_ONCE = 20;
+
+function Waiting({ book }: { book: Book }) {
+  const looks = book.looks.filter(({ kind }) => kind === 'unknown');
+  if (looks.length === 0) return null;
+  return (
+    <ul className="waiting" aria-label="Not on the roster">
+      {looks.slice(0, WAITING_AT_ONCE).map(
+        ({ number, rows: [row] }) => row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
+      )}
+      {looks.length > WAITING_AT_ONCE && <li>{looks.length - WAITING_AT_ONCE} more appear as you settle these.</li>}
+    </ul>
+  );
+}
+
+function Unknown({ book, row, number }: { book: Book; row: Row; number: number }) {
+  const { key = '', suggestion = null } = row.unknown ?? {};
+  const problem = row.entries.find((entry) => entry.problem !== null)?.problem;
+  const give = (student: string) => {
+    decide(key, student);
+    const actions = [{ label: 'Undo', run: () => decide(key, null) }];
+    showNote({ topic: 'lesson', text: `“${row.name}” is now ${student}.`, actions, seconds: 8 });
+  };
+  return (
+    <li id={`look-${number}`}>
+      <i className="look-number">{number}</i>
+      <p>
+        <strong>
+          “<bdi>{row.name}</bdi>” {row.notes.includes('Not on the roster.') ? 'is not on the roster.' : 'is the name of several students.'}
+        </strong>{' '}
+        {problem?.reason ?? `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
+      </p>
+      {suggestion !== null && <Button onClick={() => give(suggestion)}>This is {suggestion}</Button>}
+      <select className="input" aria-label={`Who is ${row.name}?`} value="" onChange={({ target }) => give(target.value)}>
+        <option value="">{suggestion === null ? 'Pick the student' : 'Someone else'}</option>
+        {book.rows.map(({ name }) => (
+          <option key={name}>{name}</option>
+        ))}
+      </select>
+      <Button look="plain" onClick={() => show({ kind: 'row', row })}>
+        Open
+      </Button>
+    </li>
+  );
+}

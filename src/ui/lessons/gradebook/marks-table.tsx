@@ -1,0 +1,232 @@
+// Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
+
+import { memo, useState, type KeyboardEvent } from 'react';
+import { listed } from '../../../projections/state/format.ts';
+import { keyOf, type Task } from '../../../scenes/course/assignment.ts';
+import { solvedIn, type Cell, type Gradebook, type Row } from '../../../scenes/course/gradebook.ts';
+import { cellWords } from '../../../scenes/course/tables.ts';
+import { Button } from '../../kit/button.tsx';
+import { Icon } from '../../kit/icon.tsx';
+import { openCell, show } from './open-cell.ts';
+
+export const GROUPS = { challenge: 'Challenges', rule: 'Rules', lesson: 'Lesson questions' } as const;
+
+/** More rows would make every change of the table slow. */
+const ROWS_AT_ONCE = 300;
+
+const SELF_REPORTED = {
+  challenge: undefined,
+  rule: 'The rule was judged again. The number of tries is self-reported.',
+  lesson: 'Answers are self-reported.',
+};
+
+const isFlagged = ({ best, same }: Cell): boolean =>
+  best !== null && (same.length > 0 || !['solved', 'attempted'].includes(best.mark.state));
+
+interface MarkProps {
+  readonly book: Gradebook;
+  readonly row: Row;
+  readonly cell: Cell;
+  readonly tabIndex?: number;
+}
+
+export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
+  const { best, same, look, task } = cell;
+  const state = isFlagged(cell) ? 'flagged' : (best?.mark.state ?? 'missing');
+  const flag =
+    same.length > 0
+      ? ['same run', `as ${listed(same.map(book.short))}`]
+      : [best?.mark.state, best?.mark.words];
+  return (
+    <button
+      type="button"
+      className="mark"
+      data-state={state}
+      tabIndex={tabIndex}
+      title={state === 'flagged' ? cellWords(cell) : best ? SELF_REPORTED[task.kind] : undefined}
+      onClick={() => openCell(row, cell)}
+    >
+      {state === 'solved' && <Icon name="check" size={14} />}
+      {state === 'flagged' ? (
+        <>
+          {look !== null && <i className="look-number">{look.number}</i>}
+          <span>
+            <strong>{flag[0]}</strong> {flag[1]}
+          </span>
+        </>
+      ) : (
+        <span>
+          {best !== null && <span className="unseen">{state}, </span>}
+          {best?.mark.words ?? 'missing'}
+        </span>
+      )}
+    </button>
+  );
+}
+
+const MOVES: Readonly<Record<string, readonly [down: number, right: number]>> = {
+  ...{ ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] },
+  ...{ PageUp: [-10, 0], PageDown: [10, 0], Home: [0, -Infinity], End: [0, Infinity] },
+};
+
+function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
+  const [down, right] = MOVES[event.key] ?? [];
+  const from = (event.target as Element).closest<HTMLTableCellElement>('td, th');
+  if (down === undefined || right === undefined || from === null) return;
+  // The page's own keys would move time.
+  event.preventDefault();
+  event.stopPropagation();
+  const { rows } = event.currentTarget;
+  const { sectionRowIndex, cells } = from.parentElement as HTMLTableRowElement;
+  const within = (at: number, length: number) => Math.min(Math.max(at, 0), length - 1);
+  const row = rows[within(sectionRowIndex + down, rows.length)];
+  row?.cells[within(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
+}
+
+export const MarksTable = memo(function MarksTable({ book, phone }: { book: Gradebook; phone: boolean }) {
+  const [most, setMost] = useState(ROWS_AT_ONCE);
+  const { tasks } = book.assignment;
+  const groups = Object.entries(GROUPS)
+    .map(([kind, title]) => ({ title, own: tasks.filter((task) => task.kind === kind) }))
+    .filter(({ own }) => own.length > 0);
+  const order = groups.flatMap(({ own }) => own.map((task) => tasks.indexOf(task)));
+  const cellsOf = (row: Row) => order.flatMap((i) => row.cells[i] ?? []);
+  const rows = book.rows.slice(0, most);
+  const more = book.rows.length > most && (
+    <Button onClick={() => setMost(most + ROWS_AT_ONCE)}>Show more students</Button>
+  );
+  if (phone)
+    return (
+      <div className="marks-list">
+        {rows.map((row) => (
+          <details key={row.name}>
+            <summary>
+              <bdi>{row.name}</bdi>
+              <span>
+                {row.cells.some(isFlagged) && <strong>Needs a look · </strong>}
+                {solvedIn(row)} of {tasks.length}
+              </span>
+            </summary>
+            {cellsOf(row).map((cell) => (
+              <p key={keyOf(cell.task)}>
+                {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
+              </p>
+            ))}
+          </details>
+        ))}
+        {more}
+        {tasks.map((task) => task.kind === 'lesson' && (
+          <Button key={task.id} look="plain" onClick={() => show({ kind: 'class', task })}>
+            The class on “{task.title}”
+          </Button>
+        ))}
+      </div>
+    );
+  const startsGroup = (task: Task) => groups.slice(1).some(({ own }) => own[0] === task) || undefined;
+  const ordered = groups.flatMap(({ own }) => own);
+  return (
+    <div className="marks">
+      <table>
+        <thead>
+          <tr>
+            <td />
+            {groups.map(({ title, own }, i) => (
+              <th key={title} scope="colgroup" colSpan={own.length} data-gap={i > 0 || undefined}>
+                <span>{title}</span>
+              </th>
+            ))}
+            <td />
+          </tr>
+          <tr>
+            <th scope="col">Student</th>
+            {ordered.map((task) => (
+              <th key={keyOf(task)} scope="col" data-gap={startsGroup(task)}>
+                {task.kind === 'lesson' ? (
+                  <button type="button" title="How the class answered" onClick={() => show({ kind: 'class', task })}>
+                    {task.title}
+                  </button>
+                ) : (
+                  task.title
+                )}
+              </th>
+            ))}
+            <th scope="col">Solved</th>
+          </tr>
+        </thead>
+        <tbody onKeyDown={move}>
+          {rows.map((row, r) => (
+            <tr key={row.name}>
+              <th scope="row">
+                <button type="button" tabIndex={r === 0 ? 0 : -1} onClick={() => show({ kind: 'row', row })}>
+                  <bdi>{row.name}</bdi>
+                </button>
+              </th>
+              {cellsOf(row).map((cell) => (
+                <td key={keyOf(cell.task)} data-gap={startsGroup(cell.task)}>
+                  <MarkButton book={book} row={row} cell={cell} tabIndex={-1} />
+                </td>
+              ))}
+              <td>{solvedIn(row)}</td>
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr>
+            <th scope="row">Solved</th>
+            {ordered.map((task) => {
+              const at = tasks.indexOf(task);
+              const { length } = book.rows.filter(({ cells }) => cells[at]?.best?.mark.state === 'solved');
+              return (
+                <td key={keyOf(task)} data-gap={startsGroup(task)}>
+                  <strong>{length}</strong> of {book.rows.length}
+                  <Share part={length} of={book.rows.length} />
+                </td>
+              );
+            })}
+            <td />
+          </tr>
+        </tfoot>
+      </table>
+      {more}
+    </div>
+  );
+});
+
+export const Share = ({ part, of }: { part: number; of: number }) => (
+  <span className="share-bar" aria-hidden="true">
+    <i style={{ width: `${(100 * part) / Math.max(1, of)}%` }} />
+  </span>
+);
+
+export function Legend({ book }: { book: Gradebook }) {
+  const cells = book.rows.flatMap((row) => row.cells);
+  const count = (state: string) => cells.filter(({ best }) => (best?.mark.state ?? 'missing') === state).length;
+  const flags = [
+    [cells.filter(({ same }) => same.length > 0).length, 'same run as someone else'] as const,
+    ...['copied', 'edited', 'unreadable'].map((state) => [count(state), state] as const),
+  ].filter(([number]) => number > 0);
+  return (
+    <div className="marks-legend">
+      {['solved', 'attempted', 'missing'].map((state) => (
+        <p key={state}>
+          <i className="mark" data-state={state}>
+            {state === 'solved' && <Icon name="check" size={14} />}
+          </i>
+          <strong>{count(state)}</strong> {state}
+        </p>
+      ))}
+      {flags.length > 0 && (
+        <p>
+          <i className="mark" data-state="flagged" />
+          {flags.map(([number, words], i) => (
+            <span key={words}>
+              <strong>{number}</strong> {words}
+              {i < flags.length - 1 && ','}
+            </span>
+          ))}
+        </p>
+      )}
+      <p className="marks-hint">Click a cell to open the run.</p>
+    </div>
+  );
+}

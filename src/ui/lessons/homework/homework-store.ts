@@ -1,0 +1,128 @@
+// The assignment that a student has open, and the student's sheet. Each name has a sheet of its own, because the seeds
+// follow from the name.
+
+import { create } from 'zustand';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import { ASSIGNMENT_MARK, readAssignmentBody } from '../../../scenes/course/assignment-link.ts';
+import { keyOf, type Assignment, type Task } from '../../../scenes/course/assignment.ts';
+import { nameKey } from '../../../scenes/course/names.ts';
+import {
+  emptySheet,
+  readSheet,
+  unpackSheet,
+  withWork,
+  writeSheet,
+  type Sheet,
+  type Standing,
+} from '../../../scenes/course/sheet.ts';
+import { tidyName, type TaskWork } from '../../../scenes/course/work.ts';
+import { closeScene } from '../../player/scene-player.ts';
+import { NO_ROOM, recall, remember, watchOtherTabs, writeText } from '../../session/memory.ts';
+import { showNote } from '../../session/page-notes.ts';
+import { askToPersist } from '../../session/persistence.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { findApi, Lms } from './lms.ts';
+
+interface Homework {
+  readonly assignment: Assignment | null;
+  /** What follows the mark in its link. */
+  readonly body: string;
+  /** Null until the student has given a name. */
+  readonly sheet: Sheet | null;
+  /** What became of the last report to a learning platform; null: this page is not a SCORM package. */
+  readonly platform: 'heard' | 'refused' | 'missing' | 'finished' | null;
+}
+
+export const useHomework = create<Homework>()(() => ({
+  assignment: null,
+  body: '',
+  sheet: null,
+  platform: null,
+}));
+
+let lms: Lms | null = null;
+
+const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${nameKey(by)}`;
+
+const storedSheet = (assignment: Assignment, by: string): Sheet | null =>
+  readSheet(recall('localStorage', sheetKey(assignment, by)));
+
+/** `isPackaged`: the page is a SCORM package, and this is its assignment. */
+export function openHomework(body: string, isPackaged = false): Done {
+  const read = readAssignmentBody(body, LIBRARY);
+  if (!read.ok) return read;
+  const { assignment } = read;
+  useHomework.setState({ assignment, body, sheet: null });
+  if (isPackaged) joinPlatform(assignment);
+  else history.replaceState(null, '', `${location.pathname}${location.search}${ASSIGNMENT_MARK}${body}`);
+  const by = recall('localStorage', `homework.${assignment.id}`)?.['by'];
+  if (lms === null) signAs(typeof by === 'string' ? by : '');
+  void closeScene();
+  setViewer({ homework: true, courseOpen: true, teaching: null, rule: null });
+  return { ok: true };
+}
+
+export function leaveHomework(): void {
+  history.replaceState(null, '', location.pathname + location.search);
+  setViewer({ homework: false, courseOpen: true });
+}
+
+/** An empty name asks for one again. */
+export function signAs(name: string): void {
+  const { assignment, body, platform } = useHomework.getState();
+  if (assignment === null) return;
+  const by = tidyName(name);
+  const sheet = storedSheet(assignment, by) ?? emptySheet(assignment, by);
+  useHomework.setState({ sheet: by === '' ? null : { ...sheet, work: { ...sheet.work, by } } });
+  const { id, title } = assignment;
+  if (platform === null) remember('localStorage', `homework.${id}`, { title, body, by });
+}
+
+/** The platform's copy counts, because a teacher may have reset the attempt. */
+function joinPlatform(assignment: Assignment): void {
+  lms = Lms.open(findApi());
+  if (lms === null) return useHomework.setState({ platform: 'missing' });
+  const by = tidyName(lms.student) || 'Student';
+  const sheet = unpackSheet(lms.suspended, storedSheet(assignment, by)) ?? emptySheet(assignment, by);
+  useHomework.setState({ sheet });
+  report();
+  addEventListener('pagehide', () => {
+    report();
+    lms?.close();
+  });
+}
+
+/** Sends status and score to the platform, if there is one. */
+export function report(finishes = false): void {
+  const { assignment, sheet, platform } = useHomework.getState();
+  if (lms === null || assignment === null || sheet === null || platform === 'finished') return;
+  const isTaken = lms.report(assignment, sheet, finishes);
+  const heard = finishes ? 'finished' : 'heard';
+  useHomework.setState({ platform: isTaken ? heard : 'refused' });
+  if (isTaken && finishes) lms.close();
+}
+
+/** Keeps this work unless the sheet has better. */
+export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
+  const { assignment, sheet: before } = useHomework.getState();
+  if (assignment === null || before === null) return;
+  const sheet = withWork(before, keyOf(task), work, standing);
+  if (sheet === before) return;
+  useHomework.setState({ sheet });
+  report();
+  if (writeText('localStorage', sheetKey(assignment, sheet.work.by), writeSheet(sheet)))
+    askToPersist();
+  else if (lms === null)
+    showNote({
+      topic: 'progress',
+      text: `Your work is not stored. ${NO_ROOM} Hand it in before you close this tab.`,
+    });
+}
+
+// Otherwise this tab's next task would overwrite what another tab has solved.
+watchOtherTabs('sheet.', () => {
+  const { assignment, sheet, platform } = useHomework.getState();
+  if (assignment === null || sheet === null || platform !== null) return;
+  useHomework.setState({ sheet: storedSheet(assignment, sheet.work.by) ?? sheet });
+});

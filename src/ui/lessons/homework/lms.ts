@@ -1,0 +1,94 @@
+// The learning platform around a SCORM 1.2 package: it names the student, keeps the sheet, and hears status and score.
+
+import { keyOf, type Assignment } from '../../../scenes/course/assignment.ts';
+import { isSolved, packSheet, scoreOf, type Sheet } from '../../../scenes/course/sheet.ts';
+
+/** Every argument and every result is a string. */
+export interface ScormApi {
+  LMSInitialize(empty: ''): string;
+  LMSGetValue(name: string): string;
+  LMSSetValue(name: string, value: string): string;
+  LMSCommit(empty: ''): string;
+  LMSFinish(empty: ''): string;
+}
+
+/** What SCORM 1.2 promises to keep in `cmi.suspend_data`. */
+const SUSPEND_MAX = 4096;
+
+/** The platform offers its API in a window above this one, or above the one that opened it. */
+export function findApi(): ScormApi | null {
+  for (const start of [window, window.top?.opener as Window | null | undefined]) {
+    for (let at = start ?? null; at !== null; at = at.parent === at ? null : at.parent) {
+      try {
+        const api = (at as { API?: ScormApi }).API;
+        if (api) return api;
+      } catch {
+        // A window of another origin cannot be asked, but one above it may be ours again.
+      }
+    }
+  }
+  return null;
+}
+
+/** Some platforms answer with a Boolean. */
+const isTrue = (answer: unknown): boolean => String(answer) === 'true';
+
+export class Lms {
+  /** Platforms write `Lee, Ann`. */
+  readonly student: string;
+  readonly suspended: string;
+  readonly #api: ScormApi;
+  readonly #beganMs = performance.now();
+  /** Reviewing a finished assignment must not reopen it. */
+  #wasFinished: boolean;
+  #isOpen = true;
+
+  /** Null if the platform refuses. */
+  static open(api: ScormApi | null): Lms | null {
+    return api !== null && isTrue(api.LMSInitialize('')) ? new Lms(api) : null;
+  }
+
+  private constructor(api: ScormApi) {
+    this.#api = api;
+    this.student = api.LMSGetValue('cmi.core.student_name') || api.LMSGetValue('cmi.core.student_id');
+    this.suspended = api.LMSGetValue('cmi.suspend_data');
+    this.#wasFinished = /^(?:passed|failed|completed)$/.test(
+      api.LMSGetValue('cmi.core.lesson_status'),
+    );
+  }
+
+  /** Whether the platform has taken all of it. */
+  report(assignment: Assignment, sheet: Sheet, finishes = false): boolean {
+    if (!this.#isOpen) return false;
+    const score = scoreOf(assignment, sheet);
+    const { pass, tasks } = assignment;
+    this.#wasFinished ||= finishes;
+    const isDone = this.#wasFinished || tasks.every((task) => isSolved(sheet.standings[keyOf(task)]));
+    const unpassed = isDone ? 'failed' : 'incomplete';
+    const graded = pass !== null && score >= pass ? 'passed' : unpassed;
+    const values = {
+      'cmi.suspend_data': packSheet(sheet, SUSPEND_MAX),
+      'cmi.core.score.min': '0',
+      'cmi.core.score.max': '100',
+      'cmi.core.score.raw': `${score}`,
+      'cmi.core.lesson_status': pass === null && isDone ? 'completed' : graded,
+      'cmi.core.session_time': timeSpan(performance.now() - this.#beganMs),
+      // A tab can end without notice, so the platform always knows that the student may come back.
+      'cmi.core.exit': finishes ? '' : 'suspend',
+    };
+    const taken = Object.entries(values).map(([name, value]) => this.#api.LMSSetValue(name, value));
+    return [...taken, this.#api.LMSCommit('')].every(isTrue);
+  }
+
+  close(): void {
+    if (this.#isOpen) this.#api.LMSFinish('');
+    this.#isOpen = false;
+  }
+}
+
+/** `0001:05:09` */
+function timeSpan(ms: number): string {
+  const seconds = Math.round(ms / 1000);
+  const parts = [seconds / 3600, (seconds / 60) % 60, seconds % 60];
+  return parts.map((part, i) => `${Math.floor(part)}`.padStart(i === 0 ? 4 : 2, '0')).join(':');
+}

@@ -1,0 +1,95 @@
+// Opens a task of the assignment on the usual screen, and copies what the student does there to the sheet.
+
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import type { Scene } from '../../../lab/scene-format.ts';
+import { revisionOf } from '../../../scenes/challenge-revision.ts';
+import {
+  keyOf,
+  questionCount,
+  type ChallengeTask,
+  type LessonTask,
+  type RuleTask,
+  type Task,
+} from '../../../scenes/course/assignment.ts';
+import { seededScene } from '../../../scenes/course/names.ts';
+import { useAttempt } from '../../player/referee-store.ts';
+import { useRuleWork, workOn } from '../../player/rule-work.ts';
+import { closeScene, openScene } from '../../player/scene-player.ts';
+import { isChallengeOpen, useScene } from '../../session/scene-store.ts';
+import { reportFailure, setViewer } from '../../session/viewer-store.ts';
+import { hintsOf, useProgress } from '../learn/progress.ts';
+import { keepWork, useHomework } from './homework-store.ts';
+
+let stopWatching = (): void => undefined;
+
+export async function openTask(task: Task): Promise<void> {
+  const { assignment, sheet } = useHomework.getState();
+  if (assignment === null || sheet === null) return;
+  stopWatching();
+  await closeScene();
+  if (task.kind === 'rule') {
+    stopWatching = watchRule(task);
+    return setViewer({ rule: task.id, courseOpen: false });
+  }
+  const scene = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, sheet.work.by);
+  stopWatching = task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene);
+  return openScene(scene, {});
+}
+
+/** Back at the list, nothing that the student opens later belongs to the last task. */
+export function closeTask(): void {
+  stopWatching();
+  void closeScene();
+}
+
+function watchRule(task: RuleTask): () => void {
+  const copy = (): void => {
+    const { solved, tested, tries } = workOn(task.id);
+    const text = solved ?? tested?.text;
+    const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
+    // The editor's store changes with every key press, and tests after the right one are not tries.
+    const isKnown = kept?.kind === 'rule' && kept.text === text;
+    if (text !== undefined && !isKnown)
+      keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
+  };
+  copy();
+  return useRuleWork.subscribe(copy);
+}
+
+/** Only the first answer to a question counts, because the lesson then shows the right one. */
+function watchLesson(task: LessonTask): () => void {
+  return useScene.subscribe(({ scene, steps, answers: given }, before) => {
+    if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
+    const { work, standings = {} } = useHomework.getState().sheet ?? {};
+    const kept = work?.tasks[keyOf(task)];
+    const answers = { ...given, ...(kept?.kind === 'lesson' && kept.answers) };
+    const { length: answered } = Object.keys(answers);
+    if (answered === 0) return;
+    const right = steps.filter(({ id, answer }) => answer !== null && answers[id] === answer).length;
+    const reached = Math.max(task.answers === 'hidden' ? answered : right, standings[keyOf(task)]?.[0] ?? 0);
+    keepWork(task, { kind: 'lesson', answers }, [reached, questionCount(scene)]);
+  });
+}
+
+/** Every change of the attempt is kept at once, so that leaving the page at any moment loses nothing. */
+function watchRuns(task: ChallengeTask, scene: Scene): () => void {
+  return useAttempt.subscribe(({ attempt }) => {
+    const state = useScene.getState();
+    if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
+    const isSolved = attempt.solvedAt !== null;
+    if (attempt.actions === 0 && !isSolved) return;
+    // All goals can hold for a moment without solving it, so solving counts as one more.
+    const met = attempt.goals.filter((at) => at !== null).length;
+    const keep = (exported: string): void => {
+      const read = readRecording(exported);
+      if (!read.ok) return;
+      const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
+      const hints = hintsOf(useProgress.getState(), task.id);
+      const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
+      keepWork(task, run, [met + Number(isSolved), attempt.goals.length + 1]);
+    };
+    state.live?.session
+      .exportRecording()
+      .then(keep, (error: unknown) => useScene.getState().scene === scene && reportFailure(error));
+  });
+}

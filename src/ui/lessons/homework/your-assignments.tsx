@@ -1,0 +1,28 @@
+// The assignments that were opened in this browser, in the list of lessons.
+
+import { useState } from 'react';
+import { isRecord, itemsOf, parseJson } from '../../session/memory.ts';
+
+export function YourAssignments() {
+  const [problem, setProblem] = useState('');
+  const stored = itemsOf('homework').flatMap(({ key, text }) => {
+    const data = parseJson(text);
+    return isRecord(data) ? [{ key, title: String(data['title']), body: String(data['body']) }] : [];
+  });
+  if (stored.length === 0) return null;
+  const open = async (body: string) => {
+    const done = (await import('./homework-store.ts')).openHomework(body);
+    if (!done.ok) setProblem(done.reason);
+  };
+  return (
+    <section className="course-more" aria-label="Your assignments">
+      <h2>Your assignments</h2>
+      {stored.map(({ key, title, body }) => (
+        <button key={key} type="button" className="lesson-link" onClick={() => void open(body)}>
+          {title}
+        </button>
+      ))}
+      {problem !== '' && <p role="status">{problem}</p>}
+    </section>
+  );
+}
