@@ -2,13 +2,13 @@
 
 import { LOOM_VERSION } from '../browser/protocol/version.ts';
 import { helpText, verbOf } from '../lab/console/all.ts';
+import { ASSIGN_USAGE, checkAny, gradeAnything, printLink, SCORM_USAGE, writeScorm } from './course.ts';
 import { ExitError } from './exit-error.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
-import { gradeFolder } from './grade.ts';
 import { runProgram, say, type Main } from './program.ts';
 import { judgeAnswer, RULE_USAGE } from './rule.ts';
 import { RUN_USAGE, runFile } from './run.ts';
-import { checkFiles, runScene } from './scenes.ts';
+import { runScene } from './scenes.ts';
 import { serve, SERVE_USAGE } from './serve.ts';
 import { shrinkFile, SHRINK_USAGE } from './shrink.ts';
 import { copySite, SITE_USAGE } from './site.ts';
@@ -75,8 +75,22 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     usage: `loom check NAME|FILE…
 
   Every step must succeed, every question must have an answer, and the challenge's solutions must
-  solve it. Its wrong ways must not, and neither must doing nothing.`,
-    main: checkFiles,
+  solve it. Its wrong ways must not, and neither must doing nothing.
+
+  For an assignment, each challenge's solution must also work with many seeds.`,
+    main: checkAny,
+  },
+  {
+    name: 'assign',
+    summary: 'Checks an assignment, and prints its link for students.',
+    usage: ASSIGN_USAGE,
+    main: printLink,
+  },
+  {
+    name: 'scorm',
+    summary: 'Writes an assignment as a SCORM 1.2 package.',
+    usage: SCORM_USAGE,
+    main: writeScorm,
   },
   {
     name: 'grade',
@@ -85,8 +99,14 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
 
   CHALLENGE  a built-in challenge, or a YAML file
   FOLDER     the links and files that students handed in; or one file, zip, table or mailbox
-  --out      writes the table to a file for a spreadsheet, as the page saves it`,
-    main: gradeFolder,
+  --out      writes the table to a file for a spreadsheet, as the page saves it
+
+loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE]
+
+  ASSIGNMENT  a YAML file that lists the tasks
+  --roster    the class: one name on each line, or a table. It works for a challenge too
+  --out       writes the gradebook, with a row for each student`,
+    main: gradeAnything,
   },
   {
     name: 'rule',

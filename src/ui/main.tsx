@@ -38,6 +38,14 @@ const typeOf = (query: URLSearchParams): number =>
 /** An address that opens a lesson, or a run of a challenge. */
 const LEADS_ON = /[?&](?:scene|challenge)=|#s=/;
 
+/** The assignment of a SCORM package (scenes/course/scorm.ts). */
+const packaged = document.querySelector<HTMLMetaElement>('meta[name="loom-assignment"]')?.content;
+
+async function followCourse(): Promise<void> {
+  if (packaged !== undefined || /^#[aw]=/.test(location.hash))
+    await (await import('./lessons/course-address.ts')).openCourseAddress(packaged);
+}
+
 async function openPage(): Promise<Session> {
   const query = new URLSearchParams(location.search);
   if (query.has('type')) enlargeType(typeOf(query));
@@ -47,7 +55,9 @@ async function openPage(): Promise<Session> {
     return waitForStaticPage();
   }
   const left = new AbortController();
-  const session = await openSession(location.search, linkToOpen(), {
+  // All packages of a platform share one origin, and would compete for the stored cluster.
+  const search = packaged === undefined ? location.search : '?storage=memory';
+  const session = await openSession(search, linkToOpen(), {
     signal: left.signal,
     filled: !useViewer.getState().allTools && !query.has('bank'),
   });
@@ -74,8 +84,10 @@ async function start(root: HTMLElement): Promise<void> {
     const openAddress = async () => (await import('./player/open-address.ts')).openAddress();
     const leadsOn = LEADS_ON.test(location.search + location.hash);
     if (leadsOn) await openAddress();
+    await followCourse();
+    addEventListener('hashchange', () => void (packaged === undefined && followCourse()));
     createRoot(root).render(<App live={live} />);
-    keepPage();
+    if (packaged === undefined) keepPage();
     if (new URLSearchParams(location.search).has('bank'))
       void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
     if (!leadsOn) await openAddress();

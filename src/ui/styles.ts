@@ -72,5 +72,7 @@ import './lessons/rules/rule-story.css';
 import './lessons/rules/rule-fits.css';
 import './lessons/teach/handouts.css';
 import './lessons/teach/editor.css';
+import './lessons/homework/homework.css';
+import './lessons/gradebook/gradebook.css';
 import './views/what-if/history-bands.css';
 import './views/what-if/what-if.css';

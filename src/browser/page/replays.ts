@@ -15,7 +15,7 @@ import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
 /** More would take memory, not time: phones and laptops have few fast cores. */
-const WORKERS_MAX = 4;
+export const WORKERS_MAX = 4;
 
 /** Hears of the grade of the run at `index`, as soon as it is there. */
 type Told = (index: number, grade: Grade) => void;

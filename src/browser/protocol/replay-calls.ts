@@ -5,6 +5,8 @@ import type { Exercise } from '../../exercises/exercise.ts';
 import type { StepPicture } from '../../exercises/story-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
+import { checkTask } from '../../scenes/course/check-assignment.ts';
+import type { Judges } from '../../scenes/course/marks.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
@@ -28,6 +30,10 @@ export interface ReplayCalls {
   /** The challenges that runs may be of. */
   know(challenges: readonly Scene[]): void;
   grade(found: FoundHandIn): Grade;
+  gradeRun: Judges['run'];
+  markRule: Judges['rule'];
+  questionsOf: Judges['questions'];
+  checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
@@ -50,6 +56,9 @@ const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0))
 
 /** How long a comparison runs before it lets other calls in. */
 const BUSY_MS = 40;
+
+const judges = async (): Promise<Judges> =>
+  (await import('../../exercises/judges.ts')).judgesOf(__BUILD_ID__);
 
 export function replayTable(): Answering<ReplayCalls> {
   let graders: readonly Grader[] = [];
@@ -87,6 +96,10 @@ export function replayTable(): Answering<ReplayCalls> {
       graders = challenges.map((scene) => new Grader(scene, __BUILD_ID__));
     },
     grade: (found) => gradeAny(found, graders, breathe),
+    gradeRun: async (...args) => (await judges()).run(...args),
+    markRule: async (...args) => (await judges()).rule(...args),
+    questionsOf: async (...args) => (await judges()).questions(...args),
+    checkTask,
     sceneFromRun,
     recordingOfScript,
     handoutOf,

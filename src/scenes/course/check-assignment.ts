@@ -14,7 +14,7 @@ const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 
 
 /** `roster`: the names whose seeds are tried, if they are known. */
 export async function checkTask(
-  assignment: Assignment,
+  assignment: Pick<Assignment, 'id'>,
   task: Task,
   roster: readonly string[] = [],
 ): Promise<Finding[]> {
@@ -29,16 +29,14 @@ export async function checkTask(
     const problem = await seedProblem(assignment, task, name);
     if (problem === null) continue;
     const whose = roster.length > 0 ? `the seed of ${name}` : 'another seed';
-    const says = `${NEEDS_FIXED}, because with ${whose} ${problem}. Add \`seed: fixed\` to the task`;
+    const says = `this challenge needs a fixed seed, because with ${whose} ${problem}. Add \`seed: fixed\` to the task`;
     return [{ ok: false, says }];
   }
   return [{ ok: true, says: `solved with each of ${plural(names.length, 'seed')}` }];
 }
 
-export const NEEDS_FIXED = 'this challenge needs a fixed seed';
-
 async function seedProblem(
-  assignment: Assignment,
+  assignment: Pick<Assignment, 'id'>,
   task: ChallengeTask,
   name: string,
 ): Promise<string | null> {

@@ -18,12 +18,12 @@ const wordsOf = (name: string): string[] =>
 /** The same for `Zoë O’Brien` and `OBRIEN, Zoe`. */
 export const nameKey = (name: string): string => wordsOf(name).toSorted().join(' ') || name.trim();
 
-export const seedFor = ({ id }: Assignment, task: ChallengeTask, name: string): number =>
+export const seedFor = ({ id }: Pick<Assignment, 'id'>, task: ChallengeTask, name: string): number =>
   Number.parseInt(digestOf([id, task.id, nameKey(name)]).slice(0, 8), 16);
 
 /** The challenge as this student plays it. */
 export const seededScene = (
-  assignment: Assignment,
+  assignment: Pick<Assignment, 'id'>,
   task: ChallengeTask,
   name: string,
   scene: Scene = task.scene,

@@ -1,8 +1,8 @@
 // An assignment as a SCORM 1.2 package: the built page, which carries the assignment, and a manifest.
 
+import { strFromU8, strToU8, zipSync } from 'fflate';
 import { assignmentBody } from './assignment-link.ts';
 import { studentsCopy, type Assignment } from './assignment.ts';
-import { strFromU8, strToU8, zipSync } from 'fflate';
 
 /** The name of the `meta` element by which the page knows that it runs in a learning platform. */
 export const PACKAGED = 'loom-assignment';

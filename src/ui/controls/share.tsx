@@ -2,6 +2,7 @@
 
 import { create } from 'zustand';
 import { forClass } from '../../scenes/for-students.ts';
+import { useAttempt } from '../player/referee-store.ts';
 import { Button } from '../kit/button.tsx';
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { Scene } from '../../lab/scene-format.ts';
@@ -62,7 +63,8 @@ export function copyMoment(
 /** Copies a link to the open lesson, unless the visitor has changed its cluster; otherwise to the moment that is shown. */
 export async function share(session: Session): Promise<void> {
   const state = useScene.getState();
-  if (state.scene !== null && !state.touched && state.handIn === null) {
+  const hasActed = state.touched || (useAttempt.getState().attempt?.actions ?? 0) > 0;
+  if (state.scene !== null && !hasActed && state.handIn === null) {
     const { sceneAddress } = await import('../player/scene-address.ts');
     const lesson = sceneAddress(state.scene, placeNow(state));
     if (lesson.ok) return showLessonLink(state.scene, lesson.address);

@@ -10,6 +10,7 @@ import { useRuleWork, workOn } from '../player/rule-work.ts';
 import { closeScene, openSceneNamed } from '../player/scene-player.ts';
 import { useLive } from '../session/live.ts';
 import { setViewer } from '../session/viewer-store.ts';
+import { YourAssignments } from './homework/your-assignments.tsx';
 import { OwnLessons } from './teach/own-lessons.tsx';
 import { Teachers } from './teach/teachers.tsx';
 import { LearnBar } from './learn/learn-bar.tsx';
@@ -87,6 +88,7 @@ export function Course() {
         </div>
         <Sections sections={sections} />
         <More />
+        <YourAssignments />
         <OwnLessons />
       </main>
       <Challenges progress={progress} />

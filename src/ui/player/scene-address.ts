@@ -10,6 +10,7 @@ import { addressOf } from '../session/page-link.ts';
 import { isOwn } from './own-scenes.ts';
 import { placeNow, type Place } from './scene-places.ts';
 import { useScene } from '../session/scene-store.ts';
+import { useViewer } from '../session/viewer-store.ts';
 
 /** What names a scene and a place in it; everything else in the address stays. */
 const OURS = ['scene', 'step', 'question', 'say', 'challenge', 'by', 'hints'];
@@ -17,7 +18,8 @@ const OURS = ['scene', 'step', 'question', 'say', 'challenge', 'by', 'hints'];
 export function keepAddress(): void {
   useScene.subscribe((state, before) => {
     const { scene, steps, phase, asking, handIn } = state;
-    if (scene === null && before.scene === null) return;
+    // An assignment keeps its own address, so a reload leads back to its tasks.
+    if ((scene === null && before.scene === null) || useViewer.getState().homework) return;
     const stays =
       steps === before.steps && asking === before.asking && state.heard === before.heard;
     if (scene !== null && (phase !== 'standing' || stays || handIn !== null)) return;

@@ -28,8 +28,8 @@ export async function saveHistory(session: Session, cluster: string, key: string
   else showStatus('save the history', read.reason, true);
 }
 
-/** Lets the browser save a text as a file. */
-export function offerFile(text: string, name: string, type = 'application/json'): void {
+/** Lets the browser save a text, or bytes, as a file. */
+export function offerFile(text: string | Uint8Array<ArrayBuffer>, name: string, type = 'application/json'): void {
   const address = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement('a');
   link.href = address;
@@ -40,7 +40,7 @@ export function offerFile(text: string, name: string, type = 'application/json')
   if (allowed === true) return;
   const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
   noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
-    actions: [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }],
+    actions: typeof text === 'string' ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }] : [],
   });
 }
 

@@ -124,7 +124,11 @@ export interface ViewerState {
   /** The rule exercise that is in place of the cluster, by its id. */
   readonly rule: string | null;
   /** A page for teachers is in place of the cluster. */
-  readonly teaching: 'hand-ins' | 'class-links' | 'handouts' | null;
+  readonly teaching: 'hand-ins' | 'class-links' | 'handouts' | 'assignments' | 'gradebook' | null;
+  /** A student's assignment is open, and takes the place of the list of lessons. */
+  readonly homework: boolean;
+  /** The run that is shown was opened from the gradebook. */
+  readonly fromGradebook: boolean;
   /** Beside a lesson, or the plain cluster. */
   readonly timelineOpen: boolean;
   /** Null: as the size of the window suggests. */
@@ -161,6 +165,8 @@ export const useViewer = create<ViewerState>()(() => ({
   courseOpen: false,
   rule: null,
   teaching: null,
+  homework: false,
+  fromGradebook: false,
   timelineOpen: false,
   theme: firstTheme(),
   selection: null,

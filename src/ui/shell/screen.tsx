@@ -27,6 +27,9 @@ const LessonEditor = lazy(async () => ({
 }));
 const Handouts = later(() => import('../lessons/teach/handouts.tsx'), 'Handouts');
 const HandIns = later(() => import('../lessons/teach/hand-ins.tsx'), 'HandIns');
+const Assignments = later(() => import('../lessons/gradebook/assignments.tsx'), 'Assignments');
+const Gradebook = later(() => import('../lessons/gradebook/gradebook.tsx'), 'Gradebook');
+const Homework = later(() => import('../lessons/homework/homework-screen.tsx'), 'HomeworkScreen');
 const HelpDialog = later(() => import('./help-dialog.tsx'), 'HelpDialog');
 const Present = later(() => import('../lessons/present/present.tsx'), 'Present');
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
@@ -68,7 +71,11 @@ function useListPage(): ReactNode {
   const course = useViewer((viewer) => viewer.courseOpen);
   const teaching = useViewer((viewer) => viewer.teaching);
   const rule = useViewer((viewer) => viewer.rule);
+  const homework = useViewer((viewer) => viewer.homework);
   if (rule !== null) return <RulePage which={rule} />;
+  if (teaching === 'assignments') return <Assignments />;
+  if (teaching === 'gradebook') return <Gradebook />;
+  if (course && homework) return <Homework />;
   if (teaching === 'hand-ins') return <HandIns />;
   if (teaching === 'class-links') return <ClassLinks />;
   if (teaching === 'handouts') return <Handouts />;

@@ -35,6 +35,7 @@ import {
 } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
 import { chooseAssignment } from './gradebook-store.ts';
+import { GROUPS } from './marks-table.tsx';
 import './gradebook.css';
 
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
@@ -248,8 +249,6 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
     </>
   );
 }
-
-export const GROUPS = { challenge: 'Challenges', rule: 'Rules', lesson: 'Lesson questions' } as const;
 
 interface PickerProps {
   readonly tasks: readonly Task[];

@@ -9,7 +9,7 @@ import type { Assignment } from '../../../scenes/course/assignment.ts';
 import { entryOf } from '../../../scenes/course/entry.ts';
 import type { Marked } from '../../../scenes/course/gradebook.ts';
 import { Marker, type Question } from '../../../scenes/course/marks.ts';
-import type { Work } from '../../../scenes/course/work.ts';
+import { readWorkBody, WORK_MARK, type Work } from '../../../scenes/course/work.ts';
 import { NO_ROOM, recall, remember } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { reportFailure } from '../../session/viewer-store.ts';
@@ -100,6 +100,14 @@ export async function addSources(sources: readonly Source[]): Promise<void> {
   stopChecking();
   useGradebook.setState({ submissions: [...submissions, ...fresh] });
   check();
+}
+
+/** A hand-in whose link was clicked. It says which assignment it is for. */
+export function addLink(search: string, hash: string): Promise<void> {
+  const read = readWorkBody(hash.slice(WORK_MARK.length));
+  const meant = read.ok ? assignmentNamed(read.work.assignment ?? '') : undefined;
+  if (meant !== undefined) chooseAssignment(meant.id);
+  return addSources([{ path: 'link', text: search + hash }]);
 }
 
 export function clearHandIns(): void {

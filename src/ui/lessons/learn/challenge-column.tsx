@@ -19,7 +19,7 @@ import { backTo, openSceneNamed } from '../../player/scene-player.ts';
 import { isOwn } from '../../player/own-scenes.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { useScene } from '../../session/scene-store.ts';
-import { useViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
@@ -51,6 +51,8 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     if (!started.has(steps)) session.play();
     started.add(steps);
   }, [session, steps]);
+  const homework = useViewer((viewer) => viewer.homework);
+  const foot = solved ? 'The link replays your whole run.' : 'This challenge has a cluster of its own.';
   const isOver = solved || failed !== null;
   useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
   return (
@@ -73,16 +75,15 @@ export function ChallengeColumn({ scene, challenge }: Props) {
         failed === null && (
           <>
             {tools && <Budget most={challenge.budget.actions} />}
-            <SolvedBefore id={scene.id} />
+            {!homework && <SolvedBefore id={scene.id} />}
             <Rules challenge={challenge} off={attempt?.rule ?? null} />
             <Hints id={scene.id} hints={challenge.hints} />
             <StartAgain />
           </>
         )
       )}
-      <p className="lesson-foot">
-        {solved ? 'The link replays your whole run.' : 'This challenge has a cluster of its own.'}
-      </p>
+      {!solved && !homework && <HandInEarly scene={scene} challenge={challenge} />}
+      <p className="lesson-foot">{homework ? 'Your best run is kept for your hand-in.' : foot}</p>
       <CloseTools />
     </section>
   );
@@ -200,13 +201,67 @@ function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
 function Result({ scene, challenge }: Props) {
   const { attempt } = useAttempt();
   const hints = useHintsRead(scene.id, challenge.hints);
+  const homework = useViewer((viewer) => viewer.homework);
+  if (attempt === null) return null;
+  const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
+  const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
+  return (
+    <>
+      <dl className="result">
+        {rule !== undefined && (
+          <>
+            <dt>Rule off</dt>
+            <dd>{rule.text}</dd>
+          </>
+        )}
+        <dt>Actions</dt>
+        <dd>
+          {attempt.actions}
+          {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
+        </dd>
+        <dt>Hints</dt>
+        <dd>
+          {hints} of {challenge.hints.length}
+        </dd>
+      </dl>
+      {homework ? (
+        <button type="button" className="big-button big-primary" onClick={() => setViewer({ courseOpen: true })}>
+          <strong>All tasks</strong>
+        </button>
+      ) : (
+        <HandIn scene={scene} challenge={challenge} />
+      )}
+      <button type="button" className="big-button" onClick={() => backTo(Infinity)}>
+        <strong>{rule === undefined ? 'Try again' : 'Try it with another rule'}</strong>
+      </button>
+      {next !== undefined && !homework && (
+        <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
+          Next challenge: {inLanguage(next.title)}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** An attempt that is not solved is worth handing in too, but the form for it stays out of the way. */
+function HandInEarly(props: Props) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" className="lesson-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        Hand in this attempt
+      </button>
+      {isOpen && <HandIn {...props} />}
+    </>
+  );
+}
+
+function HandIn({ scene, challenge }: Props) {
+  const hints = useHintsRead(scene.id, challenge.hints);
   const session = useSession();
   const [name, setName] = useState('');
   const [said, setSaid] = useState<string | null>(null);
-  if (attempt === null) return null;
-  const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
-  const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
   const copyLink = async () => {
     const made = await session.link();
     if (!made.ok) return setSaid(made.reason);
@@ -228,23 +283,6 @@ function Result({ scene, challenge }: Props) {
   };
   return (
     <>
-      <dl className="result">
-        {rule !== undefined && (
-          <>
-            <dt>Rule off</dt>
-            <dd>{rule.text}</dd>
-          </>
-        )}
-        <dt>Actions</dt>
-        <dd>
-          {attempt.actions}
-          {challenge.budget.actions !== null && ` of ${challenge.budget.actions}`}
-        </dd>
-        <dt>Hints</dt>
-        <dd>
-          {hints} of {challenge.hints.length}
-        </dd>
-      </dl>
       <label className="result-name">
         Your name
         <input
@@ -266,14 +304,6 @@ function Result({ scene, challenge }: Props) {
         <p className="result-said" role="status">
           {said}
         </p>
-      )}
-      <button type="button" className="big-button" onClick={() => backTo(Infinity)}>
-        <strong>{rule === undefined ? 'Try again' : 'Try it with another rule'}</strong>
-      </button>
-      {next !== undefined && (
-        <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
-          Next challenge: {inLanguage(next.title)}
-        </button>
       )}
     </>
   );

@@ -7,11 +7,12 @@ import { useScreenKind } from '../../kit/use-size.ts';
 import { beginTalk } from '../../player/talk.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { ShareButton } from '../../controls/share.tsx';
-import { setViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { ThemeButton } from '../../controls/theme-button.tsx';
 
 interface Props {
-  readonly back?: string;
+  /** Null: there is nowhere to go back to. */
+  readonly back?: string | null;
   readonly onBack?: () => void;
   /** Of a lesson, before its title. */
   readonly group?: string | undefined;
@@ -22,20 +23,20 @@ interface Props {
 
 export function LearnBar({ back, onBack, group, title, share = false, children }: Props) {
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
+  const homework = useViewer((viewer) => viewer.homework);
   const { phone } = useScreenKind();
   return (
     <header className="top-bar learn-bar">
       <div className="top-left">
         <Logo />
         <span className="top-name">Loom</span>
-        {back === undefined ? (
-          <span className="learn-about">a TiKV cluster in your browser</span>
-        ) : (
+        {back === undefined && <span className="learn-about">a TiKV cluster in your browser</span>}
+        {typeof back === 'string' && (
           <>
             <span className="top-line" aria-hidden="true" />
             <button type="button" className="learn-back" onClick={onBack}>
               <Icon name="left" />
-              {back}
+              {homework && back === 'Lessons' ? 'Assignment' : back}
             </button>
           </>
         )}

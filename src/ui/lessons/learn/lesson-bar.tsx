@@ -1,11 +1,12 @@
 // The bar above a lesson.
 
 import { COURSE, TRACKS } from '../../../lessons/catalogue.ts';
+import { capital } from '../../../projections/state/format.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { closeScene } from '../../player/scene-player.ts';
 import { useScene } from '../../session/scene-store.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { useHandIns } from '../../player/hand-in-store.ts';
 import { LearnBar } from './learn-bar.tsx';
 
@@ -18,16 +19,19 @@ export function LessonBar() {
   const { phone } = useScreenKind();
   const fromTable = useHandIns(({ runs }) => runs.length > 0);
   const isHandIn = useScene((state) => state.handIn !== null) && fromTable;
+  const fromGradebook = useViewer((viewer) => viewer.fromGradebook);
+  const homework = useViewer((viewer) => viewer.homework);
+  const table = fromGradebook ? 'gradebook' : isHandIn ? 'hand-ins' : null;
   return (
     <LearnBar
-      back={isHandIn ? 'Hand-ins' : 'Lessons'}
+      back={capital(table ?? 'lessons')}
       onBack={() => {
-        setViewer(isHandIn ? { teaching: 'hand-ins' } : { courseOpen: true });
+        setViewer(table === null ? { courseOpen: true } : { teaching: table });
         void closeScene();
       }}
       group={scene?.challenge ? 'Challenges' : group?.title}
       title={scene?.title ?? ''}
-      share
+      share={!homework}
     >
       <HistoriesMenu short={phone} />
     </LearnBar>

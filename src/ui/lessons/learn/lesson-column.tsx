@@ -24,7 +24,7 @@ import { CloseTools } from './close-tools.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
-import { setViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import './learn.css';
 
 export function LessonColumn() {
@@ -359,9 +359,10 @@ function Onward({ state, quiet = false }: { state: SceneState; quiet?: boolean }
 
 function Ended({ id, look }: { id: string; look: string }) {
   const isThis = (scene: { readonly id: string }): boolean => scene.id === id;
-  // A lesson of one's own is in no order.
+  const homework = useViewer((viewer) => viewer.homework);
+  // A lesson of one's own is in no order, and neither is a task of an assignment.
   const order = [SCENES, ...TRACKS.map(({ scenes }) => scenes)].find((each) => each.some(isThis));
-  const next = order?.[order.findIndex(isThis) + 1];
+  const next = homework ? undefined : order?.[order.findIndex(isThis) + 1];
   return (
     <button
       type="button"
@@ -370,7 +371,7 @@ function Ended({ id, look }: { id: string; look: string }) {
         next === undefined ? setViewer({ courseOpen: true }) : void openSceneNamed(next.id)
       }
     >
-      <strong>{next === undefined ? 'All lessons' : 'Next lesson'}</strong>
+      <strong>{homework ? 'All tasks' : next === undefined ? 'All lessons' : 'Next lesson'}</strong>
       <Icon name="right" />
     </button>
   );

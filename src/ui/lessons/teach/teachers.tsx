@@ -19,6 +19,8 @@ const PAGES: readonly Page[] = [
     about: 'Open a lesson at any question',
   },
   { icon: 'inbox', title: 'Hand-ins', about: 'Check the whole class at once', page: 'hand-ins' },
+  { icon: 'list', title: 'Assignments', about: 'Set homework with one link', page: 'assignments' },
+  { icon: 'check', title: 'Gradebook', about: 'See who has done what', page: 'gradebook' },
 ];
 
 const OFFLINE = {

@@ -1,0 +1,235 @@
+// Homework from a teacher's file to the gradebook: what students can read, whose work counts, and who is flagged.
+
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { strFromU8, strToU8, unzipSync } from 'fflate';
+import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
+import { must } from '../base/assert.ts';
+import { judgesOf } from '../exercises/judges.ts';
+import { collect } from '../lab/files/collect.ts';
+import { readTable } from '../lab/files/table.ts';
+import { readBody } from '../lab/recording/link-body.ts';
+import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
+import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
+import { LIBRARY } from '../lessons/library.ts';
+import { revisionOf } from '../scenes/challenge-revision.ts';
+import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
+import { isStudentsCopy, type Assignment, type ChallengeTask } from '../scenes/course/assignment.ts';
+import { checkTask } from '../scenes/course/check-assignment.ts';
+import { entryOf } from '../scenes/course/entry.ts';
+import { gradebookOf, type Marked } from '../scenes/course/gradebook.ts';
+import { Marker, questionsOf, type Judges } from '../scenes/course/marks.ts';
+import { nameKey, seedFor } from '../scenes/course/names.ts';
+import { readRoster } from '../scenes/course/roster.ts';
+import { scormPackage } from '../scenes/course/scorm.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../scenes/course/sheet.ts';
+import { gradebookCsv, tallyOf } from '../scenes/course/tables.ts';
+import { readWork, type Work } from '../scenes/course/work.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { readSceneLink, writeSceneLink } from '../scenes/scene-link.ts';
+import { assignmentWith, classZip, generateClass, linkOf, misjudged, type Student } from '../testing/fixtures/class.ts';
+import { gradeAnything, gradeClass } from './course.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
+const saved = (name: string, content: string | Uint8Array): string => {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+};
+afterAll(() => rmSync(folder, { recursive: true }));
+afterEach(() => vi.restoreAllMocks());
+
+const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
+const own = assignmentWith([
+  { challenge: { ...twoLeaders, id: 'mine' } },
+  { lesson: { ...caseLostWrite, id: 'my-case' } },
+]);
+const challengeOf = ({ tasks }: Assignment) => tasks[0] as ChallengeTask;
+
+let students: Student[];
+let zoe: Work;
+
+beforeAll(async () => {
+  students = await generateClass(week, { size: 12, every: 1 });
+  const read = readWork(JSON.parse(strFromU8(must(students[3]?.file, 'a file').bytes)));
+  if (!read.ok) throw new Error(read.reason);
+  zoe = read.work;
+});
+
+async function marked(assignment: Assignment, texts: Record<string, string>, judges = judgesOf(__BUILD_ID__)) {
+  const marker = new Marker(assignment, LIBRARY, judges);
+  const entries: Marked[] = [];
+  for await (const submission of collect(Object.entries(texts).map(([path, text]) => ({ path, text })))) {
+    const { entry, work } = entryOf(submission, assignment);
+    entries.push({ ...entry, marks: work === null ? {} : await marker.mark(work) });
+  }
+  return entries;
+}
+
+test('a link for students has no solution, wrong way, reason or hidden answer, and still plays', async () => {
+  const { scene } = challengeOf(own);
+  const { solution, because } = must(scene.challenge, 'a challenge');
+  const ask = must(caseLostWrite.script.at(-1), 'a step');
+  const secrets = [
+    ...['"solution"', '"wrong"', ...solution.flat(), ...because.map(({ text }) => text)],
+    ...[ask.ask?.answer, ask.ask?.rule, ask.title, ask.say, ask.expect?.[0], ask.ask?.options[0]?.why],
+  ].map((secret) => must(secret as string, 'a secret'));
+  const links = [writeAssignmentLink(own), writeSceneLink(scene)].map((made) => (made.ok ? made.fragment : ''));
+  for (const link of links) {
+    const text = JSON.stringify(readBody(link.slice(3), ''));
+    expect(text).toContain(scene.challenge?.task);
+    expect(secrets.filter((secret) => text.includes(secret))).toEqual([]);
+  }
+  const single = readSceneLink(links[1] ?? '');
+  expect(single.ok && revisionOf(single.scene)).toBe(revisionOf(scene));
+  const read = readAssignmentBody(`${links[0]?.slice(3)}.`, LIBRARY);
+  if (!read.ok || read.assignment.tasks[1]?.kind !== 'lesson') throw new Error('The link does not open.');
+  expect(isStudentsCopy(read.assignment)).toBe(true);
+  const { steps } = await playScene(read.assignment.tasks[1].scene);
+  expect(steps.at(-1)).toMatchObject({ ok: true, id: 'who', answer: null });
+});
+
+test('the teacher’s file reads back whole, and a mistake in it is named with its line', () => {
+  expect(readAssignmentText(writeAssignmentText(own), LIBRARY)).toEqual({ ok: true, assignment: own });
+  const reasonOf = (rest: string) => {
+    const read = readAssignmentText(`format: loom-assignment/1\nid: a\n${rest}`, LIBRARY);
+    return read.ok ? '' : read.reason;
+  };
+  expect(reasonOf('title: A\ntasks:\n  - challenge: stop-write')).toMatch(/^Line 5, .*Did you mean stop-writes\?/);
+  expect(reasonOf('title: A\ntask: []')).toMatch(/^Line 4, .*Did you mean tasks\?/);
+  expect(reasonOf('title: Week 1: votes')).toMatch(/^Line 3, .*must be in quotes/);
+  expect(reasonOf('title: Week #1')).toMatch(/# starts a comment/);
+  expect(reasonOf('title: A\ntasks: [{ rule: 1 }, { rule: 1 }]')).toMatch(/twice/);
+  expect(reasonOf('title: A\ntasks: [{ lesson: elect, seed: fixed }]')).toMatch(/Remove `seed`/);
+});
+
+test('a seed follows from the name, however it is spelled, and never changes', () => {
+  const seedOf = (name: string) => seedFor(week, challengeOf(week), name);
+  expect(nameKey(' O’BRIEN,  Zoë ')).toBe('obrien zoe');
+  expect(seedOf('Zoe O\'Brien')).toBe(seedOf('O’Brien, Zoë'));
+  expect(new Set(['李明', '王芳', 'कमल', 'कमला', '!', '?'].map(seedOf)).size).toBe(6);
+  expect(seedOf('Ann Lee')).toBe(0);
+});
+
+test('a challenge whose solution depends on the seed is told to fix it', async () => {
+  expect(await checkTask(week, challengeOf(week), ['Ann Lee'])).toEqual([
+    { ok: true, says: 'solved with each of 1 seed' },
+  ]);
+  const task = challengeOf(week);
+  const lucky = { ...task, scene: { ...task.scene, steer: [] } };
+  const [finding] = await checkTask(week, lucky);
+  expect(finding).toMatchObject({ ok: false, says: expect.stringContaining('needs a fixed seed') });
+  expect(await checkTask(week, { ...lucky, seed: 'fixed' })).toMatchObject([{ ok: true }]);
+});
+
+test.each(['moodle', 'canvas'] as const)('in a %s download all that was planted is found', async (platform) => {
+  const roster = readRoster(students.map(({ name }) => name).join('\r\n'));
+  const book = await gradeClass(week, saved('class.zip', classZip(students, platform)), roster);
+  expect(misjudged(book, students)).toEqual([]);
+  expect(book.looks.map(({ title }) => title)).toEqual([
+    'Elena handed in Zoë’s work',
+    'Femi’s run has Zoë’s seed',
+    'Grace’s run was edited',
+    'Hugo’s link is cut off',
+    'Ines’s hand-in is damaged',
+    'Jonah sent a picture',
+    'Kavya signed as “nick10”',
+  ]);
+});
+
+test('`grade` prints plain CSV, and writes one for Excel in which names stay text', async () => {
+  let printed = '';
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((printed += String(text))));
+  vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
+  const zip = saved('four.zip', classZip(students.slice(0, 4), 'moodle'));
+  await gradeAnything([saved('week.yaml', writeAssignmentText(week)), zip, '--out', join(folder, 'out.csv')]);
+  expect(printed).toMatch(/^name,result,goals,rule,actions,hints,same run as,note,file,task\r\n/);
+  const csv = readFileSync(join(folder, 'out.csv'), 'utf8');
+  expect(csv).toMatch(/^\uFEFFname,solved,score \(%\),/);
+  expect(readTable(csv).slice(1).map(({ cells }) => cells.slice(0, 3))).toEqual(
+    ['<b>', "'=1+1", 'O\'Brien, "Bo"', 'Zoë 李'].map((name) => [name, '2', '100']),
+  );
+});
+
+test('equal runs, strangers and namesakes are shown to the teacher, who decides', async () => {
+  const fixed = assignmentWith([{ challenge: 'two-leaders', seed: 'fixed' }]);
+  const [first] = await generateClass(fixed, { size: 2, every: 1 }).then((all) => all.slice(1));
+  const text = strFromU8(must(first?.file, 'a file').bytes);
+  const signed = (by: string) => text.replace('"<b>"', JSON.stringify(by));
+  const empty = (by: string) => linkOf({ assignment: fixed.id, by, tasks: {} });
+  const entries = await marked(fixed, {
+    'a.json': signed('Chloe Dubois'),
+    'b.json': signed('martin, hugo'),
+    'c.txt': empty('benji'),
+    'd.txt': empty('Ann Lee'),
+    'Max Roth_7_assignsubmission_file/e.txt': empty('Chloe Dubois'),
+    'f.txt': linkOf({ ...zoe, assignment: 'week-2' }),
+  });
+  const roster = readRoster('Class of 2026\nFirst name;Last name\nChloe;Dubois\nHugo;Martin\nBen;Sato\nAnn;Lee\nAnn;Lee');
+  const book = gradebookOf(fixed, entries, roster);
+  expect(book.looks.map(({ title }) => title)).toEqual([
+    'Chloe and Hugo have the same run',
+    'Who is “benji”?',
+    'Which “Ann Lee” is this?',
+    'Who is “Max Roth”?',
+    'Who is “Zoë 李”?',
+  ]);
+  expect(gradebookCsv(book)).toMatch(/Chloe Dubois,1,100,100,Solved: \d actions?; same run as Hugo Martin/);
+  expect(gradebookCsv(book)).toContain('This is a hand-in for the assignment week-2.');
+  const { key, suggestion } = must(book.waiting[0]?.unknown, 'an unknown name');
+  expect(suggestion).toBe('Ben Sato');
+  const decided = gradebookOf(fixed, entries, roster, new Map([[key, 'Ben Sato']]));
+  expect(decided.rows.map((row) => row.entries.length)).toEqual([1, 1, 1, 0, 0]);
+});
+
+test('equal rules are judged once, and answers are counted for each question', async () => {
+  const mixed = assignmentWith([{ rule: 1 }, { lesson: 'case-lost-write' }]);
+  const rule = vi.fn<Judges['rule']>(async (id, text) =>
+    text.includes('myindex') ? judgesOf('').rule(id, text) : { isRight: false, words: 'unsafe', note: '' },
+  );
+  const linkWith = (by: string, text: string, who: string | null) =>
+    linkOf({
+      ...{ assignment: mixed.id, by },
+      tasks: {
+        [`rule:${mixed.tasks[0]?.id}`]: { kind: 'rule', text, tries: 1 },
+        'lesson:case-lost-write': { kind: 'lesson', answers: { who } },
+      },
+    });
+  const links = [linkWith('A', 'index >= myIndex', 'disk'), linkWith('B', 'index>=myIndex', '=1+1'), linkWith('C', 'myindex > 1', null)];
+  const book = gradebookOf(mixed, await marked(mixed, { pasted: links.join('\n') }, { ...judgesOf(''), rule }), []);
+  expect(rule).toHaveBeenCalledTimes(2);
+  expect(book.rows.map(({ cells }) => cells.map(({ best }) => best?.mark.words).join())).toEqual([
+    'unsafe,1 of 1 right',
+    'unsafe,0 of 1 right',
+    'a mistake,0 of 1 right',
+  ]);
+  const lesson = mixed.tasks[1] as ChallengeTask;
+  const [question] = await questionsOf(lesson.scene);
+  expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([0, 1, 0, 1, 1]);
+});
+
+test('a sheet that is too long for a platform loses runs, but never the score', () => {
+  const run = must(zoe.tasks['challenge:two-leaders'], 'a run');
+  const sheet = withWork(emptySheet(week, zoe.by), 'challenge:two-leaders', run, [2, 2]);
+  expect(withWork(sheet, 'challenge:two-leaders', run, [1, 2])).toBe(sheet);
+  expect(unpackSheet(packSheet(sheet, 4096), null)).toEqual(sheet);
+  const packed = packSheet(sheet, 300);
+  expect(packed.length).toBeLessThanOrEqual(300);
+  const elsewhere = must(unpackSheet(packed, null), 'a sheet');
+  expect([elsewhere.work.tasks, scoreOf(week, elsewhere)]).toEqual([{}, 50]);
+  expect(unpackSheet(packed, sheet)).toEqual(sheet);
+});
+
+test('a SCORM package lists its files, keeps a title as text, and has no solution', async () => {
+  const page: Record<string, string> = { 'files.json': '["assets/a.js"]', 'index.html': '<head></head>' };
+  const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
+  const files = unzipSync(await scormPackage({ ...own, title }, (path) => strToU8(page[path] ?? '')));
+  const textOf = (path: string) => strFromU8(must(files[path], path));
+  const manifest = textOf('imsmanifest.xml');
+  expect(manifest).toContain('<title>=1+1 &#60;b&#62; O&#39;Brien, &#34;Bo&#34; &#38; Zoë 李</title>');
+  expect(['imsmanifest.xml', ...[...manifest.matchAll(/<file href="(.*?)"/g)].map(([, path]) => path)]).toEqual(Object.keys(files));
+  const body = /content="(.*?)"/.exec(textOf('index.html'))?.[1] ?? '';
+  expect(readAssignmentBody(body, LIBRARY)).toMatchObject({ assignment: { title } });
+  expect(JSON.stringify(readBody(body, ''))).not.toContain('"solution"');
+});
