@@ -3,6 +3,7 @@
 import type { Owner, Submission } from '../../lab/files/collect.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { findHandIns } from '../hand-in.ts';
+import { sourceWords } from '../submission.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
 import type { Assignment } from './assignment.ts';
 import { readWork, readWorkBody, tidyName, WORK_MARK, workOfHandIn, type Work } from './work.ts';
@@ -37,7 +38,7 @@ export function entryOf(
   { path, place, owner, payload }: Submission,
   assignment: Assignment,
 ): { readonly entry: Entry; readonly work: Work | null } {
-  const source = place === '' ? path : `${path}, ${place}`;
+  const source = sourceWords({ path, place });
   const text = payload.kind === 'link' ? payload.link : payload.kind === 'file' ? payload.text : '';
   const read = payload.kind === 'none' ? refuse(payload.reason) : workIn(text, assignment);
   if (read.ok) return { entry: { source, owner, by: read.work.by, problem: null }, work: read.work };

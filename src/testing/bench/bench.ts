@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { parseArgs } from 'node:util';
+import { measureClass } from './bench-class.ts';
 import { measureCluster, measurePast, measureRegions } from './bench-cluster.ts';
 import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
@@ -28,6 +29,7 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   histories: measureHistories,
   forks: measureHistoriesInPage,
   rules: measureRules,
+  class: measureClass,
 };
 
 const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
@@ -46,6 +48,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   histories  acting in the past after ten busy minutes, and the memory of ten histories, in Node
   forks      the same actions in Chromium on IndexedDB
   rules      the referee of the rule exercises on right and wrong answers, in one round
+  class      grading twelve tasks of 300 students, or of LOOM_STUDENTS, with faults planted; once
 
   --rounds N    measure N times and report the median (5)
   --json FILE   write the figures to FILE

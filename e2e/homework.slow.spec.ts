@@ -1,0 +1,266 @@
+// Homework from the teacher's picker to the gradebook, on a phone, in the iframe of homework.md, and inside a learning platform.
+
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { strFromU8, strToU8, unzipSync } from 'fflate';
+import { expect, test, type FrameLocator, type Page } from 'playwright/test';
+import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
+import { writeAssignmentLink } from '../src/scenes/course/assignment-link.ts';
+import { writeAssignmentText } from '../src/scenes/course/assignment-text.ts';
+import { assignmentWith, classZip, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
+import { examplesOf } from '../src/testing/manual.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { shootThemes, takesShots } from './support/shots.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const fast = '/?host=one&storage=memory';
+const button = (within: Page | FrameLocator, name: string | RegExp) => within.getByRole('button', { name });
+const fileOf = (name: string, content: string | Uint8Array) => ({
+  name,
+  mimeType: 'application/octet-stream',
+  buffer: Buffer.from(content),
+});
+
+async function download(page: Page, name: string): Promise<Buffer> {
+  const saving = page.waitForEvent('download');
+  await button(page, name).click();
+  return readFileSync(await (await saving).path());
+}
+
+async function look(page: Page, name: string): Promise<void> {
+  expect(await axeFindings(page)).toEqual([]);
+  if (!takesShots) return;
+  for (const [width, height] of [[1280, 720], [390, 844], [1440, 900]] as const) {
+    await page.setViewportSize({ width, height });
+    await shootThemes(page, `${name}-${width}`);
+  }
+}
+
+async function solveTwoLeaders(within: Page | FrameLocator): Promise<void> {
+  await button(within, /^Two leaders at once/).click();
+  await expect(within.getByText('0 of 4 actions')).toBeVisible();
+  await within.locator('body').evaluate(async () => {
+    await window.lab.run('pause s1');
+    await window.lab.run('campaign s2');
+    await window.lab.play('max');
+  });
+  await button(within, 'All tasks').click();
+}
+
+async function answerCase(within: Page | FrameLocator, option: RegExp): Promise<void> {
+  await button(within, /^The case of the missing write/).click();
+  await expect(async () => {
+    if (await within.locator('.scene-next').isVisible()) await within.locator('.scene-next').click({ timeout: 1000 });
+    await expect(button(within, option)).toBeVisible({ timeout: 500 });
+  }).toPass();
+  await button(within, option).click();
+  await button(within, 'All tasks').click();
+}
+
+test('a teacher picks tasks, a student does them, and the link that comes back opens the gradebook', async ({
+  page,
+  browser,
+}) => {
+  await page.goto(fast);
+  await button(page, 'Lessons').click();
+  await button(page, /^Assignments/).click();
+  await page.getByLabel('Title').fill('Week 2: elections');
+  for (const task of ['Two leaders at once', 'Who gets a vote?', 'The case of the missing write'])
+    await page.getByLabel(task).check();
+  await expect(page.getByText('Solved with each of 20 seeds.')).toBeVisible();
+  const link = await page.getByLabel('The link, without solutions').inputValue();
+  await look(page, 'assignments');
+
+  const student = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await student.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await student.goto(link);
+  await student.getByLabel('Your name').fill('O\'Brien, "Bo"');
+  await button(student, 'Start').click();
+  await solveTwoLeaders(student);
+  await answerCase(student, /Never vote for an older log/);
+  await answerCase(student, /Write to disk before you answer/);
+  await expect(button(student, /0 of 1 right$/)).toBeVisible();
+  await button(student, /^Who gets a vote/).click();
+  await student.getByRole('textbox').first().fill(RULES['vote']?.[1] ?? '');
+  await button(student, 'Test my rule').click();
+  await expect(button(student, 'Fix the rule')).toBeVisible({ timeout: 120_000 });
+  await button(student, 'Assignment').click();
+  await expect(button(student, /Not solved yet$/)).toBeVisible();
+  await look(student, 'homework');
+  await button(student, 'Copy the link to hand in').click();
+  await expect(student.getByText('Copy this by hand.')).toBeVisible();
+  const handedIn = await student.getByLabel('The link', { exact: true }).inputValue();
+  await student.close();
+
+  await page.goto(handedIn);
+  await expect(page.getByRole('heading', { name: 'Everything is checked.' })).toBeVisible({ timeout: 120_000 });
+  await button(page, /unsafe$/).click();
+  await expect(page.getByRole('dialog')).toContainText('index >= myIndex');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('dialog')).toContainText('The right answer: Write to disk before you answer');
+  await page.keyboard.press('Escape');
+  await button(page, /2 actions$/).click();
+  await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
+  await button(page, 'Gradebook').click();
+  await expect(page.getByRole('rowheader', { name: 'O\'Brien, "Bo"' })).toBeVisible();
+});
+
+test.describe('with a touch screen', () => {
+  test.use({ hasTouch: true });
+
+  test('the gradebook finds what was planted, and saves what `loom grade` writes', async ({ page }) => {
+    const week = assignmentWith([
+      ...['two-leaders', 'lose-a-write', 'no-winner'].map((challenge) => ({ challenge })),
+      ...['who-can-win', 'write-done', 'elect', 'case-lost-write'].map((lesson) => ({ lesson })),
+    ]);
+    const students = await generateClass(week, { size: 14, every: 1 });
+    const benji = strToU8(linkOf({ assignment: week.id, by: 'liam n', tasks: {} }));
+    const given = {
+      'week.yaml': writeAssignmentText(week),
+      'roster.txt': students.map(({ name }) => name).join('\n'),
+      'class.zip': classZip(students, 'moodle'),
+    };
+    await page.goto(fast);
+    await button(page, 'Lessons').click();
+    await button(page, /^Gradebook/).click();
+    await page.locator('input[type=file]').setInputFiles(fileOf('week.yaml', given['week.yaml']));
+    await button(page, 'Add the roster').click();
+    await page.getByRole('dialog').getByRole('textbox').fill(given['roster.txt']);
+    await button(page, 'Keep the roster').click();
+    await page.locator('main input[type=file]').setInputFiles(fileOf('class.zip', given['class.zip']));
+    await expect(page.getByRole('heading', { name: 'Seven things need a look.' })).toBeVisible({ timeout: 120_000 });
+    await expect(page.getByText('Liam hasn’t handed in anything.')).toBeVisible();
+
+    const folder = mkdtempSync(join(tmpdir(), 'loom-homework-'));
+    const at = (name: string) => join(folder, name);
+    for (const [name, content] of Object.entries(given)) writeFileSync(at(name), content);
+    const args = [at('week.yaml'), at('class.zip'), '--roster', at('roster.txt'), '--out', at('out.csv')];
+    execFileSync(process.execPath, ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', ...args], { stdio: 'pipe' });
+    expect(`${await download(page, 'Save as a table (CSV)')}`).toBe(readFileSync(at('out.csv'), 'utf8'));
+    rmSync(folder, { recursive: true });
+
+    await page.locator('main input[type=file]').setInputFiles(fileOf('late.txt', benji));
+    await expect(page.getByRole('heading', { name: 'Eight things need a look.' })).toBeVisible();
+    await look(page, 'gradebook');
+    await button(page, 'Who can be elected?').click();
+    await expect(page.getByRole('dialog').getByRole('row', { name: /\(right\)/ }).first()).toBeVisible();
+    await look(page, 'class-answers');
+    await page.keyboard.press('Escape');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await button(page, /^This is Liam/).tap();
+    await expect(page.getByRole('heading', { name: 'Seven things need a look.' })).toBeVisible();
+    await page.getByText('Zoë 李', { exact: true }).tap();
+    await button(page, /right$/).first().tap();
+    await expect(page.getByRole('dialog')).toContainText('Answers are self-reported.');
+  });
+});
+
+test('an unsolved attempt is handed in, and an author who opens the class link keeps the solution', async ({ page }) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await page.route('**/mine.json', (route) => route.fulfill({ body: JSON.stringify({ ...twoLeaders, id: 'mine' }) }));
+  await page.goto(`${fast}&scene=mine.json`);
+  await expect(page).toHaveURL(/#s=1\./);
+  await page.goto(`${fast}&again${new URL(page.url()).hash}`);
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify({ ...localStorage }))).toContain('isolate s1');
+  await page.evaluate(() => window.lab.run('kill s2'));
+  await button(page, 'Hand in this attempt').click();
+  await page.getByLabel('Your name').fill('Mia Park');
+  await look(page, 'early');
+  await button(page, 'Copy the link to hand in').click();
+  await page.goto(await page.getByLabel('The link', { exact: true }).inputValue());
+  await expect(page.getByRole('heading', { name: 'Not solved.' })).toBeVisible();
+});
+
+test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
+  const made = writeAssignmentLink(assignmentWith([{ challenge: 'two-leaders' }]));
+  const body = (examplesOf('homework.md').find(({ language }) => language === 'html')?.code ?? '')
+    .replaceAll('https://example.org/loom', `${baseURL}`)
+    .replaceAll('#a=1.…', made.ok ? made.fragment : '');
+  await page.route('**/course', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('/course');
+  const frame = page.frameLocator('iframe');
+  await frame.getByLabel('Your name').fill('Ann Lee');
+  await button(frame, 'Start').click();
+  const saving = page.waitForEvent('download');
+  await button(frame, 'Save a file to hand in').click();
+  expect((await saving).suggestedFilename()).toBe('Ann-Lee-week-1.loom.json');
+});
+
+interface Platform {
+  API: { cmi: { toJSON(): object }; loadFromJSON(data: object, at: string): void; on(event: string, run: () => void): void };
+  Scorm12API: new (settings: object) => Platform['API'];
+  calls: string[];
+}
+
+const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' };
+
+test('the SCORM package starts, is left, resumes and finishes in an independent runtime', async ({ page, browser, baseURL }) => {
+  const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
+  const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }], { title, pass: 70 });
+  await page.goto(fast);
+  await button(page, 'Lessons').click();
+  await button(page, /^Assignments/).click();
+  await page.locator('input[type=file]').setInputFiles(fileOf('week.yaml', writeAssignmentText(week)));
+  const files = unzipSync(await download(page, 'Save a SCORM package'));
+  const manifest = await page.evaluate((xml) => {
+    const parsed = new DOMParser().parseFromString(xml, 'text/xml');
+    return [parsed.querySelector('item title')?.textContent, parsed.querySelector('resource')?.getAttribute('href')];
+  }, strFromU8(files['imsmanifest.xml'] ?? new Uint8Array()));
+  expect(manifest).toEqual([title, 'index.html']);
+  await page.close();
+
+  /** Each visit is in a new browser profile, so only the platform can remember anything. */
+  async function visit(cmi: object, act: (frame: FrameLocator) => Promise<void>) {
+    const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
+    await context.route('**/lms/**', (route) => {
+      const path = new URL(route.request().url()).pathname.replace('/lms/', '');
+      const file = path === 'course.html' ? strToU8('<body style="margin: 0">') : files[path];
+      const contentType = TYPES[path.split('.').at(-1) ?? ''] ?? 'application/octet-stream';
+      return route.fulfill(file ? { contentType, body: Buffer.from(file) } : { status: 404 });
+    });
+    const course = await context.newPage();
+    await course.goto(`${baseURL}/lms/course.html`);
+    await course.addScriptTag({ path: 'node_modules/scorm-again/dist/scorm12.min.js' });
+    await course.evaluate((data) => {
+      const platform = window as unknown as Platform;
+      platform.API = new platform.Scorm12API({ logLevel: 5 });
+      platform.API.loadFromJSON(data, 'cmi');
+      platform.calls = [];
+      for (const call of ['LMSInitialize', 'LMSFinish']) platform.API.on(call, () => platform.calls.push(call));
+      document.body.innerHTML = '<iframe src="index.html" width="1400" height="860"></iframe>';
+    }, cmi);
+    await act(course.frameLocator('iframe'));
+    await course.evaluate(() => document.querySelector('iframe')?.remove());
+    const { kept, calls } = await course.evaluate(() => {
+      const { API, calls: all } = window as unknown as Platform;
+      return { kept: JSON.stringify(API.cmi), calls: all };
+    });
+    await context.close();
+    expect(calls).toEqual(['LMSInitialize', 'LMSFinish']);
+    return JSON.parse(kept) as { suspend_data: string; core: Record<string, unknown> };
+  }
+
+  const student = { student_id: '7', student_name: '李, Zoë <b>' };
+  const left = await visit({ core: { ...student, entry: 'ab-initio' } }, async (frame) => {
+    await expect(frame.getByText('李, Zoë <b>')).toBeVisible();
+    await solveTwoLeaders(frame);
+    await expect(frame.getByText('Your score is 50%.')).toBeVisible();
+    await expect(frame.getByText('Your course has your score.')).toBeVisible();
+  });
+  expect(left.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend', score: { raw: '50' } });
+  expect(left.suspend_data.length).toBeLessThanOrEqual(4096);
+  const core = { ...student, entry: 'resume', lesson_status: 'incomplete' };
+  const ended = await visit({ core, suspend_data: left.suspend_data }, async (frame) => {
+    await expect(button(frame, /^Two leaders at once .* Solved$/)).toBeVisible();
+    await answerCase(frame, /Write to disk before you answer/);
+    await button(frame, 'Finish').click();
+    await expect(frame.getByText('Finished.')).toBeVisible();
+  });
+  expect(ended.core).toMatchObject({ lesson_status: 'passed', exit: '', score: { raw: '100' } });
+});

@@ -1,0 +1,45 @@
+// Grades a generated class with twelve tasks, as a Moodle and as a Canvas download, and fails unless all that was planted
+// is found. The memory is that of the whole process, which has also generated the class.
+
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gradeClass } from '../../cli/course.ts';
+import { readRoster } from '../../scenes/course/roster.ts';
+import { gradebookCsv } from '../../scenes/course/tables.ts';
+import { assignmentWith, classZip, generateClass, misjudged, RULES } from '../fixtures/class.ts';
+import { timed, type Figure } from './figures.ts';
+
+const TASKS = [
+  ...['two-leaders', 'no-winner', 'lose-a-write'].map((challenge) => ({ challenge })),
+  ...Object.keys(RULES).map((rule) => ({ rule })),
+  ...['elect', 'who-can-win', 'write-done', 'power-cut', 'split-vote', 'two-stores', 'case-lost-write'].map(
+    (lesson) => ({ lesson }),
+  ),
+];
+
+export async function measureClass(): Promise<Figure[]> {
+  const size = Number(process.env['LOOM_STUDENTS'] ?? 300);
+  const assignment = assignmentWith(TASKS);
+  const students = await generateClass(assignment, { size, every: 7 });
+  const roster = readRoster(students.map(({ name }) => name).join('\n'));
+  const folder = mkdtempSync(join(tmpdir(), 'loom-class-'));
+  const planted = students.filter(({ fate }) => fate !== null).length;
+  const figures: Figure[] = [{ name: `${size} students, planted and found`, value: planted, unit: 'faults' }];
+  try {
+    for (const platform of ['moodle', 'canvas'] as const) {
+      const zip = join(folder, `${platform}.zip`);
+      writeFileSync(zip, classZip(students, platform));
+      const { thread } = await timed(async () => {
+        const book = await gradeClass(assignment, zip, roster);
+        writeFileSync(join(folder, 'grades.csv'), gradebookCsv(book));
+        const wrong = misjudged(book, students);
+        if (wrong.length > 0) throw new Error(`Misjudged:\n${wrong.join('\n')}`);
+      });
+      figures.push({ name: `grading the ${platform} zip, processor time`, value: thread / 1000, unit: 's' });
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+  return [...figures, { name: 'peak memory', value: process.resourceUsage().maxRSS / 1024, unit: 'MiB' }];
+}
