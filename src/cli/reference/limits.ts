@@ -22,6 +22,7 @@ import {
   TRANSACTIONS_KEPT,
   VERSIONS_KEPT,
 } from '../../projections/state/mvcc.ts';
+import { TASKS_MAX } from '../../scenes/course/assignment.ts';
 import { LONGEST as GRADED_MAX } from '../../scenes/grade.ts';
 import { NAME_MAX } from '../../scenes/hand-in.ts';
 import { TRIAL_KEYS_MAX, TRIAL_REGIONS_MAX } from '../../scenes/range-or-hash.ts';
@@ -67,7 +68,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Lines in a script': countText(LINES_MAX),
     'Virtual time of a script that the page opens': time(SCRIPT_TIME_MAX),
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
-    'A link with a lesson that Loom makes': characters(SCENE_LINK_MAX),
+    'A link with a lesson or an assignment that Loom makes': characters(SCENE_LINK_MAX),
     'A link that Loom opens': characters(LINK_LENGTH_MAX),
   },
   Lessons: {
@@ -80,6 +81,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'One wait in a scene': time(LONGEST_WAIT),
     'Virtual time of a graded attempt': time(GRADED_MAX),
     'A name in a hand-in. Longer ones are cut': characters(NAME_MAX),
+    'Tasks in an assignment': countText(TASKS_MAX),
     'Your own lessons in one browser': countText(input.OWN_LESSONS_MAX),
   },
 };
