@@ -9,7 +9,13 @@ import { expect, test, type FrameLocator, type Page } from 'playwright/test';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { writeAssignmentLink } from '../src/scenes/course/assignment-link.ts';
 import { writeAssignmentText } from '../src/scenes/course/assignment-text.ts';
-import { assignmentWith, classZip, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
+import {
+  assignmentWith,
+  classZip,
+  generateClass,
+  linkOf,
+  RULES,
+} from '../src/testing/fixtures/class.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
@@ -17,7 +23,8 @@ import { shootThemes, takesShots } from './support/shots.ts';
 test.use({ storageState: { cookies: [], origins: [] } });
 
 const fast = '/?host=one&storage=memory';
-const button = (within: Page | FrameLocator, name: string | RegExp) => within.getByRole('button', { name });
+const button = (within: Page | FrameLocator, name: string | RegExp) =>
+  within.getByRole('button', { name });
 const fileOf = (name: string, content: string | Uint8Array) => ({
   name,
   mimeType: 'application/octet-stream',
@@ -33,7 +40,11 @@ async function download(page: Page, name: string): Promise<Buffer> {
 async function look(page: Page, name: string): Promise<void> {
   expect(await axeFindings(page)).toEqual([]);
   if (!takesShots) return;
-  for (const [width, height] of [[1280, 720], [390, 844], [1440, 900]] as const) {
+  for (const [width, height] of [
+    [1280, 720],
+    [390, 844],
+    [1440, 900],
+  ] as const) {
     await page.setViewportSize({ width, height });
     await shootThemes(page, `${name}-${width}`);
   }
@@ -53,7 +64,8 @@ async function solveTwoLeaders(within: Page | FrameLocator): Promise<void> {
 async function answerCase(within: Page | FrameLocator, option: RegExp): Promise<void> {
   await button(within, /^The case of the missing write/).click();
   await expect(async () => {
-    if (await within.locator('.scene-next').isVisible()) await within.locator('.scene-next').click({ timeout: 1000 });
+    if (await within.locator('.scene-next').isVisible())
+      await within.locator('.scene-next').click({ timeout: 1000 });
     await expect(button(within, option)).toBeVisible({ timeout: 500 });
   }).toPass();
   await button(within, option).click();
@@ -75,7 +87,9 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await look(page, 'assignments');
 
   const student = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-  await student.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
+  await student.addInitScript(() =>
+    Object.defineProperty(navigator, 'clipboard', { value: undefined }),
+  );
   await student.goto(link);
   await student.getByLabel('Your name').fill('O\'Brien, "Bo"');
   await button(student, 'Start').click();
@@ -84,7 +98,10 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await answerCase(student, /Write to disk before you answer/);
   await expect(button(student, /0 of 1 right$/)).toBeVisible();
   await button(student, /^Who gets a vote/).click();
-  await student.getByRole('textbox').first().fill(RULES['vote']?.[1] ?? '');
+  await student
+    .getByRole('textbox')
+    .first()
+    .fill(RULES['vote']?.[1] ?? '');
   await button(student, 'Test my rule').click();
   await expect(button(student, 'Fix the rule')).toBeVisible({ timeout: 120_000 });
   await button(student, 'Assignment').click();
@@ -96,13 +113,17 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await student.close();
 
   await page.goto(handedIn);
-  await expect(page.getByRole('heading', { name: 'Everything is checked.' })).toBeVisible({ timeout: 120_000 });
+  await expect(page.getByRole('heading', { name: 'Everything is checked.' })).toBeVisible({
+    timeout: 120_000,
+  });
   await button(page, /unsafe$/).click();
   await expect(page.getByRole('dialog')).toContainText('index >= myIndex');
   await page.keyboard.press('Escape');
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog')).toContainText('The right answer: Write to disk before you answer');
+  await expect(page.getByRole('dialog')).toContainText(
+    'The right answer: Write to disk before you answer',
+  );
   await page.keyboard.press('Escape');
   await button(page, /2 actions$/).click();
   await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
@@ -113,7 +134,9 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
 test.describe('with a touch screen', () => {
   test.use({ hasTouch: true });
 
-  test('the gradebook finds what was planted, and saves what `loom grade` writes', async ({ page }) => {
+  test('the gradebook finds what was planted, and saves what `loom grade` writes', async ({
+    page,
+  }) => {
     const week = assignmentWith([
       ...['two-leaders', 'lose-a-write', 'no-winner'].map((challenge) => ({ challenge })),
       ...['who-can-win', 'write-done', 'elect', 'case-lost-write'].map((lesson) => ({ lesson })),
@@ -132,37 +155,67 @@ test.describe('with a touch screen', () => {
     await button(page, 'Add the roster').click();
     await page.getByRole('dialog').getByRole('textbox').fill(given['roster.txt']);
     await button(page, 'Keep the roster').click();
-    await page.locator('main input[type=file]').setInputFiles(fileOf('class.zip', given['class.zip']));
-    await expect(page.getByRole('heading', { name: 'Seven things need a look.' })).toBeVisible({ timeout: 120_000 });
+    await page
+      .locator('main input[type=file]')
+      .setInputFiles(fileOf('class.zip', given['class.zip']));
+    await expect(page.getByRole('heading', { name: 'Seven things need a look.' })).toBeVisible({
+      timeout: 120_000,
+    });
     await expect(page.getByText('Liam hasn’t handed in anything.')).toBeVisible();
 
     const folder = mkdtempSync(join(tmpdir(), 'loom-homework-'));
     const at = (name: string) => join(folder, name);
     for (const [name, content] of Object.entries(given)) writeFileSync(at(name), content);
-    const args = [at('week.yaml'), at('class.zip'), '--roster', at('roster.txt'), '--out', at('out.csv')];
-    execFileSync(process.execPath, ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', ...args], { stdio: 'pipe' });
-    expect(`${await download(page, 'Save as a table (CSV)')}`).toBe(readFileSync(at('out.csv'), 'utf8'));
+    const args = [
+      at('week.yaml'),
+      at('class.zip'),
+      '--roster',
+      at('roster.txt'),
+      '--out',
+      at('out.csv'),
+    ];
+    execFileSync(
+      process.execPath,
+      ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', ...args],
+      { stdio: 'pipe' },
+    );
+    expect(`${await download(page, 'Save as a table (CSV)')}`).toBe(
+      readFileSync(at('out.csv'), 'utf8'),
+    );
     rmSync(folder, { recursive: true });
 
     await page.locator('main input[type=file]').setInputFiles(fileOf('late.txt', benji));
     await expect(page.getByRole('heading', { name: 'Eight things need a look.' })).toBeVisible();
     await look(page, 'gradebook');
     await button(page, 'Who can be elected?').click();
-    await expect(page.getByRole('dialog').getByRole('row', { name: /\(right\)/ }).first()).toBeVisible();
+    await expect(
+      page
+        .getByRole('dialog')
+        .getByRole('row', { name: /\(right\)/ })
+        .first(),
+    ).toBeVisible();
     await look(page, 'class-answers');
     await page.keyboard.press('Escape');
     await page.setViewportSize({ width: 390, height: 844 });
     await button(page, /^This is Liam/).tap();
     await expect(page.getByRole('heading', { name: 'Seven things need a look.' })).toBeVisible();
     await page.getByText('Zoë 李', { exact: true }).tap();
-    await button(page, /right$/).first().tap();
+    await button(page, /right$/)
+      .first()
+      .tap();
     await expect(page.getByRole('dialog')).toContainText('Answers are self-reported.');
   });
 });
 
-test('an unsolved attempt is handed in, and an author who opens the class link keeps the solution', async ({ page }) => {
-  await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
-  await page.route('**/mine.json', (route) => route.fulfill({ body: JSON.stringify({ ...twoLeaders, id: 'mine' }) }));
+test('an unsolved attempt is handed in, and an author who opens the class link keeps the solution', async ({
+  page,
+}) => {
+  await page.addInitScript(() =>
+    Object.defineProperty(navigator, 'clipboard', { value: undefined }),
+  );
+  await page.route('**/mine.json', (route) =>
+    route.fulfill({ body: JSON.stringify({ ...twoLeaders, id: 'mine' }) }),
+  );
   await page.goto(`${fast}&scene=mine.json`);
   await expect(page).toHaveURL(/#s=1\./);
   await page.goto(`${fast}&again${new URL(page.url()).hash}`);
@@ -193,25 +246,48 @@ test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
 });
 
 interface Platform {
-  API: { cmi: { toJSON(): object }; loadFromJSON(data: object, at: string): void; on(event: string, run: () => void): void };
+  API: {
+    cmi: { toJSON(): object };
+    loadFromJSON(data: object, at: string): void;
+    on(event: string, run: () => void): void;
+  };
   Scorm12API: new (settings: object) => Platform['API'];
   calls: string[];
 }
 
-const TYPES: Readonly<Record<string, string>> = { html: 'text/html', js: 'text/javascript', css: 'text/css' };
+const TYPES: Readonly<Record<string, string>> = {
+  html: 'text/html',
+  js: 'text/javascript',
+  css: 'text/css',
+};
 
-test('the SCORM package starts, is left, resumes and finishes in an independent runtime', async ({ page, browser, baseURL }) => {
+test('the SCORM package starts, is left, resumes and finishes in an independent runtime', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
   const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
-  const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }], { title, pass: 70 });
+  const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }], {
+    title,
+    pass: 70,
+  });
   await page.goto(fast);
   await button(page, 'Lessons').click();
   await button(page, /^Assignments/).click();
-  await page.locator('input[type=file]').setInputFiles(fileOf('week.yaml', writeAssignmentText(week)));
+  await page
+    .locator('input[type=file]')
+    .setInputFiles(fileOf('week.yaml', writeAssignmentText(week)));
   const files = unzipSync(await download(page, 'Save a SCORM package'));
-  const manifest = await page.evaluate((xml) => {
-    const parsed = new DOMParser().parseFromString(xml, 'text/xml');
-    return [parsed.querySelector('item title')?.textContent, parsed.querySelector('resource')?.getAttribute('href')];
-  }, strFromU8(files['imsmanifest.xml'] ?? new Uint8Array()));
+  const manifest = await page.evaluate(
+    (xml) => {
+      const parsed = new DOMParser().parseFromString(xml, 'text/xml');
+      return [
+        parsed.querySelector('item title')?.textContent,
+        parsed.querySelector('resource')?.getAttribute('href'),
+      ];
+    },
+    strFromU8(files['imsmanifest.xml'] ?? new Uint8Array()),
+  );
   expect(manifest).toEqual([title, 'index.html']);
   await page.close();
 
@@ -232,7 +308,8 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
       platform.API = new platform.Scorm12API({ logLevel: 5 });
       platform.API.loadFromJSON(data, 'cmi');
       platform.calls = [];
-      for (const call of ['LMSInitialize', 'LMSFinish']) platform.API.on(call, () => platform.calls.push(call));
+      for (const call of ['LMSInitialize', 'LMSFinish'])
+        platform.API.on(call, () => platform.calls.push(call));
       document.body.innerHTML = '<iframe src="index.html" width="1400" height="860"></iframe>';
     }, cmi);
     await act(course.frameLocator('iframe'));
@@ -253,7 +330,11 @@ test('the SCORM package starts, is left, resumes and finishes in an independent 
     await expect(frame.getByText('Your score is 50%.')).toBeVisible();
     await expect(frame.getByText('Your course has your score.')).toBeVisible();
   });
-  expect(left.core).toMatchObject({ lesson_status: 'incomplete', exit: 'suspend', score: { raw: '50' } });
+  expect(left.core).toMatchObject({
+    lesson_status: 'incomplete',
+    exit: 'suspend',
+    score: { raw: '50' },
+  });
   expect(left.suspend_data.length).toBeLessThanOrEqual(4096);
   const core = { ...student, entry: 'resume', lesson_status: 'incomplete' };
   const ended = await visit({ core, suspend_data: left.suspend_data }, async (frame) => {

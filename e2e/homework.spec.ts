@@ -9,7 +9,9 @@ import { expect, test } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({ page }) => {
+test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
+  page,
+}) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
   const made = writeAssignmentLink(week);
   await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
@@ -32,14 +34,24 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
 
   await page.getByRole('button', { name: 'All lessons' }).click();
   await page.getByRole('button', { name: /^Gradebook/ }).click();
-  const file = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await page.locator('input[type=file]').setInputFiles(file('week.yaml', writeAssignmentText(week)));
+  const file = (name: string, text: string) => ({
+    name,
+    mimeType: 'text/plain',
+    buffer: Buffer.from(text),
+  });
+  await page
+    .locator('input[type=file]')
+    .setInputFiles(file('week.yaml', writeAssignmentText(week)));
   await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
   await page
     .locator('input[type=file]')
     .setInputFiles([file('a.json', work), file('b.json', work.replace('<b>Zoë 李', '=1+1'))]);
   await expect(page.getByRole('heading', { name: 'One thing needs a look.' })).toBeVisible();
-  await expect(page.getByRole('row', { name: /^<b>Zoë 李 solved, 2 actions missing 1$/ })).toBeVisible();
-  await expect(page.getByRole('row', { name: /^=1\+1 1 copied from <b>Zoë 李 missing 0$/ })).toBeVisible();
+  await expect(
+    page.getByRole('row', { name: /^<b>Zoë 李 solved, 2 actions missing 1$/ }),
+  ).toBeVisible();
+  await expect(
+    page.getByRole('row', { name: /^=1\+1 1 copied from <b>Zoë 李 missing 0$/ }),
+  ).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
 });

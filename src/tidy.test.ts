@@ -18,7 +18,10 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: ['projections', 'sim', 'tikv', 'base'],
     packages: ['fflate', 'valibot', 'papaparse', 'postal-mime', 'entities'],
   },
-  scenes: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: ['yaml', 'valibot', 'fflate'] },
+  scenes: {
+    below: ['lab', 'projections', 'sim', 'tikv', 'base'],
+    packages: ['yaml', 'valibot', 'fflate'],
+  },
   storm: { below: ['lab', 'projections', 'sim', 'tikv', 'base'], packages: [] },
   exercises: {
     below: ['storm', 'scenes', 'lab', 'projections', 'sim', 'tikv', 'base'],

@@ -16,7 +16,11 @@ import { LIBRARY } from '../lessons/library.ts';
 import { revisionOf } from '../scenes/challenge-revision.ts';
 import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
-import { isStudentsCopy, type Assignment, type ChallengeTask } from '../scenes/course/assignment.ts';
+import {
+  isStudentsCopy,
+  type Assignment,
+  type ChallengeTask,
+} from '../scenes/course/assignment.ts';
 import { checkTask } from '../scenes/course/check-assignment.ts';
 import { entryOf } from '../scenes/course/entry.ts';
 import { gradebookOf, type Marked } from '../scenes/course/gradebook.ts';
@@ -29,7 +33,14 @@ import { gradebookCsv, tallyOf } from '../scenes/course/tables.ts';
 import { readWork, type Work } from '../scenes/course/work.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readSceneLink, writeSceneLink } from '../scenes/scene-link.ts';
-import { assignmentWith, classZip, generateClass, linkOf, misjudged, type Student } from '../testing/fixtures/class.ts';
+import {
+  assignmentWith,
+  classZip,
+  generateClass,
+  linkOf,
+  misjudged,
+  type Student,
+} from '../testing/fixtures/class.ts';
 import { gradeAnything, gradeClass } from './course.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
@@ -57,10 +68,16 @@ beforeAll(async () => {
   zoe = read.work;
 });
 
-async function marked(assignment: Assignment, texts: Record<string, string>, judges = judgesOf(__BUILD_ID__)) {
+async function marked(
+  assignment: Assignment,
+  texts: Record<string, string>,
+  judges = judgesOf(__BUILD_ID__),
+) {
   const marker = new Marker(assignment, LIBRARY, judges);
   const entries: Marked[] = [];
-  for await (const submission of collect(Object.entries(texts).map(([path, text]) => ({ path, text })))) {
+  for await (const submission of collect(
+    Object.entries(texts).map(([path, text]) => ({ path, text })),
+  )) {
     const { entry, work } = entryOf(submission, assignment);
     entries.push({ ...entry, marks: work === null ? {} : await marker.mark(work) });
   }
@@ -73,9 +90,18 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
   const ask = must(caseLostWrite.script.at(-1), 'a step');
   const secrets = [
     ...['"solution"', '"wrong"', ...solution.flat(), ...because.map(({ text }) => text)],
-    ...[ask.ask?.answer, ask.ask?.rule, ask.title, ask.say, ask.expect?.[0], ask.ask?.options[0]?.why],
+    ...[
+      ask.ask?.answer,
+      ask.ask?.rule,
+      ask.title,
+      ask.say,
+      ask.expect?.[0],
+      ask.ask?.options[0]?.why,
+    ],
   ].map((secret) => must(secret as string, 'a secret'));
-  const links = [writeAssignmentLink(own), writeSceneLink(scene)].map((made) => (made.ok ? made.fragment : ''));
+  const links = [writeAssignmentLink(own), writeSceneLink(scene)].map((made) =>
+    made.ok ? made.fragment : '',
+  );
   for (const link of links) {
     const text = JSON.stringify(readBody(link.slice(3), ''));
     expect(text).toContain(scene.challenge?.task);
@@ -84,19 +110,25 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
   const single = readSceneLink(links[1] ?? '');
   expect(single.ok && revisionOf(single.scene)).toBe(revisionOf(scene));
   const read = readAssignmentBody(`${links[0]?.slice(3)}.`, LIBRARY);
-  if (!read.ok || read.assignment.tasks[1]?.kind !== 'lesson') throw new Error('The link does not open.');
+  if (!read.ok || read.assignment.tasks[1]?.kind !== 'lesson')
+    throw new Error('The link does not open.');
   expect(isStudentsCopy(read.assignment)).toBe(true);
   const { steps } = await playScene(read.assignment.tasks[1].scene);
   expect(steps.at(-1)).toMatchObject({ ok: true, id: 'who', answer: null });
 });
 
 test('the teacher’s file reads back whole, and a mistake in it is named with its line', () => {
-  expect(readAssignmentText(writeAssignmentText(own), LIBRARY)).toEqual({ ok: true, assignment: own });
+  expect(readAssignmentText(writeAssignmentText(own), LIBRARY)).toEqual({
+    ok: true,
+    assignment: own,
+  });
   const reasonOf = (rest: string) => {
     const read = readAssignmentText(`format: loom-assignment/1\nid: a\n${rest}`, LIBRARY);
     return read.ok ? '' : read.reason;
   };
-  expect(reasonOf('title: A\ntasks:\n  - challenge: stop-write')).toMatch(/^Line 5, .*Did you mean stop-writes\?/);
+  expect(reasonOf('title: A\ntasks:\n  - challenge: stop-write')).toMatch(
+    /^Line 5, .*Did you mean stop-writes\?/,
+  );
   expect(reasonOf('title: A\ntask: []')).toMatch(/^Line 4, .*Did you mean tasks\?/);
   expect(reasonOf('title: Week 1: votes')).toMatch(/^Line 3, .*must be in quotes/);
   expect(reasonOf('title: Week #1')).toMatch(/# starts a comment/);
@@ -107,7 +139,7 @@ test('the teacher’s file reads back whole, and a mistake in it is named with i
 test('a seed follows from the name, however it is spelled, and never changes', () => {
   const seedOf = (name: string) => seedFor(week, challengeOf(week), name);
   expect(nameKey(' O’BRIEN,  Zoë ')).toBe('obrien zoe');
-  expect(seedOf('Zoe O\'Brien')).toBe(seedOf('O’Brien, Zoë'));
+  expect(seedOf("Zoe O'Brien")).toBe(seedOf('O’Brien, Zoë'));
   expect(new Set(['李明', '王芳', 'कमल', 'कमला', '!', '?'].map(seedOf)).size).toBe(6);
   expect(seedOf('Ann Lee')).toBe(0);
 });
@@ -123,33 +155,45 @@ test('a challenge whose solution depends on the seed is told to fix it', async (
   expect(await checkTask(week, { ...lucky, seed: 'fixed' })).toMatchObject([{ ok: true }]);
 });
 
-test.each(['moodle', 'canvas'] as const)('in a %s download all that was planted is found', async (platform) => {
-  const roster = readRoster(students.map(({ name }) => name).join('\r\n'));
-  const book = await gradeClass(week, saved('class.zip', classZip(students, platform)), roster);
-  expect(misjudged(book, students)).toEqual([]);
-  expect(book.looks.map(({ title }) => title)).toEqual([
-    'Elena handed in Zoë’s work',
-    'Femi’s run has Zoë’s seed',
-    'Grace’s run was edited',
-    'Hugo’s link is cut off',
-    'Ines’s hand-in is damaged',
-    'Jonah sent a picture',
-    'Kavya signed as “nick10”',
-  ]);
-});
+test.each(['moodle', 'canvas'] as const)(
+  'in a %s download all that was planted is found',
+  async (platform) => {
+    const roster = readRoster(students.map(({ name }) => name).join('\r\n'));
+    const book = await gradeClass(week, saved('class.zip', classZip(students, platform)), roster);
+    expect(misjudged(book, students)).toEqual([]);
+    expect(book.looks.map(({ title }) => title)).toEqual([
+      'Elena handed in Zoë’s work',
+      'Femi’s run has Zoë’s seed',
+      'Grace’s run was edited',
+      'Hugo’s link is cut off',
+      'Ines’s hand-in is damaged',
+      'Jonah sent a picture',
+      'Kavya signed as “nick10”',
+    ]);
+  },
+);
 
 test('`grade` prints plain CSV, and writes one for Excel in which names stay text', async () => {
   let printed = '';
-  vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((printed += String(text))));
+  vi.spyOn(process.stdout, 'write').mockImplementation((text) =>
+    Boolean((printed += String(text))),
+  );
   vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
   const zip = saved('four.zip', classZip(students.slice(0, 4), 'moodle'));
-  await gradeAnything([saved('week.yaml', writeAssignmentText(week)), zip, '--out', join(folder, 'out.csv')]);
+  await gradeAnything([
+    saved('week.yaml', writeAssignmentText(week)),
+    zip,
+    '--out',
+    join(folder, 'out.csv'),
+  ]);
   expect(printed).toMatch(/^name,result,goals,rule,actions,hints,same run as,note,file,task\r\n/);
   const csv = readFileSync(join(folder, 'out.csv'), 'utf8');
   expect(csv).toMatch(/^\uFEFFname,solved,score \(%\),/);
-  expect(readTable(csv).slice(1).map(({ cells }) => cells.slice(0, 3))).toEqual(
-    ['<b>', "'=1+1", 'O\'Brien, "Bo"', 'Zoë 李'].map((name) => [name, '2', '100']),
-  );
+  expect(
+    readTable(csv)
+      .slice(1)
+      .map(({ cells }) => cells.slice(0, 3)),
+  ).toEqual(['<b>', "'=1+1", 'O\'Brien, "Bo"', 'Zoë 李'].map((name) => [name, '2', '100']));
 });
 
 test('equal runs, strangers and namesakes are shown to the teacher, who decides', async () => {
@@ -166,7 +210,9 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
     'Max Roth_7_assignsubmission_file/e.txt': empty('Chloe Dubois'),
     'f.txt': linkOf({ ...zoe, assignment: 'week-2' }),
   });
-  const roster = readRoster('Class of 2026\nFirst name;Last name\nChloe;Dubois\nHugo;Martin\nBen;Sato\nAnn;Lee\nAnn;Lee');
+  const roster = readRoster(
+    'Class of 2026\nFirst name;Last name\nChloe;Dubois\nHugo;Martin\nBen;Sato\nAnn;Lee\nAnn;Lee',
+  );
   const book = gradebookOf(fixed, entries, roster);
   expect(book.looks.map(({ title }) => title)).toEqual([
     'Chloe and Hugo have the same run',
@@ -175,7 +221,9 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
     'Who is “Max Roth”?',
     'Who is “Zoë 李”?',
   ]);
-  expect(gradebookCsv(book)).toMatch(/Chloe Dubois,1,100,100,Solved: \d actions?; same run as Hugo Martin/);
+  expect(gradebookCsv(book)).toMatch(
+    /Chloe Dubois,1,100,100,Solved: \d actions?; same run as Hugo Martin/,
+  );
   expect(gradebookCsv(book)).toContain('This is a hand-in for the assignment week-2.');
   const { key, suggestion } = must(book.waiting[0]?.unknown, 'an unknown name');
   expect(suggestion).toBe('Ben Sato');
@@ -186,7 +234,9 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
 test('equal rules are judged once, and answers are counted for each question', async () => {
   const mixed = assignmentWith([{ rule: 1 }, { lesson: 'case-lost-write' }]);
   const rule = vi.fn<Judges['rule']>(async (id, text) =>
-    text.includes('myindex') ? judgesOf('').rule(id, text) : { isRight: false, words: 'unsafe', note: '' },
+    text.includes('myindex')
+      ? judgesOf('').rule(id, text)
+      : { isRight: false, words: 'unsafe', note: '' },
   );
   const linkWith = (by: string, text: string, who: string | null) =>
     linkOf({
@@ -196,8 +246,16 @@ test('equal rules are judged once, and answers are counted for each question', a
         'lesson:case-lost-write': { kind: 'lesson', answers: { who } },
       },
     });
-  const links = [linkWith('A', 'index >= myIndex', 'disk'), linkWith('B', 'index>=myIndex', '=1+1'), linkWith('C', 'myindex > 1', null)];
-  const book = gradebookOf(mixed, await marked(mixed, { pasted: links.join('\n') }, { ...judgesOf(''), rule }), []);
+  const links = [
+    linkWith('A', 'index >= myIndex', 'disk'),
+    linkWith('B', 'index>=myIndex', '=1+1'),
+    linkWith('C', 'myindex > 1', null),
+  ];
+  const book = gradebookOf(
+    mixed,
+    await marked(mixed, { pasted: links.join('\n') }, { ...judgesOf(''), rule }),
+    [],
+  );
   expect(rule).toHaveBeenCalledTimes(2);
   expect(book.rows.map(({ cells }) => cells.map(({ best }) => best?.mark.words).join())).toEqual([
     'unsafe,1 of 1 right',
@@ -206,7 +264,9 @@ test('equal rules are judged once, and answers are counted for each question', a
   ]);
   const lesson = mixed.tasks[1] as ChallengeTask;
   const [question] = await questionsOf(lesson.scene);
-  expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([0, 1, 0, 1, 1]);
+  expect(tallyOf(book, lesson, must(question, 'a question')).map(({ count }) => count)).toEqual([
+    0, 1, 0, 1, 1,
+  ]);
 });
 
 test('a sheet that is too long for a platform loses runs, but never the score', () => {
@@ -222,13 +282,23 @@ test('a sheet that is too long for a platform loses runs, but never the score', 
 });
 
 test('a SCORM package lists its files, keeps a title as text, and has no solution', async () => {
-  const page: Record<string, string> = { 'files.json': '["assets/a.js"]', 'index.html': '<head></head>' };
+  const page: Record<string, string> = {
+    'files.json': '["assets/a.js"]',
+    'index.html': '<head></head>',
+  };
   const title = '=1+1 <b> O\'Brien, "Bo" & Zoë 李';
-  const files = unzipSync(await scormPackage({ ...own, title }, (path) => strToU8(page[path] ?? '')));
+  const files = unzipSync(
+    await scormPackage({ ...own, title }, (path) => strToU8(page[path] ?? '')),
+  );
   const textOf = (path: string) => strFromU8(must(files[path], path));
   const manifest = textOf('imsmanifest.xml');
-  expect(manifest).toContain('<title>=1+1 &#60;b&#62; O&#39;Brien, &#34;Bo&#34; &#38; Zoë 李</title>');
-  expect(['imsmanifest.xml', ...[...manifest.matchAll(/<file href="(.*?)"/g)].map(([, path]) => path)]).toEqual(Object.keys(files));
+  expect(manifest).toContain(
+    '<title>=1+1 &#60;b&#62; O&#39;Brien, &#34;Bo&#34; &#38; Zoë 李</title>',
+  );
+  expect([
+    'imsmanifest.xml',
+    ...[...manifest.matchAll(/<file href="(.*?)"/g)].map(([, path]) => path),
+  ]).toEqual(Object.keys(files));
   const body = /content="(.*?)"/.exec(textOf('index.html'))?.[1] ?? '';
   expect(readAssignmentBody(body, LIBRARY)).toMatchObject({ assignment: { title } });
   expect(JSON.stringify(readBody(body, ''))).not.toContain('"solution"');

@@ -91,7 +91,10 @@ async function checkTasks(
     }
   }
   if (wrong.length === 0) return;
-  throw new ExitError(1, print ? `${plural(wrong.length, 'thing is', 'things are')} wrong.` : wrong.join('\n'));
+  throw new ExitError(
+    1,
+    print ? `${plural(wrong.length, 'thing is', 'things are')} wrong.` : wrong.join('\n'),
+  );
 }
 
 /** `loom check`, for assignments and scenes in any mix. */
@@ -112,7 +115,11 @@ export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster F
   --roster FILE   tries the solutions with the seeds of exactly these students`;
 
 export async function printLink(args: readonly string[]): Promise<void> {
-  const { name, page = '', roster } = readOptions(
+  const {
+    name,
+    page = '',
+    roster,
+  } = readOptions(
     args,
     { page: { type: 'string' }, roster: { type: 'string' } },
     { usage: ASSIGN_USAGE, which: 'The assignment is missing.' },
@@ -173,7 +180,13 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const [name = '', place = '', more] = loose.positionals;
   const { out, roster, ...unknown } = loose.values;
   if (!isAssignment(name) && roster === undefined) return gradeFolder(args);
-  if (place === '' || more !== undefined || Object.keys(unknown).length > 0 || typeof out === 'boolean' || typeof roster === 'boolean')
+  if (
+    place === '' ||
+    more !== undefined ||
+    Object.keys(unknown).length > 0 ||
+    typeof out === 'boolean' ||
+    typeof roster === 'boolean'
+  )
     throw new ExitError(2, 'Write: grade ASSIGNMENT PATH [--roster FILE] [--out FILE]');
   const assignment = isAssignment(name) ? assignmentIn(name) : singleChallenge(name);
   if (out !== undefined && !existsSync(dirname(out)))
@@ -181,12 +194,16 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const book = await gradeClass(assignment, place, rosterIn(roster));
   process.stdout.write(resultsCsv(book));
   process.stderr.write(`${summaryLines(book).join('\n')}\n`);
-  if (out !== undefined) await orExit(() => writeFileSync(out, gradebookCsv(book)), `Cannot write ${out}`);
+  if (out !== undefined)
+    await orExit(() => writeFileSync(out, gradebookCsv(book)), `Cannot write ${out}`);
 }
 
 function singleChallenge(name: string): Assignment {
   const scene = sceneNamed(name);
   if (scene.challenge === null)
-    throw new ExitError(2, `${scene.id} has no challenge. To grade its questions, put it in an assignment.`);
+    throw new ExitError(
+      2,
+      `${scene.id} has no challenge. To grade its questions, put it in an assignment.`,
+    );
   return assignmentOfChallenge(scene, !LIBRARY.sceneIds.includes(name));
 }

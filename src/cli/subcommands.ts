@@ -2,7 +2,14 @@
 
 import { LOOM_VERSION } from '../browser/protocol/version.ts';
 import { helpText, verbOf } from '../lab/console/all.ts';
-import { ASSIGN_USAGE, checkAny, gradeAnything, printLink, SCORM_USAGE, writeScorm } from './course.ts';
+import {
+  ASSIGN_USAGE,
+  checkAny,
+  gradeAnything,
+  printLink,
+  SCORM_USAGE,
+  writeScorm,
+} from './course.ts';
 import { ExitError } from './exit-error.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
 import { runProgram, say, type Main } from './program.ts';

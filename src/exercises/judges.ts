@@ -5,7 +5,12 @@ import { gradeRun, questionsOf, type Judges } from '../scenes/course/marks.ts';
 import { findExercise } from './catalog.ts';
 import { judgeRule } from './referee.ts';
 
-const WORDS = { unsafe: 'unsafe', stuck: 'too strict', differs: 'differs', right: 'right' } as const;
+const WORDS = {
+  unsafe: 'unsafe',
+  stuck: 'too strict',
+  differs: 'differs',
+  right: 'right',
+} as const;
 
 export const judgesOf = (build: string): Judges => ({
   run: (scene, handIn) => gradeRun(scene, handIn, build),

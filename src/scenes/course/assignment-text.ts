@@ -14,7 +14,11 @@ import {
 } from './assignment.ts';
 
 /** Errors have a line and a column. Never throws for what is in the text. */
-export function readAssignmentText(text: string, library: Library, open?: OpenScene): AssignmentRead {
+export function readAssignmentText(
+  text: string,
+  library: Library,
+  open?: OpenScene,
+): AssignmentRead {
   const tooLarge = sizeProblem(text.length, SCENE_BYTES_MAX);
   if (tooLarge !== null) return refuse(tooLarge);
   const lines = new LineCounter();
@@ -33,7 +37,11 @@ export function readAssignmentText(text: string, library: Library, open?: OpenSc
           : `${error.message.slice(0, 200)}. An assignment must be valid YAML or JSON.`,
       );
     for (const field of ['title', 'about']) {
-      const node = document.get(field, true) as { type?: string; comment?: string; range: number[] };
+      const node = document.get(field, true) as {
+        type?: string;
+        comment?: string;
+        range: number[];
+      };
       if (isNode(node) && node.type === 'PLAIN' && /^\S/.test(node.comment ?? ''))
         return refuseAt(node.range[1] ?? 0, `# starts a comment. Put the ${field} in quotes.`);
     }

@@ -5,7 +5,13 @@ import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import type { Scene, ScenePath } from '../../lab/scene-format.ts';
-import { forStudents, hidesAnswers, lacksSolution, packScene, unpackScene } from '../for-students.ts';
+import {
+  forStudents,
+  hidesAnswers,
+  lacksSolution,
+  packScene,
+  unpackScene,
+} from '../for-students.ts';
 import { problemWords, readScene } from '../scene-reader.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
@@ -174,7 +180,9 @@ function readTask(
 ): Read<{ readonly task: Task }> {
   const [[kind, what] = [], more] = Object.entries(kinds);
   if (kind === undefined || more !== undefined)
-    return refuse('A task has exactly one of challenge, rule and lesson. Start each with a hyphen.');
+    return refuse(
+      'A task has exactly one of challenge, rule and lesson. Start each with a hyphen.',
+    );
   const read = kind === 'rule' ? readRule(what, library) : readSceneTask(what, library, open);
   if (!read.ok) return read;
   const { task } = read;
@@ -188,7 +196,8 @@ function readTask(
 function readRule(what: unknown, { rules }: Library): Read<{ readonly task: Task }> {
   const name = typeof what === 'string' ? what.toLowerCase() : '';
   const rule = typeof what === 'number' ? rules[what - 1] : rules.find(({ id }) => id === name);
-  if (rule !== undefined) return { ok: true, task: { kind: 'rule', id: rule.id, title: rule.title } };
+  if (rule !== undefined)
+    return { ok: true, task: { kind: 'rule', id: rule.id, title: rule.title } };
   return refuse(
     `There is no rule exercise of that name. Use one of: ${rules.map(({ id }) => id).join(', ')}.`,
   );

@@ -41,7 +41,8 @@ export function entryOf(
   const source = sourceWords({ path, place });
   const text = payload.kind === 'link' ? payload.link : payload.kind === 'file' ? payload.text : '';
   const read = payload.kind === 'none' ? refuse(payload.reason) : workIn(text, assignment);
-  if (read.ok) return { entry: { source, owner, by: read.work.by, problem: null }, work: read.work };
+  if (read.ok)
+    return { entry: { source, owner, by: read.work.by, problem: null }, work: read.work };
   const id = payload.kind === 'link' ? fieldOf(text, 'challenge') : '';
   const problem: Problem = {
     kind: 'isOther' in read ? 'other' : kindOf(payload.kind, read.reason),
@@ -99,7 +100,8 @@ function runIn(text: string, { tasks }: Assignment): Read<{ readonly work: Work 
 }
 
 function fieldOf(link: string, name: string): string {
-  const text = new RegExp(`^[^#]*?[?&]${name}=([^&#]*)`).exec(link)?.[1]?.replaceAll('+', ' ') ?? '';
+  const text =
+    new RegExp(`^[^#]*?[?&]${name}=([^&#]*)`).exec(link)?.[1]?.replaceAll('+', ' ') ?? '';
   try {
     return decodeURIComponent(text);
   } catch {

@@ -168,7 +168,8 @@ class Checker {
     if (row.notes.includes(note)) return;
     row.notes.push(note);
     // An unknown name is settled first.
-    if (row.unknown === null) this.#looks.push({ kind, number: 0, title, text, rows: [row], cells });
+    if (row.unknown === null)
+      this.#looks.push({ kind, number: 0, title, text, rows: [row], cells });
   }
 
   #takeProblem(row: Row, entry: Marked, { kind, reason, task }: Problem, hasWork: boolean): void {
@@ -176,7 +177,9 @@ class Checker {
     // A screenshot or an empty text beside a hand-in is worth a note, but nobody's time.
     if (hasWork && (kind === 'picture' || kind === 'nothing'))
       return void row.notes.push(`${entry.source}: ${reason}`);
-    const cells = row.cells.filter((cell) => (task === null ? !hasWork : keyOf(cell.task) === task));
+    const cells = row.cells.filter((cell) =>
+      task === null ? !hasWork : keyOf(cell.task) === task,
+    );
     for (const cell of cells) offer(cell, unreadable(words, reason), entry);
     return this.#raise(row, 'unreadable', cells, [`${this.short(row.name)}${says}`, reason]);
   }
@@ -192,7 +195,8 @@ class Checker {
     if (author !== undefined) {
       const note = `The hand-in has the name ${entry.by} on it, so it does not count.`;
       const words = `from ${this.short(author)}`;
-      for (const { cell } of marked) offer(cell, { state: 'copied', words, note, credit: 0 }, entry);
+      for (const { cell } of marked)
+        offer(cell, { state: 'copied', words, note, credit: 0 }, entry);
       const cells = marked.map(({ cell }) => cell);
       this.#raise(row, 'copied', cells, [`${name} handed in ${this.short(author)}’s work`, note]);
       return;
@@ -200,13 +204,22 @@ class Checker {
     // A user name or a mail address says nothing about how a student signs.
     const isComparable = entry.owner !== null && (hasRoster || row.name.includes(' '));
     if (signed.length === 0 && entry.by !== '' && isComparable)
-      this.#raise(row, 'other-name', [], [
-        `${name} signed as “${entry.by}”`,
-        'It counts. The seeds follow from that name, so check that it is theirs.',
-      ]);
+      this.#raise(
+        row,
+        'other-name',
+        [],
+        [
+          `${name} signed as “${entry.by}”`,
+          'It counts. The seeds follow from that name, so check that it is theirs.',
+        ],
+      );
     for (const { cell, mark } of marked) {
       const from = this.#ownerOfSeed(cell.task, mark);
-      offer(cell, from === undefined ? mark : { ...mark, words: `from ${this.short(from)}` }, entry);
+      offer(
+        cell,
+        from === undefined ? mark : { ...mark, words: `from ${this.short(from)}` },
+        entry,
+      );
       const run = mark.state === 'edited' ? null : (mark.grade?.run ?? null);
       const key = `${keyOf(cell.task)} ${run}`;
       if (run !== null)
@@ -257,7 +270,10 @@ class Checker {
     const cells = [...group.values()];
     const first = rows.slice(0, NAMED_MAX + 2).map(({ name }) => name);
     for (const [row, cell] of group)
-      cell.same = someOf(first.filter((name) => name !== row.name), rows.length - 1);
+      cell.same = someOf(
+        first.filter((name) => name !== row.name),
+        rows.length - 1,
+      );
     this.#looks.push({
       ...{ kind: 'same-run', number: 0, rows, cells },
       title: `${listed(someOf(first.map(this.short), rows.length))} have the same run`,

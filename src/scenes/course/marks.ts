@@ -9,7 +9,13 @@ import { goalWords, Grader, noteWords, type Grade } from '../grade.ts';
 import type { HandIn } from '../hand-in.ts';
 import { playScene } from '../play-scene.ts';
 import { sayText } from '../scene-words.ts';
-import { keyOf, type Assignment, type ChallengeTask, type Library, type Task } from './assignment.ts';
+import {
+  keyOf,
+  type Assignment,
+  type ChallengeTask,
+  type Library,
+  type Task,
+} from './assignment.ts';
 import { seededScene } from './names.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
@@ -75,7 +81,12 @@ export function sceneOfRun(
   by: string,
 ): Scene {
   const revisions = task.isOwn ? [] : library.revisions(task.id);
-  return seededScene(assignment, task, by, revisions.find((each) => revisionOf(each) === revision));
+  return seededScene(
+    assignment,
+    task,
+    by,
+    revisions.find((each) => revisionOf(each) === revision),
+  );
 }
 
 export const handInOf = ({ id }: Task, { hints, moment }: RunWork, by: string): HandIn => ({
@@ -161,7 +172,10 @@ export class Marker {
 
   /** Right rules look alike, so each text is judged once. */
   async #rule(id: string, { text, tries }: RuleWork): Promise<Mark> {
-    const key = `${id} ${text.replaceAll(/\s+/g, ' ').replaceAll(/\b (?=\W)|(?<=\W) \b/g, '').trim()}`;
+    const key = `${id} ${text
+      .replaceAll(/\s+/g, ' ')
+      .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
+      .trim()}`;
     const judging = this.#rules.get(key) ?? this.#judges.rule(id, text);
     this.#rules.set(key, judging);
     const { isRight, words, note } = await judging;
@@ -172,7 +186,9 @@ export class Marker {
 
   async #lesson(scene: Scene, { answers }: LessonWork): Promise<Mark> {
     const questions = await this.questions(scene);
-    const right = questions.filter(({ id, right }) => right !== null && answers[id] === right).length;
+    const right = questions.filter(
+      ({ id, right }) => right !== null && answers[id] === right,
+    ).length;
     return {
       state: right === questions.length ? 'solved' : 'attempted',
       words: `${right} of ${questions.length} right`,

@@ -18,8 +18,11 @@ const wordsOf = (name: string): string[] =>
 /** The same for `Zoë O’Brien` and `OBRIEN, Zoe`. */
 export const nameKey = (name: string): string => wordsOf(name).toSorted().join(' ') || name.trim();
 
-export const seedFor = ({ id }: Pick<Assignment, 'id'>, task: ChallengeTask, name: string): number =>
-  Number.parseInt(digestOf([id, task.id, nameKey(name)]).slice(0, 8), 16);
+export const seedFor = (
+  { id }: Pick<Assignment, 'id'>,
+  task: ChallengeTask,
+  name: string,
+): number => Number.parseInt(digestOf([id, task.id, nameKey(name)]).slice(0, 8), 16);
 
 /** The challenge as this student plays it. */
 export const seededScene = (
@@ -52,7 +55,9 @@ export class Names {
 
   /** More than one if students share the name. */
   find(name: string): string[] {
-    return [...(this.#exact.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? [])];
+    return [
+      ...(this.#exact.get(nameKey(name)) ?? this.#squashed.get(wordsOf(name).join('')) ?? []),
+    ];
   }
 
   /** The student whom an unknown name most likely means; null if there is no single best guess. */

@@ -75,7 +75,9 @@ export function summaryLines(book: Gradebook): string[] {
   return [
     `${counts}: ${plural(book.looks.length, 'thing needs', 'things need')} a look.`,
     ...book.looks.map(({ number, kind, title, text, rows: [row] }) =>
-      kind === 'unknown' && row ? `${number}. ${title} ${notesOf(row)}` : `${number}. ${title}. ${text}`,
+      kind === 'unknown' && row
+        ? `${number}. ${title} ${notesOf(row)}`
+        : `${number}. ${title}. ${text}`,
     ),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),
   ];

@@ -92,7 +92,11 @@ const Schema = v.object({
 
 /** One line, not too long. */
 export const tidyName = (name: string): string =>
-  name.trim().slice(0, NAME_MAX).replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ').trim();
+  name
+    .trim()
+    .slice(0, NAME_MAX)
+    .replaceAll(/[\s\p{Cc}\p{Cs}]+/gu, ' ')
+    .trim();
 
 /** Never throws for bad input. */
 export function readWork(data: unknown): Read<{ readonly work: Work }> {

@@ -13,9 +13,15 @@ import { timed, type Figure } from './figures.ts';
 const TASKS = [
   ...['two-leaders', 'no-winner', 'lose-a-write'].map((challenge) => ({ challenge })),
   ...Object.keys(RULES).map((rule) => ({ rule })),
-  ...['elect', 'who-can-win', 'write-done', 'power-cut', 'split-vote', 'two-stores', 'case-lost-write'].map(
-    (lesson) => ({ lesson }),
-  ),
+  ...[
+    'elect',
+    'who-can-win',
+    'write-done',
+    'power-cut',
+    'split-vote',
+    'two-stores',
+    'case-lost-write',
+  ].map((lesson) => ({ lesson })),
 ];
 
 export async function measureClass(): Promise<Figure[]> {
@@ -25,7 +31,9 @@ export async function measureClass(): Promise<Figure[]> {
   const roster = readRoster(students.map(({ name }) => name).join('\n'));
   const folder = mkdtempSync(join(tmpdir(), 'loom-class-'));
   const planted = students.filter(({ fate }) => fate !== null).length;
-  const figures: Figure[] = [{ name: `${size} students, planted and found`, value: planted, unit: 'faults' }];
+  const figures: Figure[] = [
+    { name: `${size} students, planted and found`, value: planted, unit: 'faults' },
+  ];
   try {
     for (const platform of ['moodle', 'canvas'] as const) {
       const zip = join(folder, `${platform}.zip`);
@@ -36,10 +44,17 @@ export async function measureClass(): Promise<Figure[]> {
         const wrong = misjudged(book, students);
         if (wrong.length > 0) throw new Error(`Misjudged:\n${wrong.join('\n')}`);
       });
-      figures.push({ name: `grading the ${platform} zip, processor time`, value: thread / 1000, unit: 's' });
+      figures.push({
+        name: `grading the ${platform} zip, processor time`,
+        value: thread / 1000,
+        unit: 's',
+      });
     }
   } finally {
     rmSync(folder, { recursive: true });
   }
-  return [...figures, { name: 'peak memory', value: process.resourceUsage().maxRSS / 1024, unit: 'MiB' }];
+  return [
+    ...figures,
+    { name: 'peak memory', value: process.resourceUsage().maxRSS / 1024, unit: 'MiB' },
+  ];
 }

@@ -29,7 +29,11 @@ export async function saveHistory(session: Session, cluster: string, key: string
 }
 
 /** Lets the browser save a text, or bytes, as a file. */
-export function offerFile(text: string | Uint8Array<ArrayBuffer>, name: string, type = 'application/json'): void {
+export function offerFile(
+  text: string | Uint8Array<ArrayBuffer>,
+  name: string,
+  type = 'application/json',
+): void {
   const address = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement('a');
   link.href = address;
@@ -40,7 +44,10 @@ export function offerFile(text: string | Uint8Array<ArrayBuffer>, name: string, 
   if (allowed === true) return;
   const blocked = allowed === null ? `If ${name} did not arrive,` : `${name} was not saved:`;
   noteBlocked(`${blocked} downloads are blocked here. ${needs('allow-downloads')}`, {
-    actions: typeof text === 'string' ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }] : [],
+    actions:
+      typeof text === 'string'
+        ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }]
+        : [],
   });
 }
 

@@ -16,7 +16,14 @@ import {
   type AssignmentRead,
 } from '../../../scenes/course/assignment.ts';
 import { readSceneText } from '../../../scenes/scene-text.ts';
-import { forget, itemsOf, NO_ROOM, parseJson, remember, watchOtherTabs } from '../../session/memory.ts';
+import {
+  forget,
+  itemsOf,
+  NO_ROOM,
+  parseJson,
+  remember,
+  watchOtherTabs,
+} from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { askToPersist } from '../../session/persistence.ts';
 import { offerFile } from '../../session/say-done.ts';

@@ -85,7 +85,9 @@ export function Assignments() {
               className="input"
               aria-label="Assignment"
               value={isStored ? draft.id : ''}
-              onChange={({ target }) => setDraft(all.find(({ id }) => id === target.value) ?? blank())}
+              onChange={({ target }) =>
+                setDraft(all.find(({ id }) => id === target.value) ?? blank())
+              }
             >
               {all.map(({ id, title }) => (
                 <option key={id} value={id}>
@@ -121,7 +123,13 @@ export function Assignments() {
   );
 }
 
-function Fields({ draft, change }: { draft: Assignment; change: (to: Partial<Assignment>) => void }) {
+function Fields({
+  draft,
+  change,
+}: {
+  draft: Assignment;
+  change: (to: Partial<Assignment>) => void;
+}) {
   return (
     <>
       <label className="desk-field">
@@ -175,7 +183,9 @@ const needsCheck = (task: Task): boolean =>
   task.kind !== 'rule' && (task.isOwn || (task.kind === 'challenge' && task.seed === 'name'));
 
 async function fetchOwn(path: string): Promise<Uint8Array> {
-  const response = await fetch(new URL(path === 'index.html' ? location.pathname : path, document.baseURI));
+  const response = await fetch(
+    new URL(path === 'index.html' ? location.pathname : path, document.baseURI),
+  );
   if (!response.ok) throw new Error(`${path} is not on this server`);
   return new Uint8Array(await response.arrayBuffer());
 }
@@ -224,7 +234,12 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
           onFocus={({ target }) => target.select()}
         />
       </label>
-      <button type="button" className="big-button big-primary" disabled={!made.ok} onClick={() => void copyLink()}>
+      <button
+        type="button"
+        className="big-button big-primary"
+        disabled={!made.ok}
+        onClick={() => void copyLink()}
+      >
         <Icon name="link" />
         <strong>Copy the link for the class</strong>
       </button>
@@ -259,13 +274,21 @@ interface PickerProps {
 function Picker({ tasks, findings, change }: PickerProps) {
   const own = useOwnScenes(({ scenes }) => scenes);
   const offered: Task[] = [
-    ...own.filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene)).map((scene) => sceneTask(scene, true)),
-    ...LIBRARY.sceneIds.flatMap((id) => LIBRARY.revisions(id).slice(-1)).map((scene) => sceneTask(scene, false)),
+    ...own
+      .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
+      .map((scene) => sceneTask(scene, true)),
+    ...LIBRARY.sceneIds
+      .flatMap((id) => LIBRARY.revisions(id).slice(-1))
+      .map((scene) => sceneTask(scene, false)),
     ...LIBRARY.rules.map((rule) => ({ kind: 'rule' as const, ...rule })),
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
   const choices = [...new Map([...offered, ...tasks].map((task) => [keyOf(task), task])).values()];
   const put = (task: Task, next: Task | null) =>
-    change(tasks.includes(task) ? tasks.flatMap((each) => (each === task ? (next ?? []) : each)) : [...tasks, task]);
+    change(
+      tasks.includes(task)
+        ? tasks.flatMap((each) => (each === task ? (next ?? []) : each))
+        : [...tasks, task],
+    );
   return (
     <div className="picker">
       {Object.entries(GROUPS).map(([kind, title]) => (
@@ -320,13 +343,17 @@ function Choices({ task, found, put }: ChoicesProps) {
           <input
             type="checkbox"
             checked={task.answers === 'shown'}
-            onChange={({ target }) => put({ ...task, answers: target.checked ? 'shown' : 'hidden' })}
+            onChange={({ target }) =>
+              put({ ...task, answers: target.checked ? 'shown' : 'hidden' })
+            }
           />
           Show and explain the answers
         </label>
       )}
       {needsCheck(task) && (
-        <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>{says?.join(' ') ?? 'Checking.'}</p>
+        <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>
+          {says?.join(' ') ?? 'Checking.'}
+        </p>
       )}
     </div>
   );

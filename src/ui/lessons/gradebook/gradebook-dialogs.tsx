@@ -66,7 +66,12 @@ function RosterForm() {
     <>
       <label className="desk-field">
         One name on each line, or a table with a column of names. It stays in this browser.
-        <textarea className="input" rows={10} value={text} onChange={({ target }) => setText(target.value)} />
+        <textarea
+          className="input"
+          rows={10}
+          value={text}
+          onChange={({ target }) => setText(target.value)}
+        />
       </label>
       <p className="desk-note" role="status">
         {problem}{' '}
@@ -120,7 +125,8 @@ function OneCell({ cell }: { cell: Cell }) {
   return (
     <>
       <p>
-        <strong>{cellWords(cell)}.</strong> {look?.kind === 'same-run' && look.text} {best?.mark.note}
+        <strong>{cellWords(cell)}.</strong> {look?.kind === 'same-run' && look.text}{' '}
+        {best?.mark.note}
       </p>
       {work?.kind === 'rule' && (
         <>

@@ -119,7 +119,11 @@ export function clearHandIns(): void {
     useGradebook.setState((now) => ({ submissions: [...now.submissions, ...submissions] }));
     check();
   };
-  showNote({ topic: 'lesson', text: 'Removed all hand-ins.', actions: [{ label: 'Undo', run: undo }] });
+  showNote({
+    topic: 'lesson',
+    text: 'Removed all hand-ins.',
+    actions: [{ label: 'Undo', run: undo }],
+  });
 }
 
 /** The table is built again for each batch, so batches are rare. */
@@ -151,7 +155,11 @@ function check(): void {
     shownMs = performance.now();
   };
   const lane = async (): Promise<void> => {
-    for (let i = next++, one = submissions[i]; one !== undefined; i = next++, one = submissions[i]) {
+    for (
+      let i = next++, one = submissions[i];
+      one !== undefined;
+      i = next++, one = submissions[i]
+    ) {
       const { entry, work } = entryOf(one, assignment);
       entries[i] = { ...entry, work, marks: work === null ? {} : await marking.mark(work) };
       if (isStopped) return;
@@ -162,7 +170,8 @@ function check(): void {
   const finish = async (): Promise<void> => {
     const questions = new Map<string, readonly Question[]>();
     for (const task of assignment.tasks)
-      if (task.kind === 'lesson') questions.set(task.id, await marking.questions(task.scene).catch(() => []));
+      if (task.kind === 'lesson')
+        questions.set(task.id, await marking.questions(task.scene).catch(() => []));
     if (isStopped) return;
     end();
     stopChecking = () => undefined;
@@ -170,5 +179,7 @@ function check(): void {
     useGradebook.setState({ progress: null, questions });
   };
   useGradebook.setState({ progress: { done, of: submissions.length } });
-  return void Promise.all(Array.from({ length: size }, lane)).then(finish).catch(reportFailure);
+  return void Promise.all(Array.from({ length: size }, lane))
+    .then(finish)
+    .catch(reportFailure);
 }

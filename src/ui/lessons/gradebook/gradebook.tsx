@@ -103,7 +103,11 @@ function NoAssignment() {
         <Icon name="upload" />
         <strong>Open the assignment’s file</strong>
       </FileButton>
-      <button type="button" className="big-button" onClick={() => setViewer({ teaching: 'assignments' })}>
+      <button
+        type="button"
+        className="big-button"
+        onClick={() => setViewer({ teaching: 'assignments' })}
+      >
         <strong>Set an assignment</strong>
       </button>
       <p className="desk-note" role="status">
@@ -122,7 +126,12 @@ function Words({ book, students }: { book: Book; students: number }) {
     <>
       <p className="desk-over">
         {students === 0 ? 'No roster' : `Roster: ${plural(students, 'student')}`}
-        <button type="button" className="lesson-link" aria-label="Change the roster" onClick={() => show({ kind: 'roster' })}>
+        <button
+          type="button"
+          className="lesson-link"
+          aria-label="Change the roster"
+          onClick={() => show({ kind: 'roster' })}
+        >
           Change
         </button>
       </p>
@@ -144,7 +153,9 @@ function Words({ book, students }: { book: Book; students: number }) {
         <>
           <h1 className="lesson-head">Loom is checking the hand-ins.</h1>
           <p className="lesson-say">
-            {progress.of === 0 ? 'Reading the files.' : `${progress.done} of ${progress.of} are checked.`}
+            {progress.of === 0
+              ? 'Reading the files.'
+              : `${progress.done} of ${progress.of} are checked.`}
           </p>
           <progress aria-label="Checked" value={progress.done} max={progress.of || 1} />
         </>
@@ -155,12 +166,18 @@ function Words({ book, students }: { book: Book; students: number }) {
       )}
       {progress === null && count === 0 && (
         <p className="lesson-say">
-          {isAsked ? 'Loom checks them against' : 'With a roster, Loom also shows who is missing from'}{' '}
+          {isAsked
+            ? 'Loom checks them against'
+            : 'With a roster, Loom also shows who is missing from'}{' '}
           “{book.assignment.title}”
         </p>
       )}
       {!isAsked && count === 0 && (
-        <button type="button" className="big-button big-primary" onClick={() => show({ kind: 'roster' })}>
+        <button
+          type="button"
+          className="big-button big-primary"
+          onClick={() => show({ kind: 'roster' })}
+        >
           <strong>Add the roster</strong>
         </button>
       )}
@@ -215,7 +232,9 @@ function Checked({ book, count }: { book: Book; count: number }) {
         <button type="button" className="big-button big-primary" onClick={() => replay(sameCell)}>
           <Icon name="play" />
           <strong>
-            {same.rows.length === 2 ? `Open ${listed(same.rows.map(({ name }) => short(name)))}’s run` : 'Open their run'}
+            {same.rows.length === 2
+              ? `Open ${listed(same.rows.map(({ name }) => short(name)))}’s run`
+              : 'Open their run'}
           </strong>
         </button>
       )}
@@ -229,21 +248,32 @@ function Checked({ book, count }: { book: Book; count: number }) {
 
 function openLook({ kind, number, rows: [row], cells: [cell] }: Look): void {
   if (kind === 'unknown') document.querySelector<HTMLElement>(`#look-${number} button`)?.focus();
-  else if (row !== undefined) show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
+  else if (row !== undefined)
+    show(kind === 'same-run' && cell ? { kind: 'cell', row, cell } : { kind: 'row', row });
 }
 
 function Inbox({ canClear }: { canClear: boolean }) {
   return (
     <div className="book-inbox desk-foot">
-      <FileButton className="book-add" onFiles={(files) => void addSources(sourcesOfFiles(files)).catch(reportFailure)}>
+      <FileButton
+        className="book-add"
+        onFiles={(files) => void addSources(sourcesOfFiles(files)).catch(reportFailure)}
+      >
         <Icon name="inbox" />
         <span>
-          <strong>Add hand-ins.</strong> Paste links, or drop files, a folder or a zip. Nothing leaves this browser.
+          <strong>Add hand-ins.</strong> Paste links, or drop files, a folder or a zip. Nothing
+          leaves this browser.
         </span>
       </FileButton>
       <div className="teach-line">
         {/* A touch screen can paste only into a field. The page's own listener takes the text. */}
-        <input className="input" aria-label="Paste links" placeholder="Paste links" value="" onChange={() => undefined} />
+        <input
+          className="input"
+          aria-label="Paste links"
+          placeholder="Paste links"
+          value=""
+          onChange={() => undefined}
+        />
         {canClear && (
           <Button look="plain" icon="trash" onClick={clearHandIns}>
             Clear
@@ -262,10 +292,15 @@ function Waiting({ book }: { book: Book }) {
   if (looks.length === 0) return null;
   return (
     <ul className="waiting" aria-label="Not on the roster">
-      {looks.slice(0, WAITING_AT_ONCE).map(
-        ({ number, rows: [row] }) => row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
+      {looks
+        .slice(0, WAITING_AT_ONCE)
+        .map(
+          ({ number, rows: [row] }) =>
+            row && <Unknown key={row.unknown?.key} book={book} row={row} number={number} />,
+        )}
+      {looks.length > WAITING_AT_ONCE && (
+        <li>{looks.length - WAITING_AT_ONCE} more appear as you settle these.</li>
       )}
-      {looks.length > WAITING_AT_ONCE && <li>{looks.length - WAITING_AT_ONCE} more appear as you settle these.</li>}
     </ul>
   );
 }
@@ -283,12 +318,23 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
       <i className="look-number">{number}</i>
       <p>
         <strong>
-          “<bdi>{row.name}</bdi>” {row.notes.includes('Not on the roster.') ? 'is not on the roster.' : 'is the name of several students.'}
+          “<bdi>{row.name}</bdi>”{' '}
+          {row.notes.includes('Not on the roster.')
+            ? 'is not on the roster.'
+            : 'is the name of several students.'}
         </strong>{' '}
-        {problem?.reason ?? `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
+        {problem?.reason ??
+          `This student solved ${solvedIn(row)} of ${plural(row.cells.length, 'task')}.`}
       </p>
-      {suggestion !== null && <Button onClick={() => give(suggestion)}>This is {suggestion}</Button>}
-      <select className="input" aria-label={`Who is ${row.name}?`} value="" onChange={({ target }) => give(target.value)}>
+      {suggestion !== null && (
+        <Button onClick={() => give(suggestion)}>This is {suggestion}</Button>
+      )}
+      <select
+        className="input"
+        aria-label={`Who is ${row.name}?`}
+        value=""
+        onChange={({ target }) => give(target.value)}
+      >
         <option value="">{suggestion === null ? 'Pick the student' : 'Someone else'}</option>
         {book.rows.map(({ name }) => (
           <option key={name}>{name}</option>

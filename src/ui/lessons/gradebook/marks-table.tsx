@@ -9,7 +9,11 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { openCell, show } from './open-cell.ts';
 
-export const GROUPS = { challenge: 'Challenges', rule: 'Rules', lesson: 'Lesson questions' } as const;
+export const GROUPS = {
+  challenge: 'Challenges',
+  rule: 'Rules',
+  lesson: 'Lesson questions',
+} as const;
 
 /** More rows would make every change of the table slow. */
 const ROWS_AT_ONCE = 300;
@@ -83,7 +87,13 @@ function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   row?.cells[within(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
 }
 
-export const MarksTable = memo(function MarksTable({ book, phone }: { book: Gradebook; phone: boolean }) {
+export const MarksTable = memo(function MarksTable({
+  book,
+  phone,
+}: {
+  book: Gradebook;
+  phone: boolean;
+}) {
   const [most, setMost] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
   const groups = Object.entries(GROUPS)
@@ -115,14 +125,18 @@ export const MarksTable = memo(function MarksTable({ book, phone }: { book: Grad
           </details>
         ))}
         {more}
-        {tasks.map((task) => task.kind === 'lesson' && (
-          <Button key={task.id} look="plain" onClick={() => show({ kind: 'class', task })}>
-            The class on “{task.title}”
-          </Button>
-        ))}
+        {tasks.map(
+          (task) =>
+            task.kind === 'lesson' && (
+              <Button key={task.id} look="plain" onClick={() => show({ kind: 'class', task })}>
+                The class on “{task.title}”
+              </Button>
+            ),
+        )}
       </div>
     );
-  const startsGroup = (task: Task) => groups.slice(1).some(({ own }) => own[0] === task) || undefined;
+  const startsGroup = (task: Task) =>
+    groups.slice(1).some(({ own }) => own[0] === task) || undefined;
   const ordered = groups.flatMap(({ own }) => own);
   return (
     <div className="marks">
@@ -142,7 +156,11 @@ export const MarksTable = memo(function MarksTable({ book, phone }: { book: Grad
             {ordered.map((task) => (
               <th key={keyOf(task)} scope="col" data-gap={startsGroup(task)}>
                 {task.kind === 'lesson' ? (
-                  <button type="button" title="How the class answered" onClick={() => show({ kind: 'class', task })}>
+                  <button
+                    type="button"
+                    title="How the class answered"
+                    onClick={() => show({ kind: 'class', task })}
+                  >
                     {task.title}
                   </button>
                 ) : (
@@ -157,7 +175,11 @@ export const MarksTable = memo(function MarksTable({ book, phone }: { book: Grad
           {rows.map((row, r) => (
             <tr key={row.name}>
               <th scope="row">
-                <button type="button" tabIndex={r === 0 ? 0 : -1} onClick={() => show({ kind: 'row', row })}>
+                <button
+                  type="button"
+                  tabIndex={r === 0 ? 0 : -1}
+                  onClick={() => show({ kind: 'row', row })}
+                >
                   <bdi>{row.name}</bdi>
                 </button>
               </th>
@@ -175,7 +197,9 @@ export const MarksTable = memo(function MarksTable({ book, phone }: { book: Grad
             <th scope="row">Solved</th>
             {ordered.map((task) => {
               const at = tasks.indexOf(task);
-              const { length } = book.rows.filter(({ cells }) => cells[at]?.best?.mark.state === 'solved');
+              const { length } = book.rows.filter(
+                ({ cells }) => cells[at]?.best?.mark.state === 'solved',
+              );
               return (
                 <td key={keyOf(task)} data-gap={startsGroup(task)}>
                   <strong>{length}</strong> of {book.rows.length}
@@ -200,7 +224,8 @@ export const Share = ({ part, of }: { part: number; of: number }) => (
 
 export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);
-  const count = (state: string) => cells.filter(({ best }) => (best?.mark.state ?? 'missing') === state).length;
+  const count = (state: string) =>
+    cells.filter(({ best }) => (best?.mark.state ?? 'missing') === state).length;
   const flags = [
     [cells.filter(({ same }) => same.length > 0).length, 'same run as someone else'] as const,
     ...['copied', 'edited', 'unreadable'].map((state) => [count(state), state] as const),

@@ -29,12 +29,20 @@ export function replay(cell: Cell): void {
   const { assignment } = useGradebook.getState();
   const { task, best } = cell;
   const work = workIn(cell);
-  if (assignment === null || best === null || task.kind !== 'challenge' || work?.kind !== 'challenge')
+  if (
+    assignment === null ||
+    best === null ||
+    task.kind !== 'challenge' ||
+    work?.kind !== 'challenge'
+  )
     return;
   const { by } = best.entry;
   show(null);
   setViewer({ fromGradebook: true });
-  void openHandIn(sceneOfRun({ assignment, library: LIBRARY }, task, work, by), handInOf(task, work, by));
+  void openHandIn(
+    sceneOfRun({ assignment, library: LIBRARY }, task, work, by),
+    handInOf(task, work, by),
+  );
 }
 
 export const openCell = (row: Row, cell: Cell): void =>

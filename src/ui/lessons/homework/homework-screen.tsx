@@ -29,7 +29,11 @@ export function HomeworkScreen() {
       />
       <main className="desk">
         <section className="desk-words" aria-label="Your hand-in">
-          {sheet === null ? <AskName {...assignment} /> : <Words assignment={assignment} sheet={sheet} />}
+          {sheet === null ? (
+            <AskName {...assignment} />
+          ) : (
+            <Words assignment={assignment} sheet={sheet} />
+          )}
         </section>
         <ol className="desk-sheet tasks" aria-label="Tasks">
           {assignment.tasks.map((task) => (
@@ -55,7 +59,9 @@ function AskName({ title, about }: Assignment) {
           maxLength={NAME_MAX}
           autoComplete="name"
           onChange={({ target }) => setName(target.value)}
-          onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && signAs(name)}
+          onKeyDown={({ key, nativeEvent }) =>
+            key === 'Enter' && !nativeEvent.isComposing && signAs(name)
+          }
         />
       </label>
       <p className="desk-note">
@@ -136,12 +142,21 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
     const made = writeWorkLink(work);
     if (!made.ok) return setSaid(made.reason);
     const text = addressOf(made.rest);
-    const copied = await copy({ text, title: 'Link to hand in', link: { save }, feedback: 'caller' });
+    const copied = await copy({
+      text,
+      title: 'Link to hand in',
+      link: { save },
+      feedback: 'caller',
+    });
     return setSaid(copied ? 'Copied. Paste it where your teacher collects homework.' : '');
   };
   return (
     <>
-      <button type="button" className={quiet ? 'lesson-link' : 'big-button big-primary'} onClick={save}>
+      <button
+        type="button"
+        className={quiet ? 'lesson-link' : 'big-button big-primary'}
+        onClick={save}
+      >
         {!quiet && <Icon name="download" />}
         <strong>Save a file to hand in</strong>
       </button>

@@ -55,7 +55,12 @@ export function openHomework(body: string, isPackaged = false): Done {
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
   if (isPackaged) joinPlatform(assignment);
-  else history.replaceState(null, '', `${location.pathname}${location.search}${ASSIGNMENT_MARK}${body}`);
+  else
+    history.replaceState(
+      null,
+      '',
+      `${location.pathname}${location.search}${ASSIGNMENT_MARK}${body}`,
+    );
   const by = recall('localStorage', `homework.${assignment.id}`)?.['by'];
   if (lms === null) signAs(typeof by === 'string' ? by : '');
   void closeScene();
@@ -84,7 +89,8 @@ function joinPlatform(assignment: Assignment): void {
   lms = Lms.open(findApi());
   if (lms === null) return useHomework.setState({ platform: 'missing' });
   const by = tidyName(lms.student) || 'Student';
-  const sheet = unpackSheet(lms.suspended, storedSheet(assignment, by)) ?? emptySheet(assignment, by);
+  const sheet =
+    unpackSheet(lms.suspended, storedSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });
   report();
   addEventListener('pagehide', () => {

@@ -50,7 +50,8 @@ export class Lms {
 
   private constructor(api: ScormApi) {
     this.#api = api;
-    this.student = api.LMSGetValue('cmi.core.student_name') || api.LMSGetValue('cmi.core.student_id');
+    this.student =
+      api.LMSGetValue('cmi.core.student_name') || api.LMSGetValue('cmi.core.student_id');
     this.suspended = api.LMSGetValue('cmi.suspend_data');
     this.#wasFinished = /^(?:passed|failed|completed)$/.test(
       api.LMSGetValue('cmi.core.lesson_status'),
@@ -63,7 +64,8 @@ export class Lms {
     const score = scoreOf(assignment, sheet);
     const { pass, tasks } = assignment;
     this.#wasFinished ||= finishes;
-    const isDone = this.#wasFinished || tasks.every((task) => isSolved(sheet.standings[keyOf(task)]));
+    const isDone =
+      this.#wasFinished || tasks.every((task) => isSolved(sheet.standings[keyOf(task)]));
     const unpassed = isDone ? 'failed' : 'incomplete';
     const graded = pass !== null && score >= pass ? 'passed' : unpassed;
     const values = {

@@ -65,8 +65,13 @@ function watchLesson(task: LessonTask): () => void {
     const answers = { ...given, ...(kept?.kind === 'lesson' && kept.answers) };
     const { length: answered } = Object.keys(answers);
     if (answered === 0) return;
-    const right = steps.filter(({ id, answer }) => answer !== null && answers[id] === answer).length;
-    const reached = Math.max(task.answers === 'hidden' ? answered : right, standings[keyOf(task)]?.[0] ?? 0);
+    const right = steps.filter(
+      ({ id, answer }) => answer !== null && answers[id] === answer,
+    ).length;
+    const reached = Math.max(
+      task.answers === 'hidden' ? answered : right,
+      standings[keyOf(task)]?.[0] ?? 0,
+    );
     keepWork(task, { kind: 'lesson', answers }, [reached, questionCount(scene)]);
   });
 }

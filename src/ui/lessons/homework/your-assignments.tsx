@@ -7,7 +7,9 @@ export function YourAssignments() {
   const [problem, setProblem] = useState('');
   const stored = itemsOf('homework').flatMap(({ key, text }) => {
     const data = parseJson(text);
-    return isRecord(data) ? [{ key, title: String(data['title']), body: String(data['body']) }] : [];
+    return isRecord(data)
+      ? [{ key, title: String(data['title']), body: String(data['body']) }]
+      : [];
   });
   if (stored.length === 0) return null;
   const open = async (body: string) => {

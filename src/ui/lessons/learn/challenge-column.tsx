@@ -52,7 +52,9 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     started.add(steps);
   }, [session, steps]);
   const homework = useViewer((viewer) => viewer.homework);
-  const foot = solved ? 'The link replays your whole run.' : 'This challenge has a cluster of its own.';
+  const foot = solved
+    ? 'The link replays your whole run.'
+    : 'This challenge has a cluster of its own.';
   const isOver = solved || failed !== null;
   useEffect(() => (isOver ? undefined : session.expectViolations()), [session, isOver]);
   return (
@@ -225,7 +227,11 @@ function Result({ scene, challenge }: Props) {
         </dd>
       </dl>
       {homework ? (
-        <button type="button" className="big-button big-primary" onClick={() => setViewer({ courseOpen: true })}>
+        <button
+          type="button"
+          className="big-button big-primary"
+          onClick={() => setViewer({ courseOpen: true })}
+        >
           <strong>All tasks</strong>
         </button>
       ) : (
@@ -248,7 +254,12 @@ function HandInEarly(props: Props) {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button type="button" className="lesson-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+      <button
+        type="button"
+        className="lesson-link"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
         Hand in this attempt
       </button>
       {isOpen && <HandIn {...props} />}
