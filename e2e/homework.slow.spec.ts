@@ -138,7 +138,9 @@ test.describe('with a touch screen', () => {
     page,
   }) => {
     const week = assignmentWith([
-      ...['two-leaders', 'lose-a-write', 'no-winner'].map((challenge) => ({ challenge })),
+      { challenge: 'two-leaders' },
+{ challenge: 'no-winner' },
+{ challenge: 'stop-writes' },
       ...['who-can-win', 'write-done', 'elect', 'case-lost-write'].map((lesson) => ({ lesson })),
     ]);
     const students = await generateClass(week, { size: 14, every: 1 });

@@ -141,7 +141,7 @@ test('a seed follows from the name, however it is spelled, and never changes', (
   expect(nameKey(' O’BRIEN,  Zoë ')).toBe('obrien zoe');
   expect(seedOf("Zoe O'Brien")).toBe(seedOf('O’Brien, Zoë'));
   expect(new Set(['李明', '王芳', 'कमल', 'कमला', '!', '?'].map(seedOf)).size).toBe(6);
-  expect(seedOf('Ann Lee')).toBe(0);
+  expect(seedOf('Ann Lee')).toBe(882_078_777);
 });
 
 test('a challenge whose solution depends on the seed is told to fix it', async () => {

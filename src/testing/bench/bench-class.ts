@@ -11,7 +11,9 @@ import { assignmentWith, classZip, generateClass, misjudged, RULES } from '../fi
 import { timed, type Figure } from './figures.ts';
 
 const TASKS = [
-  ...['two-leaders', 'no-winner', 'lose-a-write'].map((challenge) => ({ challenge })),
+  { challenge: 'two-leaders' },
+  { challenge: 'no-winner' },
+  { challenge: 'lose-a-write', seed: 'fixed' },
   ...Object.keys(RULES).map((rule) => ({ rule })),
   ...[
     'elect',
