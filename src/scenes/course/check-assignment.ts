@@ -1,14 +1,17 @@
 // Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
 
+import type { Scene } from '../../lab/scene-format.ts';
 import { plural } from '../../projections/state/format.ts';
 import { attemptWith, checkScene } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
 import { failureWords } from '../scene-run.ts';
 import type { Finding } from '../scene-warnings.ts';
-import { questionCount, type Assignment, type ChallengeTask, type Task } from './assignment.ts';
+import { questionCount, type Assignment, type Task } from './assignment.ts';
 import { seededScene } from './names.ts';
 
 export const SEEDS_TRIED = 20;
+/** Waiting for nothing to happen takes longer than solving, so fewer seeds are tried for that. */
+const IDLE_TRIED = 2;
 
 const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
 
@@ -25,8 +28,8 @@ export async function checkTask(
     return [{ ok: true, says: plural(questionCount(task.scene), 'question') }];
   if (task.seed === 'fixed') return [{ ok: true, says: 'every student gets the same seed' }];
   const names = roster.length > 0 ? roster : SOME_NAMES;
-  for (const name of names) {
-    const problem = await seedProblem(assignment, task, name);
+  for (const [i, name] of names.entries()) {
+    const problem = await seedProblem(seededScene(assignment, task, name), i < IDLE_TRIED);
     if (problem === null) continue;
     const whose = roster.length > 0 ? `the seed of ${name}` : 'another seed';
     const says = `this challenge needs a fixed seed, because with ${whose} ${problem}. Add \`seed: fixed\` to the task`;
@@ -35,19 +38,14 @@ export async function checkTask(
   return [{ ok: true, says: `solved with each of ${plural(names.length, 'seed')}` }];
 }
 
-async function seedProblem(
-  assignment: Pick<Assignment, 'id'>,
-  task: ChallengeTask,
-  name: string,
-): Promise<string | null> {
-  const scene = seededScene(assignment, task, name);
+async function seedProblem(scene: Scene, triesIdle: boolean): Promise<string | null> {
   const played = await playScene(scene);
   const failed = played.steps.find((step) => !step.ok);
   if (failed !== undefined && !failed.ok) return `its script fails (${failureWords(failed)})`;
   let first: string | null = null;
   for (const lines of scene.challenge?.solution ?? []) {
     const { solved, says } = await attemptWith(scene, lines);
-    if (solved) return (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
+    if (solved) return triesIdle && (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
     first ??= says;
   }
   return `its solution fails (${first})`;
