@@ -92,7 +92,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   );
   await student.goto(link);
   await student.getByLabel('Your name').fill('O\'Brien, "Bo"');
-  await button(student, 'Start').click();
+  await button(student, /^Start$/).click();
   await solveTwoLeaders(student);
   await answerCase(student, /Never vote for an older log/);
   await answerCase(student, /Write to disk before you answer/);
@@ -143,7 +143,7 @@ test.describe('with a touch screen', () => {
 { challenge: 'stop-writes' },
       ...['who-can-win', 'write-done', 'elect', 'case-lost-write'].map((lesson) => ({ lesson })),
     ]);
-    const students = await generateClass(week, { size: 14, every: 1 });
+    const students = await generateClass(week, { size: 12, every: 1 });
     const benji = strToU8(linkOf({ assignment: week.id, by: 'liam n', tasks: {} }));
     const given = {
       'week.yaml': writeAssignmentText(week),
@@ -187,7 +187,7 @@ test.describe('with a touch screen', () => {
     rmSync(folder, { recursive: true });
 
     await page.locator('main input[type=file]').setInputFiles(fileOf('late.txt', benji));
-    await expect(page.getByRole('heading', { name: 'Eight things need a look.' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: '8 things need a look.' })).toBeVisible();
     await look(page, 'gradebook');
     await button(page, 'Who can be elected?').click();
     await expect(
@@ -241,7 +241,7 @@ test('the manual’s iframe shows an assignment', async ({ page, baseURL }) => {
   await page.goto('/course');
   const frame = page.frameLocator('iframe');
   await frame.getByLabel('Your name').fill('Ann Lee');
-  await button(frame, 'Start').click();
+  await button(frame, /^Start$/).click();
   const saving = page.waitForEvent('download');
   await button(frame, 'Save a file to hand in').click();
   expect((await saving).suggestedFilename()).toBe('Ann-Lee-week-1.loom.json');

@@ -95,6 +95,8 @@ function formatProblem(format: unknown): string {
   const version = Number(/^loom\/(\d{1,6})$/.exec(text)?.[1] ?? Number.NaN);
   if (version > 1)
     return `This scene has format ${text}, and this version of Loom reads only ${SCENE_FORMAT}. Open it with a newer version.`;
+  if (text.startsWith('loom-assignment/'))
+    return 'This is an assignment, not a scene. In the page, open it under Assignments.';
   return `This is not a scene format. Write format: ${SCENE_FORMAT}`;
 }
 

@@ -27,7 +27,10 @@ function foundIn(payload: Submission['payload']): FoundHandIn {
   if (payload.kind === 'none') return { ...refuse(payload.reason), by: '' };
   if (payload.kind === 'file' && isSceneText(payload.text))
     return { ...refuse('This is the file of a lesson or a challenge, and has no run.'), by: '' };
-  return findHandIns(payload.kind === 'link' ? payload.link : payload.text, '')[0];
+  const text = payload.kind === 'link' ? payload.link : payload.text;
+  if (/#w=|"loom-work\//.test(text))
+    return { ...refuse('This is a hand-in for an assignment. Grade it with that assignment, in the gradebook.'), by: '' };
+  return findHandIns(text, '')[0];
 }
 
 export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);

@@ -44,9 +44,10 @@ function onDrop(event: DragEvent): void {
   else sourcesOfDrop(dataTransfer).then(addSources).catch(reportFailure);
 }
 
-function onPaste({ target, clipboardData }: ClipboardEvent): void {
-  if (!(target instanceof Element && target.closest('.dialog')))
-    addText(clipboardData?.getData('text') ?? '');
+function onPaste(event: ClipboardEvent): void {
+  if (event.target instanceof Element && event.target.closest('.dialog')) return;
+  event.preventDefault();
+  addText(event.clipboardData?.getData('text') ?? '');
 }
 
 export function Gradebook() {
@@ -266,13 +267,13 @@ function Inbox({ canClear }: { canClear: boolean }) {
         </span>
       </FileButton>
       <div className="teach-line">
-        {/* A touch screen can paste only into a field. The page's own listener takes the text. */}
+        {/* A touch screen can paste only into a field, and its keyboard may do so without a paste event. */}
         <input
           className="input"
           aria-label="Paste links"
           placeholder="Paste links"
           value=""
-          onChange={() => undefined}
+          onChange={({ target }) => target.value.includes('#') && addText(target.value)}
         />
         {canClear && (
           <Button look="plain" icon="trash" onClick={clearHandIns}>

@@ -66,5 +66,5 @@ const backToCourse = () => setViewer({ teaching: null, courseOpen: true });
 
 /** The bar of a page for teachers. */
 export const TeachBar = ({ title }: { readonly title: string }) => (
-  <LearnBar back="Lessons" onBack={backToCourse} title={title} />
+  <LearnBar back="Lessons" onBack={backToCourse} group="For teachers" title={title} />
 );
