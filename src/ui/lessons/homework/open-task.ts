@@ -28,7 +28,7 @@ export async function openTask(task: Task): Promise<void> {
   stopWatching();
   await closeScene();
   if (task.kind === 'rule') {
-    stopWatching = watchRule(task);
+    stopWatching = watchRules(task, assignment.tasks);
     return setViewer({ rule: task.id, courseOpen: false });
   }
   const scene = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, sheet.work.by);
@@ -42,18 +42,23 @@ export function closeTask(): void {
   void closeScene();
 }
 
-function watchRule(task: RuleTask): () => void {
-  const copy = (): void => {
-    const { solved, tested, tries } = workOn(task.id);
-    const text = solved ?? tested?.text;
-    const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
-    // The editor's store changes with every key press, and tests after the right one are not tries.
-    const isKnown = kept?.kind === 'rule' && kept.text === text;
-    if (text !== undefined && !isKnown)
-      keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
-  };
-  copy();
-  return useRuleWork.subscribe(copy);
+function keepRule(task: RuleTask): void {
+  const { solved, tested, tries } = workOn(task.id);
+  const text = solved ?? tested?.text;
+  const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
+  // The editor's store changes with every key press, and tests after the right one are not tries.
+  const isKnown = kept?.kind === 'rule' && kept.text === text;
+  if (text !== undefined && !isKnown)
+    keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
+}
+
+/** One exercise leads on to the next, which may be a task too. */
+function watchRules(opened: RuleTask, tasks: readonly Task[]): () => void {
+  keepRule(opened);
+  return useRuleWork.subscribe((works, before) => {
+    for (const task of tasks)
+      if (task.kind === 'rule' && works[task.id] !== before[task.id]) keepRule(task);
+  });
 }
 
 /** Only the first answer to a question counts, because the lesson then shows the right one. */
