@@ -139,8 +139,8 @@ test.describe('with a touch screen', () => {
   }) => {
     const week = assignmentWith([
       { challenge: 'two-leaders' },
-{ challenge: 'no-winner' },
-{ challenge: 'stop-writes' },
+      { challenge: 'no-winner' },
+      { challenge: 'stop-writes' },
       ...['who-can-win', 'write-done', 'elect', 'case-lost-write'].map((lesson) => ({ lesson })),
     ]);
     const students = await generateClass(week, { size: 12, every: 1 });
@@ -181,7 +181,7 @@ test.describe('with a touch screen', () => {
       ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'grade', ...args],
       { stdio: 'pipe' },
     );
-    expect(`${await download(page, 'Save as a table (CSV)')}`).toBe(
+    expect((await download(page, 'Save as a table (CSV)')).toString()).toBe(
       readFileSync(at('out.csv'), 'utf8'),
     );
     rmSync(folder, { recursive: true });
@@ -222,7 +222,7 @@ test('an unsolved attempt is handed in, and an author who opens the class link k
   await expect(page).toHaveURL(/#s=1\./);
   await page.goto(`${fast}&again${new URL(page.url()).hash}`);
   await expect(page.getByText('0 of 4 actions')).toBeVisible();
-  expect(await page.evaluate(() => JSON.stringify({ ...localStorage }))).toContain('isolate s1');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('isolate s1');
   await page.evaluate(() => window.lab.run('kill s2'));
   await button(page, 'Hand in this attempt').click();
   await page.getByLabel('Your name').fill('Mia Park');

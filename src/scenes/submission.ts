@@ -29,7 +29,12 @@ function foundIn(payload: Submission['payload']): FoundHandIn {
     return { ...refuse('This is the file of a lesson or a challenge, and has no run.'), by: '' };
   const text = payload.kind === 'link' ? payload.link : payload.text;
   if (/#w=|"loom-work\//.test(text))
-    return { ...refuse('This is a hand-in for an assignment. Grade it with that assignment, in the gradebook.'), by: '' };
+    return {
+      ...refuse(
+        'This is a hand-in for an assignment. Grade it with that assignment, in the gradebook.',
+      ),
+      by: '',
+    };
   return findHandIns(text, '')[0];
 }
 

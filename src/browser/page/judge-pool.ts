@@ -9,7 +9,7 @@ export interface JudgePool {
   readonly judges: Judges;
   /** How many calls are worth making at once. Each gets a thread. */
   readonly size: number;
-  end(): void;
+  readonly end: () => void;
 }
 
 export function startJudges(): JudgePool {

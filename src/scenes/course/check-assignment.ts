@@ -45,7 +45,8 @@ async function seedProblem(scene: Scene, triesIdle: boolean): Promise<string | n
   let first: string | null = null;
   for (const lines of scene.challenge?.solution ?? []) {
     const { solved, says } = await attemptWith(scene, lines);
-    if (solved) return triesIdle && (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
+    if (solved)
+      return triesIdle && (await attemptWith(scene, [])).solved ? 'doing nothing solves it' : null;
     first ??= says;
   }
   return `its solution fails (${first})`;

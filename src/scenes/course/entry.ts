@@ -86,7 +86,7 @@ function readWorkFile(text: string): Read<{ readonly work: Work }> {
 
 /** The hand-in of a single challenge counts for that task. */
 function runIn(text: string, { tasks }: Assignment): Read<{ readonly work: Work }> {
-  const [found = refuse('There is no run in this.')] = findHandIns(text, '');
+  const [found] = findHandIns(text, '');
   if (!found.ok) return found;
   const { challenge, moment } = found.handIn;
   const task = tasks.find(

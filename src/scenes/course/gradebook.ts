@@ -242,7 +242,10 @@ class Checker {
         edited: `${name}’s run was edited`,
         unreadable: `Part of ${name}’s hand-in cannot be read`,
       }[state];
-      this.#raise(row, state, cells, [title, `In ${titlesOf(cells)}. ${state === 'unreadable' ? first.mark.note : 'That does not count.'}`]);
+      this.#raise(row, state, cells, [
+        title,
+        `In ${titlesOf(cells)}. ${state === 'unreadable' ? first.mark.note : 'That does not count.'}`,
+      ]);
     }
   }
 

@@ -147,7 +147,10 @@ export class Marker {
     const scene = sceneOfRun(this, task, work, by);
     const { seed } = work.moment.recording;
     if (task.seed === 'name' && seed !== scene.seed) {
-      const note = seed === task.scene.seed ? 'This run was made outside the assignment, so it does not have the student’s seed.' : 'The seed of this run does not follow from the name on the hand-in.';
+      const note =
+        seed === task.scene.seed
+          ? 'This run was made outside the assignment, so it does not have the student’s seed.'
+          : 'The seed of this run does not follow from the name on the hand-in.';
       return { state: 'copied', words: 'another seed', note, credit: 0, seed };
     }
     const full = await this.#judges.run(scene, handInOf(task, work, by));

@@ -10,11 +10,16 @@ import { gradebookCsv } from '../../scenes/course/tables.ts';
 import { assignmentWith, classZip, generateClass, misjudged } from '../fixtures/class.ts';
 import { timed, type Figure } from './figures.ts';
 
-const LESSONS = `elect who-can-win write-done power-cut split-vote two-stores lose-the-leader disruptive
+const LESSONS =
+  `elect who-can-win write-done power-cut split-vote two-stores lose-the-leader disruptive
   first-split case-lost-write`.split(/\s+/);
 
 /** A run is replayed for each student, a rule is judged for each text, and a lesson is played once. */
-const TASKS = [{ challenge: 'two-leaders' }, { rule: 'vote' }, ...LESSONS.map((lesson) => ({ lesson }))];
+const TASKS = [
+  { challenge: 'two-leaders' },
+  { rule: 'vote' },
+  ...LESSONS.map((lesson) => ({ lesson })),
+];
 
 export async function measureClass(): Promise<Figure[]> {
   const size = Number(process.env['LOOM_STUDENTS'] ?? 300);

@@ -109,21 +109,8 @@ export const MarksTable = memo(function MarksTable({
     return (
       <div className="marks-list">
         {rows.map((row) => (
-          <details key={row.name}>
-            <summary>
-              <bdi>{row.name}</bdi>
-              <span>
-                {row.cells.some(isFlagged) && <strong>Needs a look · </strong>}
-                {solvedIn(row)} of {tasks.length}
-              </span>
-            </summary>
-            {cellsOf(row).map((cell) => (
-              <p key={keyOf(cell.task)}>
-                {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
-              </p>
-            ))}
-          </details>
-        ))}
+<FoldedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
+))}
         {more}
         {tasks.map(
           (task) =>
@@ -192,6 +179,41 @@ export const MarksTable = memo(function MarksTable({
             </tr>
           ))}
         </tbody>
+        <Totals book={book} ordered={ordered} startsGroup={startsGroup} />
+      </table>
+      {more}
+    </div>
+  );
+});
+
+function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: readonly Cell[] }) {
+  return (
+    <details>
+      <summary>
+        <bdi>{row.name}</bdi>
+        <span>
+          {cells.some(isFlagged) && <strong>Needs a look · </strong>}
+          {solvedIn(row)} of {cells.length}
+        </span>
+      </summary>
+      {cells.map((cell) => (
+        <p key={keyOf(cell.task)}>
+          {cell.task.title} <MarkButton book={book} row={row} cell={cell} />
+        </p>
+      ))}
+    </details>
+  );
+}
+
+interface TotalsProps {
+  readonly book: Gradebook;
+  readonly ordered: readonly Task[];
+  readonly startsGroup: (task: Task) => true | undefined;
+}
+
+function Totals({ book, ordered, startsGroup }: TotalsProps) {
+  const { tasks } = book.assignment;
+  return (
         <tfoot>
           <tr>
             <th scope="row">Solved</th>
@@ -210,11 +232,8 @@ export const MarksTable = memo(function MarksTable({
             <td />
           </tr>
         </tfoot>
-      </table>
-      {more}
-    </div>
   );
-});
+}
 
 export const Share = ({ part, of }: { part: number; of: number }) => (
   <span className="share-bar" aria-hidden="true">
