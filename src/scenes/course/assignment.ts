@@ -13,6 +13,7 @@ import {
   unpackScene,
 } from '../for-students.ts';
 import { problemWords, readScene } from '../scene-reader.ts';
+import type { readSceneText } from '../scene-text.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -63,7 +64,7 @@ export interface Library {
 }
 
 /** Finds a teacher's own scene by the name of its file; null if there is none. */
-export type OpenScene = (name: string) => Read<{ readonly scene: Scene }> | null;
+export type OpenScene = (name: string) => ReturnType<typeof readSceneText> | null;
 
 export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
   readonly path?: ScenePath;
@@ -229,6 +230,8 @@ function ownScene(
   }
   const name = what.slice(0, 200);
   const read = open(what);
+  const [cut] = read?.cuts ?? [];
+  if (cut !== undefined) return refuse(`${name}, line ${cut.line}: ${cut.message}`);
   if (read !== null) return read.ok ? read : refuse(`${name}: ${read.reason}`);
   const meant = closestWord(name, sceneIds);
   const remedy = meant === null ? 'Put its file with the assignment’s.' : `Did you mean ${meant}?`;
