@@ -69,7 +69,7 @@ export function Assignments() {
   return (
     <div className="desk-page">
       <TeachBar title="Assignments" />
-      <main className="desk">
+      <main className="desk-split">
         <section className="desk-words" aria-label="The assignment">
           <h1 className="lesson-head">Set homework with one link.</h1>
           <Fields draft={draft} change={change} />

@@ -69,7 +69,7 @@ export function Gradebook() {
   return (
     <div className="desk-page" onDragOver={(event) => event.preventDefault()} onDrop={onDrop}>
       <TeachBar title="Gradebook" />
-      <main className="desk">
+      <main className="desk-split">
         <section className="desk-words" aria-label="What needs a look">
           {book === null ? <NoAssignment /> : <Words book={book} students={people.length} />}
         </section>

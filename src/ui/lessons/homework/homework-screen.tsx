@@ -27,7 +27,7 @@ export function HomeworkScreen() {
         group="Assignment"
         title={assignment.title}
       />
-      <main className="desk">
+      <main className="desk-split">
         <section className="desk-words" aria-label="Your hand-in">
           {sheet === null ? (
             <AskName {...assignment} />
