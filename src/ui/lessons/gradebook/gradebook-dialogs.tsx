@@ -76,7 +76,7 @@ function RosterForm() {
       <p className="desk-note" role="status">
         {problem}{' '}
         {people.length === 0
-          ? 'Without a roster, the class is whoever hands in.'
+          ? 'Without a roster, the class is everybody who hands in.'
           : `${plural(people.length, 'student')}, beginning with ${people[0]?.name}.`}
       </p>
       {[...decisions].map(([key, student]) => (

@@ -21,7 +21,7 @@ export interface Graded extends Marked {
 
 interface GradebookState {
   readonly assignment: Assignment | null;
-  /** As it was pasted; null: not asked yet. Empty: the class is whoever hands in. */
+  /** As it was pasted; null: not asked yet. Empty: the class is everybody who hands in. */
   readonly roster: string | null;
   /** For the key of an unknown name, its student. */
   readonly decisions: ReadonlyMap<string, string>;

@@ -109,8 +109,8 @@ export const MarksTable = memo(function MarksTable({
     return (
       <div className="marks-list">
         {rows.map((row) => (
-<FoldedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
-))}
+          <FoldedRow key={row.name} book={book} row={row} cells={cellsOf(row)} />
+        ))}
         {more}
         {tasks.map(
           (task) =>
@@ -214,24 +214,24 @@ interface TotalsProps {
 function Totals({ book, ordered, startsGroup }: TotalsProps) {
   const { tasks } = book.assignment;
   return (
-        <tfoot>
-          <tr>
-            <th scope="row">Solved</th>
-            {ordered.map((task) => {
-              const at = tasks.indexOf(task);
-              const { length } = book.rows.filter(
-                ({ cells }) => cells[at]?.best?.mark.state === 'solved',
-              );
-              return (
-                <td key={keyOf(task)} data-gap={startsGroup(task)}>
-                  <strong>{length}</strong> of {book.rows.length}
-                  <Share part={length} of={book.rows.length} />
-                </td>
-              );
-            })}
-            <td />
-          </tr>
-        </tfoot>
+    <tfoot>
+      <tr>
+        <th scope="row">Solved</th>
+        {ordered.map((task) => {
+          const at = tasks.indexOf(task);
+          const { length } = book.rows.filter(
+            ({ cells }) => cells[at]?.best?.mark.state === 'solved',
+          );
+          return (
+            <td key={keyOf(task)} data-gap={startsGroup(task)}>
+              <strong>{length}</strong> of {book.rows.length}
+              <Share part={length} of={book.rows.length} />
+            </td>
+          );
+        })}
+        <td />
+      </tr>
+    </tfoot>
   );
 }
 
