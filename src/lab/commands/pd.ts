@@ -8,7 +8,7 @@ import type { AskPd } from '../../sim/commands/pd.ts';
 import type { PdCommand, SetRules } from '../../tikv/pd/command.ts';
 import { LOCATION_LABELS_MAX } from '../../tikv/pd/location.ts';
 import { schedulerNamed } from '../../tikv/pd/schedulers.ts';
-import { RECOVERY_TIMEOUT } from '../../tikv/pd/unsafe-recovery.ts';
+import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 import {

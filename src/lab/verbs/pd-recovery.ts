@@ -4,7 +4,7 @@ import { forecastRecovery } from '../../projections/facts/recovery-forecast.ts';
 import type { World } from '../../projections/state/world.ts';
 import { forecastText, recoveryText } from '../../projections/words/recovery-words.ts';
 import { parseNodeId, type Micros, type StoreId } from '../../tikv/ids.ts';
-import { RECOVERY_TIMEOUT } from '../../tikv/pd/unsafe-recovery.ts';
+import { RECOVERY_TIMEOUT } from '../../tikv/pd/recovery-plan.ts';
 import { durationOf, nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { asks } from './pd-answers.ts';

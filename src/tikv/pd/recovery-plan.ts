@@ -2,10 +2,13 @@
 // page can ask it what a recovery would do. (PD: pkg/unsaferecovery/unsafe_recovery_controller.go generatePlan)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { RegionId, StoreId } from '../ids.ts';
+import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { canElect, type PeerReport, type RecoveryPlan } from '../raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Region } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
+
+/** How long a recovery may take, unless the command says otherwise. (pd-ctl: 300 s) */
+export const RECOVERY_TIMEOUT: Micros = 60_000_000;
 
 export type RecoveryStage =
   | 'CollectReport'

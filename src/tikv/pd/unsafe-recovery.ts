@@ -13,8 +13,6 @@ import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
 
 export const RECOVERY_TIMER = 'unsafe-recovery';
-/** (pd-ctl: 300 s) */
-export const RECOVERY_TIMEOUT: Micros = 60_000_000;
 /** A plan that gets no report is sent again after this long. (PD: 60 s) */
 const PLAN_PATIENCE: Micros = 5_000_000;
 

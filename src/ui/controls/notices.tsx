@@ -4,7 +4,7 @@ import { Button } from '../kit/button.tsx';
 import { ORIGINAL, type NewHistory, type Notice } from '../../browser/protocol/session-types.ts';
 import { divergenceWords } from '../../lab/recording/divergence-words.ts';
 import { editionWords } from '../../projections/words/edition-words.ts';
-import { clock, listed, longName, plural } from '../../projections/state/format.ts';
+import { clock, listed, longName, nodeName, plural } from '../../projections/state/format.ts';
 import { CloseButton } from '../kit/close-button.tsx';
 import { copy } from '../session/copy.ts';
 import { saveHistory } from '../session/say-done.ts';
@@ -16,7 +16,10 @@ import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { later } from '../kit/later.ts';
 import type { World } from '../../projections/state/world.ts';
 import { Suspense, useState, type ReactNode } from 'react';
-import type { Micros } from '../../tikv/ids.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { isRecovering } from '../../projections/state/recovery.ts';
+import { useInScene } from '../session/scene-store.ts';
+import { recoveryWithout } from './raft/lost-majority.ts';
 
 const SKIPPED =
   'The cluster goes on from its disks. You can replay the history later, under All clusters.';
@@ -78,6 +81,7 @@ export function Notices() {
       )}
       <Suspense>{Object.keys(written).length > 0 && <WrittenRules written={written} />}</Suspense>
       {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
+      <LostMajority />
       {storage.kind === 'memory' && <MemoryOnly reason={storage.reason} />}
       {notices.map((notice) => (
         <NoticeRow key={notice.id} notice={notice} onClose={() => session.dismiss(notice.id)} />
@@ -124,6 +128,27 @@ const Box = ({ head, text, list = [], title, progress, label, onClose, children 
     {onClose && <CloseButton closes="Close this notice" onClose={onClose} />}
   </div>
 );
+
+const lostOf = (world: World) =>
+  isRecovering(world.recovery) ? null : recoveryWithout(world, ['destroyed']);
+
+/** Nothing else brings such a Region back. A lesson speaks for itself. */
+function LostMajority() {
+  const [recovery, isInScene] = [useModel(lostOf), useInScene()];
+  const [closedFor, setClosedFor] = useState<unknown>(null);
+  if (recovery === null || isInScene || closedFor === recovery) return null;
+  return (
+    <Box
+      head="A Region has lost its majority for good."
+      text={`It cannot elect a leader without ${listed(recovery.stores.map((id) => nodeName(storeNode(id))))}.`}
+      onClose={() => setClosedFor(recovery)}
+    >
+      <Button look="small" onClick={() => setViewer({ recovery })}>
+        Recover…
+      </Button>
+    </Box>
+  );
+}
 
 function MemoryOnly({ reason }: { reason: string }) {
   const [closed, setClosed] = useState(false);

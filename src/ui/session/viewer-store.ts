@@ -5,6 +5,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { KeyPicture } from '../../lab/scene-format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import { readText, recall, remember } from './memory.ts';
 
 /** `via` is the line of the event list through which the thing was selected. "Why?" is then about that event. */
@@ -141,6 +142,8 @@ export interface ViewerState {
   readonly helpOpen: boolean;
   /** Null while “What if” is closed. */
   readonly whatIf: WhatIfSubject | null;
+  /** The unsafe recovery that the page asks about. Null while that screen is closed. */
+  readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
   /** The place in the manual at which Help opens, such as `views.md#keyboard`. Null: where it was closed. */
   readonly helpAt: string | null;
   readonly consoleOpen: boolean;
@@ -188,6 +191,7 @@ export const useViewer = create<ViewerState>()(() => ({
   logOpen: false,
   helpOpen: false,
   whatIf: null,
+  recovery: null,
   helpAt: null,
   consoleOpen: false,
   sheet: 'stage',

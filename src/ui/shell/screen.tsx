@@ -35,12 +35,14 @@ const Present = later(() => import('../lessons/present/present.tsx'), 'Present')
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
+const RecoveryView = later(() => import('../views/recovery/recovery-view.tsx'), 'RecoveryView');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function Screen() {
   const live = useLive();
   const kind = useScreenKind();
   const { phone } = kind;
+  const recovery = useViewer((viewer) => viewer.recovery);
   const whatIf = useViewer((viewer) => viewer.whatIf);
   useEffect(() => listenToKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
@@ -61,6 +63,7 @@ export function Screen() {
         <TargetMenu />
         <LinkEditor />
       </Suspense>
+      <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
       <Suspense>{whatIf !== null && <WhatIfView subject={whatIf} />}</Suspense>
     </Tooltip.Provider>
   );

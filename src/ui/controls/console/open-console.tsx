@@ -4,6 +4,10 @@ import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import type { RecoveryRequest } from '../raft/lost-majority.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useSessionState, type Live } from '../../session/live.ts';
@@ -19,12 +23,29 @@ import { ConsoleOutput } from './console-output.tsx';
 /** Runs a line and keeps what came of it in the console's log. */
 async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
   const entry = openEntry(line.trim(), source.history);
-  const { said, answer } = await runLine(session, line);
+  const recovery = await recoveryIn(line, source.world);
+  const asked =
+    recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
+  const { said, answer } = await runLine(session, asked);
+  if (recovery !== null) setViewer({ recovery, consoleOpen: false });
   // The line may have started a history, to which its answer belongs.
   closeEntry(entry, { answer, words: said.answer, history: source.history });
   const curly = answer.ok ? quotesNote(line) : null;
   if (curly !== null) showNote({ topic: 'quotes', text: curly, seconds: 20 });
   return answer;
+}
+
+/** A typed recovery does not start at once: the page first shows what it will lose, and asks. */
+async function recoveryIn(line: string, world: World): Promise<RecoveryRequest | null> {
+  if (!/unsafe/i.test(line)) return null;
+  const { readLine } = await import('../../../lab/console/console.ts');
+  const read = readLine(line, { nodes: Object.keys(world.nodes), regions: [] });
+  const command = read.ok && read.action.type === 'command' ? read.action.command : null;
+  if (command?.type !== 'pd' || command.request.type !== 'remove-failed-stores') return null;
+  // The command's own refusal says best what is wrong with a store that still runs.
+  const isRunning = (id: number) =>
+    ['up', 'paused'].includes(world.nodes[storeNode(id)]?.status ?? '');
+  return command.request.stores.some(isRunning) ? null : command.request;
 }
 
 const close = () => setViewer({ consoleOpen: false });

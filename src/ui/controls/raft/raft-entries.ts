@@ -8,6 +8,7 @@ import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
 import type { MenuEntry } from '../../session/menu-entry.ts';
+import { recoveryWithout } from './lost-majority.ts';
 
 /** One group for leadership and log, one for members; none where the node is no store. */
 export function raftEntries(world: World, region: RegionId, node: NodeId): MenuEntry[][] {
@@ -46,6 +47,14 @@ export function raftEntries(world: World, region: RegionId, node: NodeId): MenuE
     icon: 'cut',
     commands: ask(node, { type: 'compact-log', index: null }),
   };
+  const check: MenuEntry = {
+    word: 'Check that all replicas agree',
+    icon: 'check',
+    commands: ask(node, { type: 'consistency-check' }),
+  };
+  const recovery =
+    recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']);
+  const recover: MenuEntry = { word: 'Recover…', icon: 'heal', commands: [], shows: { recovery } };
   const peer = world.regions[region]?.region.peers.find(({ storeId }) => storeId === store.number);
   const leads = 'A leader cannot demote itself. Transfer its leadership first';
   const membership =
@@ -67,7 +76,8 @@ export function raftEntries(world: World, region: RegionId, node: NodeId): MenuE
     why: nobody,
   };
   return [
-    ...(replica === undefined ? [] : [node === leader ? [compact] : leadership]),
+    ...(recovery === null ? [] : [[recover]]),
+    ...(replica === undefined ? [] : [node === leader ? [compact, check] : leadership]),
     [...membership, ...(isJoint(members) ? [leave] : [])],
   ];
 }

@@ -1,0 +1,22 @@
+// Finds the stores without which Regions have no majority, for the controls that offer an unsafe recovery.
+
+import type { World } from '../../../projections/state/world.ts';
+import type { StoreId } from '../../../tikv/ids.ts';
+import { RECOVERY_TIMEOUT } from '../../../tikv/pd/recovery-plan.ts';
+import { canElect } from '../../../tikv/raftstore/recovery.ts';
+import type { ViewerState } from '../../session/viewer-store.ts';
+
+export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
+
+/** The request that gives up all stores in these states. Null if every Region has a majority without them. */
+export function recoveryWithout(world: World, statuses: readonly string[]): RecoveryRequest | null {
+  const stores: StoreId[] = Object.values(world.nodes)
+    .filter(({ kind, status }) => kind === 'store' && statuses.includes(status))
+    .map(({ number }) => number);
+  if (
+    stores.length === 0 ||
+    Object.values(world.regions).every(({ region }) => canElect(region, stores))
+  )
+    return null;
+  return { type: 'remove-failed-stores', stores, timeout: RECOVERY_TIMEOUT };
+}

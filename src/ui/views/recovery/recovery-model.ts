@@ -1,0 +1,199 @@
+// What the recovery screen shows: each Region's cost, and how its survivor fell behind.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import {
+  forecastRecovery,
+  type LostWrite,
+  type RecoveryForecast,
+  type RegionForecast,
+} from '../../../projections/facts/recovery-forecast.ts';
+import { mapped } from '../../../projections/facts/region-map.ts';
+import { listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { writeWords } from '../../../projections/words/recovery-words.ts';
+import type { Command } from '../../../sim/command.ts';
+import { storeNode, type Micros, type NodeId, type StoreId } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+
+export interface Column {
+  readonly name: string;
+  readonly keys: string;
+  /** `S1: 1 of 3 replicas` */
+  readonly left: string;
+  /** Some raw keys that survive, with their values. */
+  readonly kept: readonly (readonly [key: string, value: string])[];
+  readonly lost: readonly LostWrite[];
+  readonly isHarmed: boolean;
+  readonly outcome: string;
+  readonly why: readonly string[];
+}
+
+export interface Band {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly word: string;
+}
+
+export interface RecoveryModel {
+  readonly forecast: RecoveryForecast;
+  /** The worst first if there are more than fit, and otherwise in key order. */
+  readonly columns: readonly Column[];
+  readonly survivors: readonly NodeId[];
+  /** Named stores that still have their disks. */
+  readonly restartable: readonly NodeId[];
+  /** The survivor that lacks most, and the failed stores. Empty if nothing is lost. */
+  readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly Band[] }[];
+  readonly from: Micros;
+  readonly now: Micros;
+}
+
+export const COLUMNS_SHOWN = 3;
+/** Keys that a replica's card has room for. */
+export const CELLS = 2;
+/** The lanes begin this long before the first lost write. */
+const LEAD_IN: Micros = 6_000_000;
+
+export function recoveryModel(
+  world: World,
+  now: Micros,
+  stores: readonly StoreId[],
+): RecoveryModel {
+  const forecast = forecastRecovery(world, stores);
+  const harm = ({ lost, hasMore }: RegionForecast) => lost.length + Number(hasMore);
+  const worstFirst = forecast.regions.toSorted((a, b) => harm(b) - harm(a));
+  const regions = worstFirst.length > COLUMNS_SHOWN ? worstFirst : forecast.regions;
+  const failed = stores.map(storeNode);
+  const times = regions.flatMap(({ lost }) => lost.map(({ confirmedAt }) => confirmedAt));
+  const from = Math.max(0, Math.min(now, ...times) - LEAD_IN);
+  const behind = worstFirst[0]?.survivor ?? null;
+  const inLanes = behind === null || times.length === 0 ? [] : [behind, ...failed];
+  return {
+    forecast,
+    columns: regions.map((each) => columnOf(world, each, stores)),
+    survivors: [...new Set(regions.flatMap(({ survivor }) => survivor ?? []))].toSorted(),
+    restartable: failed.filter(
+      (node) =>
+        world.nodes[node]?.status === 'down' &&
+        world.pd.stores[world.nodes[node].number]?.state !== 'Tombstone',
+    ),
+    lanes: inLanes.map((node) => ({ node, bands: bandsOf(world, node, from, now) })),
+    from,
+    now,
+  };
+}
+
+function columnOf(world: World, forecast: RegionForecast, failed: readonly StoreId[]): Column {
+  const { region, survivor, lost, reverts, hasMore } = forecast;
+  const { from, to } = mapped(region);
+  const data = Object.values(world.regions).flatMap((each) =>
+    each.data.filter(([key]) => regionHolds(region, boundOf('raw', key))),
+  );
+  // The keys that go back come first, because they are what the screen is about.
+  const values = new Map<Bytes, Bytes | null>([...reverts, ...data, ...reverts]);
+  const kept = [...values].flatMap(([key, value]) =>
+    value === null ? [] : [[shown(key), shown(value)] as const],
+  );
+  const alive = region.peers.filter(({ storeId }) => !failed.includes(storeId)).length;
+  return {
+    name: survivor === null ? 'No Region' : `Region ${region.id}`,
+    keys:
+      from === null
+        ? to === null
+          ? 'all keys'
+          : `keys before ${to}`
+        : to === null
+          ? `keys from ${from} on`
+          : `keys ${from} to ${to}`,
+    left:
+      survivor === null
+        ? 'no replica is left'
+        : `${alive} of ${plural(region.peers.length, 'replica')}`,
+    kept: survivor === null ? [] : kept.slice(0, CELLS),
+    lost,
+    isHarmed: lost.length > 0 || hasMore || survivor === null,
+    outcome: outcomeOf(forecast),
+    why: whyOf(forecast),
+  };
+}
+
+function outcomeOf({ survivor, lost, reverts, hasMore }: RegionForecast): string {
+  const [first] = lost;
+  if (survivor === null) return 'These keys start empty';
+  if (first === undefined) return hasMore ? 'Writes are lost' : 'Nothing is lost';
+  if (hasMore || lost.some(({ key }) => key !== first.key))
+    return `${hasMore ? 'At least ' : ''}${plural(lost.length, 'write')} ${lost.length === 1 ? 'is' : 'are'} lost`;
+  if (first.space === 'txn') return `${shown(first.key)} loses its newest value`;
+  const [, before = null] = reverts.find(([key]) => key === first.key) ?? [];
+  return before === null
+    ? `${shown(first.key)} disappears`
+    : `${shown(first.key)} goes back to ${shown(before)}`;
+}
+
+function whyOf({ survivor, lost, appearing, hasMore }: RegionForecast): string[] {
+  const last = lost.at(-1);
+  const who = survivor === null ? 'No survivor' : nodeName(survivor);
+  const unconfirmed = listed(
+    appearing.slice(0, CELLS).map(([key, value]) => writeWords(key, value)),
+  );
+  const more = appearing.length > CELLS ? `, among ${plural(appearing.length, 'write')},` : '';
+  const said =
+    last === undefined
+      ? [
+          hasMore
+            ? `${who} lacks writes that Loom can no longer name.`
+            : survivor === null
+              ? 'No confirmed write is known here.'
+              : `${who} has every confirmed write in this Region.`,
+        ]
+      : [
+          `${last.client} ${last.value === null ? `deleted ${shown(last.key)}` : `wrote ${writeWords(last.key, last.value)}`} and got OK.`,
+          survivor === null
+            ? 'No replica has it.'
+            : last.txn === null
+              ? `${who} never received it.`
+              : `${who} lacks a part of ${last.txn}.`,
+        ];
+  return appearing.length === 0
+    ? said
+    : [...said, `${unconfirmed}${more} will appear, though it was never confirmed.`];
+}
+
+/** What a command makes of a store. Null: it does not concern the store. */
+function stateAfter(command: Command, node: NodeId): string | null {
+  switch (command.type) {
+    case 'partition':
+      return 'partitioned';
+    case 'cut':
+    case 'mend':
+      if (command.from !== node && command.to !== node) return null;
+      return command.type === 'cut' ? 'a link is cut' : 'running';
+    case 'heal':
+      return command.node === null || command.node === node ? 'running' : null;
+    default:
+      return 'node' in command && command.node === node ? (STATES[command.type] ?? null) : null;
+  }
+}
+
+const STATES: Readonly<Partial<Record<Command['type'], string>>> = {
+  isolate: 'cut off',
+  kill: 'down',
+  destroy: 'destroyed',
+  pause: 'paused',
+  restart: 'running',
+  resume: 'running',
+};
+
+function bandsOf({ timeline }: World, node: NodeId, from: Micros, now: Micros): Band[] {
+  const changes = [{ at: 0, word: 'running' }];
+  for (const { at, command } of timeline.faults) {
+    const [word, before] = [stateAfter(command, node), changes.at(-1)?.word ?? ''];
+    // The network does not matter to a store that is not running.
+    const isStopped = ['down', 'destroyed', 'paused'].includes(before);
+    const isAboutNode = ['kill', 'destroy', 'restart', 'resume'].includes(command.type);
+    if (word !== null && word !== before && (isAboutNode || !isStopped)) changes.push({ at, word });
+  }
+  return changes
+    .map(({ at, word }, i) => ({ from: Math.max(at, from), to: changes[i + 1]?.at ?? now, word }))
+    .filter((band) => band.to > band.from);
+}

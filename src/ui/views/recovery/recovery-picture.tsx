@@ -1,0 +1,194 @@
+// The pictures of the recovery screen: what an admin can see, what only Loom knows, and why the survivor is behind.
+
+import { useState, type CSSProperties } from 'react';
+import type { LostWrite } from '../../../projections/facts/recovery-forecast.ts';
+import {
+  capital,
+  clock,
+  counted,
+  nodeName,
+  nodeNames,
+  shown,
+} from '../../../projections/state/format.ts';
+import { writeWords } from '../../../projections/words/recovery-words.ts';
+import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { CELLS, COLUMNS_SHOWN, type Column, type RecoveryModel } from './recovery-model.ts';
+
+interface PictureProps {
+  readonly model: RecoveryModel;
+  /** Shows the moment at which a write was confirmed. */
+  readonly onShow: (write: LostWrite) => void;
+}
+
+export function RecoveryPicture({ model, onShow }: PictureProps) {
+  const [showsAll, setShowsAll] = useState(false);
+  const { columns } = model;
+  const rows = Math.ceil((showsAll ? columns.length : 1) / COLUMNS_SHOWN);
+  if (columns.length === 0) return <div className="recovery-picture" />;
+  return (
+    <div
+      className="recovery-picture"
+      role="group"
+      aria-label="The Regions without a majority"
+      tabIndex={0}
+    >
+      {Array.from({ length: rows }, (_, row) => (
+        <Regions
+          key={row}
+          model={model}
+          onShow={onShow}
+          columns={columns.slice(row * COLUMNS_SHOWN, (row + 1) * COLUMNS_SHOWN)}
+        />
+      ))}
+      {!showsAll && columns.length > COLUMNS_SHOWN && (
+        <Button onClick={() => setShowsAll(true)}>Show all {columns.length} Regions</Button>
+      )}
+    </div>
+  );
+}
+
+function Regions({
+  model,
+  columns,
+  onShow,
+}: PictureProps & { readonly columns: readonly Column[] }) {
+  const { survivors, forecast, restartable } = model;
+  const all = model.columns.length;
+  const lost =
+    all === 1 ? 'This Region has lost its' : `${capital(counted(all))} Regions have lost their`;
+  return (
+    <section className="recovery-regions" style={{ '--columns': columns.length } as CSSProperties}>
+      <div className="recovery-row recovery-heads">
+        <span />
+        {columns.map(({ name, keys }) => (
+          <h3 key={keys}>
+            {name} <small>{keys}</small>
+          </h3>
+        ))}
+      </div>
+      <p className="recovery-caption">
+        <strong>What a real admin can see.</strong> {lost} majority. Nothing shows that a write is
+        missing.
+      </p>
+      <div className="recovery-row recovery-stores">
+        <Who name={survivors.length === 0 ? 'Nobody' : nodeNames(survivors)} state="left" />
+        {columns.map(({ keys, kept, left }) => (
+          <div key={keys} className="recovery-replica">
+            <Kept kept={kept} />
+            <p>
+              <strong>no leader</strong>
+              {left}
+            </p>
+          </div>
+        ))}
+      </div>
+      <div className="recovery-known">
+        <p className="recovery-caption">
+          <strong>What only Loom knows.</strong> It remembers what the lost majority had, and what
+          each client heard.
+        </p>
+        <div className="recovery-row recovery-stores">
+          <Who
+            name={nodeNames(forecast.failed.map(storeNode))}
+            state={restartable.length === 0 ? 'gone' : 'stopped'}
+            isBad
+          />
+          {columns.map(({ keys, kept, lost: writes }) => (
+            <div key={keys} className="recovery-replica recovery-gone">
+              <Kept kept={kept.slice(0, Math.max(0, CELLS - writes.length))} />
+              {writes.slice(-CELLS).map((write) => (
+                <button
+                  key={`${write.key} ${write.confirmedAt}`}
+                  type="button"
+                  className="recovery-cell recovery-lost"
+                  aria-label={`Show when ${writeWords(write.key, write.value)} was confirmed`}
+                  onClick={() => onShow(write)}
+                >
+                  <code>{shown(write.key)}</code>
+                  <b>{write.value === null ? 'deleted' : shown(write.value)}</b>
+                </button>
+              ))}
+              {writes.length > CELLS && <p>+{writes.length - CELLS}</p>}
+            </div>
+          ))}
+        </div>
+        <div className="recovery-row">
+          <strong className="recovery-after">After recovery</strong>
+          {columns.map(({ name, keys, isHarmed, outcome, why }) => (
+            <div key={keys} className="recovery-outcome" data-harmed={isHarmed}>
+              <small>
+                {name}, {keys}
+              </small>
+              <h4>{outcome}</h4>
+              {why.map((line) => (
+                <p key={line}>{line}</p>
+              ))}
+            </div>
+          ))}
+        </div>
+      </div>
+    </section>
+  );
+}
+
+const Who = ({ name, state, isBad = false }: { name: string; state: string; isBad?: boolean }) => (
+  <p className="recovery-who" data-bad={isBad}>
+    <strong>{name}</strong>
+    {state}
+  </p>
+);
+
+const Kept = ({ kept }: Pick<Column, 'kept'>) =>
+  kept.map(([key, value]) => (
+    <span key={key} className="recovery-cell">
+      <code>{key}</code>
+      <b>{value}</b>
+    </span>
+  ));
+
+export function RecoveryLanes({
+  model: { lanes, from, now, forecast },
+}: Pick<PictureProps, 'model'>) {
+  const [behind] = lanes;
+  if (behind === undefined) return null;
+  const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, now - from)}%`;
+  const lost = forecast.regions.flatMap((region) => region.lost);
+  return (
+    <section className="recovery-lanes" aria-label={`Why ${nodeName(behind.node)} is behind`}>
+      <p className="recovery-caption">
+        <strong>Why {nodeName(behind.node)} is behind.</strong> A majority confirmed these writes
+        without it.
+      </p>
+      <span>Lost writes</span>
+      <div className="recovery-lane">
+        {lost.map(({ key, value, confirmedAt }) => (
+          <i
+            key={`${key} ${confirmedAt}`}
+            style={{ left: share(confirmedAt) }}
+            title={`${writeWords(key, value)}, at ${clock(confirmedAt)} s`}
+          />
+        ))}
+      </div>
+      {lanes.map(({ node, bands }) => [
+        <span key={node}>{nodeName(node)}</span>,
+        <div key={`${node} lane`} className="recovery-lane">
+          {bands.map((band) => (
+            <span
+              key={band.from}
+              data-fault={band.word !== 'running'}
+              style={{ left: share(band.from), width: share(from + band.to - band.from) }}
+            >
+              {band.word}
+            </span>
+          ))}
+        </div>,
+      ])}
+      <span />
+      <div className="recovery-axis">
+        <span>{clock(from)} s</span>
+        <span>now, {clock(now)} s</span>
+      </div>
+    </section>
+  );
+}
