@@ -23,6 +23,10 @@ export interface ClusterOptions {
   readonly clients?: number;
   readonly seed?: number;
   readonly settings?: SettingChanges;
+  /** Rules that are switched off. */
+  readonly broken?: readonly string[];
+  /** Sees the whole journal. */
+  readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
 /** Every message takes the same time, and every fsync too. */
@@ -53,12 +57,15 @@ export class TestCluster {
 
   static async start(options: ClusterOptions = {}): Promise<TestCluster> {
     const made = new TestCluster();
-    const { seed = 1, stores = 3, clients = 1 } = options;
+    const { seed = 1, stores = 3, clients = 1, broken = [] } = options;
     made.#conductor = await Conductor.start({
       seed,
-      cluster: { stores, clients, settings: { ...EVEN, ...options.settings } },
+      cluster: { stores, clients, settings: { ...EVEN, ...options.settings }, ...(broken.length > 0 && { broken }) },
       hosts: made.#hosts,
-      onRecords: (records) => made.#hear(records),
+      onRecords: (records) => {
+ options.onRecords?.(records);
+ made.#hear(records);
+ },
     });
     return made;
   }
@@ -97,7 +104,7 @@ export class TestCluster {
     return hash === this.#conductor.hash();
   }
 
-  async #give(command: Command): Promise<number | null> {
+  async give(command: Command): Promise<number | null> {
     const given = await this.#conductor.give(command);
     if (!given.ok) throw new Error(given.reason);
     return given.op;
@@ -105,7 +112,7 @@ export class TestCluster {
 
   /** Power loss. */
   async kill(...nodes: NodeId[]): Promise<void> {
-    for (const node of nodes) await this.#give({ type: 'kill', node });
+    for (const node of nodes) await this.give({ type: 'kill', node });
   }
 
   async writeRule(rule: string, text: string): Promise<void> {
@@ -113,7 +120,7 @@ export class TestCluster {
   }
 
   async restart(...nodes: NodeId[]): Promise<void> {
-    for (const node of nodes) await this.#give({ type: 'restart', node });
+    for (const node of nodes) await this.give({ type: 'restart', node });
   }
 
   /** The disk takes writes and makes none of them durable, until it is let go. */
@@ -123,7 +130,7 @@ export class TestCluster {
 
   /** From now on the disk has this fault. */
   async fault(node: NodeId, fault: DiskFault): Promise<void> {
-    await this.#give({ type: 'disk', node, fault });
+    await this.give({ type: 'disk', node, fault });
   }
 
   /** The node's disk is gone; it has to be down. */
@@ -137,21 +144,21 @@ export class TestCluster {
 
   /** Starts an operation. Its outcome arrives later. */
   async request(request: ClientRequest, client: NodeId = 'c1'): Promise<number> {
-    return (await this.#give({ type: 'request', client, request })) ?? 0;
+    return (await this.give({ type: 'request', client, request })) ?? 0;
   }
 
   async campaign(node: NodeId): Promise<void> {
-    await this.#give({ type: 'campaign', node, region: 1 });
+    await this.give({ type: 'campaign', node, region: 1 });
   }
 
   /** What is asked of the peer of a Region on a store. */
   async admin(node: NodeId, request: AdminRequest, region = 1): Promise<void> {
-    await this.#give({ type: 'admin', node, region, request });
+    await this.give({ type: 'admin', node, region, request });
   }
 
   /** What is asked of PD. */
   async askPd(request: PdCommand): Promise<void> {
-    await this.#give({ type: 'pd', request });
+    await this.give({ type: 'pd', request });
   }
 
   /** Gives a store an input that no cluster made. */
@@ -193,9 +200,9 @@ export class TestCluster {
   }
 
   async #disturb(): Promise<void> {
-    for (const message of this.#doomed.splice(0)) await this.#give({ type: 'drop', message });
+    for (const message of this.#doomed.splice(0)) await this.give({ type: 'drop', message });
     for (const message of this.#toHold.splice(0)) {
-      await this.#give({ type: 'hold', message });
+      await this.give({ type: 'hold', message });
       this.#held.push(message);
     }
   }
@@ -207,7 +214,7 @@ export class TestCluster {
     this.#held = this.#held.filter((message) => message.node !== node);
     for (const message of own)
       if (this.#conductor.check({ type: how, message }) === null)
-        await this.#give({ type: how, message });
+        await this.give({ type: how, message });
   }
 
   /** The store that leads in the newest term, of those that are up. */

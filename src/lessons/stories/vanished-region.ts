@@ -1,0 +1,96 @@
+// The leader of a merge's source keeps trusting its lease, although the other stores have finished the merge.
+
+import { STILL_PD, type TrueStory } from './true-story.ts';
+
+const GUARD = 'raftstore/merge-suspects-lease';
+
+export const vanishedRegion: TrueStory = {
+  guard: GUARD,
+  clue: { step: 'stale', about: 'c1' },
+  reports: [
+    { name: 'tikv/tikv#8034', address: 'https://github.com/tikv/tikv/issues/8034' },
+    { name: 'tikv/tikv#8056', address: 'https://github.com/tikv/tikv/pull/8056' },
+  ],
+  scene: {
+    format: 'loom/1',
+    id: 'story-region',
+    title: 'The Region that no longer existed',
+    minutes: 7,
+    seed: 1,
+    cluster: { stores: 3, clients: 2, config: { ...STILL_PD, 'client.lease-reads': true } },
+    steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+    script: [
+      {
+        id: 'symptom',
+        do: [
+          `mutate ${GUARD} on`,
+          'split m',
+          'wait 1s',
+          'transfer-leader r1 s3',
+          'wait 1s',
+          'c1: put ann 1',
+        ],
+        until: 'op(1).ended && quiet()',
+        expect: ["leader('r1001') == 's1'", "leader('r1') == 's3'"],
+        highlight: ['store:s1'],
+        title: 'A leader reads old data, and nobody has replaced it.',
+        say: 'There is no election, and no clock is wrong. We start with ann = 1 in R1001, which S1 leads. S3 leads its neighbor, R1.',
+      },
+      {
+        id: 'merge',
+        do: ['disk s1 stuck', 'merge r1001 r1'],
+        until: "count('raftstore/region-merged') == 2",
+        within: '2s',
+        highlight: ['store:s2', 'store:s3'],
+        say: 'PD merges R1001 into R1, and S1’s disk stalls. S2 and S3 are a majority, so they finish the merge.',
+      },
+      {
+        id: 'write',
+        do: ['c2: put ann 2'],
+        until: 'op(2).ended',
+        expect: ['op(2).ok'],
+        highlight: ['client:c2', 'store:s3'],
+        say: 'c2 looks ann up, finds it in R1, and writes ann = 2 through S3.',
+      },
+      {
+        id: 'stale',
+        do: ['c1: get ann'],
+        until: 'op(3).ended',
+        expect: ["op(3).value == '1'"],
+        highlight: ['client:c1', 'store:s1'],
+        title: 'c1 reads ann = 1.',
+        say: 'The write of 2 was confirmed before this read began. Look around before you name the cause.',
+      },
+      {
+        id: 'cause',
+        ask: {
+          question: 'Why did c1 get the old value?',
+          options: [
+            {
+              id: 'late',
+              text: 'S1’s lease had run out',
+              why: 'The lease was still valid, and it kept its promise: R1001 got no other leader. But the key had moved to another Region.',
+            },
+            { id: 'lease', text: 'S1 used the lease of a Region that was gone' },
+            {
+              id: 'lost',
+              text: 'The merge lost the write',
+              why: 'The write came after the merge, and R1 has it. c1 never asked R1: it asked S1 about R1001.',
+            },
+          ],
+          answer:
+            "last('raftstore/read-served').region == 1001 && last('raftstore/read-served').path == 'local' ? 'lease' : 'lost'",
+          rule: 'A lease rules out another leader of this Region, not another Region for its keys.',
+        },
+        highlight: ['store:s1'],
+        title: 'S1 answered for R1001.',
+        say: 'S1 committed PrepareMerge and told the others, but its stalled disk kept it from applying the entry. Until then, it went on reading from its lease.',
+      },
+      {
+        id: 'guard',
+        title: 'Distrust the lease first.',
+        say: 'A leader must stop trusting its lease when PrepareMerge is committed, before any message tells of that. TiKV had the check, but a few steps too late. In Loom the rule is raftstore/merge-suspects-lease.',
+      },
+    ],
+  },
+};

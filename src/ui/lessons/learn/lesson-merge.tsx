@@ -1,0 +1,18 @@
+// Below the words of a lesson about a merge: its three phases, and how far each is.
+
+import type { World } from '../../../projections/state/world.ts';
+import { mergePhases } from '../../../projections/words/merge-words.ts';
+import { useModel } from '../../session/live.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { MergePhases } from '../../views/weave/merge-phases.tsx';
+
+function newestPhases(world: World) {
+  const mark = world.timeline.merges.at(-1);
+  return mark === undefined ? null : mergePhases(world, mark);
+}
+
+export function LessonMerge() {
+  const isAboutMerge = useScene(({ scene }) => scene?.picture === 'merge');
+  const phases = useModel(newestPhases);
+  return isAboutMerge && phases !== null ? <MergePhases phases={phases} /> : null;
+}
