@@ -25,6 +25,7 @@ import { preVote } from './scenes/pre-vote.ts';
 import { splitVote } from './scenes/split-vote.ts';
 import { staleRead } from './scenes/stale-read.ts';
 import { storeJoins } from './scenes/store-joins.ts';
+import { twoBecomeOne } from './scenes/two-become-one.ts';
 import { twoStores } from './scenes/two-stores.ts';
 import { removed } from './scenes/removed.ts';
 import { splitUnderAWrite } from './scenes/split-under-a-write.ts';
@@ -81,7 +82,7 @@ export const COURSE: readonly Group[] = [
   {
     title: 'Regions',
     lessons: [firstSplit, splitUnderAWrite, storeJoins, hotRegion, threeZones],
-    more: [],
+    more: [twoBecomeOne],
   },
   {
     title: 'Transactions',

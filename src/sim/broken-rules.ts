@@ -45,7 +45,7 @@ export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
   'raft/transfer-caught-up': 'A peer that lacks entries loses the election.',
   'raft/vote-priority': 'All peers have the same priority.',
   'raftstore/merge-rollback-quorum':
- 'A majority has learned of CommitMerge before the target can change again, and then no longer answers for the source.',
+    'A majority has learned of CommitMerge before the target can change again, and then no longer answers for the source.',
   'raftstore/read-own-term': 'Raft checks the same before it answers.',
 };
 

@@ -368,6 +368,9 @@ export type Settings = {
 /** What a recording stores: only what differs from the values that Loom starts with. */
 export type SettingChanges = { readonly [Name in SettingName]?: Settings[Name] };
 
+/** What a cluster that the page makes differs in: PD merges Regions that have shrunk to a fifth of a split's part. */
+export const PAGE_SETTINGS: SettingChanges = { 'schedule.max-merge-region-keys': 3 };
+
 /** A whole set of values from changes; the changes were checked by `settingsProblem`. */
 export function settingsFrom(changes: SettingChanges): Settings {
   const settings: Record<string, number | boolean> = {};

@@ -1,6 +1,7 @@
 // Opens the page's session. It starts the conductor's thread, asks it for the page's cluster, and replaces the thread
 // if it crashes.
 
+import { PAGE_SETTINGS } from '../../tikv/config.ts';
 import { withPds } from '../../sim/cluster-config.ts';
 import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
@@ -123,8 +124,9 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
       stores: Math.min(Math.max(whole('stores', 3), 1), 7),
       clients: Math.min(Math.max(whole('clients', 1), 1), 4),
       seed: whole('seed', rng()) % 2 ** 32,
+      // A link with a seed gives the same run as a script with that seed.
       settings: withPds(
-        {},
+        query.has('seed') ? {} : PAGE_SETTINGS,
         [3, 5].find((pds) => pds === whole('pds', 1)),
       ),
       ...(filled ? { filled } : {}),

@@ -24,12 +24,19 @@ export const twoBecomeOne = defineScene({
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
+      id: 'four',
+      do: [
+        'operator add split-region r1 --keys f --keys k --keys p',
+        ...KEYS.map((key) => `put ${key} 1`),
+      ],
+      until: 'regions().length == 4 && ops().every(o => o.ended) && quiet()',
+      expect: ['ops().every(o => o.ok)'],
+      highlight: ['client:c1'],
+      say: 'We split the keys into four Regions, and write 18 keys. Most of them land in the first Region and the last.',
+    },
+    {
       id: 'small',
       do: [
-        ...KEYS.map((key) => `put ${key} 1`),
-        'wait until {quiet()}',
-        'operator add split-region r1 --keys f --keys k --keys p',
-        'wait 1s',
         'operator add transfer-peer r1005 s3 s4',
         'transfer-leader r1001 s2',
         'transfer-leader r1 s3',

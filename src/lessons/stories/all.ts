@@ -6,6 +6,7 @@ import { forgottenPromise } from './forgotten-promise.ts';
 import { lateLetter } from './late-letter.ts';
 import { oracle } from './oracle.ts';
 import { returningVoter } from './returning-voter.ts';
+import { vanishedRegion } from './vanished-region.ts';
 import type { TrueStory } from './true-story.ts';
 
 export const STORIES: readonly TrueStory[] = [
@@ -14,5 +15,6 @@ export const STORIES: readonly TrueStory[] = [
   failedTransfer,
   changedPast,
   returningVoter,
+  vanishedRegion,
   oracle,
 ];

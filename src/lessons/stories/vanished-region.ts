@@ -22,19 +22,20 @@ export const vanishedRegion: TrueStory = {
     script: [
       {
         id: 'symptom',
-        do: [
-          `mutate ${GUARD} on`,
-          'split m',
-          'wait 1s',
-          'transfer-leader r1 s3',
-          'wait 1s',
-          'c1: put ann 1',
-        ],
-        until: 'op(1).ended && quiet()',
-        expect: ["leader('r1001') == 's1'", "leader('r1') == 's3'"],
+        do: [`mutate ${GUARD} on`, 'split m'],
+        until: '1s',
+        expect: ["leader('r1001') == 's1'"],
         highlight: ['store:s1'],
         title: 'A leader reads old data, and nobody has replaced it.',
-        say: 'There is no election, and no clock is wrong. We start with ann = 1 in R1001, which S1 leads. S3 leads its neighbor, R1.',
+        say: 'There is no election, and no clock is wrong. We start with two Regions, R1001 and R1.',
+      },
+      {
+        id: 'leaders',
+        do: ['transfer-leader r1 s3', 'c1: put ann 1'],
+        until: '1s',
+        expect: ['op(1).ok', "leader('r1') == 's3'"],
+        highlight: ['client:c1', 'store:s1'],
+        say: 'c1 writes ann = 1 to R1001, which S1 leads. S3 leads its neighbor, R1.',
       },
       {
         id: 'merge',

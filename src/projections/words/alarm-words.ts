@@ -1,5 +1,7 @@
 // What needs attention: a title and a line for each alarm, and one sentence over the whole picture.
 
+import { mergesInSight } from '../facts/merge.ts';
+import { mergeSentence } from './merge-words.ts';
 import { transactionsInSight } from '../facts/transaction.ts';
 import { transactionsSentence } from './txn-sentence.ts';
 import { assertNever } from '../../base/assert.ts';
@@ -106,6 +108,8 @@ export function weaveSentence(world: World, alarms: readonly Alarm[]): string {
   const before = down === null ? '' : `${down} `;
   const split = down === null && regions <= MANY ? splitWords(world, mapped, alarms) : null;
   if (split !== null) return split;
+  const merge = down === null && alarms.length === 0 ? mergesInSight(world).at(-1) : undefined;
+  if (merge !== undefined) return mergeSentence(merge);
   const [first] = alarms;
   const work = workWords(world);
   if (first === undefined) {

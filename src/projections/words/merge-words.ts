@@ -48,7 +48,11 @@ export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
         moves.length === 0
           ? 'Both Regions must be on the same stores. Here nothing has to move.'
           : 'PD puts both Regions on the same stores. Only this phase copies data.',
-      ...phase(at, linedUpAt, listed(moves.map(({ from, to }) => `${nodeName(from)} to ${nodeName(to)}`))),
+      ...phase(
+        at,
+        linedUpAt,
+        listed(moves.map(({ from, to }) => `${nodeName(from)} to ${nodeName(to)}`)),
+      ),
     },
     {
       name: 'Freeze',

@@ -36,7 +36,10 @@ export class MergeCluster {
   }
 
   /** S1 leads both Regions, which hold `a` and `z`. No log is compacted unless a test asks for it. */
-  static async start(options: ClusterOptions = {}, space: 'raw' | 'txn' = 'raw'): Promise<MergeCluster> {
+  static async start(
+    options: ClusterOptions = {},
+    space: 'raw' | 'txn' = 'raw',
+  ): Promise<MergeCluster> {
     const [monitor, violated] = [new InvariantMonitor(), [] as string[]];
     const settings = { 'raftstore.raft-log-gc-tick-interval': 3_600_000, ...options.settings };
     const onRecords: ClusterOptions['onRecords'] = (records) =>
@@ -84,7 +87,8 @@ export class MergeCluster {
   /** Until these stores have stored the end of the source. */
   async merged(stores: readonly NodeId[] = ['s1', 's2', 's3'], source = SOURCE): Promise<void> {
     const isGone = (store: NodeId) => this.state(store, source)?.state === 'Tombstone';
-    for (let waited = 0; waited < 30_000 && !stores.every(isGone); waited += 100) await this.w.run(100);
+    for (let waited = 0; waited < 30_000 && !stores.every(isGone); waited += 100)
+      await this.w.run(100);
     must(stores.every(isGone) || null, `the end of Region ${source} on ${stores.join(', ')}`);
     await this.w.run(100);
   }

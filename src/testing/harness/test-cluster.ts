@@ -60,12 +60,17 @@ export class TestCluster {
     const { seed = 1, stores = 3, clients = 1, broken = [] } = options;
     made.#conductor = await Conductor.start({
       seed,
-      cluster: { stores, clients, settings: { ...EVEN, ...options.settings }, ...(broken.length > 0 && { broken }) },
+      cluster: {
+        stores,
+        clients,
+        settings: { ...EVEN, ...options.settings },
+        ...(broken.length > 0 && { broken }),
+      },
       hosts: made.#hosts,
       onRecords: (records) => {
- options.onRecords?.(records);
- made.#hear(records);
- },
+        options.onRecords?.(records);
+        made.#hear(records);
+      },
     });
     return made;
   }

@@ -1,7 +1,13 @@
 // Stores that miss a part of a merge, or lose their power in the middle of it. (tikv-sources.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import { put } from '../../testing/harness/led-cluster.ts';
-import { isOf, MergeCluster, SOURCE, splitAt, TARGET } from '../../testing/harness/merge-cluster.ts';
+import {
+  isOf,
+  MergeCluster,
+  SOURCE,
+  splitAt,
+  TARGET,
+} from '../../testing/harness/merge-cluster.ts';
 import type { NodeId } from '../ids.ts';
 import { regionStatesOn } from '../raftstore/engines.ts';
 
@@ -9,7 +15,9 @@ const STORES = ['s1', 's2', 's3'];
 
 /** The Regions that the store's disk holds. */
 const living = ({ w }: MergeCluster, store: NodeId): number[] =>
-  regionStatesOn(w.disk(store)).flatMap(({ state, region }) => (state === 'Tombstone' ? [] : [region.id]));
+  regionStatesOn(w.disk(store)).flatMap(({ state, region }) =>
+    state === 'Tombstone' ? [] : [region.id],
+  );
 
 /** Compacts the target's log past what an absent store has. */
 async function shiftLog({ w }: MergeCluster): Promise<void> {
@@ -19,13 +27,17 @@ async function shiftLog({ w }: MergeCluster): Promise<void> {
   await w.run(200);
 }
 
-const removal = (store: number) => ({ type: 'change-peer', changes: [{ do: 'remove-peer', store }] }) as const;
+const removal = (store: number) =>
+  ({ type: 'change-peer', changes: [{ do: 'remove-peer', store }] }) as const;
 
 test('store:M11 a merge goes on by itself after the whole cluster has stopped', async () => {
   const c = await MergeCluster.start();
   await c.freeze();
   await c.w.kill(...STORES);
-  expect([c.state('s1', SOURCE)?.state, c.state('s1', TARGET)?.state]).toEqual(['Merging', 'Normal']);
+  expect([c.state('s1', SOURCE)?.state, c.state('s1', TARGET)?.state]).toEqual([
+    'Merging',
+    'Normal',
+  ]);
   c.heal();
   await c.w.restart(...STORES);
   await c.merged();
@@ -61,49 +73,59 @@ test('store:M13 CommitMerge tells a source that its entries are committed', asyn
     to === 's3' && message.type === 'raft' && isOf(SOURCE, message) && message.message.commit > 6;
   await c.order();
   await c.merged();
-  expect(c.w.eventsOf('s3', 'raftstore/merge-catching-up')).toMatchObject([{ missing: 0, commit: 7 }]);
+  expect(c.w.eventsOf('s3', 'raftstore/merge-catching-up')).toMatchObject([
+    { missing: 0, commit: 7 },
+  ]);
   expect(c.violated).toEqual([]);
 });
 
-test.each([false, true])('store:M15 M16 an isolated store follows two merges, by snapshot: %s', async (shifts) => {
-  const c = await MergeCluster.start();
-  const { w } = c;
-  await w.admin('s1', splitAt('f'), SOURCE);
-  await w.run(1000);
-  const first = living(c, 's1').at(-1) ?? 0;
-  c.isolate('s3');
-  await w.do(put('b'));
-  expect(await c.order(SOURCE, TARGET)).toBeNull();
-  await c.merged(['s1', 's2']);
-  expect(await c.order(first, TARGET)).toBeNull();
-  await c.merged(['s1', 's2'], first);
-  if (shifts) await shiftLog(c);
-  await w.run(2000);
-  c.heal();
-  await c.merged();
-  await c.merged(STORES, first);
-  expect(w.eventsOf('s3', 'raftstore/region-merged')).toHaveLength(shifts ? 0 : 2);
-  expect(w.eventsOf('s3', 'raftstore/snapshot-installed')).toHaveLength(shifts ? 1 : 0);
-  expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
-});
+test.each([false, true])(
+  'store:M15 M16 an isolated store follows two merges, by snapshot: %s',
+  async (shifts) => {
+    const c = await MergeCluster.start();
+    const { w } = c;
+    await w.admin('s1', splitAt('f'), SOURCE);
+    await w.run(1000);
+    const first = living(c, 's1').at(-1) ?? 0;
+    c.isolate('s3');
+    await w.do(put('b'));
+    expect(await c.order(SOURCE, TARGET)).toBeNull();
+    await c.merged(['s1', 's2']);
+    expect(await c.order(first, TARGET)).toBeNull();
+    await c.merged(['s1', 's2'], first);
+    if (shifts) await shiftLog(c);
+    await w.run(2000);
+    c.heal();
+    await c.merged();
+    await c.merged(STORES, first);
+    expect(w.eventsOf('s3', 'raftstore/region-merged')).toHaveLength(shifts ? 0 : 2);
+    expect(w.eventsOf('s3', 'raftstore/snapshot-installed')).toHaveLength(shifts ? 1 : 0);
+    expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
+  },
+);
 
-test.each(['kv', 'raft', 'data'])('store:M17 a power loss at the stage %s of such a snapshot leaves both Regions or one', async (stage) => {
-  const c = await MergeCluster.start();
-  const { w } = c;
-  c.isolate('s3');
-  await w.do(put('b'));
-  await c.order();
-  await c.merged(['s1', 's2']);
-  await shiftLog(c);
-  c.heal();
-  await w.until(() => w.eventsOf('s3', 'raftstore/snapshot-installing').some((each) => each.stage === stage));
-  await w.kill('s3');
-  expect(living(c, 's3')).toEqual(stage === 'kv' ? [TARGET, SOURCE] : [TARGET]);
-  expect(c.region('s3', TARGET).startKey === '').toBe(stage !== 'kv');
-  await w.restart('s3');
-  await w.until(() => w.eventsOf('s3', 'raftstore/snapshot-installed').length > 0);
-  expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
-});
+test.each(['kv', 'raft', 'data'])(
+  'store:M17 a power loss at the stage %s of such a snapshot leaves both Regions or one',
+  async (stage) => {
+    const c = await MergeCluster.start();
+    const { w } = c;
+    c.isolate('s3');
+    await w.do(put('b'));
+    await c.order();
+    await c.merged(['s1', 's2']);
+    await shiftLog(c);
+    c.heal();
+    await w.until(() =>
+      w.eventsOf('s3', 'raftstore/snapshot-installing').some((each) => each.stage === stage),
+    );
+    await w.kill('s3');
+    expect(living(c, 's3')).toEqual(stage === 'kv' ? [TARGET, SOURCE] : [TARGET]);
+    expect(c.region('s3', TARGET).startKey === '').toBe(stage !== 'kv');
+    await w.restart('s3');
+    await w.until(() => w.eventsOf('s3', 'raftstore/snapshot-installed').length > 0);
+    expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[TARGET], 'a b z', []]);
+  },
+);
 
 test('store:M18 a store that never got the target gives the source up, and gets the parts by snapshot', async () => {
   const c = await MergeCluster.start({ stores: 4, settings: { 'replication.max-replicas': 3 } });
@@ -119,7 +141,9 @@ test('store:M18 a store that never got the target gives the source up, and gets 
   await w.run(500);
   c.heal();
   await w.until(() => w.eventsOf('s4', 'raftstore/snapshot-installed').length === 3);
-  expect(w.eventsOf('s4', 'raftstore/peer-destroyed')).toMatchObject([{ region: SOURCE, reason: 'merged' }]);
+  expect(w.eventsOf('s4', 'raftstore/peer-destroyed')).toMatchObject([
+    { region: SOURCE, reason: 'merged' },
+  ]);
   expect([living(c, 's4'), c.keys('s4'), c.violated]).toEqual([living(c, 's1'), 'a z', []]);
 });
 
@@ -132,7 +156,9 @@ test('store:M19 a removed peer hears that it is gone, although its Region no lon
   await c.merged(['s1', 's2']);
   c.heal();
   await c.merged();
-  expect(c.w.eventsOf('s3', 'raftstore/peer-destroyed').find(({ region }) => region === SOURCE)?.reason).toBe('told');
+  expect(
+    c.w.eventsOf('s3', 'raftstore/peer-destroyed').find(({ region }) => region === SOURCE)?.reason,
+  ).toBe('told');
   expect(c.violated).toEqual([]);
 });
 
@@ -145,27 +171,33 @@ test('store:M20 a source destroys itself when its target has left the store', as
   await c.w.run(300);
   c.heal();
   await c.merged();
-  expect(c.w.eventsOf('s3', 'raftstore/peer-destroyed').map(({ reason }) => reason)).toEqual(['told', 'merged']);
+  expect(c.w.eventsOf('s3', 'raftstore/peer-destroyed').map(({ reason }) => reason)).toEqual([
+    'told',
+    'merged',
+  ]);
   expect([living(c, 's3'), c.keys('s3'), c.violated]).toEqual([[], '', []]);
 });
 
-test.each(['s1', 's3'])('a merge survives a power loss of %s at each of its writes', async (store) => {
-  let cuts = 0;
-  for (let isOver = false; !isOver; cuts++) {
-    const c = await MergeCluster.start();
-    const { w } = c;
-    let writes = 0;
-    w.listen = (node, { type }) => {
-      if (node === store && (type as string) === 'disk/durable') writes += 1;
-    };
-    await w.askPd({ type: 'merge-region', region: SOURCE, target: TARGET });
-    await w.until(() => writes > cuts);
-    isOver = w.eventsOf(store, 'raftstore/region-merged').length > 0;
-    await w.kill(store);
-    await w.restart(store);
-    await c.merged();
-    for (const each of STORES) expect([living(c, each), c.keys(each)]).toEqual([[TARGET], 'a z']);
-    expect(c.violated).toEqual([]);
-  }
-  expect(cuts).toBeGreaterThanOrEqual(4);
-});
+test.each(['s1', 's3'])(
+  'a merge survives a power loss of %s at each of its writes',
+  async (store) => {
+    let cuts = 0;
+    for (let isOver = false; !isOver; cuts++) {
+      const c = await MergeCluster.start();
+      const { w } = c;
+      let writes = 0;
+      w.listen = (node, { type }) => {
+        if (node === store && (type as string) === 'disk/durable') writes += 1;
+      };
+      await w.askPd({ type: 'merge-region', region: SOURCE, target: TARGET });
+      await w.until(() => writes > cuts);
+      isOver = w.eventsOf(store, 'raftstore/region-merged').length > 0;
+      await w.kill(store);
+      await w.restart(store);
+      await c.merged();
+      for (const each of STORES) expect([living(c, each), c.keys(each)]).toEqual([[TARGET], 'a z']);
+      expect(c.violated).toEqual([]);
+    }
+    expect(cuts).toBeGreaterThanOrEqual(4);
+  },
+);

@@ -2,7 +2,13 @@
 // (tikv-sources.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import { put } from '../../testing/harness/led-cluster.ts';
-import { isOf, MergeCluster, SOURCE, splitAt, TARGET } from '../../testing/harness/merge-cluster.ts';
+import {
+  isOf,
+  MergeCluster,
+  SOURCE,
+  splitAt,
+  TARGET,
+} from '../../testing/harness/merge-cluster.ts';
 import type { TestCluster } from '../../testing/harness/test-cluster.ts';
 import { bytesOn } from '../disk.ts';
 import type { NodeId } from '../ids.ts';
@@ -19,12 +25,19 @@ test('store:M1 the target covers both ranges, and the source is a tombstone ever
   await c.w.askPd({ type: 'merge-region', region: SOURCE, target: TARGET });
   await c.merged();
   for (const store of STORES) {
-    expect(c.region(store, TARGET)).toMatchObject({ startKey: '', endKey: '', epoch: { confVer: 1, version: 4 } });
+    expect(c.region(store, TARGET)).toMatchObject({
+      startKey: '',
+      endKey: '',
+      epoch: { confVer: 1, version: 4 },
+    });
     expect(c.region(store, SOURCE).epoch).toEqual({ confVer: 2, version: 3 });
     expect(c.keys(store)).toBe('a z');
   }
   expect(await c.w.do({ type: 'get', key: 'a' })).toMatchObject({ result: { value: 'a' } });
-  expect(c.w.eventsOf(null, 'pd/operator-ended').map(({ status }) => status)).toEqual(['SUCCESS', 'SUCCESS']);
+  expect(c.w.eventsOf(null, 'pd/operator-ended').map(({ status }) => status)).toEqual([
+    'SUCCESS',
+    'SUCCESS',
+  ]);
   expect(c.violated).toEqual([]);
   expect(await c.w.isSameWhenSaved()).toBe(true);
 });
@@ -127,7 +140,11 @@ test('store:M7 writes wait for each step of a merge, are refused in between, and
   expect([...new Set(since())]).toEqual(['EpochNotMatch', 'ProposalInMergingMode']);
   const second = await w.request(put('z', '2'), 'c2');
   await w.run(50);
-  const toC2 = () => w.eventsOf('s1', 'raftstore/request-refused').slice(before).filter(({ client }) => client === 'c2');
+  const toC2 = () =>
+    w
+      .eventsOf('s1', 'raftstore/request-refused')
+      .slice(before)
+      .filter(({ client }) => client === 'c2');
   expect([w.outcome(second), toC2()]).toEqual([null, []]);
   c.heal();
   await w.until(() => w.outcome(first) !== null && w.outcome(second) !== null);
@@ -149,7 +166,10 @@ describe('a rollback', () => {
     expect(await c.w.do(put('b'))).toMatchObject({ status: 'ok' });
     await c.w.run(1500);
     for (const store of STORES) {
-      expect(c.state(store, SOURCE)).toMatchObject({ state: 'Normal', region: { epoch: { confVer: 2, version: 4 } } });
+      expect(c.state(store, SOURCE)).toMatchObject({
+        state: 'Normal',
+        region: { epoch: { confVer: 2, version: 4 } },
+      });
       expect(c.keys(store)).toBe('a b z');
     }
     expect(c.violated).toEqual([]);
@@ -160,7 +180,8 @@ describe('a rollback', () => {
     await c.freeze();
     const { lose } = c.w;
     c.w.lose = (from, to, message) =>
-      lose(from, to, message) || (message.type === 'raft' && message.extra === 'want-rollback-merge');
+      lose(from, to, message) ||
+      (message.type === 'raft' && message.extra === 'want-rollback-merge');
     await c.w.admin('s3', splitAt('t'), TARGET);
     await c.w.run(800);
     expect(c.state('s1', SOURCE)?.state).toBe(isOn ? 'Merging' : 'Normal');
@@ -171,12 +192,16 @@ describe('a rollback', () => {
 
   test('store:M10 does not follow because the target’s leader cannot propose for a while', async () => {
     const c = await MergeCluster.start();
-    c.w.lose = (_from, _to, message) => message.type === 'raft' && message.message.msgType === 'MsgTimeoutNow';
+    c.w.lose = (_from, _to, message) =>
+      message.type === 'raft' && message.message.msgType === 'MsgTimeoutNow';
     await c.w.admin('s1', { type: 'transfer-leader', to: 2 }, TARGET);
     await c.w.run(50);
     await c.order();
     await c.w.run(200);
-    expect([c.state('s1', SOURCE)?.state, proposals(c.w, null, 'commit-merge')]).toEqual(['Merging', []]);
+    expect([c.state('s1', SOURCE)?.state, proposals(c.w, null, 'commit-merge')]).toEqual([
+      'Merging',
+      [],
+    ]);
     await c.merged();
     expect(c.w.eventsOf(null, 'raftstore/merge-doubted')).toEqual([]);
     expect(c.violated).toEqual([]);
@@ -194,7 +219,9 @@ describe('a rollback', () => {
     await c.w.run(1500);
     expect(await c.order(SOURCE, beside)).toBeNull();
     await c.merged();
-    const steps = c.w.told.filter(({ node, event }) => node === 's3' && /merge-(prep|roll)|merged/.test(event.type));
+    const steps = c.w.told.filter(
+      ({ node, event }) => node === 's3' && /merge-(prep|roll)|merged/.test(event.type),
+    );
     expect(steps.map(({ event }) => event.type.slice('raftstore/'.length))).toEqual([
       'merge-prepared',
       'merge-rolled-back',
@@ -247,35 +274,44 @@ test('without merge-freezes-source, a frozen Region takes a write that the merge
   expect(c.violated).toEqual(['merge-handover']);
 });
 
-test.each([true, false])('store:M23 a lease ends with the commit of PrepareMerge, rule on: %s', async (isOn) => {
-  const broken = isOn ? [] : ['raftstore/merge-suspects-lease'];
-  const c = await MergeCluster.start({ clients: 2, broken, settings: { 'client.lease-reads': true } });
-  const { w } = c;
-  await c.hand(TARGET, 3);
-  await w.do({ type: 'get', key: 'a' });
-  await w.hold('s1');
-  await c.order();
-  await c.merged(['s2', 's3']);
-  expect(await w.do(put('a', 'new'), 'c2')).toMatchObject({ status: 'ok' });
-  const read = await w.request({ type: 'get', key: 'a' });
-  await w.run(50);
-  await w.hold('s1', false);
-  await w.until(() => w.outcome(read) !== null);
-  expect(w.outcome(read)).toMatchObject({ result: { value: isOn ? 'new' : 'a' } });
-  expect(c.violated).toEqual(isOn ? [] : ['merge-handover']);
-});
+test.each([true, false])(
+  'store:M23 a lease ends with the commit of PrepareMerge, rule on: %s',
+  async (isOn) => {
+    const broken = isOn ? [] : ['raftstore/merge-suspects-lease'];
+    const c = await MergeCluster.start({
+      clients: 2,
+      broken,
+      settings: { 'client.lease-reads': true },
+    });
+    const { w } = c;
+    await c.hand(TARGET, 3);
+    await w.do({ type: 'get', key: 'a' });
+    await w.hold('s1');
+    await c.order();
+    await c.merged(['s2', 's3']);
+    expect(await w.do(put('a', 'new'), 'c2')).toMatchObject({ status: 'ok' });
+    const read = await w.request({ type: 'get', key: 'a' });
+    await w.run(50);
+    await w.hold('s1', false);
+    await w.until(() => w.outcome(read) !== null);
+    expect(w.outcome(read)).toMatchObject({ result: { value: isOn ? 'new' : 'a' } });
+    expect(c.violated).toEqual(isOn ? [] : ['merge-handover']);
+  },
+);
 
 test('store:T7 a read that waits at a leader whose Region is merged away gets RegionNotFound', async () => {
-  const c = await MergeCluster.start({ settings: { 'raftstore.check-quorum': false, 'client.rpc-timeout': 9000 } });
+  const c = await MergeCluster.start({
+    settings: { 'raftstore.check-quorum': false, 'client.rpc-timeout': 9000 },
+  });
   const { w } = c;
   await w.do({ type: 'get', key: 'a' });
   w.lose = (_from, to, message) => to === 's1' && isOf(SOURCE, message);
   const read = await w.request({ type: 'get', key: 'a' });
   await c.order();
   await w.run(50);
+  w.lose = (from, to, message) => [from, to].includes('s1') && isOf(SOURCE, message);
   await c.hand(TARGET, 2);
   await w.give({ type: 'campaign', node: 's2', region: SOURCE });
-  const n0 = w.told.length; await w.run(1500); console.log(w.told.slice(n0-60).filter(e=>/raftstore\/(merge|order|admin|region|peer-d|request)|became|client/.test(e.event.type)).map(e=>e.node+JSON.stringify(e.event).slice(0,150)).join('\n'));
   await w.until(() => w.outcome(read) !== null);
   expect(refusals(w, 's1')).toContain('RegionNotFound');
   expect(w.outcome(read)).toMatchObject({ result: { value: 'a' } });
@@ -287,7 +323,7 @@ describe('transactions', () => {
     const { w } = c;
     await c.hand(TARGET, 2);
     await w.do({ type: 'begin', name: null, pessimistic: true });
-    await w.do(put('b'));
+    await w.do({ type: 'lock', keys: ['b'], wait: null });
     await w.run(300);
     await c.order();
     await c.merged();
@@ -296,26 +332,35 @@ describe('transactions', () => {
     expect(c.violated).toEqual([]);
   });
 
-  test.each([true, false])('store:M25 async commit waits for a fresh timestamp after a merge, rule on: %s', async (isOn) => {
-    const c = await MergeCluster.start({ broken: isOn ? [] : ['raftstore/merge-syncs-max-ts'] }, 'txn');
-    const { w } = c;
-    await c.hand(TARGET, 2);
-    w.lose = (from, to, message) => from === 'pd1' && to === 's2' && message.type === 'pd-response';
-    await c.order();
-    await c.merged();
-    let isRefused = false;
-    w.watch = (_from, _to, message) => {
-      isRefused ||= message.type === 'txn-response' && JSON.stringify(message).includes('MaxTimestampNotSynced');
-    };
-    await w.do({ type: 'begin', name: null, asyncCommit: true });
-    await w.do(put('b'));
-    const commit = await w.request({ type: 'commit', name: null });
-    await w.run(400);
-    expect(isRefused).toBe(isOn);
-    c.heal();
-    await w.until(() => w.outcome(commit) !== null);
-    expect(w.outcome(commit)).toMatchObject({ status: 'ok' });
-  });
+  test.each([true, false])(
+    'store:M25 async commit waits for a fresh timestamp after a merge, rule on: %s',
+    async (isOn) => {
+      const c = await MergeCluster.start(
+        { broken: isOn ? [] : ['raftstore/merge-syncs-max-ts'] },
+        'txn',
+      );
+      const { w } = c;
+      await c.hand(TARGET, 2);
+      w.lose = (from, to, message) =>
+        from === 'pd1' && to === 's2' && message.type === 'pd-response';
+      await c.order();
+      await c.merged();
+      let isRefused = false;
+      w.watch = (_from, _to, message) => {
+        isRefused ||=
+          message.type === 'txn-response' &&
+          JSON.stringify(message).includes('MaxTimestampNotSynced');
+      };
+      await w.do({ type: 'begin', name: null, asyncCommit: true });
+      await w.do(put('b'));
+      const commit = await w.request({ type: 'commit', name: null });
+      await w.run(400);
+      expect(isRefused).toBe(isOn);
+      c.heal();
+      await w.until(() => w.outcome(commit) !== null);
+      expect(w.outcome(commit)).toMatchObject({ status: 'ok' });
+    },
+  );
 });
 
 test('hibernating Regions wake for a merge, and the target hibernates again', async () => {

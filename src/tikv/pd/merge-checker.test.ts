@@ -6,13 +6,18 @@ import type { PdHarness } from '../../testing/harness/pd-harness.ts';
 import type { SettingChanges } from '../config.ts';
 import { mergeStepOf } from './operator.ts';
 
-const MERGING = { ...IDLE, 'schedule.max-merge-region-keys': 1000, 'schedule.split-merge-interval': 5000 };
+const MERGING = {
+  ...IDLE,
+  'schedule.max-merge-region-keys': 1000,
+  'schedule.split-merge-interval': 5000,
+};
 
 /** Regions of these sizes in key order. The last is Region 1. */
 function withSizes(sizes: readonly number[], changes: SettingChanges = {}): PdHarness {
   const pd = bench(4, { ...MERGING, ...changes });
   cut(pd, sizes.length - 1);
-  for (const [i, id] of idsOf(pd).entries()) must(pd.regions.get(id), 'a Region').size = sizes[i] ?? 0;
+  for (const [i, id] of idsOf(pd).entries())
+    must(pd.regions.get(id), 'a Region').size = sizes[i] ?? 0;
   pd.beat();
   return pd;
 }
@@ -26,8 +31,14 @@ function firstMerge(pd: PdHarness): number[] {
 }
 
 test.each([
-  [[900, 100, 600], [1, 2]],
-  [[600, 100, 900], [1, 0]],
+  [
+    [900, 100, 600],
+    [1, 2],
+  ],
+  [
+    [600, 100, 900],
+    [1, 0],
+  ],
   [[900, 500, 600], []],
   [[13_000, 100, 13_000], []],
   // The result would be split again, and leave a part as small as this one.
@@ -59,7 +70,14 @@ test('store:Y2 a split and a start of PD each put merges off', () => {
 });
 
 test.each([
-  { type: 'set-rules', group: 'g', rules: [rule('voter', 3)], from: 'k001', to: null, space: 'raw' },
+  {
+    type: 'set-rules',
+    group: 'g',
+    rules: [rule('voter', 3)],
+    from: 'k001',
+    to: null,
+    space: 'raw',
+  },
   { type: 'pin-regions', id: 'p', from: null, to: null, space: 'raw' },
 ] as const)('store:Y2 C14 nothing is merged against $type', (command) => {
   const pd = withSizes([100, 100]);
@@ -77,23 +95,30 @@ test('store:Y2 a Region does not follow its neighbor to a store that is being em
   expect(firstMerge(pd)).toEqual([]);
 });
 
-test.each([0, 1])('store:Y3 replicas move first, the target only waits, and canceling operator %i cancels both', (place) => {
-  const pd = withSizes([900, 900]);
-  const [source = 0] = idsOf(pd);
-  become(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
-  pd.beat();
-  expect(pd.ask({ type: 'merge-region', region: source, target: 1 })).toBeNull();
-  pd.pass(3000);
-  expect(created(pd).map(({ steps }) => steps.map(({ type }) => type).join(' '))).toEqual([
-    'AddLearner ChangePeerV2Enter ChangePeerV2Leave RemovePeer MergeRegion',
-    'MergeRegion',
-  ]);
-  expect(pd.orders.at(-1)).toMatchObject({ regionId: source, order: { type: 'Merge' } });
-  expect(pd.orders.every(({ regionId }) => regionId === source)).toBe(true);
-  expect(pd.ask({ type: 'transfer-leader', region: 1, store: 2 })).toMatch(/already has an operator/);
-  pd.ask({ type: 'remove-operator', region: idsOf(pd)[place] ?? 0 });
-  expect(pd.events.flatMap((event) => (event.type === 'pd/operator-ended' ? [event.status] : []))).toEqual(['CANCELED', 'CANCELED']);
-});
+test.each([0, 1])(
+  'store:Y3 replicas move first, the target only waits, and canceling operator %i cancels both',
+  (place) => {
+    const pd = withSizes([900, 900]);
+    const [source = 0] = idsOf(pd);
+    become(pd, { 1: 'Voter', 2: 'Voter', 4: 'Voter' }, 1);
+    pd.beat();
+    expect(pd.ask({ type: 'merge-region', region: source, target: 1 })).toBeNull();
+    pd.pass(3000);
+    expect(created(pd).map(({ steps }) => steps.map(({ type }) => type).join(' '))).toEqual([
+      'AddLearner ChangePeerV2Enter ChangePeerV2Leave RemovePeer MergeRegion',
+      'MergeRegion',
+    ]);
+    expect(pd.orders.at(-1)).toMatchObject({ regionId: source, order: { type: 'Merge' } });
+    expect(pd.orders.every(({ regionId }) => regionId === source)).toBe(true);
+    expect(pd.ask({ type: 'transfer-leader', region: 1, store: 2 })).toMatch(
+      /already has an operator/,
+    );
+    pd.ask({ type: 'remove-operator', region: idsOf(pd)[place] ?? 0 });
+    expect(
+      pd.events.flatMap((event) => (event.type === 'pd/operator-ended' ? [event.status] : [])),
+    ).toEqual(['CANCELED', 'CANCELED']);
+  },
+);
 
 test('PD refuses a merge of Regions that are not neighbors, and names those that are', () => {
   const pd = withSizes([900, 900, 900]);
@@ -102,5 +127,7 @@ test('PD refuses a merge of Regions that are not neighbors, and names those that
     expect(pd.ask({ type: 'merge-region', region: first, target })).toBe(
       `Region ${first} can merge only into a Region next to it. Choose Region ${second}.`,
     );
-  expect(pd.ask({ type: 'merge-region', region: first, target: 77 })).toBe('PD knows no Region 77.');
+  expect(pd.ask({ type: 'merge-region', region: first, target: 77 })).toBe(
+    'PD knows no Region 77.',
+  );
 });

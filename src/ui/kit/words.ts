@@ -40,6 +40,9 @@ const ADMIN_WORDS: Readonly<Record<string, string>> = {
   'compute-hash': 'hash',
   'verify-hash': 'verify',
   'batch-split': 'split',
+  'prepare-merge': 'freeze',
+  'commit-merge': 'merge',
+  'rollback-merge': 'thaw',
 };
 
 /** A prewrite writes the lock, a commit the write record: TiKV's names of the column families. */

@@ -54,7 +54,9 @@ export function MergeButtons({ region }: { readonly region: RegionId }) {
       key={target}
       look="small"
       icon="merge"
-      onClick={() => void act(session, { type: 'pd', request: { type: 'merge-region', region, target } })}
+      onClick={() =>
+        void act(session, { type: 'pd', request: { type: 'merge-region', region, target } })
+      }
     >
       Merge into R{target}
     </Button>

@@ -17,6 +17,7 @@ import { GlyphMark } from './glyph.tsx';
 import type { AlarmKind } from '../../projections/facts/alarms.ts';
 import type { Glyph } from '../../projections/words/line.ts';
 import { attentionOf, pdCard, regionRows } from './region-card.ts';
+import { MergeButtons, MergePart } from './merge-part.tsx';
 import { splitCard } from './split-card.ts';
 import './weave-panel.css';
 
@@ -38,6 +39,7 @@ export const WeavePanel = memo(function WeavePanel() {
     <div className="weave-panel">
       <Attention />
       <SplitPart focus={region} />
+      <MergePart focus={region} />
       {region !== null && <RegionPart id={region} />}
       <TxnList />
       <PdPart />
@@ -151,6 +153,7 @@ function RegionPart({ id }: { id: RegionId }) {
         >
           Split in the middle
         </Button>
+        <MergeButtons region={id} />
       </div>
     </section>
   );

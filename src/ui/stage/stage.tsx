@@ -27,9 +27,10 @@ import { useModel } from '../session/live.ts';
 import { useRegionShown, useManyRegions, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { Unroll } from '../views/weave/region-transition.tsx';
+import { MergeStage } from '../views/weave/merge-stage.tsx';
 import { WeavePhone } from '../views/weave/weave-phone.tsx';
 import { WeaveView } from '../views/weave/weave-view.tsx';
-import { useInScene } from '../session/scene-store.ts';
+import { useInScene, useScene } from '../session/scene-store.ts';
 import { SidesView } from '../views/sides/sides-view.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
 import { arrangeStage, HEADLINE } from './stage-layout.ts';
@@ -88,6 +89,7 @@ function Shown(props: ArrangedProps) {
   const many = useManyRegions();
   const region = useRegionShown();
   const pinned = usePinned();
+  const isAboutMerge = useScene(({ scene }) => scene?.picture === 'merge');
   const size = { width: props.width / type, height: props.height / type };
   if (isKeyPicture(view)) return <KeyPicture name={view} {...size} scale={type} />;
   if (view === 'chronicle') return <ChronicleView {...size} phone={props.phone} />;
@@ -95,6 +97,7 @@ function Shown(props: ArrangedProps) {
   if (view === 'compare') return <CompareView {...size} phone={props.phone} />;
   if (pinned.length > 0) return <BankStage {...size} phone={props.phone} keys={pinned} />;
   if (view === 'weave' && props.phone) return <WeavePhone {...size} />;
+  if (view === 'weave' && isAboutMerge) return <MergeStage {...size} />;
   if (view === 'weave')
     return (
       <>

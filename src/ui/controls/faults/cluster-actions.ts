@@ -16,7 +16,7 @@ import { statusOf } from '../../session/readings.ts';
 import { retireProblem } from '../../../projections/words/cost-words.ts';
 
 export interface ClusterAction {
-  readonly key: 'add' | 'retire' | 'load' | 'split' | 'gc';
+  readonly key: 'add' | 'retire' | 'load' | 'split' | 'merge' | 'gc';
   readonly words: string;
   readonly icon: IconName;
   /** What it does, or why it cannot be done now. */
@@ -39,6 +39,7 @@ export function clusterActions(world: StableWorld, chosen: RegionId | null): Clu
       ? { key: 'load', words: 'Write many keys', icon: 'versions', ...write(world) }
       : { key: 'load', words: 'Stop writing', icon: 'pause', ...stop(world, loading) },
     { key: 'split', words: 'Split a Region', icon: 'cut', ...split(world, chosen) },
+    { key: 'merge', words: 'Merge two Regions', icon: 'merge', ...merge(world, chosen) },
     { key: 'gc', words: 'Collect old versions', icon: 'trash', ...collect(world) },
   ];
 }
@@ -115,6 +116,21 @@ function split(world: StableWorld, chosen: RegionId | null): Offer {
       type: 'pd',
       request: { type: 'split-region', region: null, policy: 'usekey', keys: middle, space },
     },
+  };
+}
+
+/** The chosen Region, or else the smallest, joins its smaller neighbor. */
+function merge(world: StableWorld, chosen: RegionId | null): Offer {
+  if (pdLeader(world) === null) return refused(needsPdWords(world));
+  const ids = mapRegions(world).map(({ id }) => id);
+  const sizeOf = (id: RegionId) => world.pd.flow[id]?.approximateSize ?? 0;
+  const smallest = (some: readonly RegionId[]) => some.toSorted((a, b) => sizeOf(a) - sizeOf(b))[0];
+  const region = ids.find((id) => id === chosen) ?? smallest(ids) ?? 0;
+  const target = smallest(ids.filter((_, i) => Math.abs(i - ids.indexOf(region)) === 1));
+  if (target === undefined) return refused('There is only one Region. Split it first.');
+  return {
+    hint: `Merge Region ${region} into Region ${target}. To choose both, click a Region in the Weave.`,
+    command: { type: 'pd', request: { type: 'merge-region', region, target } },
   };
 }
 

@@ -21,6 +21,7 @@ import {
 import { useScene, type SceneState } from '../../session/scene-store.ts';
 import { LinkNote } from '../../player/link-note.tsx';
 import { CloseTools } from './close-tools.tsx';
+import { LessonMerge } from './lesson-merge.tsx';
 import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
@@ -115,6 +116,7 @@ function Words(state: SceneState) {
       <p className="lesson-say">
         <Terms>{step?.say ?? ''}</Terms>
       </p>
+      <LessonMerge />
       <StoryTools />
       <Onward state={state} />
     </>

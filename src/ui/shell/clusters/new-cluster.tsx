@@ -3,6 +3,7 @@
 import { useState, type FormEvent } from 'react';
 import { plural } from '../../../projections/state/format.ts';
 import { withPds } from '../../../sim/cluster-config.ts';
+import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useSession } from '../../session/live.ts';
@@ -48,7 +49,7 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
       return setProblem(`The seed must be a whole number from 0 to ${MOST_SEED}.`);
     setBusy(true);
     void session.clusters
-      .create({ stores, clients: 1, seed: number, settings: withPds({}, pds) })
+      .create({ stores, clients: 1, seed: number, settings: withPds(PAGE_SETTINGS, pds) })
       .then((done) => {
         setBusy(false);
         if (!done.ok) return setProblem(done.reason);

@@ -32,6 +32,18 @@ export function timelineModel(world: World, named: RegionId, window: TimelineWin
   return { ...parts, marks };
 }
 
+/** A border that closes has the same tick as one that opens. */
+const mergeTicks = ({ timeline }: World, inside: (at: Micros) => boolean, named: RegionId | null) =>
+  timeline.merges
+    .flatMap(({ mergedAt: at, source, target }) => {
+      if (at === null || !inside(at) || (named !== null && named !== target.id)) return [];
+      const words = `R${source.id} into R${target.id}`;
+      return [
+        { key: `merge ${source.id}`, at, text: `R${source.id} merges into R${target.id}`, words },
+      ];
+    })
+    .slice(-MOST_MARKS);
+
 function partsOf(world: World, named: RegionId, window: TimelineWindow, all: boolean) {
   const inside = (at: Micros) => at >= window.from && at <= window.to;
   const { faults, splits } = world.timeline;
@@ -49,7 +61,9 @@ function partsOf(world: World, named: RegionId, window: TimelineWindow, all: boo
         text: `R${region} splits at ${key}`,
         /** Short, for the tick itself. */
         words: `R${region} at ${key}`,
-      })),
+      }))
+      .concat(mergeTicks(world, inside, all ? null : named))
+      .toSorted((a, b) => a.at - b.at),
     commands: faults
       .map((mark, i) => ({ mark, key: `${mark.at} ${i}` }))
       .filter(({ mark }) => inside(mark.at))

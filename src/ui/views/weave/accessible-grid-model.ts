@@ -1,6 +1,7 @@
 // The cells of the Weave as a grid for keyboard and screen reader: which are there, what each says, where the arrows
 // lead. Of very many columns only those around the one in focus are there, and each says its number. Pure.
 
+import { regionInSight } from '../../../projections/facts/merge.ts';
 import { isAlive } from '../../../projections/facts/questions.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
 import type { StableWorld } from '../../../projections/state/world.ts';
@@ -36,8 +37,8 @@ export function twinModel(
 ): TwinModel {
   const from = Math.max(0, Math.min(middle - WINDOW / 2, regions.length - WINDOW));
   const sights = regions.slice(from, from + WINDOW).flatMap((id) => {
-    const state = world.regions[id];
-    return state === undefined ? [] : [sightOf(world, mapped(state.region))];
+    const region = regionInSight(world, id);
+    return region === undefined ? [] : [sightOf(world, mapped(region))];
   });
   return {
     columns: regions.length,

@@ -1,5 +1,12 @@
 // The cloth: cells, stripes and row lines on a canvas that is painted again only where a cell has changed.
 
+import {
+  inKeyOrder,
+  mergedOn,
+  mergesInSight,
+  regionInSight,
+} from '../../../projections/facts/merge.ts';
+import { rangeWords } from '../../../projections/facts/region.ts';
 import { isAlive } from '../../../projections/facts/questions.ts';
 import { holdsUnsplit, mapped } from '../../../projections/facts/region-map.ts';
 import { changeMark } from '../../../projections/state/until-change.ts';
@@ -49,7 +56,8 @@ export class Cloth {
     const cells = layout.columns.map((column, i) =>
       cellsIn(world, column, sights[i] ?? null, layout.rows),
     );
-    const key = JSON.stringify(cells);
+    const joined = joinedCells(world, layout);
+    const key = JSON.stringify([cells, [...joined]]);
     if (!whole && this.#keys[0] === key) return;
     this.#keys = [key];
     if (!whole) clearColumns(pen, layout, layout.columns);
@@ -57,6 +65,12 @@ export class Cloth {
       for (const [j, row] of layout.rows.entries()) {
         const cell = cells[i]?.[j];
         if (cell === null || cell === undefined) continue;
+        const both = joined.get(`${column.ids[0]} ${row.name}`);
+        if (both !== undefined) {
+          const [left = column, right = column] = both.columns.map((at) => layout.columns[at]);
+          paintCell(pen, spanned(left, right, row), { ...cell, note: both.note }, column.level);
+          continue;
+        }
         const first = reachOf(sights, i, row.name);
         const box = spanned(layout.columns[first] ?? column, column, row);
         const whole = { ...cell, note: `one Region: entry ${cell.log} not yet applied` };
@@ -110,9 +124,25 @@ export class Cloth {
 
 const sightsOf = (world: World, column: Column<RegionId>): RegionSight[] =>
   column.ids.flatMap((id) => {
-    const state = world.regions[id];
-    return state === undefined ? [] : [sightOf(world, mapped(state.region))];
+    const region = regionInSight(world, id);
+    return region === undefined ? [] : [sightOf(world, mapped(region))];
   });
+
+/** By target and store: the cells that reach over both columns of a merge, because their store has applied it. */
+function joinedCells(world: World, { columns }: Layout) {
+  const joined = new Map<string, { readonly columns: number[]; readonly note: string }>();
+  for (const mark of mergesInSight(world)) {
+    const { id } = mark.target;
+    const region = world.regions[id]?.region ?? mark.target;
+    const places = inKeyOrder(mark).map((part) =>
+      columns.findIndex(({ ids }) => ids[0] === part.id),
+    );
+    const note = `merged: R${id} holds ${rangeWords(region)}`;
+    for (const store of mergedOn(world, mark))
+      joined.set(`${id} ${store}`, { columns: places, note });
+  }
+  return joined;
+}
 
 interface Shares {
   readonly leads: number;

@@ -70,6 +70,8 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
     store,
     look,
     paused: isPaused(world, store),
+    /** It is the source of a merge, and has applied PrepareMerge. */
+    frozen: replica.mergingInto !== undefined,
     term: alive ? replica.term : replica.disk.term,
     log,
     /** Entries behind the leader. */
@@ -87,12 +89,19 @@ export function cellModel(world: World, sight: RegionSight, store: NodeId, level
 const stripOf = (world: World, replica: Replica, last: number): EntryState[] =>
   Array.from({ length: STRIP }, (_, i) => entryState(world, replica, last - STRIP + 1 + i));
 
+const CHANGES: Readonly<Record<string, string>> = {
+  'batch-split': ', split',
+  'prepare-merge': ', freeze',
+  'commit-merge': ', merge',
+};
+
 function noteOf(world: World, replica: Replica): string {
   if (!replica.initialized) return 'no data yet';
   if (replica.arriving !== null || replica.installing !== null) return 'snapshot';
   const last = entryAt(replica.log, replica.log.lastIndex);
-  const splits = last?.content.type === 'admin' && last.content.command === 'batch-split';
-  const log = `log ${commas(replica.log.lastIndex)}${splits ? ', split' : ''}`;
+  const change = last?.content.type === 'admin' ? CHANGES[last.content.command] : undefined;
+  const log = `log ${commas(replica.log.lastIndex)}${change ?? ''}`;
+  if (replica.mergingInto !== undefined) return 'no reads or writes';
   if (replica.role === 'leader')
     return reachesMajority(world, replica.region, replica.store) ? log : 'no quorum';
   if (replica.leader === null)
@@ -111,6 +120,8 @@ export function cellSays(world: StableWorld, sight: RegionSight, store: NodeId):
   const role = status === 'empty' ? 'empty replica' : status;
   const parts = [`Store ${store.slice(1)}`, `${role} of Region ${sight.mapped.id}`];
   if (isPaused(world, store)) parts.push('paused');
+  if (replica.mergingInto !== undefined)
+    parts.push(`frozen to merge into Region ${replica.mergingInto}`);
   parts.push(`term ${commas(alive ? replica.term : replica.disk.term)}`);
   parts.push(`log to ${commas(lastIndexOf(world, replica))}`);
   if (!alive) return parts.join(', ');

@@ -9,13 +9,14 @@ export const easing = (part: number): number => 1 - (1 - part) ** 3;
 
 const mix = (a: number, b: number, part: number): number => a + (b - a) * part;
 
-/** `part` 0 is `from`, 1 is `to`. Level and all that does not move are those of `to`. */
+/** `part` 0 is `from`, 1 is `to`. Level and all that does not move are those of `to`. `heirs`: which Region has taken over which. */
 export function between<Id>(
   from: WeaveLayout<Id>,
   to: WeaveLayout<Id>,
   part: number,
+  heirs: ReadonlyMap<Id, Id> = new Map(),
 ): WeaveLayout<Id> {
-  const starts = startsOf(from.columns, to.columns);
+  const starts = startsOf(from.columns, to.columns, heirs);
   const rows = new Map(from.rows.map((row) => [row.name, row]));
   return {
     ...to,
@@ -52,11 +53,22 @@ interface Span {
 
 /**
  * Where each new column begins its way. One that the old layout knows begins there. Columns that it does not know are what
- * a split has made: with the next known one to their right, which keeps the id, they share its old place.
+ * a split has made: with the next known one to their right, which keeps the id, they share its old place. The target of a
+ * merge begins over both its columns.
  */
-function startsOf<Id>(from: readonly Column<Id>[], to: readonly Column<Id>[]): Span[] {
+function startsOf<Id>(
+  from: readonly Column<Id>[],
+  to: readonly Column<Id>[],
+  heirs: ReadonlyMap<Id, Id>,
+): Span[] {
   const places = new Map<Id, Span>();
   for (const column of from) for (const id of column.ids) places.set(id, column);
+  for (const [source, target] of heirs) {
+    const [a, b] = [places.get(source), places.get(target)];
+    if (a === undefined || b === undefined || to.some(({ ids }) => ids.includes(source))) continue;
+    const x = Math.min(a.x, b.x);
+    places.set(target, { x, width: Math.max(a.x + a.width, b.x + b.width) - x });
+  }
   const known = to.map(({ ids }) => ids.map((id) => places.get(id)).find((each) => each) ?? null);
   const starts: Span[] = [];
   let fresh = 0;

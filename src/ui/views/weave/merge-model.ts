@@ -31,8 +31,12 @@ export const seamsOf = (world: StableWorld): Seam[] =>
       left: left.id,
       right: right.id,
       closed: mergedOn(world, mark),
-      frozen: mapped(mark.target).stores.filter((store) => replicaOn(store)?.mergingInto !== undefined),
-      moved: mark.moves.filter(({ from }) => mark.linedUpAt !== null && replicaOn(from) === undefined),
+      frozen: mapped(mark.target).stores.filter(
+        (store) => replicaOn(store)?.mergingInto !== undefined,
+      ),
+      moved: mark.moves.filter(
+        ({ from }) => mark.linedUpAt !== null && replicaOn(from) === undefined,
+      ),
     };
   });
 
@@ -60,10 +64,18 @@ export function mergeLanes(world: StableWorld, now: Micros): MergeLanes | null {
   const { at, source, target, frozenAt, mergedAt, endedAt, reason } = mark;
   const to = at + STEP * Math.ceil(((endedAt ?? now) - at + STEP / 2) / STEP);
   const end = Math.min(now, to);
-  const phases = mergePhases(world, mark).flatMap(({ name, from, to: ended, state }, i): Stretch[] =>
-    from === null || from === ended
-      ? []
-      : [{ words: `${i + 1}. ${name}`, from, to: ended ?? end, look: state === 'now' ? 'now' : 'phase' }],
+  const phases = mergePhases(world, mark).flatMap(
+    ({ name, from, to: ended, state }, i): Stretch[] =>
+      from === null || from === ended
+        ? []
+        : [
+            {
+              words: `${i + 1}. ${name}`,
+              from,
+              to: ended ?? end,
+              look: state === 'now' ? 'now' : 'phase',
+            },
+          ],
   );
   const serves = (id: RegionId, from: Micros, until: Micros): Stretch => ({
     words: `R${id} serves them`,
@@ -76,7 +88,8 @@ export function mergeLanes(world: StableWorld, now: Micros): MergeLanes | null {
   if (frozenAt !== null) {
     const words = `Frozen ${duration((thawedAt ?? end) - frozenAt)}`;
     moved.push({ words, from: frozenAt, to: thawedAt ?? end, look: 'waits' });
-    if (thawedAt !== null) moved.push(serves((mergedAt === null ? source : target).id, thawedAt, end));
+    if (thawedAt !== null)
+      moved.push(serves((mergedAt === null ? source : target).id, thawedAt, end));
   }
   return {
     from: at,

@@ -79,7 +79,12 @@ function paintWords(pen: Pen, box: Box, cell: CellModel): void {
     color: lead ? ink['inv-text'] : asks(cell) ? ink['el-text'] : ink.muted,
     weight: asks(cell) ? 600 : lead ? 500 : 400,
   } as const;
-  write(pen, ROLE_WORDS[cell.look], { x: left, y: top }, role);
+  write(
+    pen,
+    cell.frozen && !asks(cell) ? 'frozen' : ROLE_WORDS[cell.look],
+    { x: left, y: top },
+    role,
+  );
   const wide = box.width >= WIDE;
   const term = `T${cell.term}`;
   if (wide) write(pen, term, { x: right, y: top }, { ...headInk(pen, cell), align: 'right' });

@@ -4,23 +4,25 @@
 import { useEffect, useRef, useState } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { useReducedMotion } from '../../kit/use-size.ts';
-import { useFrame, useSession } from '../../session/live.ts';
+import { useFrame, useLive } from '../../session/live.ts';
 import { between, easing } from './glide.ts';
 import type { WeaveLayout } from './weave-layout.ts';
 
 const STRUCTURE_MS = 400;
 const WIDTHS_MS = 200;
+const MERGES_AT_ONCE = 8;
 
 interface Journey {
   readonly from: WeaveLayout<RegionId>;
   readonly to: WeaveLayout<RegionId>;
   readonly began: number;
   readonly lasts: number;
+  readonly heirs: ReadonlyMap<RegionId, RegionId>;
 }
 
 export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
   const calm = useReducedMotion();
-  const session = useSession();
+  const { session, source } = useLive();
   const [shown, setShown] = useState(target);
   const journey = useRef<Journey | null>(null);
   const last = useRef(shown);
@@ -38,8 +40,12 @@ export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
     const same =
       from.columns.length === target.columns.length && from.rows.length === target.rows.length;
     const lasts = same && from.tears.length === target.tears.length ? WIDTHS_MS : STRUCTURE_MS;
-    journey.current = { from, to: target, began: performance.now(), lasts };
-  }, [target, calm, session]);
+    const merged = source.world.timeline.merges.filter(({ mergedAt }) => mergedAt !== null);
+    const heirs = new Map(
+      merged.slice(-MERGES_AT_ONCE).map((mark) => [mark.source.id, mark.target.id]),
+    );
+    journey.current = { from, to: target, began: performance.now(), lasts, heirs };
+  }, [target, calm, session, source]);
   useFrame((_, wallMs) => {
     const { current } = journey;
     if (current === null) return;
@@ -47,7 +53,7 @@ export function useGlide(target: WeaveLayout<RegionId>): WeaveLayout<RegionId> {
     if (part >= 1) {
       journey.current = null;
       setShown(current.to);
-    } else setShown(between(current.from, current.to, easing(Math.max(0, part))));
+    } else setShown(between(current.from, current.to, easing(Math.max(0, part)), current.heirs));
   });
   return shown;
 }

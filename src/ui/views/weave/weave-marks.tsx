@@ -9,6 +9,7 @@ import { MOST_FLAGS } from './detail-levels.ts';
 import { placeTicks } from './ruler.ts';
 import { keyPlaces } from './key-places.ts';
 import { Cuts, Label, TearWords, type MarksProps } from './weave-breaks.tsx';
+import { Seams } from './weave-seams.tsx';
 import type { RegionHead, StoreHead } from './weave-shape.ts';
 
 export function WeaveMarks(props: MarksProps) {
@@ -21,6 +22,7 @@ export function WeaveMarks(props: MarksProps) {
       ))}
       {layout.regionsY !== null && <RegionHeads {...props} y={layout.regionsY} />}
       <Cuts {...props} />
+      <Seams {...props} />
       {layout.level === 0 && layout.keysY === null && <KeyTicks {...props} />}
       {layout.flagsY !== null && <Flags {...props} flags={flags} y={layout.flagsY} />}
       <Ruler {...props} flags={flags} />
@@ -109,7 +111,7 @@ function RegionHeads({ shape, layout, focus, y }: MarksProps & { y: number }) {
   );
 }
 
-/** During a split, what became of each part; the long form where it fits. */
+/** During a split or a merge, what became of each part; the long form where it fits. */
 function epochWords({ id, epoch, split }: RegionHead, width: number): string {
   if (split === null) return epoch;
   const [short, long] = split;

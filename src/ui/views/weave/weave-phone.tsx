@@ -2,7 +2,13 @@
 // a touch of a Region's name opens its ring.
 
 import { memo, useRef, useState } from 'react';
-import { mapped, mapRegions } from '../../../projections/facts/region-map.ts';
+import {
+  mergedOn,
+  mergesInSight,
+  regionInSight,
+  regionsInSight,
+} from '../../../projections/facts/merge.ts';
+import { mapped } from '../../../projections/facts/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { placeOf, px } from '../../kit/place.ts';
@@ -145,9 +151,9 @@ function PhoneCells({
   const stores = layout.columns.map(({ store }) => store).join(' ');
   const says = useModel(
     (world) => {
-      const state = world.regions[region];
-      if (state === undefined) return [];
-      const sight = sightOf(world, mapped(state.region));
+      const described = regionInSight(world, region);
+      if (described === undefined) return [];
+      const sight = sightOf(world, mapped(described));
       return layout.columns.map(({ store }) => cellSays(world, sight, store));
     },
     [region, stores],
@@ -237,14 +243,20 @@ interface RowsInput {
 function paintRows(pen: Pen, world: World, now: number, input: RowsInput): void {
   const { layout, width } = input;
   const places = new Map<NodeId, number>(layout.columns.map(({ store, x }) => [store, x]));
-  for (const [i, region] of mapRegions(world).slice(layout.first, layout.end).entries()) {
+  for (const [i, region] of regionsInSight(world).slice(layout.first, layout.end).entries()) {
     const index = layout.first + i;
     const sight = sightOf(world, region);
     pen.ctx.fillStyle = pen.ink.line;
     pen.ctx.fillRect(12, (index + 1) * ROW - 1, width - 24, 1);
+    const merge = mergesInSight(world).find(({ target }) => target.id === region.id);
     for (const { store, x } of layout.columns) {
       const cell = cellModel(world, sight, store, 0);
-      if (cell !== null) paintCell(pen, phoneCell(layout, index, x), cell, 0);
+      const box = phoneCell(layout, index, x);
+      // Where the store has applied a merge, the cell reaches over the row of the source too.
+      const isJoined = merge !== undefined && mergedOn(world, merge).includes(store);
+      const y = isJoined && merge.source.startKey < merge.target.startKey ? box.y - ROW : box.y;
+      const height = box.height + (isJoined ? ROW : 0);
+      if (cell !== null) paintCell(pen, { ...box, y, height }, cell, 0);
     }
     const lane = laneModel({
       world,

@@ -20,7 +20,9 @@ function placed({ shape, layout }: Pick<MarksProps, 'shape' | 'layout'>): Placed
   const columnOf = (id: number) => layout.columns.find(({ ids }) => ids[0] === id);
   return shape.seams.flatMap((seam) => {
     const [left, right] = [columnOf(seam.left), columnOf(seam.right)];
-    return left === undefined || right === undefined || layout.level > 1 ? [] : [{ seam, left, right }];
+    return left === undefined || right === undefined || layout.level > 1
+      ? []
+      : [{ seam, left, right }];
   });
 }
 
@@ -61,7 +63,9 @@ export function Seams(props: MarksProps) {
     <g>
       {isAlone && only !== undefined && <Veils {...only} layout={layout} />}
       {seams.flatMap((each) =>
-        layout.rows.map((row) => <SeamOn key={`${each.seam.source} ${row.name}`} {...each} row={row} />),
+        layout.rows.map((row) => (
+          <SeamOn key={`${each.seam.source} ${row.name}`} {...each} row={row} />
+        )),
       )}
     </g>
   );
@@ -84,10 +88,19 @@ function SeamOn({ seam, left, right, row }: Placed & { row: Row }) {
   const isLeft = seam.source === seam.left;
   if (seam.closed.includes(row.name))
     return (
-      <rect className="seam-gap" data-mark="seam-closed" x={from} y={a.y - 1} width={to - from} height={a.height + 2} />
+      <rect
+        className="seam-gap"
+        data-mark="seam-closed"
+        x={from}
+        y={a.y - 1}
+        width={to - from}
+        height={a.height + 2}
+      />
     );
   if (seam.frozen.includes(row.name)) {
-    const arrow = isLeft ? `M${from} ${y}H${to - 7}m6 0l-7 -4v8z` : `M${to} ${y}H${from + 7}m-6 0l7 -4v8z`;
+    const arrow = isLeft
+      ? `M${from} ${y}H${to - 7}m6 0l-7 -4v8z`
+      : `M${to} ${y}H${from + 7}m-6 0l7 -4v8z`;
     return <path className="seam-arrow" data-mark="seam-open" d={arrow} />;
   }
   const move = seam.moved.find((each) => each.from === row.name);

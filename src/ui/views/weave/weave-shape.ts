@@ -4,6 +4,7 @@
 import { alarmsOf } from '../../../projections/facts/alarms.ts';
 import { transactionsInSight } from '../../../projections/facts/transaction.ts';
 import { linkSquares } from '../../../projections/facts/link.ts';
+import { mergesInSight, regionsInSight } from '../../../projections/facts/merge.ts';
 import { heldKeys } from '../../../projections/facts/key-home.ts';
 import {
   countsOf,
@@ -19,7 +20,9 @@ import { untilChange } from '../../../projections/state/until-change.ts';
 import { outWords, weaveSentence, wordedAlarm } from '../../../projections/words/alarm-words.ts';
 import { clock, commas, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { StableWorld, World } from '../../../projections/state/world.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import { seamsOf } from './merge-model.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
 
 /** PD calls a store that is being emptied Offline although it still runs, which misleads a newcomer. */
@@ -32,7 +35,7 @@ export interface RegionHead {
   /** `epoch 4`, or which side of a tear can write. */
   readonly epoch: string;
   readonly writer: string | null;
-  /** Where a split is under way: what became of the part, short and long. */
+  /** Where a split or a merge is under way: what becomes of the part, short and long. */
   readonly split: readonly [string, string] | null;
 }
 
@@ -85,9 +88,9 @@ export function weaveShape(world: World, now: Micros) {
 
 /** The part that neither time nor messages change. */
 const gridOf = untilChange((world) => {
-  const regions = mapRegions(world);
+  const regions = regionsInSight(world);
   const groups = groupsOf(world);
-  const splits = splitsUnderWay(world, regions);
+  const splits = splitsUnderWay(world, mapRegions(world));
   return {
     groups,
     regions: headsOf(world, regions, { groups, splits, count: regions.length }),
@@ -96,6 +99,7 @@ const gridOf = untilChange((world) => {
     torn: tornOf(world, groups),
     /** Splits that some stores have applied and others have not: the right part, and who has applied it. */
     cuts: splits.map(({ right, applied }) => ({ region: right.id, rows: applied })),
+    seams: seamsOf(world),
     /** Keys that hold something, where they are few. */
     keys: regions.length > 12 ? [] : keysOf(world, regions),
   };
@@ -105,7 +109,7 @@ export type LockShape = ReturnType<typeof lockShape>;
 
 /** Transactions and locks: with many of them something changes all the time, and only what shows them is drawn again. */
 export function lockShape(world: World, now: Micros) {
-  const regions = mapRegions(world);
+  const regions = regionsInSight(world);
   const locks = locksOf(world);
   const under = threadsOf(world, now, regions);
   return {
@@ -186,14 +190,15 @@ interface HeadInput {
 
 const plainHeads = new WeakMap<readonly MappedRegion[], readonly RegionHead[]>();
 
-/** Without a partition or a split, the heads follow from the map alone. The same list needs no comparing. */
+/** Without a partition, a split or a merge, the heads follow from the map alone. The same list needs no comparing. */
 function headsOf(
   world: StableWorld,
   regions: readonly MappedRegion[],
   input: HeadInput,
 ): readonly RegionHead[] {
   const make = () => regions.map((region) => headOf(world, region, input));
-  if (input.groups.length > 1 || input.splits.length > 0) return make();
+  if (input.groups.length > 1 || input.splits.length + mergesInSight(world).length > 0)
+    return make();
   const heads = plainHeads.get(regions) ?? make();
   plainHeads.set(regions, heads);
   return heads;
@@ -216,8 +221,18 @@ function headOf(world: StableWorld, region: MappedRegion, input: HeadInput): Reg
         ? [kept, `keeps its id, ${kept}`]
         : left
           ? [`new`, `new, epoch ${version}`]
-          : null,
+          : mergeHead(world, region),
   };
+}
+
+function mergeHead(world: StableWorld, { id, region }: MappedRegion): RegionHead['split'] {
+  const mark = mergesInSight(world).find(
+    ({ source, target }) => source.id === id || target.id === id,
+  );
+  if (mark === undefined) return null;
+  const fate = mark.source.id === id ? 'goes away' : 'takes over';
+  const keys = [...heldKeys(world).keys()].filter((key) => regionHolds(region, key));
+  return [fate, `${plural(keys.length, 'key')}, ${fate}`];
 }
 
 function writerWord(

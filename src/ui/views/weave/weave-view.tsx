@@ -26,6 +26,7 @@ import { WeaveUnder } from './weave-breaks.tsx';
 import { WeaveMarks } from './weave-marks.tsx';
 import { threadCount, weaveShape, type WeaveShape } from './weave-shape.ts';
 import { WeaveScissors } from './weave-scissors.tsx';
+import { SeamGround } from './weave-seams.tsx';
 import { WeaveSwitch } from './weave-switch.tsx';
 import { WeaveThreads } from './weave-threads.tsx';
 import { WeaveTwin } from './accessible-grid.tsx';
@@ -62,6 +63,7 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
     >
       <Headline sentence={shape.sentence} />
       <WeaveUnder layout={layout} width={width} height={height} />
+      <SeamGround shape={shape} layout={layout} width={width} height={height} />
       <Canvases layout={layout} focus={focus} width={width} height={height} />
       <WeaveMarks shape={shape} layout={layout} focus={focus} width={width} height={height} />
       {tool !== 'kill' && tool !== 'pause' && <WeaveLinks shape={shape} layout={layout} />}
