@@ -194,8 +194,8 @@ function challengeWrong({ challenge }: Scene, check: Check): Problem {
   return null;
 }
 
-/** Regions can appear while a scene runs, so a scene may name any of these. */
-const REGIONS = Array.from({ length: 1000 }, (_, i) => i + 1);
+/** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
+const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
 /** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
 const STAND_INS = ['s1', 's1#1', 'c1', '1'];
 

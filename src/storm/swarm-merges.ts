@@ -5,7 +5,7 @@ import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import type { Micros, RegionId } from '../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../tikv/ids.ts';
 import { boundOf } from '../tikv/raftstore/key-space.ts';
 import type { Step } from './storm-strikes.ts';
 import { BLOWS, type Scene } from './swarm-actions.ts';
@@ -22,28 +22,37 @@ export const MERGE_STEPS: readonly Step[] = [
 export class Merges {
   readonly #rng: Rng;
   #nextAt: Micros = 0;
-  /** The target of a merge that has just been proposed. */
-  #target: RegionId | null = null;
+  /** A merge that has just been proposed, and by which store. */
+  #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
+  /** What ends a stall, with the next split or merge. */
+  #ending: Command[] = [];
 
   constructor(seed: number) {
     this.#rng = newRng(seed, 'merges');
   }
 
-  note({ event }: JournalRecord): void {
+  note({ event, id }: JournalRecord): void {
     if (event.type === 'raftstore/admin-proposed' && event.command === 'prepare-merge')
-      this.#target = Number(event.detail.replace(/\D/g, ''));
+      this.#begun = { target: Number(event.detail.replace(/\D/g, '')), node: id.node };
   }
 
   /** What to give now. */
   due(now: Micros, sceneOf: () => Scene): readonly Command[] {
-    const [rng, target] = [this.#rng, this.#target];
-    this.#target = null;
-    if (target !== null && luck(rng, 250_000)) return changeOf({ ...sceneOf(), rng }, target);
+    const [rng, begun] = [this.#rng, this.#begun];
+    this.#begun = null;
+    if (begun !== null && luck(rng, 250_000)) return changeOf({ ...sceneOf(), rng }, begun.target);
+    // The others finish the merge, while the source's leader cannot apply even its first step.
+    if (begun !== null && sceneOf().has('lease-reads')) {
+      const { node } = begun;
+      this.#nextAt = now + 1_000_000;
+      this.#ending.push({ type: 'disk', node, fault: { type: 'none' } });
+      return [{ type: 'disk', node, fault: { type: 'stuck' } }];
+    }
     if (now < this.#nextAt) return [];
     this.#nextAt = now + between(rng, 200_000, 900_000);
     const scene = { ...sceneOf(), rng };
     const isFew = Object.keys(scene.world.regions).length <= between(rng, 1, 3);
-    return BLOWS[isFew ? 'splits' : 'merges'](scene)[0];
+    return [...this.#ending.splice(0), ...BLOWS[isFew ? 'splits' : 'merges'](scene)[0]];
   }
 }
 

@@ -24,15 +24,20 @@ export const twoBecomeOne = defineScene({
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
   script: [
     {
-      id: 'four',
-      do: [
-        'operator add split-region r1 --keys f --keys k --keys p',
-        ...KEYS.map((key) => `put ${key} 1`),
-      ],
-      until: 'regions().length == 4 && ops().every(o => o.ended) && quiet()',
+      id: 'keys',
+      do: KEYS.map((key) => `put ${key} 1`),
+      until: 'ops().every(o => o.ended) && quiet()',
       expect: ['ops().every(o => o.ok)'],
       highlight: ['client:c1'],
-      say: 'We split the keys into four Regions, and write 18 keys. Most of them land in the first Region and the last.',
+      say: 'We start with 18 keys in one Region, from ann to zoe.',
+    },
+    {
+      id: 'four',
+      do: ['operator add split-region r1 --keys f --keys k --keys p'],
+      until: '1s',
+      expect: ['regions().length == 4'],
+      highlight: ['store:s1'],
+      say: 'We split them at f, k and p. Most keys land in the first Region and the last.',
     },
     {
       id: 'small',

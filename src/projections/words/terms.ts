@@ -155,7 +155,7 @@ export const TERMS: Readonly<Record<string, Term>> = {
     'It spreads keys evenly, but loses their order.',
   ),
   epoch: term(
-    'Two numbers of a Region: its version counts splits, and its conf_ver counts membership changes.',
+    'Two numbers of a Region: its version counts splits and merges, and its conf_ver counts membership changes.',
     'They let a store notice that a client’s information is out of date.',
   ),
   'joint consensus': term(
@@ -169,6 +169,10 @@ export const TERMS: Readonly<Record<string, Term>> = {
   split: term(
     'One Region becomes two, at a key inside its range.',
     'Small Regions are easy to move to other stores. The split itself copies no data.',
+  ),
+  merge: term(
+    'Two neighboring Regions become one.',
+    'Every Region costs heartbeats, however small it is. The merge itself copies no data.',
   ),
   pd: term(
     'The placement driver. It knows where each Region is and gives out timestamps.',

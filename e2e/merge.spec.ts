@@ -1,0 +1,119 @@
+// Merges on the page: by mouse, store by store on the Weave, and hundreds of them by PD's own decision.
+
+import { devices, expect, test, type Page } from './support/test.ts';
+import { complete, openStopped, reload, run } from './support/live-page.ts';
+import { shoot, shootThemes, takesShots } from './support/shots.ts';
+
+async function until(page: Page, condition: string, within = '20s'): Promise<void> {
+  const answer = await page.evaluate(([text, time]) => window.lab.until(text, { within: time }), [
+    condition,
+    within,
+  ] as const);
+  expect(answer, condition).toMatchObject({ met: true });
+}
+
+test('a click merges a Region, and the seam closes store by store', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await until(page, 'leader() != null');
+  await complete(page, 'put ann 1');
+  for (const line of ['split f', 'wait 1s', 'split p', 'wait 3s']) await run(page, line);
+  await page.getByRole('button', { name: 'Region 1001', exact: true }).click();
+  await page.getByRole('button', { name: 'Merge into R1005' }).click();
+  await expect(page.getByTestId('console-line')).toContainText('merge r1001 r1005');
+  await until(page, "count('raftstore/merge-prepared') == 3");
+  await until(page, "count('raftstore/region-merged') == 1");
+  await expect(page.locator('[data-mark="seam-closed"]')).toHaveCount(1);
+  await expect(
+    page.getByRole('gridcell', { name: /frozen to merge into Region 1005/ }),
+  ).toHaveCount(2);
+  await expect(page.getByRole('list', { name: 'Phases of the merge' })).toContainText(
+    '1 of 3 stores',
+  );
+  await shoot(page, 'merge-panel');
+  await until(page, "count('raftstore/region-merged') == 3");
+  await expect(page.locator('.weave-region')).toHaveCount(2);
+  await expect(page.getByText('Region 1001 merged into Region 1005.').first()).toBeAttached();
+});
+
+for (const [name, device] of [
+  ['wide', { viewport: { width: 1440, height: 900 } }],
+  ['low', { viewport: { width: 1280, height: 720 } }],
+  ['phone', { viewport: { width: 390, height: 844 }, hasTouch: devices['Pixel 7'].hasTouch }],
+] as const)
+  test.describe(name, () => {
+    test.use(device);
+    test('the lesson shows two stores merged and one waiting @slow', async ({ page }) => {
+      await openStopped(page, '?scene=merge&host=one&storage=memory');
+      const phases = page.getByRole('list', { name: 'Phases of the merge' });
+      await expect(async () => {
+        const unsure = page.getByRole('button', { name: /show me/ });
+        const title = page.getByRole('heading', { name: /^Each store merges/ });
+        if (await unsure.isVisible()) await unsure.click();
+        else if (!(await title.isVisible())) await page.keyboard.press('PageDown');
+        await expect(title).toBeVisible({ timeout: 1500 });
+      }).toPass();
+      await expect(phases).toContainText('2 of 3 stores');
+      if (takesShots) await shootThemes(page, `merge-${name}`);
+    });
+  });
+
+test('300 Regions are emptied and merge down to a few under load, across a reload @slow', async ({
+  page,
+}) => {
+  test.setTimeout(600_000);
+  const keys = Array.from({ length: 300 }, (_, i) => `k${String(i).padStart(3, '0')}`);
+  const kept = keys.filter((_, i) => i % 30 === 0);
+  await openStopped(page, '?seed=7&host=one&clients=2');
+  await until(page, 'leader() != null');
+  for (const line of [
+    'hibernate-regions true',
+    'leader-schedule-limit 0',
+    'merge-schedule-limit 32',
+  ])
+    await run(page, `config set ${line}`);
+  const regions = async () => Object.keys((await page.evaluate(() => window.lab.state())).regions);
+  await run(page, 'wait 500ms');
+  for (let from = 1; from < keys.length; from += 30) {
+    const some = keys.slice(from, from + 30);
+    await run(page, `operator add split-region r1 ${some.map((key) => `--keys ${key}`).join(' ')}`);
+    await run(page, 'wait 1s');
+  }
+  for (let from = 0; from < keys.length; from += 30) {
+    const some = keys.slice(from, from + 30);
+    await complete(page, `batch-put ${some.map((key) => `${key} ${key}`).join(' ')}`);
+    await complete(page, `delete-range ${some[1]} ${some.at(-1)}z`);
+  }
+  expect(await regions()).toHaveLength(300);
+  await run(page, 'config set split-merge-interval 1s');
+  await run(page, 'config set max-merge-region-keys 3');
+  let isReloaded = false;
+  for (let round = 0, left = 300; left > 12; round++) {
+    expect(round, `${left} Regions are left`).toBeLessThan(40);
+    await run(page, 'c2: load uniform 5/s for 2s');
+    const key = `${keys[(round * 37) % keys.length]}x`;
+    await complete(page, `put ${key} ${key}`);
+    kept.push(key);
+    await run(page, 'wait 2s');
+    left = (await regions()).length;
+    if (isReloaded || left > 200) continue;
+    isReloaded = true;
+    await reload(page);
+  }
+  await run(page, 'config set max-merge-region-keys 0');
+  await run(page, 'wait 15s');
+  const world = await page.evaluate(() => window.lab.state());
+  const ids = Object.keys(world.regions);
+  for (const store of ['s1', 's2', 's3'])
+    expect(Object.keys(world.replicas[store] ?? {})).toEqual(ids);
+  expect(Object.keys(world.pd.regions)).toEqual(ids);
+  await expect(page.getByRole('grid', { name: /^Replicas/ })).toHaveAttribute(
+    'aria-colcount',
+    `${ids.length + 1}`,
+  );
+  for (const key of kept)
+    expect(await page.evaluate((each) => window.lab.client.raw.get(each), key)).toEqual({
+      ok: true,
+      value: key,
+    });
+  expect(isReloaded).toBe(true);
+});
