@@ -17,14 +17,14 @@ test('a click merges a Region, and the seam closes store by store', async ({ pag
   await until(page, 'leader() != null');
   await complete(page, 'put ann 1');
   for (const line of ['split f', 'wait 1s', 'split p', 'wait 3s']) await run(page, line);
-  await page.getByRole('button', { name: 'Region 1001', exact: true }).click();
-  await page.getByRole('button', { name: 'Merge into R1005' }).click();
-  await expect(page.getByTestId('console-line')).toContainText('merge r1001 r1005');
+  await page.getByRole('button', { name: 'Region 1005', exact: true }).click();
+  await page.getByRole('button', { name: 'Merge into R1009' }).click();
+  await expect(page.getByTestId('console-line')).toContainText('merge r1005 r1009');
   await until(page, "count('raftstore/merge-prepared') == 3");
   await until(page, "count('raftstore/region-merged') == 1");
   await expect(page.locator('[data-mark="seam-closed"]')).toHaveCount(1);
   await expect(
-    page.getByRole('gridcell', { name: /frozen to merge into Region 1005/ }),
+    page.getByRole('gridcell', { name: /frozen to merge into Region 1009/ }),
   ).toHaveCount(2);
   await expect(page.getByRole('list', { name: 'Phases of the merge' })).toContainText(
     '1 of 3 stores',
@@ -32,7 +32,7 @@ test('a click merges a Region, and the seam closes store by store', async ({ pag
   await shoot(page, 'merge-panel');
   await until(page, "count('raftstore/region-merged') == 3");
   await expect(page.locator('.weave-region')).toHaveCount(2);
-  await expect(page.getByText('Region 1001 merged into Region 1005.').first()).toBeAttached();
+  await expect(page.getByText('Region 1005 merged into Region 1009.').first()).toBeAttached();
 });
 
 for (const [name, device] of [

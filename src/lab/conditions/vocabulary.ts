@@ -79,9 +79,9 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     store: fn('store(id)', ([id]) => storeView(world, store(id))),
     stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
     node: fn('node(id)', ([id]) => nodeView(world, nodeId(world, id, null))),
-    leader: fn('leader([region])', ([id]) => leaderOf(world, regionId(id, 1))?.store ?? null),
-    leaders: fn('leaders([region])', ([id]) => leadersOf(world, regionId(id, 1)).map(peerStore)),
-    peer: fn('peer(store, [region])', ([at, id]) => peerView(world, store(at), regionId(id, 1))),
+    leader: fn('leader([region])', ([id]) => leaderOf(world, regionId(id, oldestRegion(world)))?.store ?? null),
+    leaders: fn('leaders([region])', ([id]) => leadersOf(world, regionId(id, oldestRegion(world))).map(peerStore)),
+    peer: fn('peer(store, [region])', ([at, id]) => peerView(world, store(at), regionId(id, oldestRegion(world)))),
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),
@@ -416,3 +416,7 @@ const operatorView = ({ plan, step, createdAt }: OperatorState): Value => ({
   steps: plan.steps.map(({ type }) => type),
   since: createdAt / 1000,
 });
+
+/** Region 1, unless it was merged away. Integer keys come in ascending order. */
+const oldestRegion = ({ regions }: World): number =>
+  1 in regions ? 1 : Number(Object.keys(regions)[0] ?? 1);

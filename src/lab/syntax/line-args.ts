@@ -48,7 +48,7 @@ export class Args {
   readonly #wants: Want[] | null;
   #next = 0;
   /** The Region that a bare `leader` leads: the one that the command is about, else the first. */
-  #region = 1;
+  #region: number | null = null;
   /** The Region that the line has named last, also by `leader of r2`; else the first. */
   regionSoFar = 1;
 
@@ -238,7 +238,13 @@ export class Args {
   node(kinds: readonly NodeKind[], what = 'a node'): NodeId {
     const token = this.take(what, { type: 'node', kinds });
     const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
-    return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#region);
+    return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
+  }
+
+  /** The Region that the line has named, or else the oldest: Region 1 may have been merged away. */
+  get #ownRegion(): number {
+    const { regions } = this.names;
+    return this.#region ?? (regions.includes(1) ? 1 : (regions[0] ?? 1));
   }
 
   /** `remedy`: what to write instead of something that is not even like a Region. */

@@ -7,6 +7,7 @@ import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { own } from '../state/copy-on-write.ts';
+import { entryAt } from '../state/log-window.ts';
 import { addMark, type MergeMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 
@@ -160,3 +161,10 @@ export const isMergedAway = ({ regions, timeline }: World, region: Region): bool
   Object.values(regions).some(
     ({ region: other }) => other.epoch.version > region.epoch.version && covers(other, region),
   );
+
+/** The store's newest applied entry of some Region is the CommitMerge of this source, so its data stays. */
+export const isTakenOver = ({ replicas }: World, store: NodeId, source: RegionId): boolean =>
+  Object.values(replicas[store] ?? {}).some(({ log, applied }) => {
+    const content = entryAt(log, applied)?.content;
+    return content?.type === 'admin' && content.command === 'commit-merge' && content.detail === `r${source}`;
+  });

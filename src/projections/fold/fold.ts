@@ -24,7 +24,7 @@ import {
   notePd,
   noteSplit,
 } from './fold-history.ts';
-import { foldMerge, foldMergeOrder } from './fold-merge.ts';
+import { foldMerge, foldMergeOrder, isTakenOver } from './fold-merge.ts';
 import { foldHolds, foldNetwork } from './fold-network.ts';
 import {
   foldLateRefusal,
@@ -81,7 +81,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     foldRaftstore(world, at, node, event);
     if (type === 'raftstore/read-served') foldServed(world, node, event);
     if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);
-    if (type === 'raftstore/peer-destroyed' && event.reason !== 'merged')
+    if (type === 'raftstore/peer-destroyed' && !isTakenOver(world, node, event.region))
       foldRemoved(world, node, event.region);
     if (type === 'raftstore/region-merged') foldMergedVersions(world, node, event);
     if (type === 'raftstore/region-split') foldSplitVersions(world, node, event);

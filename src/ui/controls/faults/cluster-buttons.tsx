@@ -25,7 +25,8 @@ function perform(live: Live, { command, hint }: ClusterAction): void {
 
 export function ClusterButtons() {
   const live = useLive();
-  const actions = useActions();
+  // The guide has no room for it. It is in the menu, and on each Region's card.
+  const actions = useActions().filter(({ key }) => key !== 'merge');
   const retiring = useViewer((viewer) => viewer.tool === 'retire');
   const [pressed, setPressed] = useState<ClusterAction['key'] | null>(null);
   const refusal = actions.find(({ key, command }) => key === pressed && command === null);

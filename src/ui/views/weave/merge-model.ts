@@ -54,14 +54,16 @@ export interface MergeLanes {
   readonly lanes: readonly { readonly name: string; readonly stretches: readonly Stretch[] }[];
 }
 
-/** The lanes are at least so long, and so much longer than what has happened, so that they seldom have to stretch. */
-const STEP: Micros = 500_000;
+/** The lanes grow by this much at a time, so that they seldom have to stretch. */
+const STEP: Micros = 200_000;
 
 /** The newest merge, up to `now`. Null if there was none. */
 export function mergeLanes(world: StableWorld, now: Micros): MergeLanes | null {
   const mark = world.timeline.merges.at(-1);
   if (mark === undefined) return null;
-  const { at, source, target, frozenAt, mergedAt, endedAt, reason } = mark;
+  const { source, target, linedUpAt, frozenAt, mergedAt, endedAt, reason } = mark;
+  // Lining up takes many times as long as the rest, so only its end stays in sight.
+  const at = Math.max(mark.at, (linedUpAt ?? 0) - STEP);
   const to = at + STEP * Math.ceil(((endedAt ?? now) - at + STEP / 2) / STEP);
   const end = Math.min(now, to);
   const phases = mergePhases(world, mark).flatMap(

@@ -78,5 +78,5 @@ export function MergeLanes({ brief }: { readonly brief: boolean }) {
 
 function spanOf({ from: start, to: end }: Lanes, from: Micros, to: Micros) {
   const percent = (length: Micros) => `${(100 * Math.max(0, length)) / (end - start)}%`;
-  return { left: percent(from - start), width: percent(to - from) };
+  return { left: percent(from - start), width: percent(to - Math.max(from, start)) };
 }
