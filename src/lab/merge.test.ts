@@ -13,7 +13,9 @@ async function twoRegions() {
   const lab = await labOf(7, { clients: 1 });
   await runAll(lab, ['config set leader-schedule-limit 0', 'wait 3s', 'put ann 1', 'put zoe 1']);
   await runAll(lab, ['split m', 'wait 2s']);
-  const follower = ['s1', 's2', 's3'].find((store) => lab.world.replicas[store]?.[1]?.role !== 'leader');
+  const follower = ['s1', 's2', 's3'].find(
+    (store) => lab.world.replicas[store]?.[1]?.role !== 'leader',
+  );
   return { lab, follower: follower ?? '' };
 }
 
@@ -25,7 +27,11 @@ test('a merged Region leaves the world at once, and does not come back with a st
   expect([ids(mapRegions(world)), ids(regionsInSight(world))]).toEqual([[1], [1001, 1]]);
   expect(world.regions[1]?.data.map(([key]) => key)).toEqual(['ann', 'zoe']);
   expect(mark && mergedOn(world, mark)).not.toContain(follower);
-  expect(mark && mergePhases(world, mark).map(({ progress }) => progress)).toEqual(['done', 'done', '2 of 3 stores']);
+  expect(mark && mergePhases(world, mark).map(({ progress }) => progress)).toEqual([
+    'done',
+    'done',
+    '2 of 3 stores',
+  ]);
   expect(historyLines(world, [])[0]?.text).toBe('Region 1001 merged into Region 1.');
   await runAll(lab, [`kill ${follower}`]);
   expect(ids(regionsInSight(lab.world))).toEqual([1]);
@@ -41,9 +47,14 @@ test('a merged Region leaves the world at once, and does not come back with a st
 
 test('a merge whose target changes first is told as rolled back', async () => {
   const { lab, follower } = await twoRegions();
-  await runAll(lab, ['merge r1001 r1', "wait until {seen('raftstore/order-received', e => e.order == 'merge')}"]);
+  await runAll(lab, [
+    'merge r1001 r1',
+    "wait until {seen('raftstore/order-received', e => e.order == 'merge')}",
+  ]);
   await runAll(lab, [`demote r1 ${follower}`, 'wait 2s']);
-  expect(lab.world.timeline.merges.map(mergeSentence)).toEqual(['The merge was rolled back. R1001 is serving again.']);
+  expect(lab.world.timeline.merges.map(mergeSentence)).toEqual([
+    'The merge was rolled back. R1001 is serving again.',
+  ]);
   expect(historyLines(lab.world, []).map(({ text }) => text)).toContain(
     'The merge was rolled back. Region 1001 is serving again.',
   );
@@ -51,6 +62,13 @@ test('a merge whose target changes first is told as rolled back', async () => {
 
 test('commands without a Region still work when Region 1 is the one that went away', async () => {
   const { lab, follower } = await twoRegions();
-  await runAll(lab, ['merge r1 r1001', 'wait 2s', `campaign ${follower}`, 'raft region', 'wait until {leader() != null}', 'kill leader']);
+  await runAll(lab, [
+    'merge r1 r1001',
+    'wait 2s',
+    `campaign ${follower}`,
+    'raft region',
+    'wait until {leader() != null}',
+    'kill leader',
+  ]);
   expect(Object.keys(lab.world.regions)).toEqual(['1001']);
 });

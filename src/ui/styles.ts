@@ -44,6 +44,7 @@ import './panel/weave-panel.css';
 import './views/weave/weave.css';
 import './stage/story.css';
 import './views/weave/weave-cost.css';
+import './views/merge/merge.css';
 import './shell/shell.css';
 import './views/timeline/timeline.css';
 import './views/timeline/timeline-phone.css';

@@ -79,9 +79,16 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     store: fn('store(id)', ([id]) => storeView(world, store(id))),
     stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
     node: fn('node(id)', ([id]) => nodeView(world, nodeId(world, id, null))),
-    leader: fn('leader([region])', ([id]) => leaderOf(world, regionId(id, oldestRegion(world)))?.store ?? null),
-    leaders: fn('leaders([region])', ([id]) => leadersOf(world, regionId(id, oldestRegion(world))).map(peerStore)),
-    peer: fn('peer(store, [region])', ([at, id]) => peerView(world, store(at), regionId(id, oldestRegion(world)))),
+    leader: fn(
+      'leader([region])',
+      ([id]) => leaderOf(world, regionId(id, oldestRegion(world)))?.store ?? null,
+    ),
+    leaders: fn('leaders([region])', ([id]) =>
+      leadersOf(world, regionId(id, oldestRegion(world))).map(peerStore),
+    ),
+    peer: fn('peer(store, [region])', ([at, id]) =>
+      peerView(world, store(at), regionId(id, oldestRegion(world))),
+    ),
     entry: fn('entry(store, region, index)', ([at, id, index]) =>
       entryView(world, store(at), regionId(id), index),
     ),

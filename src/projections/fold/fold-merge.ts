@@ -166,5 +166,9 @@ export const isMergedAway = ({ regions, timeline }: World, region: Region): bool
 export const isTakenOver = ({ replicas }: World, store: NodeId, source: RegionId): boolean =>
   Object.values(replicas[store] ?? {}).some(({ log, applied }) => {
     const content = entryAt(log, applied)?.content;
-    return content?.type === 'admin' && content.command === 'commit-merge' && content.detail === `r${source}`;
+    return (
+      content?.type === 'admin' &&
+      content.command === 'commit-merge' &&
+      content.detail === `r${source}`
+    );
   });

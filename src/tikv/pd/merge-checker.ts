@@ -92,7 +92,7 @@ export function mergeFor(view: ClusterView, source: KnownRegion, id: RegionId): 
     if (pending.length + down.length > 0)
       return `A replica of Region ${region.id} lags behind or does not answer. Wait until it has caught up.`;
     if (!view.isReplicated(known))
-      return `Region ${region.id} does not have the replicas that PD wants. Wait until PD has repaired it.`;
+      return `Region ${region.id} has too few or too many replicas, or misplaced ones. Wait until PD has repaired it.`;
   }
   const reason = { type: 'asked' } as const;
   return mergeProposal(view, source, target, { desc: 'admin-merge-region', reason });

@@ -8,7 +8,7 @@ import type { Micros, RegionId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
 import { useLive, useModel } from '../session/live.ts';
 import { act } from '../session/tools.ts';
-import { MergePhases } from '../views/weave/merge-phases.tsx';
+import { MergePhases } from '../views/merge/merge-phases.tsx';
 
 /** A merge that has ended is news for so long, in virtual time. */
 const NEWS: Micros = 1_000_000;

@@ -3,7 +3,8 @@
 import { clock } from '../../projections/state/format.ts';
 import { historyLines } from '../../projections/words/history-words.ts';
 import { useLive, useLiveModel, useLooking } from '../session/live.ts';
-import { leadTo, useBrokenRules } from './story.ts';
+import { leadTo } from '../session/lead-to.ts';
+import { useBrokenRules } from './story.ts';
 import './story.css';
 
 /** `brief`: without the explanations, for where "Now" gives them. */

@@ -4,7 +4,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { mergePhases } from '../../../projections/words/merge-words.ts';
 import { useModel } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
-import { MergePhases } from '../../views/weave/merge-phases.tsx';
+import { MergePhases } from '../../views/merge/merge-phases.tsx';
 
 function newestPhases(world: World) {
   const mark = world.timeline.merges.at(-1);

@@ -1,7 +1,7 @@
 // The picture of a lesson about a merge: the Weave, with the merge's lanes of time below it.
 
 import { placeOf } from '../../kit/place.ts';
-import { MergeLanes } from './merge-phases.tsx';
+import { MergeLanes } from '../merge/merge-phases.tsx';
 import { WeaveView, type WeaveViewProps } from './weave-view.tsx';
 
 /** Below this height, only the lane of the phases stays. */

@@ -3,10 +3,10 @@
 
 import { nodeName } from '../../../projections/state/format.ts';
 import type { Column } from './columns.ts';
-import type { Seam } from './merge-model.ts';
+import type { Seam } from '../merge/merge-model.ts';
 import { Label, type MarksProps } from './weave-breaks.tsx';
 import { cellBox, type Row } from './weave-layout.ts';
-import './weave-merge.css';
+import '../merge/merge.css';
 
 type Layout = MarksProps['layout'];
 

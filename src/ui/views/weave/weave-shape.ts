@@ -22,7 +22,7 @@ import { clock, commas, nodeName, plural, shown } from '../../../projections/sta
 import type { StableWorld, World } from '../../../projections/state/world.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { seamsOf } from './merge-model.ts';
+import { seamsOf } from '../merge/merge-model.ts';
 import { MOST_THREADS, threadsOf } from './thread-model.ts';
 
 /** PD calls a store that is being emptied Offline although it still runs, which misleads a newcomer. */

@@ -4,10 +4,10 @@
 import { clock } from '../../../projections/state/format.ts';
 import type { MergePhase } from '../../../projections/words/merge-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { leadTo } from '../../stage/story.ts';
+import { leadTo } from '../../session/lead-to.ts';
 import { useLive, useLiveModel, useModel } from '../../session/live.ts';
 import { mergeLanes, type MergeLanes as Lanes } from './merge-model.ts';
-import './weave-merge.css';
+import './merge.css';
 
 export function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {
   const live = useLive();
