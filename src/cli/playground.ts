@@ -11,6 +11,7 @@ import { ExitError } from './exit-error.ts';
 import { PlaygroundConsole } from './playground-console.ts';
 import { PlaygroundHistories } from './playground-histories.ts';
 import { GC_LIFE_TIME_MS, PLAYGROUND_SETTINGS } from './playground/limits.ts';
+import type { PageServer } from './playground/page-server.ts';
 import { Playground } from './playground/playground.ts';
 import { PD_PORT } from './playground/ports.ts';
 import { say, wholeNumber } from './program.ts';
@@ -27,6 +28,8 @@ const OPTIONS = {
 } as const;
 
 const PORT_MAX = 65_535;
+/** The page's port beside PD's usual one. */
+const PAGE_PORT = 4173;
 
 const wrong = (message: string): ExitError => new ExitError(2, message);
 
@@ -110,6 +113,20 @@ async function start(plan: Plan, histories: PlaygroundHistories): Promise<Playgr
   throw new ExitError(1, 'This cluster never elects a leader. Check --set and --break.');
 }
 
+/** Programs can use the playground without its page, so a page that cannot be served is only reported. */
+async function startPage(
+  { host, port }: Plan,
+  playground: Playground,
+): Promise<PageServer | string> {
+  const { servePage } = await import('./playground/page-server.ts');
+  const anywhere = () => servePage({ host, port: 0, playground });
+  const serving =
+    port === PD_PORT
+      ? servePage({ host, port: PAGE_PORT, playground }).catch(anywhere)
+      : anywhere();
+  return serving.catch((error: Error) => `There is no page. ${error.message}`);
+}
+
 async function runScript(lines: Plan['lines'], console: PlaygroundConsole): Promise<boolean> {
   for (const { number, text } of lines) {
     const refusal = await console.run(text);
@@ -137,6 +154,7 @@ export async function runPlayground(args: string[]): Promise<number> {
   if (plan.save !== undefined) checkWritable(plan.save);
   const histories = new PlaygroundHistories(plan.save);
   const playground = await start(plan, histories);
+  const page = plan.hasPage ? await startPage(plan, playground) : null;
   let scriptFailed = false;
   await new Promise<void>((quit) => {
     for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => quit());
@@ -145,6 +163,7 @@ export async function runPlayground(args: string[]): Promise<number> {
         `TiKV’s protocol has no login here: anybody who can reach ${plan.host} can read and write.`,
       );
     say(`Ready. PD is at ${playground.status().pd}`);
+    if (page !== null) say(typeof page === 'string' ? page : `Watch it at ${page.address}`);
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
     const save = (file: string) => playground.live.inTurn(async (lab) => histories.save(lab, file));
     const console = new PlaygroundConsole(playground, { quit, save });
@@ -152,6 +171,7 @@ export async function runPlayground(args: string[]): Promise<number> {
     void readInput(console);
   });
   await playground.close();
+  if (typeof page === 'object') await page?.close();
   process.stdin.destroy();
   return Math.max(histories.finish(playground.lab), Number(scriptFailed));
 }

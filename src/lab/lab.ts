@@ -31,6 +31,7 @@ import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
 import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
 import { NOTHING_TO_UNDO } from './histories/history.ts';
+import type { Upstream } from './recording/feed.ts';
 import { Gate } from './recording/gate.ts';
 import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
 import { JournalTail } from './conditions/journal-tail.ts';
@@ -79,6 +80,7 @@ export class Lab {
   readonly journal = new JournalTail();
   /** Carries out the console lines about histories. Null if the cluster has only one. */
   histories: { run(request: HistoryRequest): Promise<Read<{ text: string }>> } | null = null;
+  upstream: Upstream | null = null;
   readonly #options: LabOptions;
   readonly #vocabulary: Vocabulary;
   /** What is remembered under a name, beside what the vocabulary knows. */
@@ -170,6 +172,7 @@ export class Lab {
   /** Ends every condition that waits now, unmet. */
   cancel(): void {
     this.#cancelled += 1;
+    this.upstream?.wake();
   }
 
   /** Milliseconds of virtual time. */
@@ -322,8 +325,10 @@ export class Lab {
    * comes is a function.
    */
   async give(wanted: Command | (() => Command)): Promise<RunAnswer> {
+    const made = (): Command => (typeof wanted === 'function' ? wanted() : wanted);
+    if (this.upstream !== null) return this.upstream.give(made());
     return this.serve(async () => {
-      const command = typeof wanted === 'function' ? wanted() : wanted;
+      const command = made();
       const referee = this.#referee?.hasBegun === true ? this.#referee : null;
       const unfit =
         referee?.refusal(command) ??
@@ -354,10 +359,15 @@ export class Lab {
 
   /** Lets so much virtual time pass. */
   async pass(micros: Micros): Promise<void> {
-    await this.serve(() => this.conductor.advance(this.conductor.now + micros));
+    if (this.upstream === null)
+      return void (await this.serve(() => this.conductor.advance(this.conductor.now + micros)));
+    const [end, cancelled] = [this.conductor.now + micros, this.#cancelled];
+    while (this.upstream !== null && this.conductor.now < end && this.#cancelled === cancelled)
+      await this.upstream.more();
   }
 
   async step(): Promise<{ moved: boolean; at: number }> {
+    if (this.upstream !== null) return { moved: await this.upstream.step(), at: this.now() };
     return this.serve(async () => ({ moved: await this.conductor.step(), at: this.now() }));
   }
 
@@ -390,7 +400,8 @@ export class Lab {
   async reach(goal: Goal): Promise<UntilAnswer> {
     const cancelled = this.#cancelled;
     while (!goal.lookAt(this.conductor.now)) {
-      if (this.#cancelled === cancelled) await this.serve(() => this.#slice(goal));
+      if (this.#cancelled === cancelled)
+        await (this.upstream?.more() ?? this.serve(() => this.#slice(goal)));
       else goal.end('You stopped waiting.');
     }
     return goal.answer(this.now());

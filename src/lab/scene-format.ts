@@ -69,7 +69,7 @@ export const isKeyPicture = (name: unknown): name is KeyPicture =>
   KEY_PICTURES.includes(name as KeyPicture);
 
 /** What a scene can name as its `picture`. */
-export const PICTURES = ['cards', 'bank', 'sides', 'merge', ...KEY_PICTURES] as const;
+export const PICTURES = ['cards', 'bank', 'sides', 'merge', 'program', ...KEY_PICTURES] as const;
 
 /** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
@@ -118,7 +118,8 @@ export interface SceneSource {
   readonly steer?: readonly Steer[];
   /**
    * `cards`: large cards with the newest writes. `bank`: the cluster's accounts over their Regions, with the clients between
-   * them. `sides`: the two sides of a partition. `merge`: the Weave over the phases of a merge. Or one of `KEY_PICTURES`. Else the page chooses between Ring and Weave.
+   * them. `sides`: the two sides of a partition. `merge`: the Weave over the phases of a merge. `program`: the calls
+   * that `outside` requests make up. Or one of `KEY_PICTURES`. Else the page chooses between Ring and Weave.
    */
   readonly picture?: (typeof PICTURES)[number];
   readonly script: readonly StepSource[];

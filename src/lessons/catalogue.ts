@@ -16,6 +16,7 @@ import { awayForLong } from './scenes/away-for-long.ts';
 import { disruptive } from './scenes/disruptive.ts';
 import { elect } from './scenes/elect.ts';
 import { figure8 } from './scenes/figure-8.ts';
+import { firstProgram } from './scenes/first-program.ts';
 import { firstSplit } from './scenes/first-split.ts';
 import { lease } from './scenes/lease.ts';
 import { loseTheLeader } from './scenes/lose-the-leader.ts';
@@ -87,7 +88,7 @@ export const COURSE: readonly Group[] = [
   {
     title: 'Transactions',
     lessons: [txnTwoKeys, txnSameKey, txnReader, txnClientDies, txnTimestamps],
-    more: [txnDeadlock, txnSkew, txnAsync, txnAsyncRecovery, txnSplit, txnUnknown],
+    more: [txnDeadlock, txnSkew, txnAsync, txnAsyncRecovery, txnSplit, txnUnknown, firstProgram],
   },
   {
     title: 'Disasters',

@@ -1,9 +1,10 @@
 // The static server behind `loom serve`, `npm start`, films and the Playwright fixture.
 
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import type { Duplex } from 'node:stream';
 import compression from '@polka/compression';
 import sirv from 'sirv';
 
@@ -20,16 +21,30 @@ export interface Served extends Addresses {
   close(): void;
 }
 
+/** What a server does besides serving files. */
+interface Extras {
+  /** Sees each request first. True if it has answered it. */
+  readonly answers: (request: IncomingMessage, response: ServerResponse) => boolean;
+  readonly upgrade: (request: IncomingMessage, stream: Duplex, head: Buffer) => void;
+}
+
 /** Port 0 is any free one. Rejects with Node's own error, such as `EADDRINUSE`. */
-export async function serveFolder(folder: string, port = 0, host = '127.0.0.1'): Promise<Served> {
+export async function serveFolder(
+  folder: string,
+  port = 0,
+  host = '127.0.0.1',
+  extras?: Extras,
+): Promise<Served> {
   const compress = compression();
   // `dev` looks at the disk for each request, so a new build or an added lesson needs no restart.
   const files = sirv(folder, { dev: true, etag: true, setHeaders: keepHashedFiles });
   const server = createServer((request, response) => {
+    if (extras?.answers(request, response) === true) return;
     // The page needs no ranges, and sirv throws on one that ends before it starts.
     delete request.headers.range;
     compress(request, response, () => files(request, response));
   });
+  if (extras !== undefined) server.on('upgrade', extras.upgrade);
   await once(server.listen(port, host), 'listening');
   const bound = server.address() as AddressInfo;
   const { local, network } = addressesOf(host, bound);

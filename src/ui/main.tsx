@@ -12,6 +12,7 @@ import { Failed } from './shell/clusters/pages.tsx';
 import { checkEmbedding } from './session/embedding.ts';
 import { showNote } from './session/page-notes.ts';
 import { persistOnUse } from './session/persistence.ts';
+import { holdWhileLooking } from './session/playground.ts';
 import { followPublicAddress } from './session/public-address.ts';
 import { PageOverlays } from './shell/page-overlays.tsx';
 import { actingInPast } from './session/act-in-past.ts';
@@ -46,6 +47,9 @@ async function followCourse(): Promise<void> {
     await (await import('./lessons/course-address.ts')).openCourseAddress(packaged);
 }
 
+/** Such a page always opens live, and is not kept offline, because it must be the build that its server has. */
+const isPlayground = (): boolean => new URLSearchParams(location.search).has('playground');
+
 async function openPage(): Promise<Session> {
   const query = new URLSearchParams(location.search);
   if (query.has('type')) enlargeType(typeOf(query));
@@ -71,9 +75,10 @@ async function start(root: HTMLElement): Promise<void> {
     // Who wants everything gets it while the cluster starts.
     if (useViewer.getState().allTools) void import('./shell/full-screen.tsx');
     const session = await openPage();
-    keepClock(session);
+    if (!isPlayground()) keepClock(session);
     const source = new WorldSource(session);
     const live = { session: actingInPast(persistOnUse(session), source), source };
+    holdWhileLooking(session, source);
     keepView(session);
     keepPins(session);
     drawHome(session, source);
@@ -87,7 +92,7 @@ async function start(root: HTMLElement): Promise<void> {
     await followCourse();
     addEventListener('hashchange', () => void (packaged === undefined && followCourse()));
     createRoot(root).render(<App live={live} />);
-    if (packaged === undefined) keepPage();
+    if (packaged === undefined && !isPlayground()) keepPage();
     if (new URLSearchParams(location.search).has('bank'))
       void import('./views/bank/open-bank.ts').then((bank) => bank.openBankAddress(live));
     if (!leadsOn) await openAddress();

@@ -14,7 +14,13 @@ import {
   type OpenRequest,
 } from '../protocol/protocol.ts';
 import type { Caller, Port } from '../protocol/rpc.ts';
-import type { Clusters, Notice, Session, SessionState } from '../protocol/session-types.ts';
+import {
+  PAUSE_WARNING,
+  type Clusters,
+  type Notice,
+  type Session,
+  type SessionState,
+} from '../protocol/session-types.ts';
 import { reasonOf } from '../protocol/stored.ts';
 
 type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind'>;
@@ -61,6 +67,11 @@ export class PageSession implements Session {
       remove: call['histories.remove'],
       export: call['histories.export'],
       link: call['histories.link'],
+    };
+    this.playground = {
+      rejoin: () => call['playground.rejoin']().then(this.play),
+      pause: call['playground.pause'],
+      hold: call['playground.hold'],
     };
   }
 
@@ -179,6 +190,10 @@ export class PageSession implements Session {
     return this.#clock.settled();
   };
 
+  get #follows(): boolean {
+    return this.#engine.playground?.link === 'following';
+  }
+
   /** Whether a frame has come since the newest records. */
   get drawn(): boolean {
     return this.#drawn;
@@ -197,14 +212,16 @@ export class PageSession implements Session {
     const runs = this.#own.playing && this.#visible && this.#engine.phase.name === 'running';
     if (!runs) return this.#clock.stand();
     this.#clock.frame(wallMs, this.#journal.reached, this.#own);
-    if (this.#clock.behind !== this.#own.behind) this.#set({ behind: this.#clock.behind });
+    // A playground has its own speed.
+    const behind = this.#follows ? 1 : this.#clock.behind;
+    if (behind !== this.#own.behind) this.#set({ behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
   readonly rushes = (): boolean => this.#rushes;
   readonly setVisible: Session['setVisible'] = (visible) => {
     const back = visible && !this.#visible && this.#own.playing;
     this.#visible = visible;
-    if (back) this.#tell(HIDDEN);
+    if (back && !this.#follows) this.#tell(HIDDEN);
     if (visible) return;
     this.#clock.stand();
     this.#caller.call.leave().catch(this.#failed);
@@ -245,6 +262,12 @@ export class PageSession implements Session {
     const answer = await this.#caller.call.run(line);
     if (!answer.ok || answer.kind !== 'pace') return answer;
     const { pace } = answer;
+    if (this.#follows && pace.type !== 'speed') {
+      const paused = await this.playground.pause(pace.type === 'stop');
+      this.play();
+      if (!paused.ok) return paused;
+      return pace.type === 'run' ? answer : { ...paused, kind: 'text', text: PAUSE_WARNING };
+    }
     if (pace.type === 'speed') this.setSpeed(pace.speed);
     else if (pace.type === 'run') this.play();
     else await this.stand();
@@ -252,6 +275,7 @@ export class PageSession implements Session {
   };
   readonly clusters: Clusters;
   readonly histories: Session['histories'];
+  readonly playground: Session['playground'];
   readonly link: Session['link'] = (past = null) => this.#caller.call.link(past);
   readonly openLink: Session['openLink'] = async (link) => {
     const { playing } = this.#own;

@@ -27,7 +27,8 @@ export async function openSession(
 ): Promise<Session> {
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
-  const request = requestOf(new URLSearchParams(search), filled);
+  const query = new URLSearchParams(search);
+  const request = { ...requestOf(query, filled), ...playgroundOf(query) };
   session.open({ ...request, link: isLink(fragment) ? fragment : null });
   putLab(newPageLab(session, caller, VERSION));
   void replaceEnded(conductor, { session, caller, request }, signal);
@@ -134,6 +135,14 @@ function requestOf(query: URLSearchParams, filled: boolean): Omit<OpenRequest, '
     cluster: null,
     stopped: null,
   };
+}
+
+/** `playground`, with the secret as its value if there is one. The visitor's stored clusters are not touched. */
+function playgroundOf(query: URLSearchParams): Partial<Pick<OpenRequest, 'feed' | 'memory'>> {
+  const secret = query.get('playground');
+  if (secret === null) return {};
+  const feed = new URL(`feed?playground=${encodeURIComponent(secret)}`, location.href);
+  return { feed: feed.href.replace(/^http/, 'ws'), memory: 'This tab follows a playground.' };
 }
 
 const rng = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;

@@ -22,6 +22,7 @@ import type {
   Clusters,
   Done,
   Given,
+  PlaygroundCalls,
   SessionState,
 } from './session-types.ts';
 
@@ -38,6 +39,7 @@ export type EngineState = Pick<
   | 'violations'
   | 'edition'
   | 'histories'
+  | 'playground'
 >;
 
 export const STARTING: EngineState = {
@@ -51,6 +53,7 @@ export const STARTING: EngineState = {
   violations: [],
   edition: NEWEST_EDITION,
   histories: [],
+  playground: null,
 };
 
 export interface OpenRequest {
@@ -66,6 +69,8 @@ export interface OpenRequest {
   readonly cluster: string | null;
   /** Null, or why none is opened: the thread has crashed over it again and again. */
   readonly stopped: string | null;
+  /** The address of a playground's WebSocket. Its cluster is opened in place of the visitor's own. */
+  readonly feed?: string;
 }
 
 export interface PumpAnswer {
@@ -120,6 +125,9 @@ export interface ConductorCalls
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
   /** No history of this cluster may differ before the present moment, at which a challenge begins. */
   fence(): void;
+  'playground.rejoin': PlaygroundCalls['rejoin'];
+  'playground.pause': PlaygroundCalls['pause'];
+  'playground.hold': PlaygroundCalls['hold'];
   nodes(): readonly NodePlace[];
   /** Ends a node's worker without notice. False if the node has no worker. */
   terminate(node: NodeId): boolean;
@@ -146,6 +154,8 @@ export function answersOfEnded(reason: string) {
     ...{ 'histories.backTo': refused, 'histories.open': refused, 'histories.adopt': refused },
     ...{ 'histories.undo': refused, 'histories.rename': refused, 'histories.remove': refused },
     'histories.export': refused,
+    ...{ 'playground.rejoin': undefined, 'playground.hold': undefined },
+    'playground.pause': { ...refused, from: null, to: null, at: 0 },
   } satisfies Answers<ConductorCalls>;
 }
 

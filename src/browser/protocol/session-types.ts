@@ -8,6 +8,7 @@ import type { History } from '../../lab/histories/history.ts';
 import type { NumberedHistory } from '../../lab/histories/shelf.ts';
 import type { RunAnswer, UntilAnswer } from '../../lab/verbs/answers.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
+import type { PlaygroundStatus } from '../../lab/recording/feed.ts';
 import type { Linking } from '../../lab/lab.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
 import type { LinkMade } from '../../lab/recording/moment-link.ts';
@@ -99,6 +100,33 @@ export interface ClusterInfo {
 /** Virtual microseconds in one second of the wall, or as fast as the machine goes. */
 export type Speed = Micros | 'max';
 
+/** How this tab relates to the playground that its address names. */
+export interface Following extends PlaygroundStatus {
+  /**
+   * `absent`: no playground serves this page. `private`: you changed the past or opened something else. `differs`: the
+   * replay led to another hash. Unless it is `following`, the cluster here is an ordinary one in memory.
+   */
+  readonly link: 'connecting' | 'following' | 'absent' | 'private' | 'ended' | 'differs';
+  /** The connection is closed. What it delivered may still be replaying. */
+  readonly isClosed: boolean;
+  readonly mayCommand: boolean;
+  /** Whole seconds that the copy still has to replay. */
+  readonly behind: number;
+  /** How often the playground has begun a new history, and how many commands of the last one this tab missed. */
+  readonly rolledOver: { readonly count: number; readonly skipped: number } | null;
+}
+
+export const PAUSE_WARNING = 'Your program may time out while time is paused.';
+
+export interface PlaygroundCalls {
+  /** Follows the playground again, in place of what is open. */
+  rejoin(): Promise<void>;
+  /** Pauses the playground itself, or lets it run. `Session.stop` stops only this tab. */
+  pause(on: boolean): Promise<RunAnswer>;
+  /** You view the past, so the copy must not move on so far that the page forgets it. */
+  hold(on: boolean): Promise<void>;
+}
+
 export interface SessionState {
   readonly phase: Phase;
   readonly cluster: ClusterInfo | null;
@@ -123,6 +151,8 @@ export interface SessionState {
   readonly edition: number;
   /** The histories of the open cluster, with the live one. */
   readonly histories: readonly History[];
+  /** Null unless the page's address names a playground. */
+  readonly playground: Following | null;
 }
 
 /** A judge's objection, with the records that prove it, the breaking one first, as far as they are kept. */
@@ -291,6 +321,7 @@ export interface Session {
 
   readonly clusters: Clusters;
   readonly histories: ClusterHistoryCalls;
+  readonly playground: PlaygroundCalls;
   /** A link to this moment, or to a past one, as the fragment of an address; or why there can be none. */
   link(past?: Cut | null): Promise<LinkMade>;
   /** Opens a cluster of its own at the moment that a link leads to, and stops there. A refusal is a notice as well. */

@@ -77,7 +77,7 @@ export class ClusterSwitcher {
       return refuse(stopped);
     }
     if (moment !== null) return this.openMoment(moment);
-    await this.#openRecent(cluster);
+    if (request.feed === undefined) await this.#openRecent(cluster);
     return DONE;
   }
 
@@ -410,9 +410,12 @@ export class ClusterSwitcher {
   }
 
   /** Opens a new cluster with this recording: at its end, or at its beginning, to be watched. */
-  async openRecording(opened: Opened, from: 'end' | 'beginning'): Promise<ImportAnswer> {
+  async openRecording(
+    opened: Opened,
+    from: 'end' | 'beginning',
+    name = opened.build === undefined ? 'Opened recording' : 'From a link',
+  ): Promise<ImportAnswer> {
     const { seed, cluster } = opened.recording;
-    const name = opened.build === undefined ? 'Opened recording' : 'From a link';
     const entry = await this.#newEntry({ ...cluster, seed, name });
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {

@@ -14,6 +14,7 @@ import { packRecords } from '../../sim/packed-records.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import { historyCalls } from './history-calls.ts';
 import { ClusterSwitcher } from './cluster-switcher.ts';
+import { Follower, type FeedSocket } from './follower.ts';
 import { LogRefused } from '../storage/disk-log.ts';
 import { goLive, RunningCluster, type Running } from './running-cluster.ts';
 import type { NodeThread } from '../hosts/hosts.ts';
@@ -43,6 +44,8 @@ export interface ServiceOptions {
   readonly locks?: Locks;
   /** The most records between two checkpoints. */
   readonly checkpointEvery?: number;
+  /** Opens a playground's WebSocket. */
+  readonly connect?: (address: string) => FeedSocket;
 }
 
 const NOT_RUNNING = 'No cluster is running on this page.';
@@ -61,6 +64,9 @@ class ConductorService {
   readonly #cluster: RunningCluster;
   readonly #switcher: ClusterSwitcher;
   readonly #spawn: (() => NodeThread) | null;
+  readonly #connect: (address: string) => FeedSocket;
+  /** Null unless the page's address names a playground. */
+  #follower: Follower | null = null;
   /** Opening, ending and deleting clusters, one after the other. */
   #turn: Promise<unknown> = Promise.resolve();
   /** Conditions that wait: meanwhile frames move no time. */
@@ -71,6 +77,7 @@ class ConductorService {
   constructor(port: Port, options: ServiceOptions) {
     const { loom, build, engine, spawn, locks = browserLocks() } = options;
     this.#spawn = spawn;
+    this.#connect = options.connect ?? ((address) => new WebSocket(address));
     this.#cluster = new RunningCluster({
       post: (news) =>
         port.postMessage(
@@ -118,6 +125,10 @@ class ConductorService {
           cluster.set({ host: cluster.spawn === null ? 'one' : 'workers' });
           return this.#open(request);
         }),
+      'playground.rejoin': () => this.#inPlace(async () => void (await this.#follower?.join())),
+      'playground.pause': async (on) =>
+        (await this.#follower?.order({ type: 'pause', on })) ?? NO_CLUSTER['playground.pause'],
+      'playground.hold': (on) => this.#follower?.hold(on),
       pump: (stretch, onlyToGoal) => this.#pump(stretch, onlyToGoal),
       leave: () => cluster.running?.live.noteClock(true),
       heard: (count) => cluster.outbox.heard(count),
@@ -200,6 +211,7 @@ class ConductorService {
   }
 
   async #showHistories(): Promise<void> {
+    this.#follower?.leaveIfReplaced();
     const histories = (await this.#switcher.histories?.list().catch(() => null)) ?? [];
     if (!equalPlain(histories, this.#cluster.state.histories)) this.#cluster.set({ histories });
   }
@@ -302,6 +314,7 @@ class ConductorService {
   async #pump(stretch: Stretch | 'max', onlyToGoal: boolean): Promise<PumpAnswer> {
     const { running } = this.#cluster;
     if (running === null || this.#waiting > 0) return GOES_ON;
+    if (this.#follower?.follows === true) return this.#follow(this.#follower);
     const { lab, live, underWay, judging } = running;
     const { violations } = judging;
     live.moves(true);
@@ -326,6 +339,14 @@ class ConductorService {
       return { ended: true };
     } finally {
       live.moves(false);
+    }
+  }
+
+  async #follow(follower: Follower): Promise<PumpAnswer> {
+    try {
+      return { ended: await follower.frame() };
+    } catch (error) {
+      throw this.#failed(error);
     }
   }
 
@@ -361,10 +382,26 @@ class ConductorService {
   async #open(request: OpenRequest): Promise<{ linked: boolean }> {
     const read = request.link === null ? null : readLink(request.link);
     const done = await this.#switcher.begin(request, read?.ok === true ? read.moment : null);
+    if (request.feed !== undefined) await this.#meet(request.feed, request);
     if (read === null) return { linked: false };
     const refused = read.ok ? done : read;
     if (!refused.ok) this.#cluster.notice({ kind: 'link-refused', reason: refused.reason });
     return { linked: refused.ok };
+  }
+
+  /** Follows the playground, unless the address has led to something else. Without one, starts a cluster in memory. */
+  async #meet(feed: string, { first }: OpenRequest): Promise<void> {
+    const switcher = this.#switcher;
+    const follower = new Follower({
+      cluster: this.#cluster,
+      connect: () => this.#connect(feed),
+      open: (recording) =>
+        switcher.openRecording({ recording, hash: null }, 'beginning', 'Playground'),
+      inTurn: (work) => this.#inTurn(work),
+    });
+    this.#follower = follower;
+    if (this.#cluster.state.phase.name !== 'starting') follower.leave('private');
+    else if (!(await follower.join())) await switcher.create(first);
   }
 
   async #openLink(link: string): Promise<Done> {

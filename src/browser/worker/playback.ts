@@ -10,15 +10,17 @@ import type { Micros } from '../../tikv/ids.ts';
 /** Hears how the recording fitted, once its end is reached. */
 type OnEnd = (result: Fitted) => Promise<void>;
 
+type Played = Pick<Recording, 'commands' | 'end'>;
+
 export class Playback {
   readonly #conductor: Conductor;
-  readonly #recording: Recording;
+  readonly #recording: Played;
   readonly #onEnd: OnEnd | undefined;
   readonly #dropped: Dropped[] = [];
   #fits = true;
   #given = 0;
 
-  constructor(conductor: Conductor, recording: Recording, onEnd?: OnEnd) {
+  constructor(conductor: Conductor, recording: Played, onEnd?: OnEnd) {
     this.#conductor = conductor;
     this.#recording = recording;
     this.#onEnd = onEnd;

@@ -13,6 +13,7 @@ import { HISTORY_VERBS } from '../verbs/histories.ts';
 import { MEMBER_VERBS } from '../verbs/pd-members.ts';
 import { UNSAFE } from '../verbs/pd-recovery.ts';
 import { PD_VERBS } from '../verbs/pd.ts';
+import { CALLS } from '../verbs/program.ts';
 import { HISTORY, RAFT_LOOK_VERBS } from '../verbs/raft-looks.ts';
 import { HELP, TIME_VERBS } from '../verbs/time.ts';
 import { LOOK_VERBS } from '../verbs/transactions.ts';
@@ -21,7 +22,7 @@ import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
 
 const FAMILIES: Readonly<Record<string, readonly Verb[]>> = {
-  Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, HISTORY],
+  Data: [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, HISTORY],
   Transactions: [...TXN_VERBS, ...LOOK_VERBS],
   Nodes: NODE_VERBS,
   PD: [...PD_VERBS, ...MEMBER_VERBS, UNSAFE],

@@ -9,7 +9,9 @@ import { duration, nodeName, plural } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
 import { callErrorWords, endedParts } from '../words/outcome-words.ts';
 import { requestWords } from '../words/request-words.ts';
-import { serves, type LinesTable } from './table.ts';
+import { answerWords, subjectOf } from '../words/wire-words.ts';
+import { endedBy, fateOf, type Ending } from '../facts/wire.ts';
+import { serves, type LinesTable, type Scene } from './table.ts';
 
 const line = (
   client: NodeId,
@@ -20,7 +22,29 @@ const line = (
 
 const GLYPHS = { ok: 'answer', failed: 'refused', undetermined: 'undetermined' } as const;
 
+/** An outside request is not an operation, so its lines name none. */
+function outsideEnd(event: Ending, { world, node, at }: Scene): EventLine | null {
+  const asked = world.program?.open.find(({ op }) => op === event.op);
+  if (asked === undefined) return null;
+  const ended = endedBy(asked, event, at);
+  const [to, words] = [nodeName(asked.to), answerWords(world, ended)];
+  const text =
+    ended.answer === null
+      ? `Your program’s ${asked.rpc} to ${to} failed: ${words}`
+      : `${to} answered your program’s ${asked.rpc}: ${words}`;
+  const isUnknown = ended.silence === 'timed-out';
+  const glyph = fateOf(ended) === 'ok' ? 'answer' : isUnknown ? 'undetermined' : 'refused';
+  return { glyph, family: 'clients', nodes: [node, asked.to], pieces: [text] };
+}
+
 export const clients = {
+  'client/outside-sent': ({ to, rpc, message }, { node }) => {
+    const what = `${rpc} ${subjectOf([message])}`.trim();
+    const pieces = [`Your program sent ${what} to ${nodeName(to)}`];
+    return { glyph: 'client', family: 'clients', nodes: [node, to], pieces };
+  },
+  'client/outside-answered': outsideEnd,
+  'client/outside-unanswered': outsideEnd,
   'client/op-started': ({ op, request }, { node }) =>
     // A write that is buffered ends at once, and says so.
     request.type === 'txn-put' || request.type === 'txn-delete'

@@ -2,9 +2,6 @@
 
 export type SilentEvent =
   | 'client/load-started'
-  | 'client/outside-answered'
-  | 'client/outside-sent'
-  | 'client/outside-unanswered'
   | 'client/region-cached'
   | 'client/region-invalidated'
   | 'client/trap-set'

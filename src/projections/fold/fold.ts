@@ -2,6 +2,7 @@
 
 import { remembering } from '../../base/remember.ts';
 import { AssertionFailed } from '../../base/assert.ts';
+import type { OutsideEvent } from '../../tikv/client/outside.ts';
 import { isPdNode, PD_NODE, type Micros } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
@@ -37,6 +38,7 @@ import {
 import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
 import { isPdGroup } from '../facts/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
+import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldLoss } from './fold-recovery.ts';
 import { markFault } from './fold-timeline.ts';
@@ -93,6 +95,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     if (node === PD_NODE) foldPdDisk(world, event);
   },
   client(world, at, { node }, event) {
+    if (isOutside(event)) return foldProgram(world, at, node, event);
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     noteClient(world, at, node, event);
@@ -109,7 +112,10 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     }
     foldNode(world, at, event);
     if (event.type === 'node/destroyed') foldDestroyed(world, event.node);
-    if (LOSSES.includes(event.type)) foldAbandoned(world, at, event.node);
+    if (LOSSES.includes(event.type)) {
+      foldAbandoned(world, at, event.node);
+      foldProgramCut(world, at, event.node);
+    }
     if (!isPdNode(event.node)) return;
     if (isPdGroup(world)) {
       if (LOSSES.includes(event.type)) foldMemberLost(world, at, event.node);
@@ -140,6 +146,9 @@ function foldKeys(world: World, at: Micros, id: RecordId, event: OfChapter<'mvcc
   foldTxnKeys(world, at, event);
   foldVersions(world, at, id.node, event);
 }
+
+const isOutside = (event: OfChapter<'client'>): event is OutsideEvent =>
+  event.type.startsWith('client/outside-');
 
 /** A node's memory is gone. */
 const LOSSES: readonly string[] = ['node/killed', 'node/destroyed', 'node/panicked'];

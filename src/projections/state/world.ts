@@ -13,6 +13,7 @@ import { newTransactions, type Transactions } from './mvcc.ts';
 import { newPdState, type PdState } from './pd.ts';
 import type { Flight, HeartbeatCounts, Loss } from './messages.ts';
 import { newRecoveryState, type RecoveryState } from './recovery.ts';
+import type { ProgramState } from './program.ts';
 import type { Replica } from './raft.ts';
 import type { Timeline, UndoStep } from './timeline.ts';
 import { microsOf } from '../../tikv/config.ts';
@@ -50,6 +51,8 @@ export interface World {
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
   readonly recovery: RecoveryState;
+  /** Absent until an outside program has sent a request. */
+  readonly program?: ProgramState;
   readonly timeline: Timeline;
   /** What the guide lists, oldest first. */
   readonly history: readonly HistoryItem[];

@@ -2,17 +2,21 @@
 // and its answer. An operation without an answer may or may not have happened.
 
 import { isRaw, type ClientResult, type RawClientRequest } from '../../tikv/client/request.ts';
+import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { JournalRecord } from '../record.ts';
 import type { HistoryEntry, Timed } from './history-entry.ts';
 import { withoutLost } from './history-loss.ts';
 import { noteApplied, noteLoss, type AppliedOrder, type Loss } from './losses.ts';
 import type { RecordOf } from './record-of.ts';
+import { operationOf, resultOf } from './outside-history.ts';
 
 export type { HistoryEntry, Status } from './history-entry.ts';
 
 interface Open {
   readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;
   readonly request: RawClientRequest;
+  /** Set for a request from an outside program. */
+  readonly message?: OutsideMessage;
 }
 
 /** Collects a history from the records as they come. */
@@ -54,6 +58,16 @@ export class ClientHistory {
         }
         return;
       }
+      case 'client/outside-sent': {
+        const { op, message } = event;
+        const request = operationOf(message);
+        const timed = { op, client: id.node, call: n, calledAt: at };
+        if (request !== null) this.#open.set(`${id.node} ${op}`, { timed, request, message });
+        return;
+      }
+      case 'client/outside-answered':
+      case 'client/outside-unanswered':
+        return this.#endOutside(`${id.node} ${event.op}`, event, { return: n, returnedAt: at });
       case 'node/killed':
       case 'node/destroyed':
       case 'node/panicked':
@@ -68,6 +82,28 @@ export class ClientHistory {
         if (loss !== null) this.#losses.push(loss);
       }
     }
+  }
+
+  #endOutside(key: string, event: OutsideEvent, end: Pick<Timed, 'return' | 'returnedAt'>): void {
+    const open = this.#open.get(key);
+    if (open?.message === undefined) return;
+    this.#open.delete(key);
+    const result =
+      'answer' in event && event.answer.type === 'kv-response' ? event.answer.result : null;
+    if (result?.ok === true) {
+      const request = operationOf(open.message, result.response) ?? open.request;
+      const entries = entriesOf(
+        { ...open, request },
+        { ...end, status: 'ok' },
+        resultOf(result.response),
+      );
+      return void this.#entries.push(...entries);
+    }
+    const isUnknown =
+      'why' in event ? event.why === 'timed-out' : result?.error.type === 'UndeterminedResult';
+    this.#entries.push(
+      ...entriesOf(open, { ...end, status: isUnknown ? 'unknown' : 'fail' }, null),
+    );
   }
 
   /** In the order of their calls; what is still open is unknown so far. What an unsafe recovery lost is left out. */

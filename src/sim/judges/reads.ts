@@ -1,5 +1,6 @@
 // Invariant R15: what a read may miss.
 
+import { outsideCall } from '../../tikv/client/outside.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { isBlindWrite } from '../../tikv/raftstore/message.ts';
@@ -7,6 +8,13 @@ import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
+import {
+  checkAnswer,
+  newRegisters,
+  noteCall,
+  noteFailure,
+  type Registers,
+} from './wire-registers.ts';
 
 /** What was committed somewhere when a read was asked. */
 interface Asked {
@@ -21,11 +29,12 @@ const ASKED_MAX = 10_000;
 
 /**
  * Looked at twice: at the Raft round (`raft/read-index-…`), and from the client's call to the moment at which the store
- * reads its data, which has to have applied that far.
+ * reads its data, which has to have applied that far. In a playground, the values in raw answers are checked too.
  */
 export function readIndex(): Judge {
   const rounds = new Map<string, Asked>();
   const calls = new Map<string, Asked>();
+  const memory = { rounds, calls, registers: null as Registers | null };
   return judgeOf({
     id: 'inv:R15',
     name: 'read-index',
@@ -36,13 +45,23 @@ export function readIndex(): Judge {
       'raft/read-index-dropped',
       'network/sent',
       'raftstore/read-served',
+      'world/started',
+      'client/outside-unanswered',
     ],
     skipsReplication: true,
-    memory: { rounds, calls },
+    memory,
     find(record, past) {
       const { event } = record;
       const { node } = record.id;
+      const { registers } = memory;
       switch (event.type) {
+        case 'world/started':
+          if (event.cluster.program !== undefined) memory.registers = newRegisters();
+          return null;
+        case 'client/outside-unanswered':
+          if (registers !== null && event.why === 'unreachable')
+            noteFailure(registers, `${node} ${outsideCall(event.op)}`);
+          return null;
         case 'raft/read-index-requested': {
           const round = `${node} ${event.from} ${event.ctx}`;
           // A replica asks again if no answer comes. The leader has the question already.
@@ -59,7 +78,7 @@ export function readIndex(): Judge {
             );
           else if (calls.size > 0 && isAnswer(event.message))
             calls.delete(`${event.to} ${event.message.id}`);
-          return null;
+          return registers === null ? null : checkWire(registers, record, event);
         case 'raft/read-index-dropped':
           rounds.delete(`${node} ${event.from} ${event.ctx}`);
           return null;
@@ -83,6 +102,15 @@ export function readIndex(): Judge {
       }
     },
   });
+}
+
+function checkWire(
+  registers: Registers,
+  record: JournalRecord,
+  { to, message }: { readonly to: string; readonly message: Message },
+): Finding | null {
+  if (message.type === 'kv-request') noteCall(registers, record, message);
+  return message.type === 'kv-response' ? checkAnswer(registers, record, { ...message, to }) : null;
 }
 
 type Call = Extract<Message, { type: 'kv-request' | 'txn-request' }>;

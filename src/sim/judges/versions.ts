@@ -128,42 +128,70 @@ interface Acknowledged {
   readonly by: RecordId;
 }
 
+/** The commit timestamp that a store has confirmed to an outside program. 0 if the answer confirms none. */
+function confirmedIn({ answer }: Told<'client/outside-answered'>): Ts {
+  if (answer.type !== 'txn-response' || !answer.result.ok) return 0;
+  const { response } = answer.result;
+  if (response.type === 'prewrite') return tsOf(response.onePcCommitTs);
+  return response.type === 'commit' ? tsOf(response.commitTs) : 0;
+}
+
+/** A request that names a timestamp means to read the past. An outside program begins by asking PD for one. */
+function beginsNow(event: Told<'client/op-started' | 'client/outside-sent'>): boolean {
+  if (event.type === 'client/outside-sent')
+    return event.message.type === 'pd-request' && event.message.call.type === 'tso';
+  const { request } = event;
+  return request.type === 'move' || (request.type === 'begin' && !('at' in request));
+}
+
+function startIn(event: Told<'client/txn-begun' | 'client/outside-answered'>): Ts | null {
+  if (event.type === 'client/txn-begun') return event.startTs;
+  const { answer } = event;
+  if (answer.type !== 'pd-response' || answer.answer.type !== 'tso') return null;
+  return answer.answer.timestamp - answer.answer.count + 1;
+}
+
 /** Real time: who begins after an answer sees what was answered. */
 export function seesAcknowledged(): Judge {
   const begins = new Map<string, Acknowledged>();
-  const memory = { begins, newest: null as Acknowledged | null };
+  const memory = { begins, newest: null as Acknowledged | null, issued: 0 };
+  const acknowledge = (ts: Ts, by: RecordId): void => {
+    if (ts > (memory.newest?.ts ?? 0)) memory.newest = { ts, by };
+  };
   return judgeOf({
     id: 'inv:M15',
     name: 'sees-acknowledged',
     says: 'A transaction sees every commit that was acknowledged before it began.',
-    reads: ['client/op-started', 'client/txn-begun', 'client/txn-ended'],
+    reads: [
+      'client/op-started',
+      'client/txn-begun',
+      'client/txn-ended',
+      'client/outside-sent',
+      'client/outside-answered',
+      'pd/tso-given',
+    ],
     memory,
     find({ event, id }) {
-      const { newest } = memory;
+      if (event.type === 'pd/tso-given') memory.issued = Math.max(memory.issued, event.timestamp);
+      if (event.type === 'client/txn-ended') acknowledge(event.commitTs ?? 0, id);
+      if (event.type === 'pd/tso-given' || event.type === 'client/txn-ended') return null;
       const begin = `${id.node} ${event.op}`;
-      if (event.type === 'client/txn-ended') {
-        const { commitTs: ts } = event;
-        if (ts !== null && ts > (newest?.ts ?? 0)) memory.newest = { ts, by: id };
+      if (event.type === 'client/op-started' || event.type === 'client/outside-sent') {
+        if (!beginsNow(event) || memory.newest === null) return null;
+        begins.set(begin, memory.newest);
+        if (begins.size > BEGINS_MAX) begins.delete(begins.keys().next().value ?? '');
         return null;
       }
-      if (event.type === 'client/op-started') {
-        // A request that names a timestamp means to read the past.
-        const { request } = event;
-        const isNow = request.type === 'move' || (request.type === 'begin' && !('at' in request));
-        if (!isNow || newest === null) return null;
-        begins.set(begin, newest);
-        for (const oldest of begins.size > BEGINS_MAX ? begins.keys() : []) {
-          begins.delete(oldest);
-          break;
-        }
-        return null;
-      }
-      const before = begins.get(begin);
+      // A program can make up a timestamp in the future, for which the cluster promises nothing.
+      if (event.type === 'client/outside-answered' && confirmedIn(event) <= memory.issued + 1)
+        acknowledge(confirmedIn(event), id);
+      const [before, startTs] = [begins.get(begin), startIn(event)];
       begins.delete(begin);
-      if (before === undefined || before.ts <= event.startTs) return null;
+      if (before === undefined || startTs === null || before.ts <= startTs) return null;
+      const name = 'name' in event ? event.name : 'next transaction';
       return {
-        text: `${called(id.node)}’s ${event.name} begins at ${event.startTs}, before the commit at ${before.ts} that was already acknowledged.`,
-        facts: { client: id.node, startTs: event.startTs, acknowledged: before.ts },
+        text: `${called(id.node)}’s ${name} begins at ${startTs}, before the commit at ${before.ts} that was already acknowledged.`,
+        facts: { client: id.node, startTs, acknowledged: before.ts },
         witnesses: [before.by],
       };
     },

@@ -3,13 +3,17 @@
 import { PageSession } from '../../browser/page/page-session.ts';
 import type { ConductorCalls, OpenRequest } from '../../browser/protocol/protocol.ts';
 import { connect, type Port } from '../../browser/protocol/rpc.ts';
-import { serveConductor } from '../../browser/worker/conductor-service.ts';
+import { serveConductor, type ServiceOptions } from '../../browser/worker/conductor-service.ts';
 import type { FakeTab } from './fake-tabs.ts';
 
 export type FakePage = Awaited<ReturnType<typeof fakePage>>;
 
 /** Opens the last cluster, or a first one. Time moves only by calls. In a test's tab, checkpoints come often. */
-export async function fakePage(request: Partial<OpenRequest> = {}, tab?: FakeTab) {
+export async function fakePage(
+  request: Partial<OpenRequest> = {},
+  tab?: FakeTab,
+  openSocket?: ServiceOptions['connect'],
+) {
   const { port1, port2 } = new MessageChannel();
   const inTab: Port = {
     postMessage: (message) => port1.postMessage(message),
@@ -23,6 +27,7 @@ export async function fakePage(request: Partial<OpenRequest> = {}, tab?: FakeTab
   serveConductor(inTab, {
     ...version,
     spawn: null,
+    ...(openSocket && { connect: openSocket }),
     ...(tab && { locks: tab.locks, checkpointEvery: 300 }),
   });
   const caller = connect<ConductorCalls>(port2);

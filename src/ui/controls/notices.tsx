@@ -4,8 +4,8 @@ import { Button } from '../kit/button.tsx';
 import { ORIGINAL, type NewHistory, type Notice } from '../../browser/protocol/session-types.ts';
 import { divergenceWords } from '../../lab/recording/divergence-words.ts';
 import { editionWords } from '../../projections/words/edition-words.ts';
-import { clock, listed, longName, nodeName, plural } from '../../projections/state/format.ts';
-import { CloseButton } from '../kit/close-button.tsx';
+import { listed, longName, nodeName, plural } from '../../projections/state/format.ts';
+import { later } from '../kit/later.ts';
 import { copy } from '../session/copy.ts';
 import { saveHistory } from '../session/say-done.ts';
 import { useModel, useSession, useSessionState } from '../session/live.ts';
@@ -13,13 +13,15 @@ import { act } from '../session/tools.ts';
 import { useOffline } from '../session/offline.ts';
 import { useUpdates } from '../session/updates.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
-import { later } from '../kit/later.ts';
 import type { World } from '../../projections/state/world.ts';
-import { Suspense, useState, type ReactNode } from 'react';
-import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { Suspense, useState } from 'react';
+import { storeNode } from '../../tikv/ids.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import { useInScene } from '../session/scene-store.ts';
 import { recoveryWithout } from './raft/lost-majority.ts';
+import { Box } from './notice-box.tsx';
+
+const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
 const SKIPPED =
   'The cluster goes on from its disks. You can replay the history later, under All clusters.';
@@ -30,7 +32,8 @@ const writtenOf = (world: World): World['written'] => world.written;
 export function Notices() {
   const written = useModel(writtenOf);
   const session = useSession();
-  const { notices, storage, phase, linking, violations, edition, cluster } = useSessionState();
+  const { notices, storage, phase, linking, violations, edition, cluster, playground } =
+    useSessionState();
   const refused = useViewer((viewer) => viewer.refusedFile);
   const offline = useOffline();
   const { updated } = useUpdates();
@@ -82,52 +85,14 @@ export function Notices() {
       <Suspense>{Object.keys(written).length > 0 && <WrittenRules written={written} />}</Suspense>
       {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
       <LostMajority />
-      {storage.kind === 'memory' && <MemoryOnly reason={storage.reason} />}
+      <Suspense>{playground !== null && <PlaygroundNotices playground={playground} />}</Suspense>
+      {storage.kind === 'memory' && playground === null && <MemoryOnly reason={storage.reason} />}
       {notices.map((notice) => (
         <NoticeRow key={notice.id} notice={notice} onClose={() => session.dismiss(notice.id)} />
       ))}
     </div>
   );
 }
-
-interface BoxProps {
-  readonly head: string;
-  readonly text?: string;
-  /** Lines under the text. */
-  readonly list?: readonly string[];
-  readonly title?: string;
-  /** Something long is under way, `done` of `of`; `label` names its bar. */
-  readonly progress?: { readonly done: Micros; readonly of: Micros };
-  readonly label?: string;
-  readonly onClose?: () => void;
-  readonly children?: ReactNode;
-}
-
-const Box = ({ head, text, list = [], title, progress, label, onClose, children }: BoxProps) => (
-  <div className="notice" title={title}>
-    <p>
-      <strong>{head}</strong>{' '}
-      {progress === undefined ? text : `${clock(progress.done)} of ${clock(progress.of)} s.`}
-    </p>
-    {list.length > 0 && (
-      <ul className="notice-list" tabIndex={0}>
-        {list.map((line) => (
-          <li key={line}>{line}</li>
-        ))}
-      </ul>
-    )}
-    {progress && (
-      <progress
-        className="notice-progress"
-        max={progress.of || 1}
-        value={progress.of === 0 ? 1 : progress.done}
-        aria-label={label}
-      />
-    )}
-    {children}
-    {onClose && <CloseButton closes="Close this notice" onClose={onClose} />}
-  </div>
-);
 
 const lostOf = (world: World) =>
   isRecovering(world.recovery) ? null : recoveryWithout(world, ['destroyed']);

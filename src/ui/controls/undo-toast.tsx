@@ -12,7 +12,8 @@ import { CloseButton } from '../kit/close-button.tsx';
 import { undoStartOver } from '../session/say-done.ts';
 import { useIsPast, useLive, useLiveModel, useSessionState, type Live } from '../session/live.ts';
 import { noteDone } from '../session/history-note.ts';
-import { doneWords } from '../session/tools.ts';
+import { isFollowing } from '../session/playground.ts';
+import { doneWords, runLine } from '../session/tools.ts';
 import { setViewer } from '../session/viewer-store.ts';
 
 interface Toast {
@@ -95,6 +96,8 @@ export async function undoNewest({ session }: Live): Promise<void> {
   const undo = useToast.getState().toast?.undo ?? null;
   closeToast();
   if (typeof undo === 'function') return undo();
+  // A program has seen what happened in a playground, so a fault is repaired there, not erased.
+  if (isFollowing(session.state())) return void (await runLine(session, 'undo'));
   const done = await session.histories.undo(undo);
   if (!done.ok && done.reason === NOTHING_TO_UNDO && session.state().cluster?.canUndo === true)
     return undoStartOver(session);

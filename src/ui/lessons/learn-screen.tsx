@@ -13,7 +13,7 @@ import { useScreenKind } from '../kit/use-size.ts';
 import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../session/scene-store.ts';
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
-import { useLive, useModel } from '../session/live.ts';
+import { useLive, useLiveModel, useModel, useSessionState } from '../session/live.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
@@ -35,6 +35,10 @@ const HandInColumn = later(() => import('./teach/hand-in-column.tsx'), 'HandInCo
 const LessonBar = later(() => import('./learn/lesson-bar.tsx'), 'LessonBar');
 const LessonColumn = later(() => import('./learn/lesson-column.tsx'), 'LessonColumn');
 const PastBanner = later(() => import('../views/timeline/past-banner.tsx'), 'PastBanner');
+const ProgramBar = later(() => import('./learn/program-column.tsx'), 'ProgramBar');
+const ProgramColumn = later(() => import('./learn/program-column.tsx'), 'ProgramColumn');
+const ProgramStage = later(() => import('../views/program/program-stage.tsx'), 'ProgramStage');
+const ProgramStory = later(() => import('./learn/program-column.tsx'), 'ProgramStory');
 const RefereeChip = later(() => import('./learn/challenge-tools.tsx'), 'RefereeChip');
 const SidesStage = later(() => import('../views/sides/sides-view.tsx'), 'SidesStage');
 const Stage = later(() => import('../stage/stage.tsx'), 'Stage');
@@ -45,7 +49,50 @@ const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 
 const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>
   leaderOf(world, region) === null && canDecide(world, region, (store) => isAlive(world, store));
 
+const hasProgram = ({ program, cluster }: World): boolean =>
+  program !== undefined || cluster.program !== undefined;
+
 export function LearnScreen() {
+  const scene = useScene((state) => state.scene);
+  const { playground } = useSessionState();
+  const isProgram = useLiveModel(hasProgram) || playground !== null;
+  return (scene === null ? isProgram : scene.picture === 'program' && scene.challenge === null) ? (
+    <ProgramScreen />
+  ) : (
+    <ClusterScreen />
+  );
+}
+
+/** The calls of an outside program: in a playground, in a saved run, or in a lesson. */
+function ProgramScreen() {
+  const scene = useInScene();
+  useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
+  const { phone, drawer, low, threeColumns } = useScreenKind();
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
+  const events = useViewer((viewer) => viewer.panelOpen);
+  const sharesColumn = events && !threeColumns;
+  return (
+    <div
+      className={`learn ${phone ? 'learn-phone' : ''}`}
+      data-timeline={timeline || undefined}
+      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-tight={phone || drawer || low || sharesColumn || undefined}
+      data-low={low || undefined}
+    >
+      {scene ? <LessonBar /> : <ProgramBar />}
+      {scene ? <SceneColumn /> : <ProgramColumn />}
+      <main className="learn-picture" aria-label="Cluster">
+        <Notices />
+        <ProgramStage parts={<Parts />} story={<ProgramStory />} />
+      </main>
+      {events && <Events />}
+      {phone && <Parts />}
+      {timeline && <TimelineDeck phone={phone} />}
+    </div>
+  );
+}
+
+function ClusterScreen() {
   const scene = useScene((state) => state.scene);
   const running = useScene((state) => state.phase === 'running' && !state.touched);
   const leaderless = useModel(isLeaderless);

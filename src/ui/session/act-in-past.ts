@@ -5,6 +5,7 @@ import type { Act, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { noteSwitch } from './history-note.ts';
+import { isFollowing } from './playground.ts';
 import type { WorldSource } from './world-source.ts';
 
 export function actingInPast(session: Session, source: WorldSource): Session {
@@ -18,8 +19,10 @@ export function actingInPast(session: Session, source: WorldSource): Session {
     const acting = turn.then(async () => {
       const cut = cutOf(source);
       if (cut === null) return null;
+      // Leaving a playground has a notice of its own.
+      const isCopy = isFollowing(session.state());
       const { answer, switched } = await session.histories.actAt(cut, act);
-      if (switched !== null) noteSwitch('begun', switched);
+      if (switched !== null && !isCopy) noteSwitch('begun', switched);
       return answer;
     });
     turn = acting.catch(() => undefined).finally(() => (acts -= 1));

@@ -34,6 +34,14 @@ interface Place {
   readonly records: number | null;
 }
 
+/** A stretch of the past that plays at a pace of its own, and stops at its end. */
+interface Excerpt {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** The instant that follows `at` after this many milliseconds of the wall clock. */
+  readonly next: (at: Micros, wallMs: number) => Micros;
+}
+
 /** A replay goes no faster than this, whatever the cluster does: it is for watching. */
 const FASTEST: Micros = 2_000_000;
 const LONGEST_FRAME_MS = 100;
@@ -47,6 +55,7 @@ export class LookBack {
   #wallMs: number | null = null;
   /** Virtual time that was due, less than a microsecond. */
   #rest = 0;
+  #excerpt: Excerpt | null = null;
 
   constructor(session: Session, changed: () => void) {
     this.#session = session;
@@ -119,7 +128,20 @@ export class LookBack {
     this.#changed();
   }
 
+  replay(excerpt: Excerpt): void {
+    this.#wallMs = null;
+    this.#wanted = null;
+    this.#excerpt = excerpt;
+    this.#show({ at: excerpt.from, records: null }, true);
+  }
+
+  /** No past instant is drawn, or about to be. */
+  get isLive(): boolean {
+    return this.looking === null && this.#wanted === null;
+  }
+
   backToNow(): void {
+    this.#excerpt = null;
     this.#wanted = null;
     this.#wallMs = null;
     if (this.looking === null) return;
@@ -138,6 +160,8 @@ export class LookBack {
   }
 
   #want(place: Place): void {
+    if (this.#excerpt !== null && this.looking?.replaying === true) this.toggleReplay();
+    this.#excerpt = null;
     this.#wanted = place;
     this.#wallMs = null;
   }
@@ -153,7 +177,8 @@ export class LookBack {
     const due =
       (elapsed * Math.min(speed === 'max' ? FASTEST : speed, FASTEST)) / 1000 + this.#rest;
     this.#rest = due - Math.floor(due);
-    const at = looking.at + Math.floor(due);
+    const at = this.#excerpt?.next(looking.at, elapsed) ?? looking.at + Math.floor(due);
+    if (this.#excerpt !== null && at >= this.#excerpt.to) return this.to(this.#excerpt.to);
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#wanted = { at, records: null };
   }

@@ -99,3 +99,8 @@ export function askForFile(
     input.click();
   });
 }
+
+/** Saves the recording of the open cluster as a file. */
+export async function saveRun(session: Session): Promise<void> {
+  offerFile(await session.exportRecording(), 'playground.loom.json');
+}

@@ -2,7 +2,6 @@
 
 import { mapViewNow, regionNow } from '../session/use-view.ts';
 import { mapRegions } from '../../projections/facts/region-map.ts';
-import type { Session } from '../../browser/protocol/session-types.ts';
 import { openConsole } from '../controls/console/console-log.ts';
 import { FAULT_KEYS, putDown } from '../controls/faults/fault-keys.ts';
 import { pointAtNumber } from '../controls/faults/touch.ts';
@@ -13,13 +12,12 @@ import { stepped } from '../session/speed.ts';
 import { moveByKey } from '../views/timeline/timeline-scrub.tsx';
 import type { Live } from '../session/live.ts';
 import { TIMER_GESTURES } from '../controls/raft/timers.ts';
+import { toggleTime } from '../session/playground.ts';
 import { nodesOf } from '../session/readings.ts';
 import { act, runLine } from '../session/tools.ts';
 import { setTheme, setViewer, useViewer, type StageView } from '../session/viewer-store.ts';
 
 type Act = (live: Live) => void;
-
-const toggle = (session: Session) => (session.state().playing ? session.stop() : session.play());
 
 /** RaftScope's letters; its R is in faults/fault-keys.ts. */
 const TIMER_KEYS: Readonly<Record<string, Act>> = {
@@ -39,7 +37,7 @@ const TIMER_KEYS: Readonly<Record<string, Act>> = {
 
 const ACTIONS: Readonly<Record<string, Act>> = {
   ' ': ({ session, source }) =>
-    source.looking === null ? toggle(session) : source.lookBack.toggleReplay(),
+    source.looking === null ? toggleTime(session) : source.lookBack.toggleReplay(),
   '.': ({ session, source }) =>
     source.looking === null ? void session.step() : source.lookBack.step(1),
   ',': ({ source }) => source.lookBack.step(-1),

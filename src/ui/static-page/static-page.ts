@@ -30,6 +30,7 @@ const QUIET: SessionState = {
   host: 'workers',
   ...{ playing: false, speed: 40_000, autoPace: true, behind: 1 },
   ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION, histories: [] },
+  playground: null,
 };
 
 export function staticSession({ records, at, state, runs = false }: StaticPage): Session {

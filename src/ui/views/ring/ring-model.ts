@@ -5,6 +5,9 @@ import { printWhat } from '../../../lab/commands/clients.ts';
 import type { ClientState, Operation } from '../../../projections/state/clients.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import type { Replica, Role } from '../../../projections/state/raft.ts';
+import { fateOf } from '../../../projections/facts/wire.ts';
+import type { Exchange } from '../../../projections/state/program.ts';
+import { answerWords } from '../../../projections/words/wire-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { storeOfPeer } from '../../../projections/facts/region.ts';
@@ -230,6 +233,8 @@ function clientAtWork(world: World, node: NodeState): Omit<ClientCardModel, 'cut
       tone: 'failed',
       ariaLabel: `Client ${node.id}, ${node.status}`,
     };
+  if (world.program?.client === node.id)
+    return { ...base, ...programAtWork(world, world.program.newest) };
   if (operation === undefined)
     return {
       ...base,
@@ -241,6 +246,16 @@ function clientAtWork(world: World, node: NodeState): Omit<ClientCardModel, 'cut
   const asks = printWhat(operation.request);
   const { tone, answer } = answerOf(operation);
   return { ...base, asks, tone, answer, ariaLabel: `Client ${node.id}, ${asks}, ${answer}` };
+}
+
+const FATE_TONES = { open: 'waits', ok: 'ok', retry: 'waits', error: 'failed' } as const;
+
+function programAtWork(world: World, newest: Exchange) {
+  const fate = fateOf(newest);
+  const answer =
+    fate === 'open' ? `waiting for ${nodeName(newest.to)}` : answerWords(world, newest);
+  const asks = newest.rpc;
+  return { asks, answer, tone: FATE_TONES[fate], ariaLabel: `Your program, ${asks}, ${answer}` };
 }
 
 const newestOf = (client: ClientState): Operation | undefined =>

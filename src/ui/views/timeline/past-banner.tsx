@@ -4,6 +4,7 @@ import { useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { clock } from '../../../projections/state/format.ts';
 import { useFrame, useIsPast, useLive, useLooking, useSessionState } from '../../session/live.ts';
+import { isFollowing, isTimeRunning, toggleTime } from '../../session/playground.ts';
 import './timeline.css';
 
 export function PastBanner({ short }: { short: boolean }) {
@@ -12,7 +13,8 @@ export function PastBanner({ short }: { short: boolean }) {
 
 function Banner({ short }: { short: boolean }) {
   const { session, source } = useLive();
-  const { playing } = useSessionState();
+  const state = useSessionState();
+  const playing = isTimeRunning(state);
   const looking = useLooking();
   const shown = useRef<HTMLElement>(null);
   const live = useRef<HTMLElement>(null);
@@ -27,7 +29,12 @@ function Banner({ short }: { short: boolean }) {
         {short ? ', now is ' : '; the cluster is at '}
         <span ref={live} className="past-clock" data-testid="live-at" />
         {!short && (playing ? ' and running.' : ' and stopped.')}
-        {!short && <span className="past-later"> Acting here starts a new history.</span>}
+        {!short && (
+          <span className="past-later">
+            {' '}
+            Acting here {isFollowing(state) ? 'makes a private copy' : 'starts a new history'}.
+          </span>
+        )}
       </p>
       {!short && (
         <>
@@ -38,11 +45,7 @@ function Banner({ short }: { short: boolean }) {
           >
             {looking?.replaying === true ? 'Pause' : 'Play from here'}
           </Button>
-          <Button
-            look="small"
-            className="past-stop"
-            onClick={() => (playing ? session.stop() : session.play())}
-          >
+          <Button look="small" className="past-stop" onClick={() => toggleTime(session)}>
             {playing ? 'Stop the cluster' : 'Run the cluster'}
           </Button>
         </>

@@ -5,6 +5,7 @@ import { useLayoutEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { clock, commas } from '../../../projections/state/format.ts';
 import { useFrame, useLive, useLooking, useSession, useSessionState } from '../../session/live.ts';
+import { isTimeRunning, toggleTime } from '../../session/playground.ts';
 import { RunOnControls } from './run-on-controls.tsx';
 import { zoomBy } from './timeline-stretch.ts';
 import { SPEEDS, speedWords, stopOf } from '../../session/speed.ts';
@@ -16,12 +17,11 @@ export function Transport({ short }: { short: boolean }) {
   const state = useSessionState();
   const looking = useLooking();
   const isPast = looking !== null;
-  const playing = isPast ? looking.replaying : state.playing;
+  const playing = isPast ? looking.replaying : isTimeRunning(state);
   const word = isPast ? (playing ? 'Pause' : 'Play from here') : playing ? 'Stop time' : 'Run time';
   const toggle = () => {
     if (isPast) source.lookBack.toggleReplay();
-    else if (playing) session.stop();
-    else session.play();
+    else toggleTime(session);
   };
   return (
     <div className="transport" role="group" aria-label="Time">

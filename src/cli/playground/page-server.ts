@@ -1,0 +1,144 @@
+// Serves the playground's page, and the WebSocket over which tabs follow the cluster. Any website can make a browser
+// connect to this computer, so requests under a foreign host name or from another origin are refused.
+
+import { randomBytes, timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { isIP } from 'node:net';
+import type { Duplex } from 'node:stream';
+import { WebSocketServer, type WebSocket } from 'ws';
+import { TAB_MESSAGE_MAX } from '../../lab/recording/feed.ts';
+import { builtPage } from '../../package/built-page.ts';
+import { serveFolder } from '../../package/server.ts';
+import type { Steering } from './steering.ts';
+import { TabFeed } from './tab-feed.ts';
+
+export interface PageOptions {
+  readonly host: string;
+  /** 0 is any free one. */
+  readonly port: number;
+  readonly playground: Steering;
+  /** The built page, if it is not the package's own. */
+  readonly folder?: string;
+  /** Commands need the secret. The default is true unless the host is a loopback address. */
+  readonly needsSecret?: boolean;
+}
+
+export interface PageServer {
+  /** The address to print. It holds the secret, if there is one. */
+  readonly address: string;
+  /** Sends each tab the end of the run, and closes. */
+  close(): Promise<void>;
+}
+
+/** How often tabs are fed, in milliseconds. */
+const FEED_EVERY = 50;
+/** How long a tab may take to acknowledge the end. */
+const GOODBYE_MS = 300;
+
+const FOREIGN_NAME =
+  'Loom’s playground does not answer under this host name. Open the address that it printed.';
+const FOREIGN_ORIGIN = 'Only the playground’s own page may open this connection.';
+
+/** Rejects with Node's own error, such as `EADDRINUSE`. */
+export async function servePage(options: PageOptions): Promise<PageServer> {
+  const { host, port, playground, folder = builtPage() } = options;
+  const isLocal = /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host);
+  const secret = (options.needsSecret ?? !isLocal) ? randomBytes(16).toString('base64url') : null;
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: TAB_MESSAGE_MAX });
+  const tabs = new Tabs();
+  const upgrade = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {
+    const url = urlOf(request, host);
+    if (url === null) return refuse(stream, FOREIGN_NAME);
+    if (request.headers.origin !== url.origin || url.pathname !== '/feed')
+      return refuse(stream, FOREIGN_ORIGIN);
+    const mayCommand = secret === null || isSame(url.searchParams.get('playground') ?? '', secret);
+    sockets.handleUpgrade(request, stream, head, (socket) =>
+      tabs.add(socket, new TabFeed(socket, playground, mayCommand)),
+    );
+  };
+  const served = await serveFolder(folder, port, host, {
+    upgrade,
+    answers: (request, response) => answerFirst(urlOf(request, host), response),
+  });
+  return {
+    address: secret === null ? served.address : `${served.address}?playground=${secret}`,
+    async close() {
+      await tabs.close();
+      served.close();
+    },
+  };
+}
+
+/**
+ * Null under a foreign host name. A website can point its own name at this computer, and would then count as the same
+ * origin. It cannot do that with an IP address.
+ */
+function urlOf({ url = '/', headers }: IncomingMessage, host: string): URL | null {
+  const whole = `http://${headers.host ?? ''}${url}`;
+  if (headers.host === undefined || !URL.canParse(whole)) return null;
+  const parsed = new URL(whole);
+  const name = parsed.hostname.replace(/^\[|\]$/g, '');
+  return isIP(name) !== 0 || name === 'localhost' || name === host.toLowerCase() ? parsed : null;
+}
+
+/** True if the request is answered, and no file is needed. */
+function answerFirst(url: URL | null, response: ServerResponse): boolean {
+  // In a frame, another website could trick you into clicking.
+  response.setHeader('Content-Security-Policy', "frame-ancestors 'self'");
+  if (url === null)
+    response.writeHead(403, { 'Content-Type': 'text/plain; charset=utf-8' }).end(FOREIGN_NAME);
+  else if (url.pathname === '/' && url.search === '')
+    response.writeHead(302, { Location: '/?playground' }).end();
+  return response.writableEnded;
+}
+
+function refuse(stream: Duplex, reason: string): void {
+  stream.on('error', () => undefined);
+  const head =
+    'HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Type: text/plain; charset=utf-8';
+  stream.end(`${head}\r\n\r\n${reason}`, () => stream.destroy());
+}
+
+function isSame(given: string, secret: string): boolean {
+  const [a, b] = [Buffer.from(given), Buffer.from(secret)];
+  return a.length === b.length && timingSafeEqual(a, b);
+}
+
+/** The open tabs. No timer runs while there is none. */
+class Tabs {
+  readonly #feeds = new Map<WebSocket, TabFeed>();
+  #isFeeding = false;
+
+  add(socket: WebSocket, feed: TabFeed): void {
+    this.#feeds.set(socket, feed);
+    socket.on('close', () => this.#feeds.delete(socket));
+    if (!this.#isFeeding) void this.#keepFeeding();
+  }
+
+  async #keepFeeding(): Promise<void> {
+    this.#isFeeding = true;
+    while (this.#feeds.size > 0) {
+      await this.#feedAll(false);
+      await new Promise((later) => setTimeout(later, FEED_EVERY));
+    }
+    this.#isFeeding = false;
+  }
+
+  async #feedAll(last: boolean): Promise<void> {
+    // A failure ends only that tab's connection.
+    for (const [socket, feed] of this.#feeds) await feed.feed(last).catch(() => socket.close(1011));
+  }
+
+  async close(): Promise<void> {
+    await this.#feedAll(true);
+    const goodbyes = [...this.#feeds.keys()].map(
+      (socket) =>
+        new Promise<void>((closed) => {
+          const timer = setTimeout(() => socket.terminate(), GOODBYE_MS);
+          socket.on('close', () => closed(clearTimeout(timer)));
+          socket.close(1001);
+        }),
+    );
+    await Promise.all(goodbyes);
+  }
+}

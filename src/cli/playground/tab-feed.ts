@@ -1,0 +1,137 @@
+// Feeds one tab. All that is kept for it is its place in the recording, so a slow, hidden or frozen tab costs the
+// playground nothing.
+
+import type { WebSocket } from 'ws';
+import {
+  readFromTab,
+  type FeedOrder,
+  type FeedStretch,
+  type FromPlayground,
+} from '../../lab/recording/feed.ts';
+import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import type { Conductor } from '../../sim/conductor.ts';
+import { planOf } from '../../sim/recording.ts';
+import type { Steering } from './steering.ts';
+
+/** A stretch ends after this many commands, or once it has this many characters. */
+const STRETCH_COMMANDS = 500;
+const STRETCH_CHARACTERS = 512 * 1024;
+/** Nothing more is sent to a tab, or read from it, while this many bytes wait for it. */
+const UNSENT_MAX = 1024 * 1024;
+
+const WATCH_ONLY =
+  'This tab can only watch. To give commands, open the address that `loom playground` printed, with its secret.';
+
+export class TabFeed {
+  readonly #socket: WebSocket;
+  readonly #playground: Steering;
+  readonly #mayCommand: boolean;
+  /** Weak, so that a frozen tab does not keep an old history in memory. */
+  #history: WeakRef<Conductor> | null = null;
+  /** Commands of that history: how many were sent, and how many it had when last seen. */
+  #sent = 0;
+  #known = 0;
+  #place = '';
+  #status = '';
+  #asks = false;
+  #orders = 0;
+  #turn: Promise<void> = Promise.resolve();
+
+  constructor(socket: WebSocket, playground: Steering, mayCommand: boolean) {
+    this.#socket = socket;
+    this.#playground = playground;
+    this.#mayCommand = mayCommand;
+    socket.on('message', (data: Buffer) => this.#hear(data.toString()));
+    // `ws` closes the connection itself, with a code that says why.
+    socket.on('error', () => undefined);
+  }
+
+  /** Sends what is new, if the tab has asked for it. The `last` call does not wait to be asked. */
+  async feed(last = false): Promise<void> {
+    if (this.#socket.bufferedAmount > UNSENT_MAX) return;
+    if (this.#orders === 0) this.#socket.resume();
+    this.#sendStatus();
+    const { lab } = this.#playground;
+    await lab.serve(() => {
+      const { conductor } = lab;
+      const isKnown = this.#history?.deref() === conductor;
+      if (isKnown) this.#known = conductor.commands.length;
+      if (!this.#asks && !(last && isKnown)) return;
+      if (!isKnown) this.#begin(conductor);
+      const place = `${conductor.records} ${conductor.now}`;
+      if (place === this.#place) return;
+      const stretch = stretchOf(conductor, this.#sent);
+      this.#sent += stretch.commands.length;
+      this.#place = stretch.hash === null ? '' : place;
+      this.#asks = false;
+      this.#send(stretch);
+    });
+  }
+
+  #sendStatus(): void {
+    const { pd, programs, paused } = this.#playground.status();
+    const status = { pd, programs, paused };
+    if (JSON.stringify(status) === this.#status) return;
+    this.#status = JSON.stringify(status);
+    this.#send({ type: 'status', status, mayCommand: this.#mayCommand });
+  }
+
+  #begin(conductor: Conductor): void {
+    const skipped = this.#known - this.#sent;
+    this.#send({ type: 'history', plan: planOf(conductor.recording()), skipped });
+    this.#history = new WeakRef(conductor);
+    this.#sent = 0;
+    this.#known = conductor.commands.length;
+    this.#place = '';
+  }
+
+  #send(message: FromPlayground): void {
+    this.#socket.send(JSON.stringify(message));
+  }
+
+  #hear(text: string): void {
+    const message = readFromTab(text);
+    if (message === null) return this.#socket.close(1008, 'This is not a message of Loom’s page.');
+    if (message.type === 'next') return void (this.#asks = true);
+    // Orders are carried out one at a time, and further ones wait in the tab.
+    this.#orders += 1;
+    this.#socket.pause();
+    this.#turn = this.#turn.then(async () => {
+      const answer = await this.#carryOut(message.order).catch((error: unknown) =>
+        this.#refuse(`The playground could not do this, which is a bug in Loom: ${String(error)}`),
+      );
+      const { records } = this.#playground.lab.conductor;
+      this.#sendStatus();
+      this.#send({ type: 'answer', id: message.id, answer, records });
+      this.#orders -= 1;
+      if (this.#orders === 0 && this.#socket.bufferedAmount <= UNSENT_MAX) this.#socket.resume();
+    });
+  }
+
+  async #carryOut(order: FeedOrder): Promise<RunAnswer> {
+    const playground = this.#playground;
+    if (!this.#mayCommand) return this.#refuse(WATCH_ONLY);
+    if (order.type === 'give') return playground.give(order.command);
+    playground.setPaused(order.type === 'step' || order.on);
+    if (order.type === 'step') return playground.run('step');
+    return { ok: true, kind: 'time', at: playground.lab.now() };
+  }
+
+  #refuse(reason: string): RunAnswer {
+    return { ok: false, reason, from: null, to: null, at: this.#playground.lab.now() };
+  }
+}
+
+function stretchOf(conductor: Conductor, from: number): FeedStretch {
+  const commands = [];
+  let characters = 0;
+  for (const timed of conductor.commands.slice(from, from + STRETCH_COMMANDS)) {
+    if (characters > STRETCH_CHARACTERS) break;
+    characters += JSON.stringify(timed).length;
+    commands.push(timed);
+  }
+  const next = conductor.commands[from + commands.length];
+  const end = next === undefined ? conductor.stand : { at: next.at, after: next.after };
+  const hash = next === undefined ? conductor.hash() : null;
+  return { type: 'stretch', commands, end, hash, ahead: conductor.stand.at - end.at };
+}

@@ -1,0 +1,25 @@
+// The console's list of the calls that outside programs have made.
+
+import { textOf } from '../../base/bytes.ts';
+import { CALL_EVENTS } from '../../projections/facts/program-calls.ts';
+import { callsText } from '../../projections/words/program-words.ts';
+import { key, type Verb } from './verb.ts';
+
+export const CALLS: Verb = {
+  usage: 'calls [KEY] [--slow] [--errors]',
+  what: 'Lists the newest calls of your own programs, and the requests behind them. It can keep to keys that contain KEY, to slow calls, and to calls with an error or a retry.',
+  example: 'calls --slow',
+  read(args) {
+    const [slow, errors] = [args.flag('slow'), args.flag('errors')];
+    const filter = { key: args.done ? '' : textOf(key(args)), slow, errors };
+    return {
+      type: 'look',
+      tell: ({ world, records }) =>
+        callsText(
+          world,
+          CALL_EVENTS.flatMap((type) => records.ofType(type)).toSorted((a, b) => a.n - b.n),
+          filter,
+        ),
+    };
+  },
+};

@@ -1,0 +1,177 @@
+// A first program: the requests that TiKV's official client sends for one transfer. A script cannot read an answer, so
+// it names the timestamps that PD gives in this run, and its steps check them.
+
+import { defineScene } from '../../lab/scene-format.ts';
+
+const START_TS = 524288001;
+const COMMIT_TS = 747110401;
+
+const ANSWER = "last('client/outside-answered').answer";
+
+/** The console reads backslashes before JSON does. */
+const quoted = (message: object): string =>
+  `'${JSON.stringify(message).replaceAll('\\', '\\\\').replaceAll('\xfb', '\\xfb')}'`;
+
+const toPd = (rpc: string, call: object): string =>
+  `c2: outside pd1 ${rpc} ${quoted({ type: 'pd-request', call })}`;
+
+function toStore(store: number, rpc: string, request: object): string {
+  const context = {
+    regionId: 1,
+    regionEpoch: { confVer: 1, version: 1 },
+    peer: { id: 100 + store, storeId: store, role: 'Voter' },
+    term: 0,
+  };
+  return `c2: outside s${store} ${rpc} ${quoted({ type: 'txn-request', context, request })}`;
+}
+
+const TSO = toPd('Tso', { type: 'tso', count: 1 });
+
+/** As PD gets it: with the prefix of transactional keys, padded to a group of eight bytes. */
+const ENCODED_ANN = 'xann\0\0\0\0\xfb';
+
+const get = (key: string): string =>
+  toStore(1, 'KvGet', {
+    ...{ type: 'get', key, version: START_TS, isolation: 'SI' },
+    ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
+  });
+
+const put = (key: string, value: string): object => ({
+  ...{ op: 'Put', key, value, assertion: 'None' },
+  ...{ pessimisticAction: 'SkipPessimisticCheck', expectedForUpdateTs: null },
+});
+
+const prewrite = (store: number): string =>
+  toStore(store, 'KvPrewrite', {
+    ...{ type: 'prewrite', mutations: [put('ann', '70'), put('bob', '130')], primary: 'ann' },
+    ...{ startTs: START_TS, lockTtl: 3000, forUpdateTs: 0, minCommitTs: 0, maxCommitTs: 0 },
+    ...{ txnSize: 2, useAsyncCommit: false, secondaries: [], tryOnePc: false },
+    ...{ isRetryRequest: false, assertionLevel: 'Off' },
+  });
+
+const answered = (count: number): string => `count('client/outside-answered') == ${count}`;
+
+export const firstProgram = defineScene({
+  format: 'loom/1',
+  id: 'first-program',
+  title: 'What does my program send?',
+  minutes: 4,
+  seed: 2,
+  picture: 'program',
+  cluster: { stores: 3, clients: 2, config: { 'schedule.leader-schedule-limit': 0 } },
+  steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  script: [
+    {
+      id: 'accounts',
+      do: ['begin as setup', 'put ann 100', 'put bob 100', 'commit'],
+      until: "txn('setup').phase == 'done' && locks().length == 0 && quiet()",
+      within: '15s',
+      say: 'ann and bob have 100 each. Your program uses TiKV’s official client to move 30: it begins, reads both accounts, writes both, and commits.',
+    },
+    {
+      id: 'begins',
+      ask: {
+        question: 'Your program calls begin. Who gets the request?',
+        options: [
+          { id: 'pd', text: 'PD', note: 'It has none of the data' },
+          {
+            id: 'leader',
+            text: 'The leader',
+            note: 'It has the accounts',
+            why: 'A transaction may touch many Regions, so no single leader can start it.',
+          },
+        ],
+        answer: "last('client/outside-sent').to == 'pd1' ? 'pd' : 'leader'",
+        rule: 'A client gets timestamps and routes from PD, and data from the stores.',
+      },
+      do: [TSO],
+      until: answered(1),
+      expect: [`${ANSWER}.answer.timestamp == ${START_TS}`],
+      highlight: ['pd'],
+      title: 'PD.',
+      say: 'Beginning a transaction only means getting a start timestamp. No store knows about it yet.',
+    },
+    {
+      id: 'looks-up',
+      do: [toPd('GetRegion', { type: 'get-region', key: ENCODED_ANN })],
+      until: answered(2),
+      expect: [`${ANSWER}.answer.leader.storeId == 1`],
+      highlight: ['pd'],
+      say: 'Your program calls get ann. The client doesn’t know where ann lives, so it asks PD. The answer is Region 1, led by S1.',
+    },
+    {
+      id: 'reads',
+      do: [get('ann')],
+      until: answered(3),
+      expect: [`${ANSWER}.result.response.value == '100'`],
+      highlight: ['store:s1'],
+      say: 'Now the client reads ann from S1, as of its start timestamp. One call took two requests.',
+    },
+    {
+      id: 'cached',
+      do: [get('bob')],
+      until: answered(4),
+      expect: [`${ANSWER}.result.response.value == '100'`],
+      say: 'Reading bob takes one request, because the client remembers the Region. Your two put calls send nothing at all: the client holds them back until you commit.',
+    },
+    {
+      id: 'moved',
+      do: ['transfer-leader s2'],
+      until: "leader('r1') == 's2' && quiet()",
+      highlight: ['store:s2'],
+      say: 'Meanwhile S2 becomes the leader. Nobody tells the client.',
+    },
+    {
+      id: 'refused',
+      ask: {
+        question: 'Your program commits, and the client sends its prewrite to S1. What does S1 do?',
+        options: [
+          {
+            id: 'forwards',
+            text: 'It forwards it',
+            note: 'To S2',
+            why: 'Then the client would keep asking the wrong store, and pay for the detour every time.',
+          },
+          { id: 'refuses', text: 'It refuses', note: 'And names S2' },
+        ],
+        answer: `${ANSWER}.result.ok ? 'forwards' : 'refuses'`,
+        rule: 'Only the leader accepts writes. Any other store answers NotLeader, and names the leader if it knows one.',
+      },
+      do: [prewrite(1)],
+      until: answered(5),
+      expect: [`${ANSWER}.result.error.type == 'NotLeader'`],
+      highlight: ['store:s1'],
+      title: 'It refuses.',
+      say: 'S1 answered NotLeader and named S2. The client library handles this itself, so your program sees no error.',
+    },
+    {
+      id: 'retries',
+      do: [prewrite(2)],
+      until: answered(6),
+      expect: ["lock('ann') != null && lock('bob') != null"],
+      highlight: ['store:s2'],
+      say: 'The client sends the same prewrite to S2, which locks both keys. Nobody can see the new values yet.',
+    },
+    {
+      id: 'commit-timestamp',
+      do: [TSO],
+      until: answered(7),
+      expect: [`${ANSWER}.answer.timestamp == ${COMMIT_TS}`],
+      highlight: ['pd'],
+      say: 'With both locks in place, the client gets a commit timestamp from PD.',
+    },
+    {
+      id: 'commits',
+      do: [
+        toStore(2, 'KvCommit', {
+          ...{ type: 'commit', keys: ['ann', 'bob'] },
+          ...{ startTs: START_TS, commitTs: COMMIT_TS },
+        }),
+      ],
+      until: answered(8),
+      expect: ["key('ann').value == '70' && key('bob').value == '130'"],
+      title: 'One commit, four requests.',
+      say: 'S2 made both new values visible. To watch your own program like this, run loom playground, and point the client at the address it prints.',
+    },
+  ],
+});

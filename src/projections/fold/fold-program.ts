@@ -1,0 +1,173 @@
+// Outside programs. Their client library tells Loom nothing, so the steps of their transactions are read from the wire.
+// A transaction is listed from its first lock on: one that only reads never says that it has ended.
+
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import type { OutsideEvent } from '../../tikv/client/outside.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { physicalOf } from '../../tikv/mvcc/timestamp.ts';
+import type { TxnStatus } from '../../tikv/txn/response.ts';
+import {
+  endedBy,
+  exchangeOf,
+  fateOf,
+  keyErrorsIn,
+  keysAsked,
+  startTsAsked,
+  txnAnswerIn,
+  writesAsked,
+} from '../facts/wire.ts';
+import { own, type Own } from '../state/copy-on-write.ts';
+import type { Transaction } from '../state/mvcc.ts';
+import type { Exchange, ProgramState } from '../state/program.ts';
+import type { World } from '../state/world.ts';
+import { foldTransactions } from './fold-transactions.ts';
+
+/** The views show this many of a transaction's writes. */
+const BUFFER_KEPT = 64;
+
+const ownProgram = (world: World): Own<ProgramState> =>
+  own(world, world as World & { program: ProgramState }, 'program');
+
+const txnOf = (world: World, startTs: number | null): Transaction | undefined =>
+  world.transactions.list.findLast((txn) => txn.startTs === startTs);
+
+/** A pessimistic transaction may release its locks and then go on, so a rollback is not final. */
+const isDecided = ({ phase }: Transaction): boolean => phase === 'committed' || phase === 'failed';
+
+export function foldProgram(
+  world: Own<World>,
+  at: Micros,
+  node: NodeId,
+  event: OutsideEvent,
+): void {
+  if (event.type === 'client/outside-sent') {
+    const newest = exchangeOf(event, at);
+    world.program ??= { client: node, open: [], newest, transactions: 0 };
+    const program = Object.assign(ownProgram(world), { client: node, newest });
+    own(world, program, 'open').push(newest);
+    begin(world, at, node, newest);
+    for (const step of stepsAsked(world, newest)) foldTransactions(world, at, node, step);
+    return;
+  }
+  const place = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
+  if (place < 0) return;
+  const program = ownProgram(world);
+  const [asked] = own(world, program, 'open').splice(place, 1);
+  if (asked === undefined) return;
+  const ended = endedBy(asked, event, at);
+  if (program.newest.op === ended.op) program.newest = ended;
+  for (const step of stepsAnswered(world, ended)) foldTransactions(world, at, node, step);
+}
+
+/** The relay has lost its memory, so no answer will come. */
+export function foldProgramCut(world: World, at: Micros, node: NodeId): void {
+  if (world.program?.client !== node) return;
+  const program = Object.assign(ownProgram(world), { open: [] });
+  if (program.newest.endedAt === null)
+    program.newest = { ...program.newest, endedAt: at, silence: 'abandoned' };
+}
+
+function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange): void {
+  if (message.type !== 'txn-request') return;
+  const { request } = message;
+  if (request.type !== 'prewrite' && request.type !== 'acquire-pessimistic-lock') return;
+  const { startTs, forUpdateTs } = request;
+  if (txnOf(world, startTs) !== undefined) return;
+  const name = `p${++ownProgram(world).transactions}`;
+  const mode = forUpdateTs === 0 ? {} : ({ pessimistic: true } as const);
+  const begunAt = Math.min(at, physicalOf(startTs) * 1000);
+  foldTransactions(world, begunAt, node, { type: 'client/txn-begun', op, name, startTs, mode });
+}
+
+/** What Loom's own client would have reported when it sent this request. */
+function stepsAsked(world: World, { op, message }: Exchange): ClientEvent[] {
+  const txn = txnOf(world, startTsAsked(message));
+  if (message.type !== 'txn-request' || txn === undefined || isDecided(txn)) return [];
+  const { request } = message;
+  const told = { op, startTs: txn.startTs, keys: keysAsked(message) };
+  switch (request.type) {
+    case 'acquire-pessimistic-lock': {
+      const { primary, forUpdateTs } = request;
+      return [{ type: 'client/txn-locking', ...told, primary, forUpdateTs }];
+    }
+    case 'prewrite': {
+      const path = request.tryOnePc ? '1pc' : request.useAsyncCommit ? 'async' : '2pc';
+      const writes = writesAsked(message).slice(0, Math.max(0, BUFFER_KEPT - txn.buffer.length));
+      return [
+        ...writes.map(
+          ([key, value]) => ({ type: 'client/txn-buffered', ...told, key, value }) as const,
+        ),
+        { type: 'client/txn-prewriting', ...told, primary: request.primary, path },
+      ];
+    }
+    case 'commit': {
+      const { primary } = txn;
+      if (primary === null || !request.keys.includes(primary)) return [];
+      return [{ type: 'client/txn-committing', ...told, primary, commitTs: request.commitTs }];
+    }
+    default:
+      return [];
+  }
+}
+
+const SETTLED = {
+  Uncommitted: 'alive',
+  LockNotExistDoNothing: 'alive',
+  Committed: 'committed',
+  RolledBack: 'rolled-back',
+  TtlExpire: 'rolled-back',
+  LockNotExist: 'rolled-back',
+  PessimisticRollBack: 'unlocked',
+} as const satisfies Record<TxnStatus, string>;
+
+/** What it would have reported when it got this answer. */
+function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
+  const { op, message } = exchange;
+  const [startTs, answer] = [startTsAsked(message), txnAnswerIn(exchange)];
+  if (startTs === null || answer === null) return [];
+  const steps = keyErrorsIn(exchange).flatMap((error): ClientEvent[] => {
+    if (error.kind !== 'KeyIsLocked') return [];
+    const { key, primary, lockVersion } = error;
+    return [{ type: 'client/lock-met', op, startTs, key, primary, lockTs: Number(lockVersion) }];
+  });
+  const txn = txnOf(world, startTs);
+  if (txn === undefined) return steps;
+  const met = txn.met.at(-1);
+  if (answer.type === 'check-txn-status' && met !== undefined) {
+    const status = answer.minCommitTsPushed ? 'pushed' : SETTLED[answer.status];
+    const commitTs = status === 'committed' ? Number(answer.commitTs) : null;
+    const lock = { op: met.op, key: met.key, lockTs: startTs };
+    steps.push({ type: 'client/lock-settled', ...lock, startTs: 0, status, commitTs });
+  }
+  const end = isDecided(txn) ? null : endOf(exchange);
+  if (end !== null && end.status !== txn.phase)
+    steps.push({ type: 'client/txn-ended', op, name: txn.name, startTs, path: null, ...end });
+  return steps;
+}
+
+type End = Pick<Extract<ClientEvent, { type: 'client/txn-ended' }>, 'status' | 'commitTs'>;
+
+/** Another client's question about the primary also ends a transaction whose program has died. */
+function endOf(exchange: Exchange): End | null {
+  const answer = txnAnswerIn(exchange);
+  const committed = (ts: number | 'max'): End => ({ status: 'committed', commitTs: Number(ts) });
+  const rolledBack: End = { status: 'rolled-back', commitTs: null };
+  switch (answer?.type) {
+    case 'commit':
+      return committed(answer.commitTs);
+    case 'prewrite':
+      return answer.onePcCommitTs === 0 ? null : committed(answer.onePcCommitTs);
+    case 'rollback':
+    case 'pessimistic-rollback':
+      return rolledBack;
+    case 'check-txn-status':
+      if (answer.status === 'Committed') return committed(answer.commitTs);
+      return SETTLED[answer.status] === 'rolled-back' ? rolledBack : null;
+    case 'refused': {
+      const decides = answer.request === 'prewrite' || answer.request === 'commit';
+      return decides && fateOf(exchange) === 'error' ? { status: 'failed', commitTs: null } : null;
+    }
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,48 @@
+// Translates the raw requests of outside programs into the operations of Loom's own client, so that one history holds both.
+
+import type { OutsideMessage } from '../../tikv/client/outside.ts';
+import type { ClientResult, RawClientRequest } from '../../tikv/client/request.ts';
+import type { RawResponse } from '../../tikv/raftstore/message.ts';
+
+/**
+ * Null if it is not a raw request. A scan ends with its Region, so it counts as a read of the keys in its `response` and
+ * says nothing about others.
+ */
+export function operationOf(
+  message: OutsideMessage,
+  response?: RawResponse,
+): RawClientRequest | null {
+  if (message.type !== 'kv-request') return null;
+  const { request } = message;
+  switch (request.type) {
+    case 'raw-get':
+      return { ...request, type: 'get' };
+    case 'raw-put':
+      return { ...request, type: 'put' };
+    case 'raw-delete':
+      return { ...request, type: 'delete' };
+    case 'raw-cas':
+      return { ...request, type: 'cas' };
+    case 'raw-batch-get':
+      return { ...request, type: 'batch-get' };
+    case 'raw-batch-put':
+      return { ...request, type: 'batch-put' };
+    case 'raw-batch-delete':
+      return { ...request, type: 'batch-delete' };
+    case 'raw-delete-range':
+      return request.space === 'txn'
+        ? null
+        : { type: 'delete-range', from: request.startKey, to: request.endKey };
+    case 'raw-scan': {
+      const pairs = response?.type === 'raw-scan' && request.keyOnly !== true ? response.pairs : [];
+      return { type: 'batch-get', keys: pairs.map(([key]) => key) };
+    }
+  }
+}
+
+/** Null for an answer that says no more than that it is done. */
+export function resultOf(response: RawResponse): ClientResult | null {
+  if (response.type === 'raw-get') return { ...response, type: 'get' };
+  if (response.type === 'raw-cas') return { ...response, type: 'cas' };
+  return 'pairs' in response ? { type: 'read', pairs: response.pairs } : null;
+}

@@ -1,0 +1,168 @@
+// The judges over requests from outside programs: silent under faults, and firing when a rule is switched off.
+
+import { expect, test } from 'vitest';
+import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
+import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
+import type { JournalRecord } from '../record.ts';
+import { historyOf } from './history.ts';
+import { InvariantMonitor } from './invariant-monitor.ts';
+import { checkLinearizable } from './linearizable.ts';
+import { checkAnswer, newRegisters, noteCall, REGISTERS_MAX } from './wire-registers.ts';
+
+const violations = ({ records }: OutsideProgram) => new InvariantMonitor().observe(records);
+
+const put = (key: string, value: string): RawRequest => ({ type: 'raw-put', key, value });
+const get = (key: string): RawRequest => ({ type: 'raw-get', key });
+
+/** A wire of calls and answers, without a cluster. */
+function wire() {
+  const registers = newRegisters();
+  let n = 0;
+  const record = (node: string) => ({ n: ++n, id: { node, n } }) as JournalRecord;
+  const call = (request: RawRequest) => {
+    const id = n;
+    noteCall(registers, record('c2'), { id, request } as Parameters<typeof noteCall>[2]);
+    return (fields: object = {}) => {
+      const result = {
+        ok: true,
+        response: { type: request.type, ...fields } as RawResponse,
+      } as const;
+      return checkAnswer(registers, record('s1'), {
+        type: 'kv-response',
+        id,
+        regionId: 1,
+        to: 'c2',
+        result,
+      });
+    };
+  };
+  return { registers, call };
+}
+
+test('a read may return a concurrent write, but never an older value after that', () => {
+  const { call } = wire();
+  call(put('a', '1'))();
+  call(put('a', '2'));
+  const early = call(get('a'));
+  expect(call(get('a'))({ value: '2' })).toBeNull();
+  expect(early({ value: '1' })).toBeNull();
+  expect(call(get('a'))({ value: '1' })?.text).toMatch(/S1 told C2 that a was 1/);
+});
+
+test('only one compare-and-swap can replace a value', () => {
+  const { call } = wire();
+  call(put('a', '1'))();
+  const swap = (value: string) => call({ type: 'raw-cas', key: 'a', previous: '1', value });
+  const [first, second] = [swap('2'), swap('3')];
+  expect(first({ succeeded: true, previous: '1' })).toBeNull();
+  expect(second({ succeeded: true, previous: '1' })).not.toBeNull();
+});
+
+test('memory is bounded, and a forgotten write raises no alarm', () => {
+  const { registers, call } = wire();
+  call(put('lost', 'late'));
+  for (let i = 0; i < REGISTERS_MAX + 10; i++) call(put(`k${i}`, 'v'))();
+  for (let i = 0; i < 1000; i++) call(put('k5000', `${i}`))();
+  expect(registers.keys.size).toBe(REGISTERS_MAX);
+  expect(registers.keys.get('k5000')?.writes.length).toBeLessThan(40);
+  call(put('lost', 'new'))();
+  expect(call(get('lost'))({ value: 'late' })).toBeNull();
+});
+
+test.each(Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) => i + 1))(
+  'raw requests beside Loom’s own client raise no alarm under faults, seed %i',
+  async (seed) => {
+    const program = await OutsideProgram.start({}, seed);
+    let state = seed;
+    const below = (bound: number) => (state = (state * 48_271) % 2_147_483_647) % bound;
+    const faults = ['kill L', 'restart L', 'isolate L', 'heal', 'pause L', 'resume L'];
+    let victim = 's1';
+    for (let i = 0; i < 300; i++) {
+      const [key, value] = [`k${below(3)}`, `${below(6)}`];
+      const requests: RawRequest[] = [
+        ...[put(key, value), put(key, `${i}`), get(key), get(key), get(key)],
+        { type: 'raw-cas', key, previous: `${below(6)}`, value },
+        {
+          type: 'raw-batch-put',
+          pairs: [
+            ['k0', value],
+            [key, `b${i}`],
+          ],
+        },
+        { type: 'raw-batch-get', keys: ['k1', key] },
+        { type: 'raw-scan', startKey: '', endKey: '', limit: 2 },
+        { type: 'raw-delete-range', startKey: 'k1', endKey: 'k2' },
+      ];
+      await program.send(below(8) === 0 ? victim : program.leader, requests[below(10)] ?? get(key));
+      if (i % 20 === 7) await program.run(below(2) === 0 ? `put ${key} own${i} &` : `get ${key} &`);
+      if (i % 100 === 20) victim = program.leader;
+      if (i % 50 === 20) await program.run(faults[(i - 20) / 50]?.replace('L', victim) ?? '');
+      await program.lab.pass(below(120_000));
+    }
+    const history = historyOf(program.records);
+    expect(history.filter(({ status }) => status === 'ok').length).toBeGreaterThan(100);
+    expect(violations(program)).toEqual([]);
+    expect(checkLinearizable(history).verdict).toBe('linearizable');
+  },
+);
+
+test.each([
+  [[], []],
+  [['raftstore/lease-valid'], ['inv:R15']],
+])('a program reads from a replaced leader, with %j switched off', async (broken, found) => {
+  const program = await OutsideProgram.start({
+    broken,
+    settings: { 'raftstore.check-quorum': false },
+  });
+  await program.ask('s1', put('a', 'old'));
+  await program.run(
+    'partition s1,c2|s2,s3,c1,pd1',
+    "wait until {leader('r1') && leader('r1') != 's1'}",
+  );
+  await program.run('put a new', 'wait 3s');
+  await program.ask('s1', get('a'), 'lease');
+  const ofAnswers = violations(program).filter(({ text }) =>
+    text.includes('told C2 that a was old'),
+  );
+  expect(ofAnswers.map(({ judge }) => judge)).toEqual(found);
+  const { verdict } = checkLinearizable(historyOf(program.records));
+  expect(verdict).toBe(found.length === 0 ? 'linearizable' : 'violated');
+});
+
+test.each([
+  [[], []],
+  [['txn/write-conflict'], ['no-lost-update']],
+  [['mvcc/lock-blocks-read'], ['commit-after-reads']],
+])('transactions of a program, with %j switched off', async (broken, found) => {
+  const program = await OutsideProgram.start({ broken });
+  const [first, second] = [await program.tso(), await program.tso()];
+  await program.ask('s1', prewriteOf(first, { a: '1' }));
+  const commitTs = await program.tso();
+  await program.ask('s1', getAt('a', await program.tso()));
+  await program.ask('s1', { type: 'commit', keys: ['a'], startTs: first, commitTs });
+  await program.ask('s1', prewriteOf(second, { a: '2' }));
+  await program.ask('s1', {
+    type: 'commit',
+    keys: ['a'],
+    startTs: second,
+    commitTs: await program.tso(),
+  });
+  expect(violations(program).map(({ name }) => name)).toEqual(found);
+});
+
+test('a timestamp from before an acknowledged commit is noticed, but a made-up commit timestamp is not', async () => {
+  const program = await OutsideProgram.start();
+  const commit = async (key: string, ahead: number) => {
+    const startTs = await program.tso();
+    await program.ask('s1', prewriteOf(startTs, { [key]: '1' }));
+    const commitTs = (await program.tso()) + ahead;
+    await program.ask('s1', { type: 'commit', keys: [key], startTs, commitTs });
+  };
+  await commit('a', 0);
+  await commit('b', 2 ** 40);
+  const last = await program.tso();
+  expect(violations(program)).toEqual([]);
+  const forged = JSON.stringify(program.records).replaceAll(`"timestamp":${last}`, '"timestamp":1');
+  const found = new InvariantMonitor().observe(JSON.parse(forged) as JournalRecord[]);
+  expect(found.map(({ name }) => name)).toContain('sees-acknowledged');
+});

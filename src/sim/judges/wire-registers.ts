@@ -1,0 +1,239 @@
+// Checks the raw answers of a playground as they are sent, in bounded memory. A program may run for days, so the full
+// search of linearizable.ts is not possible. Each answer must come from a write that was not certainly overwritten
+// before the read began. Where memory runs out, answers go unchecked; they are never suspected.
+
+import { textOf, type Bytes } from '../../base/bytes.ts';
+import type {
+  KvRequest,
+  KvResponse,
+  RawRequest,
+  RawResponse,
+} from '../../tikv/raftstore/message.ts';
+import type { RecordId } from '../record-id.ts';
+import type { JournalRecord } from '../record.ts';
+import { called, type Finding } from './judge.ts';
+import type { Value } from './register.ts';
+
+/** Times are positions in the journal. Infinity means not yet, or never. */
+interface Write {
+  /** The call that made it. Empty for what the key held before. */
+  readonly call: string;
+  /** Undefined if it may be anything. */
+  value: Value | undefined;
+  readonly begun: number;
+  /** By then it had certainly taken effect. */
+  ended: number;
+  /** By then it was certainly overwritten, as `goneBy` proves. */
+  gone: number;
+  goneBy: RecordId | null;
+  /** A compare-and-swap has replaced it, so no other one can. */
+  swappedBy: RecordId | null;
+}
+
+interface Register {
+  /** Reads that began before this are not checked. */
+  since: number;
+  writes: Write[];
+}
+
+interface Call {
+  readonly request: RawRequest;
+  readonly begun: number;
+  readonly by: RecordId;
+}
+
+export const newRegisters = () => ({
+  /** The least recently used first. */
+  keys: new Map<Bytes, Register>(),
+  calls: new Map<string, Call>(),
+  /** Range deletes that may still take effect. */
+  ranges: new Map<string, { readonly from: Bytes; readonly to: Bytes; readonly begun: number }>(),
+  /** A write that may still take effect was forgotten, so keys that are new here cannot be checked. */
+  hasForgotten: false,
+});
+export type Registers = ReturnType<typeof newRegisters>;
+
+export const REGISTERS_MAX = 10_000;
+const CALLS_MAX = 10_000;
+const RANGES_MAX = 64;
+/** Of one key: writes that are overwritten, and all writes. */
+const GONE_MAX = 32;
+const WRITES_MAX = 256;
+/** A longer value is known by its length and its ends. Two values that look alike only hide a violation. */
+const VALUE_MAX = 64;
+
+function brief(value: Value): Value {
+  if (value === null || value.length <= VALUE_MAX) return value;
+  // Joining makes a new string, whereas a slice would keep the whole value in memory.
+  return [value.slice(0, VALUE_MAX / 2), value.length, value.slice(-VALUE_MAX / 2)].join('…');
+}
+
+const newWrite = (
+  call: string,
+  value: Value | undefined,
+  begun: number,
+  ended = Infinity,
+): Write => ({
+  ...{ call, value, begun, ended },
+  ...{ gone: Infinity, goneBy: null, swappedBy: null },
+});
+
+const isWithin = (key: Bytes, { from, to }: { from: Bytes; to: Bytes }): boolean =>
+  key >= from && (to === '' || key < to);
+
+function registerOf(registers: Registers, key: Bytes, n: number): Register {
+  const { keys, ranges } = registers;
+  const register = keys.get(key) ?? {
+    since: registers.hasForgotten ? Infinity : n,
+    writes: [
+      newWrite('', undefined, -1, -1),
+      ...[...ranges].flatMap(([call, range]) =>
+        isWithin(key, range) ? newWrite(call, null, range.begun) : [],
+      ),
+    ],
+  };
+  keys.delete(key);
+  keys.set(key, register);
+  const [oldest] = keys.size > REGISTERS_MAX ? keys : [];
+  if (oldest !== undefined) {
+    keys.delete(oldest[0]);
+    const { since, writes } = oldest[1];
+    registers.hasForgotten ||= since === Infinity || writes.some(({ ended }) => ended === Infinity);
+  }
+  return register;
+}
+
+function add(register: Register, write: Write): void {
+  if (register.since === Infinity || register.writes.push(write) <= WRITES_MAX) return;
+  Object.assign(register, { since: Infinity, writes: [] });
+}
+
+/** What a request writes, apart from a range. */
+function writesOf(request: RawRequest): ReadonlyMap<Bytes, Value> {
+  if ('value' in request) return new Map([[request.key, request.value]]);
+  if (request.type === 'raw-delete') return new Map([[request.key, null]]);
+  if (request.type === 'raw-batch-put') return new Map(request.pairs);
+  return new Map(request.type === 'raw-batch-delete' ? request.keys.map((key) => [key, null]) : []);
+}
+
+export function noteCall(registers: Registers, { n, id }: JournalRecord, message: KvRequest): void {
+  const { calls, ranges, keys } = registers;
+  const [call, { request }] = [`${id.node} ${message.id}`, message];
+  calls.set(call, { request, begun: n, by: id });
+  // The writes of a forgotten call stay open, which is right for a call without an answer.
+  if (calls.size > CALLS_MAX) calls.delete(calls.keys().next().value ?? '');
+  if (request.type === 'raw-get') registerOf(registers, request.key, n);
+  if (request.type === 'raw-batch-get')
+    for (const key of request.keys) registerOf(registers, key, n);
+  for (const [key, value] of writesOf(request))
+    add(registerOf(registers, key, n), newWrite(call, brief(value), n));
+  if (request.type !== 'raw-delete-range' || request.space === 'txn') return;
+  const range = { from: request.startKey, to: request.endKey, begun: n };
+  if (ranges.size < RANGES_MAX) ranges.set(call, range);
+  else registers.hasForgotten = true;
+  for (const [key, register] of keys)
+    if (isWithin(key, range)) add(register, newWrite(call, null, n));
+}
+
+/** Ends a call, and returns the registers that it may have written. */
+function close(registers: Registers, call: string, { request }: Call): Register[] {
+  registers.calls.delete(call);
+  registers.ranges.delete(call);
+  if (request.type === 'raw-delete-range') return [...registers.keys.values()];
+  return [...writesOf(request).keys()].flatMap((key) => registers.keys.get(key) ?? []);
+}
+
+/** The call certainly had no effect. */
+export function noteFailure(registers: Registers, call: string): void {
+  const asked = registers.calls.get(call);
+  if (asked === undefined) return;
+  for (const register of close(registers, call, asked))
+    register.writes = register.writes.filter((write) => write.call !== call);
+}
+
+/** A store sends an answer, so the call has taken effect by now. */
+export function checkAnswer(
+  registers: Registers,
+  record: JournalRecord,
+  { to, result, id }: KvResponse & { readonly to: string },
+): Finding | null {
+  const call = `${to} ${id}`;
+  const asked = registers.calls.get(call);
+  if (asked === undefined) return null;
+  if (!result.ok) {
+    if (result.error.type === 'UndeterminedResult') registers.calls.delete(call);
+    else noteFailure(registers, call);
+    return null;
+  }
+  const { response } = result;
+  if (response.type === 'raw-cas' && !response.succeeded) noteFailure(registers, call);
+  for (const [key, value] of readsOf(asked.request, response)) {
+    const register = registers.keys.get(key);
+    if (register === undefined || asked.begun < register.since) continue;
+    const swaps = response.type === 'raw-cas' && response.succeeded;
+    const found = checkRead(register, { ...asked, call, key, value: brief(value), swaps }, record);
+    if (found !== null) return found;
+  }
+  for (const register of close(registers, call, asked)) {
+    const write = register.writes.find((each) => each.call === call);
+    if (write === undefined) continue;
+    write.ended = Math.min(write.ended, record.n);
+    overwrite(register, (other) => other.ended < write.begun, record);
+  }
+  return null;
+}
+
+/** A scan says nothing here about the keys that it did not return, because it ends with its Region. */
+function readsOf(request: RawRequest, response: RawResponse): Iterable<readonly [Bytes, Value]> {
+  if (response.type === 'raw-get' && 'key' in request) return [[request.key, response.value]];
+  if (response.type === 'raw-cas' && request.type === 'raw-cas')
+    return [[request.key, response.succeeded ? request.previous : response.previous]];
+  if (response.type === 'raw-scan') return 'keyOnly' in request ? [] : response.pairs;
+  if (response.type !== 'raw-batch-get' || !('keys' in request)) return [];
+  const found = new Map(response.pairs);
+  return request.keys.map((key) => [key, found.get(key) ?? null] as const);
+}
+
+interface Read extends Call {
+  readonly call: string;
+  readonly key: Bytes;
+  readonly value: Value;
+  readonly swaps: boolean;
+}
+
+function checkRead(register: Register, read: Read, record: JournalRecord): Finding | null {
+  const { key, value, begun, swaps } = read;
+  const alike = register.writes.filter(
+    (write) => write.call !== read.call && (write.value === undefined || write.value === value),
+  );
+  const sources = alike.filter(({ gone, swappedBy }) => gone > begun && !(swaps && swappedBy));
+  const [only] = sources;
+  if (only === undefined) {
+    const stale = alike.at(-1);
+    const held = value === null ? 'was not found' : `was ${textOf(value)}`;
+    return {
+      text: `${called(record.id.node)} told ${called(read.by.node)} that ${textOf(key)} ${held}, but the clients’ earlier answers rule that out.`,
+      facts: { node: record.id.node, client: read.by.node, key, value },
+      witnesses: [read.by, stale?.swappedBy ?? stale?.goneBy],
+    };
+  }
+  if (sources.length === 1) {
+    Object.assign(only, { value, ended: Math.min(only.ended, record.n) });
+    if (swaps) only.swappedBy = record.id;
+  }
+  overwrite(register, (write) => write.ended < begun && !sources.includes(write), record);
+  return null;
+}
+
+function overwrite(
+  register: Register,
+  isGone: (write: Write) => boolean,
+  { n, id }: JournalRecord,
+): void {
+  for (const write of register.writes)
+    if (write.gone === Infinity && isGone(write)) Object.assign(write, { gone: n, goneBy: id });
+  const old = register.writes.filter(({ gone }) => gone !== Infinity).slice(0, -GONE_MAX);
+  if (old.length === 0) return;
+  register.since = Math.max(register.since, ...old.map(({ gone }) => gone));
+  register.writes = register.writes.filter((write) => !old.includes(write));
+}

@@ -1,0 +1,100 @@
+// The stage of a program: which moment is shown, the cluster at that moment, and the list of calls.
+
+import { useEffect, useRef, type ReactNode } from 'react';
+import { clock } from '../../../projections/state/format.ts';
+import { Button } from '../../kit/button.tsx';
+import { useScreenKind } from '../../kit/use-size.ts';
+import { Window } from '../../kit/window.tsx';
+import { useFrameAndLayout, useIsPast, useLive, useSessionState } from '../../session/live.ts';
+import { isTimeRunning, toggleTime } from '../../session/playground.ts';
+import { useInScene } from '../../session/scene-store.ts';
+import { CallList } from './call-list.tsx';
+import { ProgramPicture } from './program-picture.tsx';
+import { chooseNothing, useChosen } from './program-store.ts';
+import './program.css';
+
+interface Props {
+  /** Buttons at the end of the first line. */
+  readonly parts?: ReactNode;
+  /** On a phone, what the sheet says about the chosen row. */
+  readonly story?: ReactNode;
+}
+
+export function ProgramStage({ parts, story }: Props) {
+  const { phone } = useScreenKind();
+  const { source } = useLive();
+  const inScene = useInScene();
+  const { chosen } = useChosen();
+  const isPast = useIsPast();
+  useEffect(() => {
+    if (!isPast && source.lookBack.isLive) chooseNothing();
+  }, [isPast, source]);
+  const close = () => {
+    chooseNothing();
+    source.lookBack.backToNow();
+  };
+  // A lesson's words leave a phone no room for the list.
+  if (phone && inScene) return <ProgramPicture />;
+  if (phone)
+    return (
+      <div className="program program-phone">
+        <CallList bars={false} />
+        <Window
+          open={chosen !== null}
+          onClose={close}
+          title="That moment"
+          closes="Close"
+          className="program-sheet"
+        >
+          <ProgramPicture />
+          {story}
+        </Window>
+      </div>
+    );
+  return (
+    <div className="program">
+      <div className="program-head">
+        <Moment isPast={isPast} isChosen={chosen !== null} onBack={close} />
+        {parts}
+      </div>
+      <ProgramPicture />
+      <CallList bars />
+    </div>
+  );
+}
+
+function Moment(props: { isPast: boolean; isChosen: boolean; onBack: () => void }) {
+  const { isPast, isChosen, onBack } = props;
+  const { session } = useLive();
+  const state = useSessionState();
+  const time = useRef<HTMLSpanElement>(null);
+  useFrameAndLayout((now) => {
+    const words = `${clock(now)}\u00a0s`;
+    if (time.current !== null && time.current.textContent !== words)
+      time.current.textContent = words;
+  });
+  const inScene = useInScene();
+  const runs = isTimeRunning(state);
+  const isLive = state.playground?.link === 'following';
+  const goesOn = isLive ? state.playground?.paused === false && !state.playground.isClosed : runs;
+  return (
+    <p className="program-moment">
+      <strong>
+        {isPast ? 'You’re viewing' : runs ? (isLive ? 'Live at' : 'Running at') : 'Paused at'}{' '}
+        <span ref={time} data-testid="shown-at" />.
+      </strong>
+      {isPast && goesOn && <span className="program-aside">The cluster keeps running.</span>}
+      {isPast || isChosen ? (
+        <Button look="text" onClick={onBack}>
+          {isLive ? 'Back to live' : 'Back to now'}
+        </Button>
+      ) : (
+        !inScene && (
+          <Button look="text" onClick={() => toggleTime(session)}>
+            {runs ? 'Pause' : 'Run'}
+          </Button>
+        )
+      )}
+    </p>
+  );
+}
