@@ -10,6 +10,7 @@ import type { RegionPast } from './raft-history.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import {
   checkAnswer,
+  excuseLoss,
   newRegisters,
   noteCall,
   noteFailure,
@@ -46,6 +47,8 @@ export function readIndex(): Judge {
       'network/sent',
       'raftstore/read-served',
       'world/started',
+      'raftstore/leader-forced',
+      'raftstore/region-recreated',
       'client/outside-unanswered',
     ],
     skipsReplication: true,
@@ -57,6 +60,10 @@ export function readIndex(): Judge {
       switch (event.type) {
         case 'world/started':
           if (event.cluster.program !== undefined) memory.registers = newRegisters();
+          return null;
+        case 'raftstore/leader-forced':
+        case 'raftstore/region-recreated':
+          if (registers !== null) excuseLoss(registers, record.n);
           return null;
         case 'client/outside-unanswered':
           if (registers !== null && event.why === 'unreachable')

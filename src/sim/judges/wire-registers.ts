@@ -151,6 +151,11 @@ export function noteFailure(registers: Registers, call: string): void {
     register.writes = register.writes.filter((write) => write.call !== call);
 }
 
+/** An unsafe recovery loses confirmed writes, so from here on each key may hold anything. */
+export function excuseLoss({ keys }: Registers, n: number): void {
+  for (const register of keys.values()) add(register, newWrite('', undefined, -1, n));
+}
+
 /** A store sends an answer, so the call has taken effect by now. */
 export function checkAnswer(
   registers: Registers,
