@@ -77,3 +77,4 @@ import './lessons/homework/homework.css';
 import './lessons/gradebook/gradebook.css';
 import './views/what-if/history-bands.css';
 import './views/what-if/what-if.css';
+import './views/program/program.css';

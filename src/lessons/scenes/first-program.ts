@@ -3,8 +3,8 @@
 
 import { defineScene } from '../../lab/scene-format.ts';
 
-const START_TS = 524288001;
-const COMMIT_TS = 747110401;
+const START_TS = 1;
+const COMMIT_TS = 2;
 
 const ANSWER = "last('client/outside-answered').answer";
 
@@ -30,9 +30,8 @@ const TSO = toPd('Tso', { type: 'tso', count: 1 });
 /** As PD gets it: with the prefix of transactional keys, padded to a group of eight bytes. */
 const ENCODED_ANN = 'xann\0\0\0\0\xfb';
 
-const get = (key: string): string =>
-  toStore(1, 'KvGet', {
-    ...{ type: 'get', key, version: START_TS, isolation: 'SI' },
+const READ_BOTH = toStore(1, 'KvBatchGet', {
+    ...{ type: 'batch-get', keys: ['ann', 'bob'], version: START_TS, isolation: 'SI' },
     ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
   });
 
@@ -97,29 +96,15 @@ export const firstProgram = defineScene({
       until: answered(2),
       expect: [`${ANSWER}.answer.leader.storeId == 1`],
       highlight: ['pd'],
-      say: 'Your program calls get ann. The client doesn’t know where ann lives, so it asks PD. The answer is Region 1, led by S1.',
+      say: 'Your program reads ann and bob. The client doesn’t know where they live, so it asks PD, and remembers the answer: Region 1, led by S1.',
     },
     {
       id: 'reads',
-      do: [get('ann')],
-      until: answered(3),
-      expect: [`${ANSWER}.result.response.value == '100'`],
-      highlight: ['store:s1'],
-      say: 'Now the client reads ann from S1, as of its start timestamp. One call took two requests.',
-    },
-    {
-      id: 'cached',
-      do: [get('bob')],
-      until: answered(4),
-      expect: [`${ANSWER}.result.response.value == '100'`],
-      say: 'Reading bob takes one request, because the client remembers the Region. Your two put calls send nothing at all: the client holds them back until you commit.',
-    },
-    {
-      id: 'moved',
-      do: ['transfer-leader s2'],
-      until: "leader('r1') == 's2' && quiet()",
+      do: [READ_BOTH, 'transfer-leader s2'],
+      until: `${answered(3)} && leader('r1') == 's2' && quiet()`,
+      expect: [`${ANSWER}.result.response.pairs.every(pair => pair.value == '100')`],
       highlight: ['store:s2'],
-      say: 'Meanwhile S2 becomes the leader. Nobody tells the client.',
+      say: 'The client reads both accounts from S1. Your two put calls send nothing, because the client holds them back until you commit. Meanwhile S2 becomes the leader, and nobody tells the client.',
     },
     {
       id: 'refused',
@@ -138,7 +123,7 @@ export const firstProgram = defineScene({
         rule: 'Only the leader accepts writes. Any other store answers NotLeader, and names the leader if it knows one.',
       },
       do: [prewrite(1)],
-      until: answered(5),
+      until: answered(4),
       expect: [`${ANSWER}.result.error.type == 'NotLeader'`],
       highlight: ['store:s1'],
       title: 'It refuses.',
@@ -147,7 +132,7 @@ export const firstProgram = defineScene({
     {
       id: 'retries',
       do: [prewrite(2)],
-      until: answered(6),
+      until: answered(5),
       expect: ["lock('ann') != null && lock('bob') != null"],
       highlight: ['store:s2'],
       say: 'The client sends the same prewrite to S2, which locks both keys. Nobody can see the new values yet.',
@@ -155,7 +140,7 @@ export const firstProgram = defineScene({
     {
       id: 'commit-timestamp',
       do: [TSO],
-      until: answered(7),
+      until: answered(6),
       expect: [`${ANSWER}.answer.timestamp == ${COMMIT_TS}`],
       highlight: ['pd'],
       say: 'With both locks in place, the client gets a commit timestamp from PD.',
@@ -168,7 +153,7 @@ export const firstProgram = defineScene({
           ...{ startTs: START_TS, commitTs: COMMIT_TS },
         }),
       ],
-      until: answered(8),
+      until: answered(7),
       expect: ["key('ann').value == '70' && key('bob').value == '130'"],
       title: 'One commit, four requests.',
       say: 'S2 made both new values visible. To watch your own program like this, run loom playground, and point the client at the address it prints.',
