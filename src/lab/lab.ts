@@ -359,10 +359,9 @@ export class Lab {
 
   /** Lets so much virtual time pass. */
   async pass(micros: Micros): Promise<void> {
-    if (this.upstream === null)
-      return void (await this.serve(() => this.conductor.advance(this.conductor.now + micros)));
     const [end, cancelled] = [this.conductor.now + micros, this.#cancelled];
-    while (this.upstream !== null && this.conductor.now < end && this.#cancelled === cancelled)
+    if (!this.upstream) await this.serve(() => this.conductor.advance(this.conductor.now + micros));
+    while (this.upstream && this.conductor.now < end && this.#cancelled === cancelled)
       await this.upstream.more();
   }
 

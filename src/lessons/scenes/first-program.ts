@@ -3,8 +3,8 @@
 
 import { defineScene } from '../../lab/scene-format.ts';
 
-const START_TS = 1;
-const COMMIT_TS = 2;
+const START_TS = 524288001;
+const COMMIT_TS = 694681601;
 
 const ANSWER = "last('client/outside-answered').answer";
 
@@ -31,9 +31,9 @@ const TSO = toPd('Tso', { type: 'tso', count: 1 });
 const ENCODED_ANN = 'xann\0\0\0\0\xfb';
 
 const READ_BOTH = toStore(1, 'KvBatchGet', {
-    ...{ type: 'batch-get', keys: ['ann', 'bob'], version: START_TS, isolation: 'SI' },
-    ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
-  });
+  ...{ type: 'batch-get', keys: ['ann', 'bob'], version: START_TS, isolation: 'SI' },
+  ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
+});
 
 const put = (key: string, value: string): object => ({
   ...{ op: 'Put', key, value, assertion: 'None' },
