@@ -9,6 +9,7 @@ import { measureHistories, measureHistoriesInPage } from './bench-histories.ts';
 import { measureMvcc } from './bench-mvcc.ts';
 import { measureTxn } from './bench-txn.ts';
 import { measurePage, measureReload, measureWeave } from './bench-page.ts';
+import { measurePlayground, soakPlayground } from './bench-playground.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
 import { measureRules } from './bench-rules.ts';
 import type { Figure } from './figures.ts';
@@ -30,6 +31,8 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   forks: measureHistoriesInPage,
   rules: measureRules,
   class: measureClass,
+  playground: measurePlayground,
+  soak: soakPlayground,
 };
 
 const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
@@ -49,6 +52,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   forks      the same actions in Chromium on IndexedDB
   rules      the referee of the rule exercises on right and wrong answers, in one round
   class      grading twelve tasks of 300 students, or of LOOM_STUDENTS, with faults planted; once
+  playground raw puts through gRPC beside Loom's own client, and an idle playground
+  soak       a bank against a playground for thirty minutes: refusals and memory
 
   --rounds N    measure N times and report the median (5)
   --json FILE   write the figures to FILE

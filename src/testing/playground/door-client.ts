@@ -1,0 +1,107 @@
+// A bare gRPC client for a playground, for tests and benchmarks that need only Node. It routes, and does nothing else.
+
+import { Client, credentials, type ClientDuplexStream } from '@grpc/grpc-js';
+import { Codec, type Decoded, type Encodable, type MessageName } from '../../cli/playground/wire/codec.ts';
+import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
+import { composeTs } from '../../tikv/mvcc/timestamp.ts';
+
+/** The stem of a pair of messages, such as `RawGet` for RawGetRequest and RawGetResponse. */
+type Stem = {
+  [Name in MessageName]: Name extends `${infer Each}Request`
+    ? `${Each}Response` extends MessageName
+      ? Each
+      : never
+    : never;
+}[MessageName];
+type Asked<Each extends Stem> = Encodable<`${Each}Request` & MessageName>;
+type Answer<Each extends Stem> = Decoded<`${Each}Response` & MessageName>;
+
+export interface Route {
+  readonly address: string;
+  readonly context: Encodable<'Context'>;
+}
+
+const same = (bytes: Buffer): Buffer => bytes;
+
+export class DoorClient {
+  /** With the playground's shift, timestamps here are Loom's own numbers. */
+  readonly codec: Codec;
+  readonly #pd: string;
+  readonly #origin: number;
+  readonly #channels = new Map<string, Client>();
+
+  constructor({ pd, tsShift }: { readonly pd: string; readonly tsShift: string }) {
+    this.codec = new Codec(BigInt(tsShift));
+    this.#pd = pd;
+    this.#origin = Number(BigInt(tsShift) / BigInt(composeTs(1, 0)));
+  }
+
+  #channel(address: string): Client {
+    const channel =
+      this.#channels.get(address) ??
+      new Client(address, credentials.createInsecure(), {
+        'grpc.use_local_subchannel_pool': 1,
+        'grpc.enable_http_proxy': 0,
+      });
+    this.#channels.set(address, channel);
+    return channel;
+  }
+
+  /** Drops every connection. The next call opens a new one. */
+  close(): void {
+    for (const channel of this.#channels.values()) channel.close();
+    this.#channels.clear();
+  }
+
+  /** Sends any bytes. A stream takes one message this way too. */
+  bytes(address: string, path: string, request: Buffer, ms = 30_000): Promise<Buffer> {
+    const options = { deadline: Date.now() + ms };
+    return new Promise((resolve, reject) => {
+      this.#channel(address).makeUnaryRequest(path, same, same, request, options, (error, answer) =>
+        answer === undefined ? reject(error ?? new Error(path)) : resolve(answer),
+      );
+    });
+  }
+
+  batches(address: string): ClientDuplexStream<Buffer, Buffer> {
+    return this.#channel(address).makeBidiStreamRequest('/tikvpb.Tikv/BatchCommands', same, same);
+  }
+
+  async call<Each extends Stem>(
+    address: string,
+    [path, stem]: readonly [path: string, stem: Each],
+    request: Asked<Each>,
+  ): Promise<Answer<Each>> {
+    const bytes = this.codec.encode(`${stem}Request` as MessageName, request);
+    const answer = await this.bytes(address, path, bytes);
+    return this.codec.decode(`${stem}Response` as MessageName, answer) as Answer<Each>;
+  }
+
+  pd<Each extends Stem>(stem: Each, request: Asked<Each>, rpc: string = stem): Promise<Answer<Each>> {
+    return this.call(this.#pd, [`/pdpb.PD/${rpc}`, stem], request);
+  }
+
+  async timestamp(): Promise<number> {
+    const { timestamp } = await this.pd('Tso', { count: 1 });
+    return composeTs(timestamp.physical - this.#origin, timestamp.logical);
+  }
+
+  async route(space: 'raw' | 'txn', key: string): Promise<Route> {
+    const regionKey = space === 'raw' ? key : encodeBytes(key);
+    const { region, leader } = await this.pd('GetRegion', { regionKey });
+    const { store } = await this.pd('GetStore', { storeId: leader.storeId });
+    const context = { regionId: region.id, regionEpoch: region.regionEpoch, peer: leader };
+    return { address: store.address, context };
+  }
+
+  /** Calls a store. The method's name follows from the stem, as it does for most. */
+  store<Each extends Stem>(
+    { address, context }: Route,
+    stem: Each,
+    request: Asked<Each>,
+    rpc: string = /^(?:Raw|Mvcc)/.test(stem) ? stem : `Kv${stem}`,
+  ): Promise<Answer<Each>> {
+    return this.call(address, [`/tikvpb.Tikv/${rpc}`, stem], { context, ...request });
+  }
+}
+

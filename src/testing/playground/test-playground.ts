@@ -1,0 +1,66 @@
+// A playground in this process, on free ports, with the judges watching every history.
+
+import { must } from '../../base/assert.ts';
+import { Judged } from '../../cli/judged.ts';
+import { PLAYGROUND_SETTINGS } from '../../cli/playground/limits.ts';
+import { Playground } from '../../cli/playground/playground.ts';
+import { summaryOf } from '../../cli/summary.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { readRecording } from '../../lab/recording/recording-format.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { replay } from '../../sim/replay.ts';
+import type { SettingChanges } from '../../tikv/config.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { DoorClient } from './door-client.ts';
+
+export interface TestPlayground {
+  readonly playground: Playground;
+  readonly client: DoorClient;
+  /** The lines for the terminal. */
+  readonly said: string[];
+  /** The histories that have ended: each as a file, with what the judges said if they found something. */
+  readonly histories: { readonly file: string; readonly problem: string | null }[];
+  /** Ends the last history too. */
+  close(): Promise<void>;
+}
+
+/** The test client does not retry, so PD must not move leaders under it. */
+const STEADY = { 'schedule.leader-schedule-limit': 0, 'schedule.hot-region-schedule-limit': 0 };
+
+export async function testPlayground(
+  options: { settings?: SettingChanges; gcLifeTime?: Micros; historySize?: number; seed?: number } = {},
+): Promise<TestPlayground> {
+  const { settings, ...rest } = options;
+  const said: string[] = [];
+  const histories: TestPlayground['histories'] = [];
+  let judged = new Judged();
+  const onHistoryEnd = (lab: Lab): void => {
+    const { verdict, isFine } = summaryOf(lab, judged);
+    histories.push({ file: lab.export(), problem: isFine ? null : verdict.join('\n') });
+    judged = new Judged();
+  };
+  const started = await Playground.start({
+    ...{ seed: 1, host: '127.0.0.1', port: 0, gcLifeTime: 600_000_000, ...rest },
+    cluster: { stores: 3, clients: 2, settings: { ...PLAYGROUND_SETTINGS, ...STEADY, ...settings } },
+    say: (text) => said.push(text),
+    onRecords: (records) => judged.take(records),
+    onHistoryEnd,
+  });
+  const playground = must(started, 'a playground');
+  const client = new DoorClient(playground.status());
+  const close = async (): Promise<void> => {
+    client.close();
+    await playground.close();
+    onHistoryEnd(playground.lab);
+  };
+  return { playground, client, said, histories, close };
+}
+
+/** Why a saved history does not read back, or does not replay to its hash. Null if it does both. */
+export async function replayProblem(file: string): Promise<string | null> {
+  const read = readRecording(file);
+  if (!read.ok) return read.reason;
+  const hosts = memoryHosts({ images: read.recording.base ?? [] });
+  const hash = (await replay(read.recording, { hosts })).hash();
+  return hash === read.hash ? null : `It replays to ${hash}, not ${read.hash}.`;
+}
