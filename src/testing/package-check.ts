@@ -11,6 +11,7 @@ import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { examplesOf, type Example } from './manual.ts';
+import { exampleFile, MANUAL_ADDRESS, withPlayground } from './playground/spawned.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-package-'));
 const inFolder = (...path: string[]): string => join(folder, ...path);
@@ -126,6 +127,26 @@ function checkContents(): void {
   assert(!node.includes('react') && !node.includes('vite'), node.join(', '));
 }
 
+/** The Python program of playground.md, and then the README's. */
+async function checkPlayground(): Promise<void> {
+  sh('python3 -m venv python && python/bin/pip install --quiet tikv-client==0.0.4');
+  const readme = /```python\n([^]*?)```/.exec(readFileSync(join(root, 'README.md'), 'utf8'))?.[1];
+  const loom = [inFolder('node_modules/.bin/loom')];
+  const times: number[] = [];
+  for (const program of [exampleFile('first.py'), `${readme}print("ann has 70", flush=True)\n`])
+    await withPlayground(loom, { cwd: folder }, (address, readyAfterMs) => {
+      times.push(Math.round(readyAfterMs));
+      // This client can abort while Python shuts down.
+      writeFileSync(
+        inFolder('first.py'),
+        `${program.replace(MANUAL_ADDRESS, address)}import os; os._exit(0)\n`,
+      );
+      assert.match(sh('python/bin/python first.py'), /ann has 70/);
+    });
+  console.log(`playground: ready after ${times.join(' and ')} ms`);
+  assert(Math.min(...times) < 2000, 'The playground must be ready within two seconds.');
+}
+
 const TYPED = `import 'tikv-loom/page';
 import { startInMemory } from 'tikv-loom';
 const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
@@ -161,6 +182,8 @@ try {
   await check('a film without Playwright says what to install', () =>
     assert.match(sh('npx loom film nothing-is-lost', 1), /npm install --save-dev playwright/),
   );
+
+  await check('the playground is ready in time, and the Python programs run', checkPlayground);
 
   await runPage('library.md');
   writeFileSync(inFolder('typed.mts'), TYPED);

@@ -15,7 +15,8 @@ test.each(seeds)(
   async (seed) => {
     const { recorded, problems, files } = await fuzz(seed, requests);
     const stem = join(tmpdir(), `loom-fuzz-${seed}`);
-    if (problems.length > 0) files.forEach((file, i) => writeFileSync(`${stem}.${i + 1}.json`, file));
+    if (problems.length > 0)
+      files.forEach((file, i) => writeFileSync(`${stem}.${i + 1}.json`, file));
     expect(problems, `The recordings are ${stem}.*.json`).toEqual([]);
     expect(recorded).toBeGreaterThan(requests / 10);
   },

@@ -3,7 +3,11 @@
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { DoorClient } from '../../testing/playground/door-client.ts';
-import { replayProblem, testPlayground, type TestPlayground } from '../../testing/playground/test-playground.ts';
+import {
+  replayProblem,
+  testPlayground,
+  type TestPlayground,
+} from '../../testing/playground/test-playground.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import { MESSAGE_BYTES_MAX } from './limits.ts';
@@ -51,8 +55,17 @@ test('raw and transactional clients share a port, and each sees only its own key
   expect(timestamp.physical).toBeGreaterThan(Date.now() - 60_000);
 
   const stale = await client.route('txn', 'k');
-  for (const [space, key] of [['raw', 'm'], ['txn', 'f']] as const) {
-    const split = { type: 'split-region', region: null, policy: 'usekey', keys: [key], space } as const;
+  for (const [space, key] of [
+    ['raw', 'm'],
+    ['txn', 'f'],
+  ] as const) {
+    const split = {
+      type: 'split-region',
+      region: null,
+      policy: 'usekey',
+      keys: [key],
+      space,
+    } as const;
     const regions = () => Object.keys(playground.lab.world.pd.regions).length;
     const before = regions();
     await playground.give({ type: 'pd', request: split });
@@ -69,21 +82,31 @@ test('raw and transactional clients share a port, and each sees only its own key
   const previous = await client.pd('GetRegion', { regionKey: z }, 'GetPrevRegion');
   expect(previous.region).toMatchObject({ startKey: '', endKey: encodeBytes('f') });
   const query = await client.pd('QueryRegion', { keys: [a], prevKeys: [z, a] });
-  expect([query.keyIdMap, query.prevKeyIdMap]).toEqual([[previous.region.id], [previous.region.id, 0]]);
+  expect([query.keyIdMap, query.prevKeyIdMap]).toEqual([
+    [previous.region.id],
+    [previous.region.id, 0],
+  ]);
   const ranges = [{ startKey: a, endKey: encodeBytes('b') }, { startKey: encodeBytes('c') }];
-  expect((await client.pd('BatchScanRegions', { ranges, containAllKeyRange: true })).regions).toHaveLength(2);
+  expect(
+    (await client.pd('BatchScanRegions', { ranges, containAllKeyRange: true })).regions,
+  ).toHaveLength(2);
 
   // After reconnecting, a transactional client asks for a Region before it takes a timestamp.
   client.close();
   const route = await client.route('txn', 'k');
   expect((await client.store(route, 'Get', { key: 'k', version })).value).toBe('txn');
-  expect((await client.store(route, 'Get', { key: 'k', version: version - 1 })).notFound).toBe(true);
-  expect((await client.store(await client.route('raw', 'k'), 'RawGet', { key: 'k' })).value).toBe('raw\xff');
+  expect((await client.store(route, 'Get', { key: 'k', version: version - 1 })).notFound).toBe(
+    true,
+  );
+  expect((await client.store(await client.route('raw', 'k'), 'RawGet', { key: 'k' })).value).toBe(
+    'raw\xff',
+  );
 
   // A raw key that looks encoded is routed wrongly once, and then rightly.
   client.close();
   const put = async () =>
-    (await client.store(await client.route('raw', a), 'RawPut', { key: a, value: '1' })).regionError.message;
+    (await client.store(await client.route('raw', a), 'RawPut', { key: a, value: '1' })).regionError
+      .message;
   expect([await put(), await put()]).toEqual(['KeyNotInRegion', '']);
 });
 
@@ -95,7 +118,10 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   const put = async (more: object, tail: number[] = []) => {
     const asked = client.codec.encode('RawPutRequest', { ...route, key: 'k', value: 'v', ...more });
     const bytes = Buffer.concat([asked, Buffer.from(tail)]);
-    return client.codec.decode('RawPutResponse', await client.bytes(route.address, '/tikvpb.Tikv/RawPut', bytes)).error;
+    return client.codec.decode(
+      'RawPutResponse',
+      await client.bytes(route.address, '/tikvpb.Tikv/RawPut', bytes),
+    ).error;
   };
   expect(await put({}, [5 << 3, 9])).toContain('the option ttl');
   expect(await put({}, [15 << 3, 1])).toContain('field 15 of RawPutRequest');
@@ -104,16 +130,26 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   expect(await put({ key: 'k'.repeat(9000) })).toContain('KeyTooLarge');
   await expect(put({}, [0xff])).rejects.toThrow('not a valid RawPutRequest');
   await expect(put({ value: 'v'.repeat(MESSAGE_BYTES_MAX) })).rejects.toThrow('larger than max');
-  await expect(client.bytes(route.address, '/tikvpb.Tikv/SplitRegion', Buffer.alloc(0))).rejects.toThrow('SplitRegion');
-  expect(String(await client.bytes(route.address, '/tikvpb.Tikv/Coprocessor', Buffer.alloc(0)))).toContain('the call Coprocessor');
-  const future = await client.store(route, 'Get', { key: 'k', version: version + composeTs(3_600_000, 0) });
+  await expect(
+    client.bytes(route.address, '/tikvpb.Tikv/SplitRegion', Buffer.alloc(0)),
+  ).rejects.toThrow('SplitRegion');
+  expect(
+    String(await client.bytes(route.address, '/tikvpb.Tikv/Coprocessor', Buffer.alloc(0))),
+  ).toContain('the call Coprocessor');
+  const future = await client.store(route, 'Get', {
+    key: 'k',
+    version: version + composeTs(3_600_000, 0),
+  });
   expect(future.error.abort).toContain('ahead of PD');
   expect(said).toContain('Refused RawPut. Loom does not support the option ttl of RawPutRequest.');
 
   await client.pd('GetMembers', {});
   await client.pd('GetGCState', {});
   await client.store(route, 'StoreSafeTS', {}, 'GetStoreSafeTS');
-  expect(playground.lab.conductor.commands, 'refusals and background calls are not recorded').toHaveLength(commands);
+  expect(
+    playground.lab.conductor.commands,
+    'refusals and background calls are not recorded',
+  ).toHaveLength(commands);
 
   const stream = client.batches(route.address).on('error', () => undefined);
   const requests = ['lock', ''].map((cf) =>
@@ -123,22 +159,38 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   stream.on('data', (bytes: Buffer) => {
     const { responses, requestIds } = client.codec.decode('tikvpb.BatchCommandsResponse', bytes);
     for (const [i, each] of responses.entries())
-      errors.set(requestIds[i]!, client.codec.decode('RawPutResponse', onlyField(each)!.bytes).error);
+      errors.set(
+        requestIds[i]!,
+        client.codec.decode('RawPutResponse', onlyField(each)!.bytes).error,
+      );
   });
-  stream.end(client.codec.encode('tikvpb.BatchCommandsRequest', { requests, requestIds: [2n ** 64n - 1n, 7n] }));
+  stream.end(
+    client.codec.encode('tikvpb.BatchCommandsRequest', {
+      requests,
+      requestIds: [2n ** 64n - 1n, 7n],
+    }),
+  );
   await once(stream, 'end');
-  expect([errors.get(2n ** 64n - 1n), errors.get(7n)]).toEqual([expect.stringContaining('lock'), '']);
+  expect([errors.get(2n ** 64n - 1n), errors.get(7n)]).toEqual([
+    expect.stringContaining('lock'),
+    '',
+  ]);
 });
 
 test('a dead store closes its port, a cut-off one is silent, and a new one gets a port', async () => {
   const { client, playground } = await start({ settings: { 'pd.members': 3 } });
   const { members, leader } = await client.pd('GetMembers', {});
   const pd = leader.clientUrls[0]!.replace('http://', '');
-  const follower = members.find(({ name }) => name !== leader.name)!.clientUrls[0]!.replace('http://', '');
-  await expect(client.call(follower, ['/pdpb.PD/Tso', 'Tso'], { count: 1 })).rejects.toThrow('not leader');
+  const follower = members
+    .find(({ name }) => name !== leader.name)!
+    .clientUrls[0]!.replace('http://', '');
+  await expect(client.call(follower, ['/pdpb.PD/Tso', 'Tso'], { count: 1 })).rejects.toThrow(
+    'not leader',
+  );
   const addressOf = async (storeId: number) =>
     (await client.call(pd, ['/pdpb.PD/GetStore', 'GetStore'], { storeId })).store.address;
-  const health = (address: string, ms?: number) => client.bytes(address, '/grpc.health.v1.Health/Check', Buffer.alloc(0), ms);
+  const health = (address: string, ms?: number) =>
+    client.bytes(address, '/grpc.health.v1.Health/Check', Buffer.alloc(0), ms);
   const address = await addressOf(2);
   await run('kill s2');
   await expect(health(address)).rejects.toThrow('ECONNREFUSED');
@@ -162,7 +214,9 @@ test('a program notices no rollover, and its locks and the faults carry over', a
   await run(`kill ${follower}`);
   const keys = Array.from({ length: 12 }, (_, i) => `k${i}`);
   for (const value of ['1', '2', '3', '4', '5']) {
-    const answers = await Promise.all(keys.map((key) => client.store(route, 'RawPut', { key, value })));
+    const answers = await Promise.all(
+      keys.map((key) => client.store(route, 'RawPut', { key, value })),
+    );
     expect(answers.map(({ regionError }) => regionError.message).join('')).toBe('');
   }
   expect(histories.length).toBeGreaterThanOrEqual(2);
@@ -183,10 +237,18 @@ test('old versions are collected, and a program that dies in mid-commit is repor
   await soon(() => expect(said.join()).toContain('held 1 lock'));
   await run('wait 12s');
   const info = async (key: string) => (await client.store(route, 'MvccGetByKey', { key })).info;
-  await soon(async () => expect((await info('k')).writes.map(({ shortValue }) => shortValue)).toEqual(['new']));
+  await soon(async () =>
+    expect((await info('k')).writes.map(({ shortValue }) => shortValue)).toEqual(['new']),
+  );
   expect((await info('left')).lock.startTs).toBe(0);
-  expect((await client.store(route, 'Get', { key: 'k', version })).error.abort).toContain('GC life time');
+  expect((await client.store(route, 'Get', { key: 'k', version })).error.abort).toContain(
+    'GC life time',
+  );
   const key = '/tidb/store/gcworker/saved_safe_point';
-  const { kvs } = await client.call(running.playground.status().pd, ['/etcdserverpb.KV/Range', 'Range'], { key });
+  const { kvs } = await client.call(
+    running.playground.status().pd,
+    ['/etcdserverpb.KV/Range', 'Range'],
+    { key },
+  );
   expect(BigInt(kvs[0]!.value)).toBeGreaterThan(client.codec.outward(version));
 });

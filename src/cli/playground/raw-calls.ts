@@ -2,7 +2,9 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import {
+  isBlindWrite,
   isRawRead,
   type RawPair,
   type RawRequest,
@@ -34,8 +36,13 @@ async function ask<Request extends RawRequest>(
   assert(answer.type === 'kv-response', 'a raw request is answered as one');
   const { result } = answer;
   if (result.ok) return result.response as Extract<RawResponse, { type: Request['type'] }>;
-  if (result.error.type === 'KeyNotInRegion') call.spaces.noteMisrouted(result.error.key);
-  throw regionRefusal(result.error, 'space' in request ? 'txn' : 'raw', context.regionId);
+  let { error } = result;
+  if (error.type === 'KeyNotInRegion') {
+    // A write is refused as it is applied, by which time its keys are encoded.
+    if (isBlindWrite(request)) error = { ...error, key: keyOfBound(error.key)?.key ?? error.key };
+    call.spaces.noteMisrouted(error.key);
+  }
+  throw regionRefusal(error, 'space' in request ? 'txn' : 'raw', context.regionId);
 }
 
 const pairsOnWire = (pairs: readonly RawPair[]) => pairs.map(([key, value]) => ({ key, value }));

@@ -87,7 +87,7 @@ export function failure(response: MessageName, error: unknown): object | null {
   if (error instanceof RegionRefusal) return hasRegionError ? error : null;
   const isWords = error instanceof Refusal || error instanceof Malformed;
   if (!isWords && !(error instanceof KeyRefusal)) return null;
-  const { message } = error as Error;
+  const { message } = error;
   if (kindOf('otherError') !== undefined) return { otherError: message };
   if (kindOf('error') === 'string') return { error: message };
   if (kindOf('error') === undefined && kindOf('errors') === undefined)

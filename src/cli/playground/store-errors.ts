@@ -66,6 +66,8 @@ function detailOf(
       return { regionNotInitialized: error };
     case 'ProposalInMergingMode':
       return { proposalInMergingMode: { regionId } };
+    case 'RecoveryInProgress':
+      return { recoveryInProgress: { regionId } };
     case 'ReadIndexNotReady':
       return { readIndexNotReady: { reason: error.reason, regionId } };
   }

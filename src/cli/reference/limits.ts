@@ -32,6 +32,7 @@ import { LONGEST as SCENE_TEXT_MAX } from '../../scenes/scene-text.ts';
 import { SCRIPT_TIME_MAX } from '../../scenes/script-recording.ts';
 import * as cluster from '../../sim/cluster-config.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
+import * as playground from '../playground/limits.ts';
 import { blocks, bytesText, countText, durationText, table, type Parts } from './markup.ts';
 
 const characters = (count: number): string => `${countText(count)} characters`;
@@ -70,6 +71,23 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'A link to a moment that Loom makes': characters(MOMENT_LINK_MAX),
     'A link with a lesson or an assignment that Loom makes': characters(SCENE_LINK_MAX),
     'A link that Loom opens': characters(LINK_LENGTH_MAX),
+  },
+  'The playground': {
+    'A gRPC message': bytesText(playground.MESSAGE_BYTES_MAX),
+    'Requests under way. More are refused as busy': countText(playground.IN_FLIGHT_MAX),
+    'Their size': bytesText(playground.IN_FLIGHT_BYTES_MAX),
+    'Connections to one port': countText(playground.CONNECTIONS_MAX),
+    'Data on one store. Then writes are refused, but deletes work': bytesText(
+      playground.STORED_BYTES_MAX,
+    ),
+    'Regions that one call looks up': countText(playground.LOOKUPS_MAX),
+    'How far a timestamp may be ahead of PD': durationText(playground.DRIFT_MS_MAX),
+    'The age of a version that can be read, by default': durationText(playground.GC_LIFE_TIME_MS),
+    'Commands of one history, or half of a store’s data if that is more': characters(
+      playground.HISTORY_CHARACTERS_MAX,
+    ),
+    'Records of one history': countText(playground.HISTORY_RECORDS_MAX),
+    'Earlier histories in memory': countText(playground.HISTORIES_KEPT),
   },
   Lessons: {
     'A scene file': bytesText(input.SCENE_BYTES_MAX),

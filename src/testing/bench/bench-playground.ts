@@ -23,21 +23,23 @@ const keyOf = (n: number): string => `key${n % 1000}`;
 /** Puts per processor second, by Loom's own client in memory, with the same settings and the same judges. */
 async function ownPuts(): Promise<number> {
   const judged = new Judged();
-  let ended = 0;
+  const count = { given: 0, ended: 0 };
   const lab = await startInMemory({
     cluster: { settings: PLAYGROUND_SETTINGS },
     onRecords: (records) => {
       judged.take(records);
-      for (const { event } of records) if (event.type === 'client/op-ended') ended += 1;
+      for (const { event } of records) if (event.type === 'client/op-ended') count.ended += 1;
     },
   });
   await lab.pass(5_000_000);
   const { thread } = await timed(async () => {
-    for (let given = 0; ended < PUTS; await lab.pass(1000))
-      for (; given < Math.min(PUTS, ended + CALLERS); given++) {
-        const request = { type: 'put', key: keyOf(given), value: VALUE } as const;
+    while (count.ended < PUTS) {
+      while (count.given < Math.min(PUTS, count.ended + CALLERS)) {
+        const request = { type: 'put', key: keyOf(count.given++), value: VALUE } as const;
         await lab.give({ type: 'request', client: 'c1', request });
       }
+      await lab.pass(1000);
+    }
   });
   return (1000 * PUTS) / thread;
 }
@@ -53,7 +55,10 @@ async function outsidePuts(): Promise<{ rate: number; idle: number }> {
   const send = (count: number): void => {
     const requestIds = Array.from({ length: Math.min(count, PUTS - given) }, () => BigInt(given++));
     const requests = requestIds.map((id) =>
-      asOnlyField(15, codec.encode('RawPutRequest', { context, key: keyOf(Number(id)), value: VALUE })),
+      asOnlyField(
+        15,
+        codec.encode('RawPutRequest', { context, key: keyOf(Number(id)), value: VALUE }),
+      ),
     );
     stream.write(codec.encode('tikvpb.BatchCommandsRequest', { requests, requestIds }));
   };
@@ -93,8 +98,15 @@ const ACCOUNTS = Array.from({ length: 60 }, (_, i) => `account${i}`);
 /** Moves one unit between two accounts, in two phases. Each key is sent by itself, because Regions split. */
 async function transfer(client: DoorClient, n: number): Promise<void> {
   const keys = [n, 7 * n + 1].map((i) => ACCOUNTS[i % ACCOUNTS.length]!);
-  type Answer = { regionError: { message: string }; errors?: readonly unknown[]; error?: { abort: string } };
-  const routed = async <T extends Answer>(key: string, ask: (route: Route) => Promise<T>): Promise<T> => {
+  type Answer = {
+    regionError: { message: string };
+    errors?: readonly unknown[];
+    error?: { abort: string };
+  };
+  const routed = async <T extends Answer>(
+    key: string,
+    ask: (route: Route) => Promise<T>,
+  ): Promise<T> => {
     for (let tries = 0; tries < 100; tries++) {
       const answer = await ask(await client.route('txn', key));
       if (answer.errors?.length || answer.error?.abort) throw new Error(JSON.stringify(answer));
@@ -105,14 +117,18 @@ async function transfer(client: DoorClient, n: number): Promise<void> {
   };
   const startVersion = await client.timestamp();
   for (const [i, key] of keys.entries()) {
-    const read = await routed(key, (route) => client.store(route, 'Get', { key, version: startVersion }));
+    const read = await routed(key, (route) =>
+      client.store(route, 'Get', { key, version: startVersion }),
+    );
     const mutations = [{ key, value: `${Number(read.value) + 2 * i - 1}` }];
     const asked = { mutations, primaryLock: keys[0]!, startVersion, lockTtl: 60_000 };
     await routed(key, (route) => client.store(route, 'Prewrite', asked));
   }
   const commitVersion = await client.timestamp();
   for (const key of keys)
-    await routed(key, (route) => client.store(route, 'Commit', { keys: [key], startVersion, commitVersion }));
+    await routed(key, (route) =>
+      client.store(route, 'Commit', { keys: [key], startVersion, commitVersion }),
+    );
 }
 
 /**
@@ -120,7 +136,11 @@ async function transfer(client: DoorClient, n: number): Promise<void> {
  * `LOOM_SOAK_PROGRAM` is a shell line to run instead, with PD's address in `$PD`.
  */
 export async function soakPlayground(): Promise<Figure[]> {
-  const { LOOM_SOAK_MINUTES = '30', LOOM_SOAK_RATE = '1000', LOOM_SOAK_PROGRAM: program } = process.env;
+  const {
+    LOOM_SOAK_MINUTES = '30',
+    LOOM_SOAK_RATE = '1000',
+    LOOM_SOAK_PROGRAM: program,
+  } = process.env;
   const histories = new PlaygroundHistories(undefined);
   const count = { rounds: 0, failed: 0, refused: 0, histories: 1 };
   const started = await Playground.start({
@@ -151,7 +171,11 @@ export async function soakPlayground(): Promise<Figure[]> {
     memory.push(process.memoryUsage.rss() / MIB);
     if (memory.length % 12 === 0) say(`${memory.at(-1)?.toFixed(0)} MiB, ${JSON.stringify(count)}`);
   }, 5000);
-  for (const end = Date.now() + 60_000 * Number(LOOM_SOAK_MINUTES); Date.now() < end; count.rounds++)
+  for (
+    const end = Date.now() + 60_000 * Number(LOOM_SOAK_MINUTES);
+    Date.now() < end;
+    count.rounds++
+  )
     await round().catch((error: Error) => {
       count.failed += 1;
       say(error.message);
@@ -162,13 +186,25 @@ export async function soakPlayground(): Promise<Figure[]> {
   const isFine = histories.finish(playground.lab) === 0;
   const quarter = (n: number): Figure => {
     const samples = memory.slice(((n - 1) * memory.length) / 4, (n * memory.length) / 4);
-    return { name: `resident memory in quarter ${n}, 95th percentile`, value: percentile(samples, 95), unit: 'MiB' };
+    return {
+      name: `resident memory in quarter ${n}, 95th percentile`,
+      value: percentile(samples, 95),
+      unit: 'MiB',
+    };
   };
   return [
-    { name: program === undefined ? 'transfers' : 'runs of the program', value: count.rounds, unit: '' },
+    {
+      name: program === undefined ? 'transfers' : 'runs of the program',
+      value: count.rounds,
+      unit: '',
+    },
     { name: 'of them failed', value: count.failed, unit: '' },
     { name: 'refusals that the playground reported', value: count.refused, unit: '' },
-    { name: `histories, in which ${isFine ? 'every rule held' : 'A RULE BROKE'}`, value: count.histories, unit: '' },
+    {
+      name: `histories, in which ${isFine ? 'every rule held' : 'A RULE BROKE'}`,
+      value: count.histories,
+      unit: '',
+    },
     ...[1, 2, 3, 4].map(quarter),
   ];
 }

@@ -1,7 +1,12 @@
 // A bare gRPC client for a playground, for tests and benchmarks that need only Node. It routes, and does nothing else.
 
 import { Client, credentials, type ClientDuplexStream } from '@grpc/grpc-js';
-import { Codec, type Decoded, type Encodable, type MessageName } from '../../cli/playground/wire/codec.ts';
+import {
+  Codec,
+  type Decoded,
+  type Encodable,
+  type MessageName,
+} from '../../cli/playground/wire/codec.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 
@@ -77,7 +82,11 @@ export class DoorClient {
     return this.codec.decode(`${stem}Response` as MessageName, answer) as Answer<Each>;
   }
 
-  pd<Each extends Stem>(stem: Each, request: Asked<Each>, rpc: string = stem): Promise<Answer<Each>> {
+  pd<Each extends Stem>(
+    stem: Each,
+    request: Asked<Each>,
+    rpc: string = stem,
+  ): Promise<Answer<Each>> {
     return this.call(this.#pd, [`/pdpb.PD/${rpc}`, stem], request);
   }
 
@@ -104,4 +113,3 @@ export class DoorClient {
     return this.call(address, [`/tikvpb.Tikv/${rpc}`, stem], { context, ...request });
   }
 }
-

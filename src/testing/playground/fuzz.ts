@@ -6,14 +6,43 @@ import protobuf from 'protobufjs/minimal.js';
 import { below, newRng, type Rng } from '../../base/rng.ts';
 import type { Method } from '../../cli/playground/call.ts';
 import { PD_SERVICES, STORE_SERVICES } from '../../cli/playground/services.ts';
-import { asOnlyField, ENUMS, fieldsOf, MESSAGES, type Field, type MessageName } from '../../cli/playground/wire/codec.ts';
+import {
+  asOnlyField,
+  ENUMS,
+  fieldsOf,
+  MESSAGES,
+  type Field,
+  type MessageName,
+} from '../../cli/playground/wire/codec.ts';
 import { encodeBytes } from '../../tikv/kv/memcomparable.ts';
 import type { DoorClient, Route } from './door-client.ts';
 import { replayProblem, testPlayground } from './test-playground.ts';
 
-const EXTREMES = [0n, 1n, 2n ** 18n, 2n ** 31n, 2n ** 32n, 2n ** 53n, 2n ** 63n - 1n, 2n ** 63n, 2n ** 64n - 2n, 2n ** 64n - 1n];
+const EXTREMES = [
+  0n,
+  1n,
+  2n ** 18n,
+  2n ** 31n,
+  2n ** 32n,
+  2n ** 53n,
+  2n ** 63n - 1n,
+  2n ** 63n,
+  2n ** 64n - 2n,
+  2n ** 64n - 1n,
+];
 const KEYS = ['a', 'b', 'c', 'n', 'z'];
-const ODD_KEYS = ['', '\0', '\xff'.repeat(20), 'r', 'x', encodeBytes('a'), encodeBytes('xa'), '__proto__', 'k'.repeat(8192), 'k'.repeat(9000)];
+const ODD_KEYS = [
+  '',
+  '\0',
+  '\xff'.repeat(20),
+  'r',
+  'x',
+  encodeBytes('a'),
+  encodeBytes('xa'),
+  '__proto__',
+  'k'.repeat(8192),
+  'k'.repeat(9000),
+];
 /** Requests that are under way together. */
 const WAVE = 25;
 const PATIENCE_MS = 400;
@@ -36,13 +65,15 @@ class Inventor {
 
   oneIn = (n: number): boolean => below(this.#rng, n) === 0;
   pick = <T>(items: readonly T[]): T => items[below(this.#rng, items.length)]!;
-  noise = (): Buffer => Buffer.from(Array.from({ length: below(this.#rng, 60) }, () => below(this.#rng, 256)));
+  noise = (): Buffer =>
+    Buffer.from(Array.from({ length: below(this.#rng, 60) }, () => below(this.#rng, 256)));
 
   request({ request }: Method, route: Route): Buffer {
     if (request === null || this.oneIn(20)) return this.noise();
     const bytes = this.#message(request, route);
     if (this.oneIn(25)) return bytes.subarray(0, below(this.#rng, bytes.length + 1));
-    if (this.oneIn(25) && bytes.length > 0) bytes[below(this.#rng, bytes.length)] = below(this.#rng, 256);
+    if (this.oneIn(25) && bytes.length > 0)
+      bytes[below(this.#rng, bytes.length)] = below(this.#rng, 256);
     return bytes;
   }
 
@@ -51,7 +82,15 @@ class Inventor {
       return this.#client.codec.encode(name, { ...route.context, replicaRead: this.oneIn(10) });
     const writer = protobuf.Writer.create();
     for (const field of fieldsOf(name)) {
-      const isRare = ['lacked', 'hint', 'string', 'KeyError', 'RequestHeader', 'KeyspaceScope', 'ForUpdateTSConstraint'].includes(field.kind);
+      const isRare = [
+        'lacked',
+        'hint',
+        'string',
+        'KeyError',
+        'RequestHeader',
+        'KeyspaceScope',
+        'ForUpdateTSConstraint',
+      ].includes(field.kind);
       if (isRare ? !this.oneIn(25) : this.oneIn(25)) continue;
       for (let n = field.isList ? this.pick([1, 1, 1, 2, 3]) : 1; n > 0; n--) {
         writer.uint32((field.number << 3) | field.wireType);
@@ -81,7 +120,10 @@ class Inventor {
 /** Bytes that are not even HTTP/2. */
 function babble(address: string, bytes: Buffer): void {
   const [host = '', port] = address.split(':');
-  connect(Number(port), host).on('error', () => undefined).resume().end(bytes);
+  connect(Number(port), host)
+    .on('error', () => undefined)
+    .resume()
+    .end(bytes);
 }
 
 export interface Fuzzed {
@@ -98,7 +140,8 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   const invent = new Inventor(seed, client);
   const [ofStores, ofPd] = [targetsOf(STORE_SERVICES), targetsOf(PD_SERVICES)];
   const problems: string[] = [];
-  const note = (error: Error): void => void (/bug in Loom/.test(error.message) && problems.push(error.message));
+  const note = (error: Error): void =>
+    void (/bug in Loom/.test(error.message) && problems.push(error.message));
   const { pd } = playground.status();
   const send = async (route: Route): Promise<unknown> => {
     const isForPd = invent.oneIn(6);
@@ -106,10 +149,19 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
     const address = isForPd ? pd : route.address;
     const bytes = invent.request(called, route);
     if (invent.oneIn(100)) return babble(address, bytes);
-    if (called.batch === undefined || !invent.oneIn(4)) return client.bytes(address, path, bytes, PATIENCE_MS);
+    if (called.batch === undefined || !invent.oneIn(4))
+      return client.bytes(address, path, bytes, PATIENCE_MS);
     const requests = [invent.oneIn(20) ? bytes : asOnlyField(called.batch, bytes)];
-    const batch = client.codec.encode('tikvpb.BatchCommandsRequest', { requests, requestIds: [1n] });
-    return client.bytes(address, '/tikvpb.Tikv/BatchCommands', invent.oneIn(20) ? bytes : batch, PATIENCE_MS);
+    const batch = client.codec.encode('tikvpb.BatchCommandsRequest', {
+      requests,
+      requestIds: [1n],
+    });
+    return client.bytes(
+      address,
+      '/tikvpb.Tikv/BatchCommands',
+      invent.oneIn(20) ? bytes : batch,
+      PATIENCE_MS,
+    );
   };
   for (let sent = 0; sent < requests; sent += WAVE) {
     invent.timestamps = [...invent.timestamps.slice(-3), await client.timestamp()];

@@ -28,7 +28,12 @@ export interface TestPlayground {
 const STEADY = { 'schedule.leader-schedule-limit': 0, 'schedule.hot-region-schedule-limit': 0 };
 
 export async function testPlayground(
-  options: { settings?: SettingChanges; gcLifeTime?: Micros; historySize?: number; seed?: number } = {},
+  options: {
+    settings?: SettingChanges;
+    gcLifeTime?: Micros;
+    historySize?: number;
+    seed?: number;
+  } = {},
 ): Promise<TestPlayground> {
   const { settings, ...rest } = options;
   const said: string[] = [];
@@ -41,7 +46,11 @@ export async function testPlayground(
   };
   const started = await Playground.start({
     ...{ seed: 1, host: '127.0.0.1', port: 0, gcLifeTime: 600_000_000, ...rest },
-    cluster: { stores: 3, clients: 2, settings: { ...PLAYGROUND_SETTINGS, ...STEADY, ...settings } },
+    cluster: {
+      stores: 3,
+      clients: 2,
+      settings: { ...PLAYGROUND_SETTINGS, ...STEADY, ...settings },
+    },
     say: (text) => said.push(text),
     onRecords: (records) => judged.take(records),
     onHistoryEnd,

@@ -1,0 +1,16 @@
+// The playground's calls, from the tables that serve them.
+
+import { PD_SERVICES, STORE_SERVICES } from '../playground/services.ts';
+import { code, codes, table, type Parts } from './markup.ts';
+
+export const playgroundParts = (): Parts => ({
+  calls: table(
+    ['Port', 'Service', 'Calls that work'],
+    Object.entries({ PD: PD_SERVICES, Store: STORE_SERVICES }).flatMap(([port, services]) =>
+      Object.entries(services).map(([service, methods]) => {
+        const working = Object.keys(methods).filter((rpc) => methods[rpc]?.request !== null);
+        return [port, code(service), codes(working.toSorted())];
+      }),
+    ),
+  ),
+});
