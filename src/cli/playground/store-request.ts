@@ -26,8 +26,8 @@ export function boundOf(bound: Bytes): Bytes {
   throw tooLarge(bound);
 }
 
+/** The empty key is a key too. The Java client writes it while it warms up. */
 export function keyOf(key: Bytes): Bytes {
-  if (key === '') throw new Refusal('A key must have at least one byte.');
   if (key.length > KEY_BYTES_MAX) throw tooLarge(key);
   return key;
 }

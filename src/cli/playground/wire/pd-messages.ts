@@ -49,8 +49,8 @@ export const PD_MESSAGES = {
   UpdateGCSafePointRequest: { ...asked, safePoint: '2 ts' },
   UpdateGCSafePointResponse: { ...answered, newSafePoint: '2 ts' },
   KeyspaceScope: { keyspaceId: '1 uint' },
-  // There are no barriers to include or exclude.
-  GetGCStateRequest: { ...asked, keyspaceScope, excludeGcBarriers: '3 hint', includeGlobalGcBarriers: '4 hint' },
+  // There are no barriers to exclude.
+  GetGCStateRequest: { ...asked, keyspaceScope, excludeGcBarriers: '3 hint' },
   GetGCStateResponse: { ...answered, gcState: '2 GCState' },
   GCState: { keyspaceScope: '1 KeyspaceScope', txnSafePoint: '3 ts', gcSafePoint: '4 ts' },
   AdvanceTxnSafePointRequest: { ...asked, keyspaceScope, target: '3 ts' },

@@ -1,0 +1,26 @@
+// What `loom playground` says when it cannot start.
+
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
+import { expect, test } from 'vitest';
+import { runPlayground } from './playground.ts';
+
+test.each([
+  ['--port 70000', '--port must be at most 65535'],
+  ['--pds 2', 'PD has 1, 3 or 5 members'],
+  ['--stores 0', 'A cluster starts with 1 to 7 stores'],
+  ['--set no.such=1', 'There is no setting no.such'],
+  ['--gc-life-time soon', 'such as 30s or 10m'],
+  ['--save no/such/folder.json', 'Cannot write no/such/folder.json'],
+])('%s is refused', async (options, words) => {
+  await expect(runPlayground(['--port', '0', ...options.split(' ')])).rejects.toThrow(words);
+});
+
+test('a port that is taken is named, with a remedy', async () => {
+  const taken = createServer().listen(0, '127.0.0.1');
+  await once(taken, 'listening');
+  const { port } = taken.address() as AddressInfo;
+  await expect(runPlayground(['--port', `${port}`]).finally(() => taken.close())).rejects.toThrow(
+    new RegExp(`Port ${port} is in use.*--port 0`),
+  );
+});
