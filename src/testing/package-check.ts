@@ -11,7 +11,7 @@ import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { examplesOf, type Example } from './manual.ts';
-import { exampleFile, MANUAL_ADDRESS, withPlayground } from './playground/spawned.ts';
+import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-package-'));
 const inFolder = (...path: string[]): string => join(folder, ...path);

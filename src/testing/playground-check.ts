@@ -10,7 +10,7 @@ import { promisify } from 'node:util';
 import { root } from '../scripts/house.mjs';
 import { check, reportChecks } from './checks.ts';
 import { compareFields, readProtos } from './playground/field-numbers.ts';
-import { exampleFile, MANUAL_ADDRESS, withPlayground } from './playground/spawned.ts';
+import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
 /** What the main branch of client-go uses. The release in the manual has an older one, which lacks some calls. */
 const KVPROTO = 'github.com/pingcap/kvproto@v0.0.0-20260724054804-059694ae4472';

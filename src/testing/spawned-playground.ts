@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
-import { must } from '../../base/assert.ts';
-import { examplesOf } from '../manual.ts';
+import { must } from '../base/assert.ts';
+import { examplesOf } from './manual.ts';
 
 /** A file of the playground's page in the manual. */
 export const exampleFile = (name: string): string =>
