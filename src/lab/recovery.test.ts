@@ -81,6 +81,9 @@ test('store:U9 the named writes are lost and no others, across a split that the 
     '5',
   ]);
   expect(Object.keys(lab.world.regions)).toEqual(['1', '1001']);
+  expect(await said('why kim')).toMatch(
+    /recovery lost entry[^]*You asked PD to give up S2 and S3[^]*You destroyed S2/,
+  );
   await run('split g; wait 2s');
   expect(problems()).toEqual([]);
   expect(await withSaves(lab.conductor.recording(), 1, { every: 1_000_000 })).toBe(lab.hash());

@@ -75,6 +75,7 @@ import './lessons/teach/handouts.css';
 import './lessons/teach/editor.css';
 import './lessons/homework/homework.css';
 import './lessons/gradebook/gradebook.css';
+import './views/recovery/recovery.css';
 import './views/what-if/history-bands.css';
 import './views/what-if/what-if.css';
 import './views/program/program.css';

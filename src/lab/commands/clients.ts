@@ -21,6 +21,7 @@ import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { printDuration } from '../syntax/print-duration.ts';
 import { does, type Action, type Verb, looks, key } from '../verbs/verb.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
+import { asks, BATCH_VERBS } from './batch-verbs.ts';
 import { describe, entry, type Table } from './table.ts';
 
 const txnName = v.pipe(
@@ -179,12 +180,6 @@ export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>>
 const SCAN_LIMIT = 100;
 export const SCAN_LIMIT_MAX = 10_000;
 
-/** What a client is asked for. */
-const asks =
-  (request: (args: Args) => ClientRequest): Verb['read'] =>
-  (args, client) =>
-    does({ type: 'request', client, request: request(args) });
-
 /** Null if the line names no read path. */
 function readPath(args: Args): ReadPath | null {
   const path = args.option('path', { type: 'words', words: ['lease', 'read-index', 'replica'] });
@@ -259,38 +254,7 @@ export const DATA_VERBS: readonly Verb[] = [
       };
     }),
   },
-  {
-    usage: 'batch-put KEY VALUE [KEY VALUE]…',
-    what: 'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
-    example: 'batch-put ann 43 bob 7',
-    read: asks((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
-  },
-  {
-    usage: 'batch-get KEY…',
-    what: 'Reads several raw keys, with one request per Region.',
-    example: 'batch-get ann bob',
-    read: asks((args) => ({ type: 'batch-get', keys: args.keys() })),
-  },
-  {
-    usage: 'batch-delete KEY…',
-    what: 'Deletes several raw keys, with one request per Region.',
-    example: 'batch-delete ann bob',
-    read: asks((args) => ({ type: 'batch-delete', keys: args.keys() })),
-  },
-  {
-    usage: 'delete-range FROM TO [--txn]',
-    what: "Deletes the raw keys from one key up to another, which is not included. '' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, whoever still reads them.",
-    example: 'delete-range a m',
-    read: asks((args) => {
-      const space = args.flag('txn') && { space: 'txn' as const };
-      const from = args.key('the first key').bytes;
-      const place = args.place();
-      const to = args.key('the key at which to stop').bytes;
-      if (to !== '' && to <= from)
-        throw new LineProblem('The range is empty. Name the smaller key first.', place);
-      return { type: 'delete-range', from, to, ...space };
-    }),
-  },
+  ...BATCH_VERBS,
   {
     usage: 'cas KEY OLD|--absent NEW',
     what: 'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
@@ -440,19 +404,6 @@ function waitOf(token: Token): number {
     `\`${token.text}\` is not a time to wait. Use 1ms to 60m, such as 200ms, or --nowait.`,
     token,
   );
-}
-
-function pairsOf(args: Args): [Bytes, Bytes][] {
-  const pairs: [Bytes, Bytes][] = [];
-  do {
-    if (pairs.length === KEYS_MAX)
-      throw new LineProblem(
-        `A line can have at most ${KEYS_MAX} keys. Send the rest in another batch.`,
-        args.place(),
-      );
-    pairs.push([key(args), args.bytes('a value')]);
-  } while (!args.done);
-  return pairs;
 }
 
 function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {

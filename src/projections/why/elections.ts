@@ -7,6 +7,7 @@ import { storeOfPeer } from '../facts/region.ts';
 import { hasManyRegions } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames } from '../state/format.ts';
 import { chance, fact, type Cause } from './cause.ts';
+import { forcedLeadership } from './recovery.ts';
 import { noMajority, regionAt, type Member } from './majority.ts';
 import {
   clockTroubles,
@@ -46,6 +47,13 @@ const electionTimeout = ({ world: { settings } }: Asked): Micros =>
 export function election(asked: Asked, won: Won): Cause {
   const member = memberOf(won);
   const { region, term } = won.event;
+  const forced = last(
+    asked,
+    'raftstore/leader-forced',
+    won,
+    ({ id, event }) => id.node === member.store && event.region === region,
+  );
+  if (forced?.at === won.at) return forcedLeadership(asked, forced);
   const asking = last(asked, 'raft/became-candidate', won, isOf(member));
   const known = regionAt(asked, member, won.at);
   const voters = during(

@@ -30,6 +30,7 @@ import {
 } from './obstacles.ts';
 import { operation, refusal } from './operations.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
+import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import type { Asked, RecordOf } from './reason.ts';
 import { operator, unheardByPd, whyOrdered, whySplit } from './scheduling.ts';
@@ -54,7 +55,10 @@ const as = <T extends JournalRecord['event']['type']>(
 ): RecordOf<T> => record as RecordOf<T>;
 
 export const event = (asked: Asked, record: JournalRecord): Cause[] =>
-  whyMergeStep(asked, record) ?? whyOfPdGroup(asked, record) ?? otherEvent(asked, record);
+  whyMergeStep(asked, record) ??
+  whyRecoveryStep(asked, record) ??
+  whyOfPdGroup(asked, record) ??
+  otherEvent(asked, record);
 
 function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
   const { event: what, at, id } = record;

@@ -26,6 +26,7 @@ import { pdInaction } from './pd-inaction.ts';
 import { whyEntry, whyStore, whyVote } from './raft-answers.ts';
 import { plainly, reason, type Asked, type Reason } from './reason.ts';
 import { requestOf } from './requests.ts';
+import { whyLost } from './recovery.ts';
 import { last, latest, withId } from './search.ts';
 import { whyLocked } from './transactions.ts';
 import { answerReason, writtenReasons } from './written-rules.ts';
@@ -201,6 +202,8 @@ function voteCauses(asked: Asked, { store, region }: { store: NodeId; region: Re
 }
 
 function keyCauses(asked: Asked, key: Bytes): Cause[] {
+  const lost = whyLost(asked, key);
+  if (lost.length > 0) return lost;
   const { world } = asked;
   const store = storeOfKey(world, key);
   const lock = store === null ? null : versionsOn(world.transactions, store, key)?.lock;

@@ -101,6 +101,7 @@ export function recoveryText({ recovery: { run } }: World): string {
       planActions(plan).map((action) => `  ${nodeName(storeNode(plan.store))} ${action}.`),
     ),
   ]);
-  const forgotten = 'PD started anew and has forgotten this recovery. Give the command again.';
+  const forgotten =
+    'PD restarted or changed its leader, and has forgotten this recovery. Give the command again.';
   return [...lines, ...(run.isForgotten ? [forgotten] : [])].join('\n');
 }

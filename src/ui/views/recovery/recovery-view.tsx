@@ -28,7 +28,6 @@ import { actAll } from '../../session/tools.ts';
 import { select, setViewer, type ViewerState } from '../../session/viewer-store.ts';
 import { recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
-import './recovery.css';
 
 type Request = NonNullable<ViewerState['recovery']>;
 
