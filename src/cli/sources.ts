@@ -42,7 +42,7 @@ function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
       if (stats.isDirectory()) return inFolder(file, `${path}/`, seen);
       return [{ path, size: stats.size, read: stats.isFile() ? () => readFileSync(file) : fail }];
     } catch (error) {
-      return [{ path, size: 0, read: () => Promise.reject(error as Error) }];
+      return [{ path, size: 0, read: () => Promise.reject(error) }];
     }
   });
 }

@@ -231,7 +231,7 @@ test('survivors that edit their own lists disagree, and the consistency check se
     const agree = all('raftstore/hash-verified').map(
       ({ event }) => event.hash === event.leaderHash,
     );
-    expect([agree.toSorted(), problems()]).toEqual(
+    expect([agree.toSorted((a, b) => Number(a) - Number(b)), problems()]).toEqual(
       broken.length === 0
         ? [[true, true], []]
         : [

@@ -19,7 +19,7 @@ import {
 } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { printDuration } from '../syntax/print-duration.ts';
-import { does, type Action, type Verb, looks, key } from '../verbs/verb.ts';
+import { does, type Verb, looks, key } from '../verbs/verb.ts';
 import { bytes, count, listOf, node, oneOf, store, time, whole } from './atoms.ts';
 import { asks, BATCH_VERBS } from './batch-verbs.ts';
 import { describe, entry, type Table } from './table.ts';
@@ -415,36 +415,4 @@ function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
   else if (!args.done) to = args.optionalKey('the last key').bytes;
   if (limit === null && args.has('limit')) limit = args.count('a limit', SCAN_LIMIT_MAX);
   return { from, to, limit: limit ?? SCAN_LIMIT };
-}
-
-/** The default rate, in operations per second. */
-const RATE = 10;
-const KINDS = ['uniform', 'hot', 'append', 'bank', 'stop'] as const;
-
-export const LOAD_VERBS: readonly Verb[] = [
-  {
-    usage: 'load uniform|hot|append [RATE/s] [for DURATION] | load stop',
-    what: 'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key.',
-    example: 'load uniform 10/s for 5s',
-    read: readLoad,
-  },
-];
-
-function readLoad(args: Args, client: NodeId): Action {
-  const place = args.place();
-  const kind = args.oneOf(KINDS, 'a load');
-  if (kind === 'stop') return does({ type: 'load-stop', client });
-  if (kind === 'bank')
-    throw new LineProblem('There is no load bank yet. Use one of: uniform, hot, append.', place);
-  const rate = args.isWord('for') || args.done ? RATE : rateOf(args);
-  const duration = args.has('for') ? args.duration() : null;
-  return does({ type: 'load', client, load: { kind, rate, duration } });
-}
-
-function rateOf(args: Args): number {
-  const read = (text: string) => {
-    const value = Number(/^(\d{1,4})(\/s)?$/.exec(text)?.[1] ?? NaN);
-    return value >= 1 && value <= RATE_MAX ? value : null;
-  };
-  return args.value({ type: 'free', what: 'a rate' }, read, `a rate. Use 1/s to ${RATE_MAX}/s.`);
 }

@@ -3,7 +3,8 @@
 import { closestWord } from '../../base/closest-word.ts';
 import { leaderOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
-import { LOAD_VERBS, DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
+import { DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
+import { LOAD_VERBS } from '../commands/load-verbs.ts';
 import { MESSAGE_VERBS, NETWORK_VERBS } from '../commands/network.ts';
 import { NODE_VERBS } from '../commands/nodes.ts';
 import { OUTSIDE } from '../commands/outside.ts';

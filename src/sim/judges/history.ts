@@ -10,7 +10,7 @@ import { noteApplied, noteLoss, type AppliedOrder, type Loss } from './losses.ts
 import type { RecordOf } from './record-of.ts';
 import { operationOf, resultOf } from './outside-history.ts';
 
-export type { HistoryEntry, Status } from './history-entry.ts';
+export type { HistoryEntry } from './history-entry.ts';
 
 interface Open {
   readonly timed: Pick<Timed, 'op' | 'client' | 'call' | 'calledAt'>;

@@ -31,8 +31,6 @@ export interface OfficeState {
   early: readonly EarlyCall[];
 }
 
-export type SavedOffice = ReturnType<Office['save']>;
-
 export class Office {
   readonly driver: PlacementDriver;
   readonly #out: PdSink;

@@ -56,7 +56,7 @@ async function under(entry: FileSystemEntry): Promise<Source[]> {
     if (inside.length === 0) return [{ path: `${path}/`, text: '' }];
     return (await Promise.all(inside.map(under))).flat();
   } catch (error) {
-    return [{ path, size: 0, read: () => Promise.reject(error as Error) }];
+    return [{ path, size: 0, read: () => Promise.reject(error) }];
   }
 }
 
