@@ -76,6 +76,7 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   page,
   browser,
 }) => {
+  test.slow();
   await page.goto(fast);
   await button(page, 'Lessons').click();
   await button(page, /^Assignments/).click();

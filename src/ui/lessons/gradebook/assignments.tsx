@@ -229,7 +229,7 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
         <textarea
           className="input"
           readOnly
-          rows={2}
+          rows={3}
           value={made.ok ? address : made.reason}
           onFocus={({ target }) => target.select()}
         />
