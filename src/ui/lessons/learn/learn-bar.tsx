@@ -42,7 +42,7 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
         )}
       </div>
       <div className="learn-title ellipsis">
-        {group !== undefined && <span>{group} · </span>}
+        {group !== undefined && !phone && <span>{group} · </span>}
         {title !== undefined && <strong>{title}</strong>}
       </div>
       <div className="top-right">
