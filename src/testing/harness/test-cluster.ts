@@ -121,7 +121,7 @@ export class TestCluster {
   }
 
   async writeRule(rule: string, text: string): Promise<void> {
-    await this.#give({ type: 'write-rule', rule, text });
+    await this.give({ type: 'write-rule', rule, text });
   }
 
   async restart(...nodes: NodeId[]): Promise<void> {
