@@ -120,7 +120,9 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await button(page, /unsafe$/).click();
   await expect(page.getByRole('dialog')).toContainText('index >= myIndex');
   await page.keyboard.press('Escape');
+  await expect(button(page, /unsafe$/)).toBeFocused();
   await page.keyboard.press('ArrowRight');
+  await expect(button(page, /0 of 1 right$/)).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toContainText(
     'The right answer: Write to disk before you answer',
