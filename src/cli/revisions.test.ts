@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CHALLENGES } from '../lessons/catalogue.ts';
+import { ALL_CHALLENGES } from '../lessons/catalogue.ts';
 import { revisionOf } from '../scenes/challenge-revision.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';
 
@@ -17,7 +17,7 @@ const RELEASED = {
 };
 
 test('every released revision of a challenge is still there to grade by', () => {
-  const known = CHALLENGES.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
+  const known = ALL_CHALLENGES.filter(({ challenge }) => challenge !== undefined).map(({ id }) => [
     id,
     [...retiredOf(id), sceneNamed(id)].map(revisionOf),
   ]);

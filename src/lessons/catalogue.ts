@@ -54,6 +54,7 @@ import { newLeaderRead } from './scenes/new-leader-read.ts';
 import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
 import { losePdLeader } from './scenes/lose-pd-leader.ts';
+import { OPERATIONS } from './operations/all.ts';
 import { STORIES } from './stories/all.ts';
 
 export interface Group {
@@ -129,7 +130,7 @@ export const TRACKS: readonly Track[] = [
   {
     title: 'Operations',
     about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
-    scenes: [losePdLeader],
+    scenes: [...OPERATIONS, losePdLeader],
   },
   {
     title: 'True stories',
@@ -143,6 +144,9 @@ export const SCRIPTED: readonly SceneSource[] = [
   ...SCENES,
   ...TRACKS.flatMap(({ scenes }) => scenes),
 ];
+
+/** Every scene that a referee can grade, or that is listed as a challenge. */
+export const ALL_CHALLENGES: readonly SceneSource[] = [...CHALLENGES, ...OPERATIONS];
 
 /** Everything that can be opened by its name. */
 export const BUILT_IN: readonly SceneSource[] = [...SCRIPTED, ...CHALLENGES];

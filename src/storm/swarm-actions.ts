@@ -16,6 +16,7 @@ import type { PdCommand, RegionTarget } from '../tikv/pd/command.ts';
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import type { PlacementRule, RuleRole } from '../tikv/pd/placement-rules.ts';
 import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../tikv/pd/schedulers.ts';
+import { EVICT_SLOW_STORE } from '../tikv/pd/slow-store.ts';
 import { HELD_CALLS } from './bank-storm.ts';
 import type { FaultKind, Profile } from './storm-profiles.ts';
 import { usualLink } from './storm-run.ts';
@@ -126,6 +127,7 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
       luck(rng, 800_000) ? store : somePd({ world, rng }),
       luck(rng, 300_000) ? { type: 'stuck' } : { type: 'slow', by: between(rng, 1, 40) * 50_000 },
     ),
+  'slow-stores': evictedStore,
   'full-disks': ({ rng, store }) => disk(store, { type: pick(rng, ['almost-full', 'full']) }),
   'clock-drift': ({ world, rng, store: node }) => {
     const offset = world.nodes[node]?.clock.offset ?? 0;
@@ -255,6 +257,13 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
   [{ type: 'disk', node, fault: { type: 'none' } }],
 ];
 
+/** A disk is slow or hung for long enough that PD evicts its store. */
+function evictedStore({ rng, store }: Scene): Blow {
+  const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
+  const [begin, end = []] = disk(store, luck(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 });
+  return [[...watch, ...begin], end, 12_000_000];
+}
+
 /** A clock that is set back stops for that long, so it goes back only a little. Leases depend on the stores' clocks. */
 function jump({ world, rng, has, store, client }: Scene): Blow {
   const member = somePd({ world, rng });
@@ -315,11 +324,14 @@ function operator(scene: Scene): PdCommand {
   }
 }
 
+/** A longer list would change what the pinned seeds pick. */
+const PAUSED = SCHEDULER_NAMES.slice(0, 5);
+
 function scheduler({ world, rng, store: node }: Scene): Blow {
   const store = world.nodes[node]?.number ?? 0;
   if (luck(rng, 200_000)) {
     const duration = between(rng, 1, 5) * 1_000_000;
-    return pd({ type: 'pause-scheduler', name: pick(rng, SCHEDULER_NAMES), duration });
+    return pd({ type: 'pause-scheduler', name: pick(rng, PAUSED), duration });
   }
   if (luck(rng, 200_000))
     return pd({ type: 'store-limit', store, limit: null, rate: pick(rng, [null, 1, 15]) });

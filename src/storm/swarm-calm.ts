@@ -8,6 +8,7 @@ import type { World } from '../projections/state/world.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import { isForStores, schedulerNamed } from '../tikv/pd/schedulers.ts';
+import { EVICT_SLOW_STORE } from '../tikv/pd/slow-store.ts';
 import { canPlace, servingStores, stalledOperators, unfinished } from './progress.ts';
 import type { Breach, Storm } from './storm-run.ts';
 import { joining } from './swarm-actions.ts';
@@ -52,7 +53,7 @@ export async function makeProgressPossible(
     await ask({ type: 'store-limit', store: null, limit: null, rate: null });
   for (const { name } of [...world.pd.schedulers]) {
     const known = schedulerNamed(name);
-    if (known !== null && isForStores(known))
+    if (known !== null && (isForStores(known) || known === EVICT_SLOW_STORE))
       await ask({ type: 'remove-scheduler', name, store: null });
   }
 }

@@ -61,6 +61,7 @@ const ACTIONS = {
   'late-pd': { in: [P] },
   'slow-disks': { in: [R] },
   'full-disks': { in: [] },
+  'slow-stores': { in: [], percent: 20, late: true },
   'clock-drift': { in: [] },
   'clock-jumps': { in: [G] },
   campaigns: { in: [R, P] },

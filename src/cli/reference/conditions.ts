@@ -37,6 +37,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       'term commit applied lastIndex': 'the highest of each among its replicas',
       candidates: 'the stores that are campaigning',
       stores: 'the stores that have a replica',
+      voters: 'the stores whose replicas are voters, whether they run or not',
       keys: 'how many raw keys it holds',
       'version confVer': 'its epoch. Splits raise the first, membership changes the second',
     },

@@ -56,7 +56,8 @@ const lessonTable = ({ lessons, more }: Group): string =>
   );
 
 /** The answers, as rules. A lesson without a question shows its last headline or sentence. */
-function rulesOf({ script }: SceneSource): string[] {
+function rulesOf({ script, challenge }: SceneSource): string[] {
+  if (challenge !== undefined) return [`Challenge: ${inLanguage(challenge.task)}`];
   const rules = script.flatMap(({ ask }) =>
     ask?.rule === undefined ? [] : [inLanguage(ask.rule)],
   );

@@ -111,9 +111,10 @@ export const schedulersJson = (world: World, onlyPaused: boolean): string =>
       .map(({ name }) => name),
   );
 
-/** The stores that evict-leader or grant-leader run for, with the keys that they are about: all. */
+/** The stores that evict-leader or grant-leader run for, with the keys that they are about: all. Or the slow store. */
 export function schedulerConfigJson({ pd }: World, name: SchedulerName): string {
   const stores = pd.schedulers.find((each) => each.name === name)?.stores ?? [];
+  if (name === 'evict-slow-store-scheduler') return print({ 'evict-stores': stores });
   const everything = [{ 'start-key': '', 'end-key': '' }];
   return print({ 'store-id-ranges': Object.fromEntries(stores.map((id) => [id, everything])) });
 }

@@ -74,6 +74,7 @@ function storeJson({ pd }: World, id: StoreId) {
       leader_count: leaders,
       region_count: regions,
       ...(stats && {
+        ...(stats.slowScore !== undefined && { slow_score: stats.slowScore }),
         sending_snap_count: stats.sendingSnapCount,
         receiving_snap_count: stats.receivingSnapCount,
       }),

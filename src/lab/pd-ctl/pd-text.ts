@@ -49,7 +49,8 @@ function storeLine({ pd }: World, id: StoreId): string {
     stats === undefined
       ? ''
       : `, ${plural(regions, 'Region')}, ${plural(leaders, 'leader')}, ${plural(stats.usedBytes, 'byte')}`;
-  return `s${id} ${store.state}${load}${labels}${why}`;
+  const slow = stats?.slowScore === undefined ? '' : `, slow score ${stats.slowScore}`;
+  return `s${id} ${store.state}${load}${slow}${labels}${why}`;
 }
 
 export const regionText = (world: World, id: RegionId): string =>

@@ -148,6 +148,8 @@ function schedulers(args: Args): Action {
 
 /** pd-ctl's way to give a running evict-leader-scheduler one more store. */
 function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action {
+  if (name === 'evict-slow-store-scheduler' && (args.done || args.has('show')))
+    return knows(schedulerConfigJson, name);
   if (!isForStores(name))
     throw new LineProblem(
       `${name} has no settings of its own. Its limits are settings of PD: config show schedule`,

@@ -79,7 +79,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['schedulers'],
     usage:
       'scheduler show [--status paused] | scheduler add|remove NAME [STORE] | scheduler pause NAME DURATION | scheduler resume NAME | scheduler config NAME [add-store|delete-store STORE]',
-    what: 'Shows PD’s schedulers, or starts, stops or pauses one: balance-leader, balance-region, balance-hot-region, evict-leader, grant-leader.',
+    what: 'Shows PD’s schedulers, or starts, stops or pauses one: balance-leader, balance-region, balance-hot-region, evict-leader, grant-leader, evict-slow-store.',
     example: 'scheduler add evict-leader s1',
     read: scheduler,
   },

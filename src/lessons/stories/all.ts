@@ -8,6 +8,7 @@ import { oracle } from './oracle.ts';
 import { returningVoter } from './returning-voter.ts';
 import { vanishedRegion } from './vanished-region.ts';
 import type { TrueStory } from './true-story.ts';
+import { twoLists } from './two-lists.ts';
 
 export const STORIES: readonly TrueStory[] = [
   forgottenPromise,
@@ -17,4 +18,5 @@ export const STORIES: readonly TrueStory[] = [
   returningVoter,
   vanishedRegion,
   oracle,
+  twoLists,
 ];

@@ -24,6 +24,12 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
     before,
     (command) => command.type === 'admin' && command.region === region,
   );
+  const slow = last(asked, 'pd/slow-leader-ordered', before, ({ event }) => event.regionId === region);
+  if (slow !== null && slow.n > Math.max(created?.n ?? -1, given?.n ?? -1)) {
+    const { store } = slow.event;
+    const sentence = `PD told ${nodeName(storeNode(store))} to hand over Region ${region}, because its disk is slow`;
+    return [fact(slow, sentence, () => whySlow(asked, store, slow))];
+  }
   return created !== null && created.n > (given?.n ?? -1)
     ? [operator(asked, created)]
     : commandCause(given);
@@ -59,6 +65,8 @@ function behindReason(
     case 'evict-leader':
     case 'grant-leader':
       return askedOfPd(asked, created, /add-scheduler/);
+    case 'slow-store':
+      return [...whySlow(asked, reason.store, created), ...askedOfPd(asked, created, /add-scheduler/)];
     case 'role':
     case 'rule-bounds':
     case 'location':
@@ -92,6 +100,15 @@ function behindReason(
     case 'learner':
       return whyOrdered(asked, created.event.operator.regionId, created);
   }
+}
+
+function whySlow(asked: Asked, store: StoreId, before: JournalRecord): Cause[] {
+  const found = last(asked, 'pd/slow-store-evicted', before, ({ event }) => event.store === store);
+  if (found === null) return [];
+  const node = storeNode(store);
+  const sentence = `${nodeName(node)} reported a slow score of 100, because its writes kept taking too long`;
+  const fault = () => lastCommand(asked, found, (given) => given.type === 'disk' && given.node === node);
+  return [fact(found, sentence, () => commandCause(fault()))];
 }
 
 /** Why PD got no heartbeats from a store. */

@@ -116,6 +116,7 @@ const REASONS: ByType<OperatorReason, string> = {
   'store-offline': ({ store: id }) => `${store(id)} is being emptied`,
   location: ({ from, to }) => `${store(to)} is farther from the other replicas than ${store(from)}`,
   'evict-leader': ({ store: id }) => `${store(id)} must not lead any Region`,
+  'slow-store': ({ store: id }) => `the disk of ${store(id)} is slow`,
   'grant-leader': ({ store: id }) => `${store(id)} must lead every Region that it holds`,
   role: ({ store: id, role }) => `a placement rule makes ${store(id)} a ${role}`,
   'rule-bounds': ({ groups }) => `the rules or labels of ${listed(groups)} begin or end there`,

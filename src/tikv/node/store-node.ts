@@ -31,6 +31,7 @@ import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 import { RegionWatch, type SavedWatch } from './region-watch.ts';
+import { SlowScore, type SavedSlowScore } from './slow-score.ts';
 import { StorePd, type SavedStorePd } from './store-pd.ts';
 
 const RETRY_TIMER = 'pd-retry';
@@ -60,6 +61,7 @@ interface Saved {
   readonly pd: SavedStorePd;
   readonly pdClient: SavedPdClient;
   readonly watch: SavedWatch;
+  readonly slowness?: SavedSlowScore;
   readonly disk: DiskImage;
   readonly usage: ReturnType<DiskUsage['save']>;
   readonly store: ReturnType<Store['save']>;
@@ -101,6 +103,7 @@ export class StoreNode implements Node {
   readonly #broken: { rules: readonly string[] };
   readonly #usage: DiskUsage;
   readonly #pdClient: PdClient;
+  readonly #slowness: SlowScore;
   #engines: Engines;
   #store: Store;
   #raw: RawCommands;
@@ -119,6 +122,7 @@ export class StoreNode implements Node {
     const onNewLeader = () => void (this.#progress.stage === 'running' && this.#pd.begin());
     const reach = { sink: this.#out, settings: options.settings, patience: () => PD_PATIENCE };
     this.#pdClient = new PdClient({ ...reach, onNewLeader }, state?.pdClient);
+    this.#slowness = new SlowScore(this.#out, state?.slowness);
     this.#engines = new Engines(this.#out, state?.disk ?? {});
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
     this.#usage = new DiskUsage(this.#storeId, usage);
@@ -159,8 +163,8 @@ export class StoreNode implements Node {
     const { settings } = this.#options;
     const [out, store, storeId] = [this.#out, this.#store, this.#storeId];
     const nextCall = () => this.#progress.nextCall++;
-    const [watch, client] = [this.#watch, this.#pdClient];
-    return new StorePd({ out, store, storeId, settings, watch, client, nextCall }, saved);
+    const parts = { watch: this.#watch, client: this.#pdClient, slowness: this.#slowness };
+    return new StorePd({ out, store, storeId, settings, nextCall, ...parts }, saved);
   }
 
   step(input: NodeInput): NodeOutput {
@@ -170,6 +174,7 @@ export class StoreNode implements Node {
     if (this.#store.hasNews) this.#follow();
     const output = this.#out.take();
     this.#watch.onOutput(output, this.#store);
+    this.#slowness.onWrites(output.writes);
     return output;
   }
 
@@ -386,6 +391,7 @@ export class StoreNode implements Node {
 
   #onPersisted(queue: DiskQueue, n: number): void {
     const { stage, write } = this.#progress;
+    this.#slowness.onPersisted(queue, n);
     if (queue === 'raft') this.#store.onRaftPersisted(n);
     else this.#store.onKvPersisted(n);
     if (stage === 'writing-region' && queue === 'kv' && n >= write) {
@@ -425,6 +431,7 @@ export class StoreNode implements Node {
       pd: this.#pd.save(),
       pdClient: this.#pdClient.save(),
       watch: this.#watch.save(),
+      slowness: this.#slowness.save(),
       disk: this.#engines.image(),
       usage: this.#usage.save(),
       store: this.#store.save(),

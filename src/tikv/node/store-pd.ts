@@ -5,7 +5,7 @@ import { standingOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
-import type { PdAnswer, PdCall, PdOrder } from '../pd/message.ts';
+import type { PdAnswer, PdCall, PdOrder, StoreStats } from '../pd/message.ts';
 import type { PdClient } from '../pd/pd-client.ts';
 import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
 import type { SplitAsk } from '../raftstore/peer-context.ts';
@@ -16,6 +16,7 @@ import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import { beatOf, isNews, reportOf, type Report } from './region-report.ts';
 import type { RegionWatch } from './region-watch.ts';
+import type { SlowScore } from './slow-score.ts';
 import { WANTING_MAX, type Wanting } from './pending-member-change.ts';
 
 const STORE_HEARTBEAT_TIMER = 'pd-store-heartbeat';
@@ -28,6 +29,7 @@ export interface StorePdOptions {
   readonly settings: Settings;
   readonly watch: RegionWatch;
   readonly client: PdClient;
+  readonly slowness: SlowScore;
   /** A fresh id for a call. */
   readonly nextCall: () => number;
 }
@@ -103,6 +105,7 @@ export class StorePd {
 
   /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
+    if (answer.type === 'store-heartbeat') this.#options.slowness.want(answer.inspect === true);
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
       this.#options.store.recovery.onOrder(answer.recovery);
       return true;
@@ -166,7 +169,7 @@ export class StorePd {
   onTimer(name: string): boolean {
     if (name === STORE_HEARTBEAT_TIMER) this.#heartbeatOfStore();
     else if (name === REGION_HEARTBEAT_TIMER) this.#heartbeatsOfRegions();
-    else return false;
+    else return this.#options.slowness.onTimer(name);
     return true;
   }
 
@@ -178,9 +181,12 @@ export class StorePd {
     out.timer(name, out.now + microsOf(settings[every]));
   }
 
+  #stats(): StoreStats {
+    return { ...this.#options.store.stats(), ...this.#options.slowness.stats };
+  }
+
   #heartbeatOfStore(): void {
-    const { store, storeId } = this.#options;
-    this.#ask({ type: 'store-heartbeat', store: storeId, stats: store.stats() });
+    this.#ask({ type: 'store-heartbeat', store: this.#options.storeId, stats: this.#stats() });
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
   }
 
@@ -189,7 +195,7 @@ export class StorePd {
     const { store, storeId } = this.#options;
     const report = store.recovery.advance();
     if (report !== null)
-      this.#ask({ type: 'store-heartbeat', store: storeId, stats: store.stats(), report });
+      this.#ask({ type: 'store-heartbeat', store: storeId, stats: this.#stats(), report });
   }
 
   #heartbeatsOfRegions(): void {

@@ -8,6 +8,7 @@ import { givesLeaders, givesPeers, takesLeaders, takesPeers } from './placement.
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
 import type { KnownStore } from './stores.ts';
+import { EVICT_SLOW_STORE } from './slow-store.ts';
 import type { ClusterView } from './view.ts';
 
 /** Stores whose leaders differ by no more than this are even. (PD: twice 5) */
@@ -162,7 +163,7 @@ function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
  * Moves the leaders away from stores that must not lead any Region, one at a time: to any follower that is well, as the
  * leader likes. (PD: schedulers/evict_leader.go)
  */
-export function evictLeader(view: ClusterView, stores: readonly StoreId[]): Proposal | null {
+export function evictLeader(view: ClusterView, stores: readonly StoreId[], desc: string): Proposal | null {
   for (const from of stores) {
     const led = view.ledBy(from).filter((known) => view.isFree(known));
     const isSick = (known: KnownRegion) => Number(!view.isHealthy(known));
@@ -170,10 +171,10 @@ export function evictLeader(view: ClusterView, stores: readonly StoreId[]): Prop
       const [to, ...others] = leaderTargets(view, known, from);
       if (to === undefined) continue;
       const made = transferLeader(view, known, [to, ...others], {
-        desc: 'evict-leader-scheduler',
+        desc,
         kind: 'leader',
         priority: 'urgent',
-        reason: { type: 'evict-leader', store: from },
+        reason: { type: desc === EVICT_SLOW_STORE ? 'slow-store' : 'evict-leader', store: from },
       });
       if (made !== null) return made;
     }

@@ -173,6 +173,7 @@ export class RaftCluster {
     this.#hear(id, stats);
     if (!equalPlain(known.stats, stats))
       this.#parts.sink.emit({ type: 'pd/store-measured', store: id, stats });
+    if (this.coordinator.judgeSlowness()) this.#parts.write([this.#configRow()]);
     return null;
   }
 
@@ -210,6 +211,7 @@ export class RaftCluster {
     if (learned.type === 'stale') {
       const { verdict } = learned;
       sink.emit({ type: 'pd/heartbeat-refused', regionId: region.id, leader, term, verdict });
+      this.coordinator.onStaleLeader(beat);
       return `Region ${region.id} is known in a newer state`;
     }
     if (learned.type === 'new') {

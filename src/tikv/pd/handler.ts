@@ -104,6 +104,8 @@ function leadProblem(view: ClusterView, known: KnownRegion, { id, storeId }: Pee
     return `The replica on ${name} does not answer the leader.`;
   if (known.pending.some((peer) => peer.id === id))
     return `The replica on ${name} lacks a part of the log. Wait until it has caught up.`;
+  if (view.isSlow(storeId))
+    return `${name} must not lead: evict-slow-store-scheduler has found its disk slow. Wait until it has recovered.`;
   if (view.isEvicted(storeId))
     return `${name} must not lead: evict-leader-scheduler runs for it. Stop that first: scheduler remove evict-leader-scheduler ${name.toLowerCase()}`;
   return rulesLetLead(view, known, storeId)

@@ -33,6 +33,8 @@ export interface StoreStats {
   /** Snapshots that the store is sending, and installing, now. */
   readonly sendingSnapCount: number;
   readonly receivingSnapCount: number;
+  /** From 1 to 100. A store measures it only while PD asks for it. */
+  readonly slowScore?: number;
 }
 
 /** A peer of which its leader has not heard for so long. (pdpb.PeerStats) */
@@ -137,7 +139,8 @@ export type PdAnswer =
   | { readonly type: 'alloc-id'; readonly id: number }
   /** The last timestamp of the batch; the caller owns `count` up to and including it. */
   | { readonly type: 'tso'; readonly timestamp: number; readonly count: number }
-  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder }
+  /** `inspect`: PD wants the store's slow score. */
+  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder; readonly inspect?: true }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }
   | { readonly type: 'report-batch-split' }

@@ -104,7 +104,7 @@ export type OperatorReason =
       readonly fromScore: number;
       readonly toScore: number;
     }
-  | { readonly type: 'evict-leader' | 'grant-leader'; readonly store: StoreId }
+  | { readonly type: 'evict-leader' | 'grant-leader' | 'slow-store'; readonly store: StoreId }
   /** The source of a merge holds no more than this. */
   | { readonly type: 'small'; readonly keys: number; readonly size: number }
   /** A joint configuration that nobody has left. */
@@ -147,6 +147,6 @@ export interface SchedulerInfo {
   /** PD's name: `balance-leader-scheduler`. */
   readonly name: string;
   readonly pausedUntil: Micros | null;
-  /** For evict-leader-scheduler: the stores that must not lead any Region. */
+  /** For evict-leader-scheduler and evict-slow-store-scheduler: the stores that must not lead any Region. */
   readonly stores: readonly StoreId[];
 }

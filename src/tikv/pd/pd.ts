@@ -193,15 +193,8 @@ export class PlacementDriver {
         this.#sink.emit({ type: 'pd/split-reported', regions });
         return now({ type: call.type });
       }
-      case 'store-heartbeat': {
-        const reason = this.#cluster.onStoreHeartbeat(call.store, call.stats);
-        if (reason !== null) return refused(reason);
-        const recovery = this.#cluster.recovery.onHeartbeat(call.store, call.report);
-        // No store may act on a plan while a power loss could still bring the failed stores back.
-        return recovery === null
-          ? now({ type: call.type })
-          : { answer: { type: call.type, recovery }, write: this.#lastWrite };
-      }
+      case 'store-heartbeat':
+        return this.#storeHeartbeat(call);
       // PD has nothing to say to a heartbeat unless it wants something: then it sends an order.
       case 'region-heartbeat': {
         const reason = this.#cluster.onRegionHeartbeat(call);
@@ -216,6 +209,18 @@ export class PlacementDriver {
         this.#gc.report(from, call.startTs, this.#sink.now);
         return now(this.#gc.answer);
     }
+  }
+
+  #storeHeartbeat({ type, store, stats, report }: PdCall & { type: 'store-heartbeat' }): Done {
+    const reason = this.#cluster.onStoreHeartbeat(store, stats);
+    if (reason !== null) return refused(reason);
+    const { wantsSlowScores } = this.#cluster.coordinator.schedulers;
+    const answer = wantsSlowScores ? ({ type, inspect: true } as const) : { type };
+    const recovery = this.#cluster.recovery.onHeartbeat(store, report);
+    // No store may act on a plan while a power loss could still bring the failed stores back.
+    return recovery === null
+      ? now(answer)
+      : { answer: { ...answer, recovery }, write: this.#lastWrite };
   }
 
   #bootstrap(store: number, region: Region): Done {

@@ -7,6 +7,8 @@ import type { SchedulerCommand } from './command.ts';
 import { balanceHotRegion } from './hot-region.ts';
 import type { SchedulerInfo } from './operator-types.ts';
 import type { Proposal } from './proposal.ts';
+import { EVICT_SLOW_STORE, nextEviction, type Eviction } from './slow-store.ts';
+import type { KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 /** Between two looks, at least and at most. (PD: 10 ms to 5 s) */
@@ -19,6 +21,7 @@ export const SCHEDULER_NAMES = [
   'balance-hot-region-scheduler',
   'evict-leader-scheduler',
   'grant-leader-scheduler',
+  EVICT_SLOW_STORE,
 ] as const;
 export type SchedulerName = (typeof SCHEDULER_NAMES)[number];
 
@@ -31,7 +34,7 @@ export const isForStores = (name: SchedulerName): name is StoreScheduler =>
 /** Those that a PD begins with. */
 const DEFAULTS: readonly SchedulerName[] = SCHEDULER_NAMES.slice(0, 3);
 
-interface Scheduler {
+interface Scheduler extends Eviction {
   readonly name: SchedulerName;
   readonly pausedUntil: Micros | null;
   readonly stores: readonly StoreId[];
@@ -73,8 +76,28 @@ export class Schedulers {
     this.#list.find((each) => each.name === name);
 
   /** Does a scheduler run for this store? */
-  isFor(name: StoreScheduler, store: StoreId): boolean {
+  isFor(name: SchedulerName, store: StoreId): boolean {
     return this.#find(name)?.stores.includes(store) === true;
+  }
+
+  /** Whether a scheduler needs the stores' slow scores. */
+  get wantsSlowScores(): boolean {
+    return this.#find(EVICT_SLOW_STORE) !== undefined;
+  }
+
+  /** Lets evict-slow-store-scheduler look at the scores. Returns the store that it has evicted or released. */
+  judgeSlowness(
+    all: readonly KnownStore[],
+    now: Micros,
+  ): { readonly store: StoreId; readonly evicted: boolean } | null {
+    const before = this.#find(EVICT_SLOW_STORE);
+    if (before === undefined || before.pausedUntil !== null) return null;
+    const { name, pausedUntil, interval, nextAt } = before;
+    const after = { name, pausedUntil, interval, nextAt, ...nextEviction(before, all, now) };
+    this.#list = this.#list.map((each) => (each === before ? after : each));
+    const [[was], [is]] = [before.stores, after.stores];
+    const store = is ?? was;
+    return store === undefined || was === is ? null : { store, evicted: is !== undefined };
   }
 
   /** Carries it out, or says why not. */
@@ -149,13 +172,7 @@ export class Schedulers {
       const proposal = look(each, view());
       if (proposal !== null) add(proposal);
       const interval = proposal === null ? Math.min(each.interval * 2, INTERVAL_MAX) : INTERVAL_MIN;
-      return {
-        name: each.name,
-        stores: each.stores,
-        pausedUntil: null,
-        interval,
-        nextAt: now + interval,
-      };
+      return { ...each, pausedUntil: null, interval, nextAt: now + interval };
     });
     return changed;
   }
@@ -191,7 +208,8 @@ function look({ name, stores }: Scheduler, view: ClusterView): Proposal | null {
     case 'balance-hot-region-scheduler':
       return balanceHotRegion(view);
     case 'evict-leader-scheduler':
-      return evictLeader(view, stores);
+    case EVICT_SLOW_STORE:
+      return evictLeader(view, stores, name);
     case 'grant-leader-scheduler':
       return grantLeader(view, stores);
   }

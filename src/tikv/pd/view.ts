@@ -28,6 +28,7 @@ export interface ViewParts {
   readonly rng: Rng;
   readonly newPeerId: () => PeerId | null;
   readonly isEvicted: (store: StoreId) => boolean;
+  readonly isSlow: (store: StoreId) => boolean;
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly setbacks: Setbacks;
@@ -55,6 +56,8 @@ export class ClusterView {
   readonly newPeerId: () => PeerId | null;
   /** Its leaders have to go. */
   readonly isEvicted: (store: StoreId) => boolean;
+  /** Evicted because of its slow score. */
+  readonly isSlow: (store: StoreId) => boolean;
   /** It keeps what it leads. */
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
@@ -77,7 +80,8 @@ export class ClusterView {
     this.placement = parts.placement;
     this.rng = parts.rng;
     this.newPeerId = parts.newPeerId;
-    this.isEvicted = parts.isEvicted;
+    this.isEvicted = (store) => parts.isEvicted(store) || parts.isSlow(store);
+    this.isSlow = parts.isSlow;
     this.isGranted = parts.isGranted;
     this.limits = parts.limits;
     this.splitAt = parts.splitAt;

@@ -20,7 +20,8 @@ import './course.css';
 const LESSONS = COURSE.flatMap(({ lessons }) => lessons);
 
 /** A lesson counts once all its questions were answered, right or wrong; one that asks nothing, once it was seen. */
-function isDone(progress: Progress, { id, script }: SceneSource): boolean {
+function isDone(progress: Progress, { id, script, challenge }: SceneSource): boolean {
+  if (challenge !== undefined) return Object.hasOwn(progress.challenges, id);
   const { answered, done } = progressOf(progress, id);
   const asked = script.filter(({ ask }) => ask !== undefined);
   return asked.length === 0 ? done : asked.every((step) => answered.includes(step.id));

@@ -131,11 +131,13 @@ export function pdCard(world: World, now: Micros) {
       rejected: rejectionWords(operator),
     })),
     moreOperators: Math.max(0, operators.length - LISTED),
-    schedulers: pd.schedulers.map(({ name, pausedUntil }) =>
-      pausedUntil === null || pausedUntil <= now
-        ? name
-        : `${name}, paused for ${duration(pausedUntil - now)}`,
-    ),
+    schedulers: pd.schedulers.map(({ name, pausedUntil, stores }) => {
+      const what = stores.length === 0 ? name : `${name} for ${stores.map((id) => `S${id}`).join(', ')}`;
+      return pausedUntil === null || pausedUntil <= now
+        ? what
+        : `${what}, paused for ${duration(pausedUntil - now)}`;
+    }),
+    evictsSlow: pd.schedulers.some(({ name }) => name === 'evict-slow-store-scheduler'),
     timestamps: pd.given === 0 ? 'none issued yet' : `${commas(pd.given)} issued`,
     refused:
       pd.refused === null || now - pd.refused.at > REFUSAL_SHOWN

@@ -174,6 +174,12 @@ const Facts = ({ rows }: { rows: readonly (readonly [string, string])[] }) => (
 function PdPart() {
   const pd = useModel(pdCard);
   const stores = useModel(pdStores);
+  const { session } = useLive();
+  const toggleEviction = (): void => {
+    const type = pd.evictsSlow ? 'remove-scheduler' : 'add-scheduler';
+    const request: PdCommand = { type, name: 'evict-slow-store-scheduler', store: null };
+    void act(session, { type: 'pd', request });
+  };
   return (
     <section className="weave-part" aria-label="Placement driver">
       <h2 className="panel-heading">Placement driver</h2>
@@ -212,6 +218,9 @@ function PdPart() {
           </ul>
         </>
       )}
+      <Button look="small" onClick={toggleEviction}>
+        {pd.evictsSlow ? 'Stop evicting slow stores' : 'Evict slow stores'}
+      </Button>
       <p className="panel-empty">Timestamps: {pd.timestamps}.</p>
       {pd.refused !== null && <p className="panel-empty">{pd.refused}</p>}
     </section>

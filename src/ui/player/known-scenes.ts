@@ -4,7 +4,7 @@ import { useMemo, useState } from 'react';
 import type { Scene, SceneSource } from '../../lab/scene-format.ts';
 import { problemWords, readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { BUILT_IN, CHALLENGES, COURSE, SCENES, TRACKS } from '../../lessons/catalogue.ts';
+import { ALL_CHALLENGES, BUILT_IN, CHALLENGES, COURSE, SCENES, TRACKS } from '../../lessons/catalogue.ts';
 import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { useOwnScenes } from './own-scenes.ts';
 
@@ -28,7 +28,7 @@ const readAll = (sources: readonly SceneSource[]): Scene[] =>
 
 /** All challenges that runs may be graded by, earlier revisions first. */
 export const knownChallenges = (): Scene[] =>
-  [...readAll([...RETIRED, ...CHALLENGES]), ...useOwnScenes.getState().scenes].filter(
+  [...readAll([...RETIRED, ...ALL_CHALLENGES]), ...useOwnScenes.getState().scenes].filter(
     ({ challenge }) => challenge !== null,
   );
 

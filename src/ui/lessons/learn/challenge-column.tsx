@@ -5,8 +5,9 @@ import { revisionOf } from '../../../scenes/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../../scenes/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../../lab/scene-format.ts';
+import { sayText } from '../../../scenes/scene-words.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
-import { CHALLENGES } from '../../../lessons/catalogue.ts';
+import { ALL_CHALLENGES } from '../../../lessons/catalogue.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
@@ -22,6 +23,7 @@ import { useScene } from '../../session/scene-store.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from './close-tools.tsx';
+import { isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import './challenge.css';
@@ -66,6 +68,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
           <strong>Why it worked.</strong> {attempt.because}
         </p>
       )}
+      {!isOver && isOperated(challenge) && <Briefing scene={scene} />}
       <Goals
         goals={challenge.goals}
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
@@ -89,6 +92,12 @@ export function ChallengeColumn({ scene, challenge }: Props) {
       <CloseTools />
     </section>
   );
+}
+
+/** The last step's words, which the challenge would otherwise replace at once. */
+function Briefing({ scene }: { scene: Scene }) {
+  const bound = useScene(({ steps }) => steps.at(-1)?.bound);
+  return <p className="challenge-because">{sayText(scene.script.at(-1)?.say ?? '', bound ?? {})}</p>;
 }
 
 interface GoalsProps {
@@ -206,7 +215,7 @@ function Result({ scene, challenge }: Props) {
   const homework = useViewer((viewer) => viewer.homework);
   if (attempt === null) return null;
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
-  const next = CHALLENGES[CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
+  const next = ALL_CHALLENGES[ALL_CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
   return (
     <>
       <dl className="result">

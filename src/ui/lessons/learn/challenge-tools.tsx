@@ -21,6 +21,8 @@ import { pinsNow } from '../../session/use-view.ts';
 import { offerKillSteps } from '../../views/bank/kill-at.ts';
 import { moveWords, readAccounts, startTransfer } from '../../views/bank/move-money.ts';
 import { ChallengeLine } from './challenge-line.tsx';
+import { OperatorConsole } from './operator-console.tsx';
+import { isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 
 /** Tools that are pointed at a store or a link. */
@@ -77,6 +79,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   return (
     <div className="challenge-tools" role="toolbar" aria-label="What you may do">
       <ChallengeLine />
+      {isOperated(challenge) && <OperatorConsole allow={allow} />}
       <Button
         icon={playing ? 'pause' : 'play'}
         onClick={() => (playing ? session.stop() : session.play())}

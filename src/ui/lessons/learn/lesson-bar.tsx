@@ -29,7 +29,7 @@ export function LessonBar() {
         setViewer(table === null ? { courseOpen: true } : { teaching: table });
         void closeScene();
       }}
-      group={scene?.challenge ? 'Challenges' : group?.title}
+      group={group?.title ?? (scene?.challenge ? 'Challenges' : undefined)}
       title={scene?.title ?? ''}
       share={!homework}
     >

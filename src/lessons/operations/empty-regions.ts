@@ -1,0 +1,54 @@
+// A dropped table leaves empty Regions behind, and two settings keep PD from merging them.
+
+import { defineScene } from '../../lab/scene-format.ts';
+
+const ROWS = Array.from({ length: 12 }, (_, i) => `row${10 + i} 1`).join(' ');
+const CHECKER_ON = 'config set max-merge-region-keys 4';
+
+export const emptyRegions = defineScene({
+  format: 'loom/1',
+  id: 'empty-regions',
+  title: 'Thousands of empty Regions',
+  minutes: 4,
+  seed: 1,
+  cluster: {
+    stores: 3,
+    config: {
+      'coprocessor.region-split-keys': 1,
+      'coprocessor.region-max-keys': 1,
+      'coprocessor.batch-split-limit': 12,
+      'raftstore.hibernate-regions': true,
+      'schedule.leader-schedule-limit': 0,
+      'schedule.split-merge-interval': 3_600_000,
+    },
+  },
+  script: [
+    {
+      id: 'table',
+      do: [`batch-put ann 100 ${ROWS}`],
+      until: "regions().length == 13 && seen('pd/split-reported') && quiet()",
+      title: 'A large table has many Regions.',
+      say: 'Twelve Regions stand in for its thousands here. Each is a Raft group, and costs memory and heartbeats whether it holds data or not.',
+    },
+    {
+      id: 'briefing',
+      do: ['config set coprocessor.region-max-keys 24', 'delete-range row10 row99'],
+      until: 'op(2).ok',
+      say: 'The table was dropped minutes after its import, and its Regions are empty. PD should merge them, but does not. “config show schedule” lists its settings.',
+    },
+  ],
+  challenge: {
+    task: 'Have PD merge the empty Regions away.',
+    solved: 'The empty Regions are gone.',
+    because:
+      'The merge checker takes only Regions within max-merge-region-keys, and spares those that were split within split-merge-interval. In a real cluster, raise merge-schedule-limit too, and restore the interval afterward.',
+    goals: [{ text: 'At most two Regions are left', when: "seen('pd/operator-ended') && regions().length <= 2" }],
+    allow: ['config'],
+    hints: [
+      `With max-merge-region-keys at 0, nothing is merged. Run “${CHECKER_ON}”.`,
+      'PD also spares a Region for an hour after its split. Run “config set split-merge-interval 1s”.',
+    ],
+    solution: [[CHECKER_ON, 'config set split-merge-interval 1s']],
+    wrong: [[CHECKER_ON]],
+  },
+});

@@ -1,0 +1,43 @@
+// A store is lost with its disk, and PD has nowhere to rebuild its replicas.
+
+import { defineScene } from '../../lab/scene-format.ts';
+import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
+
+export const replaceStore = defineScene({
+  format: 'loom/1',
+  id: 'replace-store',
+  title: 'Replace a dead store',
+  minutes: 4,
+  seed: 1,
+  cluster: { stores: 3, config: SMALL_REGIONS },
+  script: [
+    {
+      ...THREE_REGIONS,
+      title: 'Three stores, three replicas.',
+      say: 'Every store holds every Region, and there is no spare store.',
+    },
+    {
+      id: 'briefing',
+      do: ['destroy s3'],
+      until: '200ms',
+      say: 'S3’s disk is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
+    },
+  ],
+  challenge: {
+    task: 'Replace S3.',
+    solved: 'Every Region has three replicas again.',
+    because:
+      'PD needs a store that has no replica of the Region yet. By itself it would wait for max-store-down-time, 30 minutes in a real cluster, and keep S3 on its list. “store delete” ends both.',
+    goals: [
+      { text: 'Every Region has three running voters', when: THREE_VOTERS, end: true },
+      { text: 'PD shows S3 as Tombstone', when: "store('s3').pd == 'Tombstone'" },
+    ],
+    allow: ['join', 'store'],
+    hints: [
+      'PD refuses to delete a store if fewer than three would be left.',
+      'Run “join s4”. When “store” shows it as Up, run “store delete s3”.',
+    ],
+    solution: [['join s4', "wait until {store('s4').pd == 'Up'}", 'store delete s3']],
+    wrong: [['store delete s3', 'join s4']],
+  },
+});

@@ -1,0 +1,43 @@
+// A store leaves the cluster: Offline while PD empties it, and only then Tombstone.
+
+import { defineScene } from '../../lab/scene-format.ts';
+import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
+
+export const scaleIn = defineScene({
+  format: 'loom/1',
+  id: 'scale-in',
+  title: 'Scale in',
+  minutes: 4,
+  seed: 1,
+  cluster: { stores: 4, config: SMALL_REGIONS },
+  script: [
+    {
+      ...THREE_REGIONS,
+      say: 'Four stores are one too many, and S3’s machine is needed elsewhere. “store delete” asks PD to empty a store, and “store” shows how far it is.',
+    },
+  ],
+  challenge: {
+    task: 'Take S3 out of the cluster, and switch it off.',
+    solved: 'S3 is gone, and no Region ever missed a replica.',
+    because:
+      '“store delete” only makes a store Offline: it keeps serving while PD copies its replicas elsewhere. Tombstone means that it is empty and may be stopped.',
+    goals: [
+      { text: 'PD shows S3 as Tombstone', when: "store('s3').pd == 'Tombstone'" },
+      { text: 'S3 is switched off', when: "!store('s3').up" },
+    ],
+    never: [
+      ONLY_STORES,
+      {
+        text: 'That store still had a voter. One more failure would have stopped its Region.',
+        when: "seen('node/killed') && regions().some(r => r.voters.some(s => !store(s).up))",
+      },
+    ],
+    allow: ['store', 'kill'],
+    hints: [
+      'Begin with “store delete s3”.',
+      'Offline does not mean off. Kill S3 only when “store” shows it as Tombstone.',
+    ],
+    solution: [['store delete s3', "wait until {store('s3').pd == 'Tombstone'}", 'kill s3']],
+    wrong: [['kill s3'], ['store delete s3', "wait until {store('s3').pd == 'Offline'}", 'kill s3']],
+  },
+});

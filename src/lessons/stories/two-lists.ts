@@ -1,0 +1,105 @@
+// A rescue edits each survivor's list of members beside the log, and a change in one survivor's log undoes the edit.
+
+import { STILL_PD, type TrueStory } from './true-story.ts';
+
+const GUARD = 'raftstore/recover-through-log';
+const DIFFERS = "seen('raftstore/hash-verified', e => e.hash != e.leaderHash)";
+
+export const twoLists: TrueStory = {
+  guard: GUARD,
+  clue: { step: 'check', about: 's3' },
+  reports: [{ name: 'tikv/tikv#6107', address: 'https://github.com/tikv/tikv/issues/6107' }],
+  scene: {
+    format: 'loom/1',
+    id: 'story-survivors',
+    title: 'Two survivors, two lists of members',
+    minutes: 7,
+    seed: 2,
+    cluster: {
+      stores: 4,
+      config: { ...STILL_PD, 'replication.max-replicas': 3, 'schedule.replica-schedule-limit': 0 },
+    },
+    steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+    script: [
+      {
+        id: 'open',
+        do: [`mutate ${GUARD} on`, 'put ann 100'],
+        until: "leader('r1') == 's1' && op(1).ended && quiet()",
+        title: 'Equal logs, unequal replicas.',
+        say: 'After a rescue, two replicas have applied the same entries and still differ. We begin with a Region on S1, S2 and S3.',
+      },
+      {
+        id: 'add',
+        do: ['add-peer r1 s4'],
+        until: "peer('s3').lastIndex == peer('s1').lastIndex && peer('s3').lastIndex > peer('s3').commit",
+        bind: { $change: "peer('s3').lastIndex" },
+        highlight: ['log:s3'],
+        say: 'S1 proposes to add S4 as a fourth voter. S3 has that change in its log as entry {{$change}}.',
+      },
+      {
+        id: 'behind',
+        do: ['cut s1 s3', 'cut s2 s3'],
+        until: '500ms',
+        expect: ["peer('s2').applied >= $change", "peer('s3').applied < $change"],
+        highlight: ['store:s2', 'store:s3'],
+        say: 'S3 loses touch before it hears that the change is committed. S2 hears it, and applies it.',
+      },
+      {
+        id: 'lost',
+        do: ['destroy s1', 'destroy s4'],
+        until: "store('s1').pd != 'Up' && store('s4').pd != 'Up'",
+        say: 'S1 and S4 are lost with their disks. Two of four voters are no majority, so the Region stands still.',
+      },
+      {
+        id: 'rescue',
+        do: ['unsafe remove-failed-stores s1,s4'],
+        until: '3s',
+        highlight: ['store:s2', 'store:s3'],
+        say: 'An operator rescues it in the old way: each survivor strikes S1 and S4 from its own list of members.',
+      },
+      {
+        id: 'back',
+        do: ['heal'],
+        until: "leader('r1') != null && peer('s3').applied > $change && quiet()",
+        say: 'The survivors reach each other again, and elect a leader. All looks well.',
+      },
+      {
+        id: 'check',
+        do: ['consistency-check r1'],
+        until: DIFFERS,
+        highlight: ['store:s2', 'store:s3'],
+        title: 'The consistency check fails.',
+        say: 'Both survivors hashed their members and data at the same entry, and the hashes differ. Look around before you name the cause.',
+      },
+      {
+        id: 'cause',
+        ask: {
+          question: 'What do the survivors disagree about?',
+          options: [
+            {
+              id: 'data',
+              text: 'The value of ann',
+              why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on its list again.',
+            },
+            { id: 'members', text: 'Whether S4 is a member' },
+            {
+              id: 'log',
+              text: 'An entry of the log',
+              why: 'Their logs are equal. The rescue is in neither log, and it came after the change that adds S4 on S2, but before it on S3.',
+            },
+          ],
+          answer: `${DIFFERS} && entry('s2', 'r1', $change).term == entry('s3', 'r1', $change).term ? 'members' : 'log'`,
+          rule: 'Replicas stay equal only if every change reaches them through the log, in one order.',
+        },
+        highlight: ['log:s3'],
+        title: 'S3 added S4 again.',
+        say: 'S2 added S4 and then struck it. S3 had nothing to strike yet, and added S4 afterward, when it applied entry {{$change}}.',
+      },
+      {
+        id: 'guard',
+        title: 'The guard: go through the log.',
+        say: 'Today’s online recovery edits no list. It forces one survivor to lead, and that leader demotes the lost voters with an ordinary entry, behind all earlier ones.',
+      },
+    ],
+  },
+};

@@ -1,0 +1,86 @@
+// A store's slow score, from 1 to 100. An inspection is late if the synced writes that were under way when it began are
+// not durable at the next one. A round with a late inspection doubles the score, and a round without one lowers it.
+// (TiKV: components/health_controller/src/slow_score.rs)
+
+import type { DiskQueue, DiskWrite } from '../disk.ts';
+import type { Micros } from '../ids.ts';
+import type { Sink } from '../outbox.ts';
+import { SLOW_SCORE } from '../pd/slow-store.ts';
+
+const INSPECT_TIMER = 'inspect-disk';
+/** (TiKV: raftstore.inspect-interval) */
+const INSPECT_INTERVAL: Micros = 100_000;
+/** One late inspection in ten is the share at which TiKV doubles the score. (TiKV: 30) */
+const ROUND_TICKS = 10;
+/** What a round without a late inspection takes off. (TiKV: from 100 to 1 in five minutes) */
+const RELIEF = 10;
+
+type Writes = Record<DiskQueue, number>;
+type Clock = Pick<Sink<never, never>, 'now' | 'timer'>;
+
+interface Round {
+  readonly score: number;
+  readonly ticks: number;
+  readonly wasLate: boolean;
+  /** The writes that the current inspection waits for. */
+  readonly awaited: Readonly<Writes>;
+}
+
+export type SavedSlowScore = ReturnType<SlowScore['save']>;
+
+export class SlowScore {
+  readonly #clock: Clock;
+  /** The newest synced write of each queue, and the newest durable one. */
+  readonly #synced: Writes;
+  readonly #durable: Writes;
+  /** Null: PD has not asked for a score. */
+  #round: Round | null;
+
+  constructor(clock: Clock, saved?: SavedSlowScore) {
+    this.#clock = clock;
+    this.#synced = { raft: 0, kv: 0, ...saved?.synced };
+    this.#durable = { raft: 0, kv: 0, ...saved?.durable };
+    this.#round = saved?.round ?? null;
+  }
+
+  /** What the store's heartbeat says about it. */
+  get stats(): { readonly slowScore?: number } {
+    return this.#round === null ? {} : { slowScore: this.#round.score };
+  }
+
+  onWrites(writes: readonly DiskWrite[]): void {
+    for (const { queue, sync, n } of writes) if (sync) this.#synced[queue] = n;
+  }
+
+  onPersisted(queue: DiskQueue, n: number): void {
+    this.#durable[queue] = n;
+  }
+
+  /** Starts or stops the inspections. */
+  want(isWanted: boolean): void {
+    if (isWanted === (this.#round !== null)) return;
+    if (isWanted) return this.#inspect(SLOW_SCORE.well, 0, false);
+    this.#round = null;
+    this.#clock.timer(INSPECT_TIMER, null);
+  }
+
+  /** True if the timer is this one. */
+  onTimer(name: string): boolean {
+    if (name !== INSPECT_TIMER || this.#round === null) return false;
+    const { score, ticks, wasLate, awaited } = this.#round;
+    const isLate = wasLate || this.#durable.raft < awaited.raft || this.#durable.kv < awaited.kv;
+    if (ticks + 1 < ROUND_TICKS) this.#inspect(score, ticks + 1, isLate);
+    else if (isLate) this.#inspect(Math.min(SLOW_SCORE.evicted, score * 2), 0, false);
+    else this.#inspect(Math.max(SLOW_SCORE.well, score - RELIEF), 0, false);
+    return true;
+  }
+
+  #inspect(score: number, ticks: number, wasLate: boolean): void {
+    this.#round = { score, ticks, wasLate, awaited: { ...this.#synced } };
+    this.#clock.timer(INSPECT_TIMER, this.#clock.now + INSPECT_INTERVAL);
+  }
+
+  save() {
+    return { synced: { ...this.#synced }, durable: { ...this.#durable }, round: this.#round };
+  }
+}

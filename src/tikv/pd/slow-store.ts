@@ -1,0 +1,36 @@
+// Which store evict-slow-store-scheduler takes the leaders from. It picks at most one, and none while several are slow,
+// because the cause is then hardly one disk. (PD: schedulers/evict_slow_store.go)
+
+import type { Micros, StoreId } from '../ids.ts';
+import { isMember, type KnownStore } from './stores.ts';
+
+export const EVICT_SLOW_STORE = 'evict-slow-store-scheduler';
+
+/** (PD: slowStoreRecoverThreshold, slowStoreThreshold, slowStoreEvictThreshold) */
+export const SLOW_SCORE = { well: 1, slow: 80, evicted: 100 } as const;
+
+/** How long an evicted store has to be well before it may lead again. (PD: recovery-duration) */
+const RECOVERY: Micros = 15_000_000;
+
+export interface Eviction {
+  /** The evicted store, if there is one. */
+  readonly stores: readonly StoreId[];
+  /** Since when it has been well. */
+  readonly wellSince?: Micros;
+}
+
+/** A store that has not reported a score counts as well. */
+const scoreOf = ({ stats }: KnownStore): number => stats?.slowScore ?? SLOW_SCORE.well;
+
+export function nextEviction(before: Eviction, all: readonly KnownStore[], now: Micros): Eviction {
+  const evicted = all.find(({ id }) => before.stores.includes(id));
+  if (evicted === undefined) {
+    const [slow, ...others] = all.filter((s) => isMember(s) && scoreOf(s) >= SLOW_SCORE.slow);
+    const isAlone = slow !== undefined && others.length === 0;
+    return { stores: isAlone && scoreOf(slow) >= SLOW_SCORE.evicted ? [slow.id] : [] };
+  }
+  if (evicted.membership === 'Removed') return { stores: [] };
+  if (scoreOf(evicted) > SLOW_SCORE.well) return { stores: before.stores };
+  const { stores, wellSince = now } = before;
+  return now - wellSince >= RECOVERY ? { stores: [] } : { stores, wellSince };
+}

@@ -1,0 +1,70 @@
+// The command line of an operator's challenge: type a line or pick one, and read the answer.
+
+import { useEffect, useState, type FormEvent } from 'react';
+import { Button } from '../../kit/button.tsx';
+import { useModel, useSession } from '../../session/live.ts';
+import { runLine } from '../../session/tools.ts';
+import { useViewer } from '../../session/viewer-store.ts';
+import { operatorLines } from './operator-lines.ts';
+
+/** PD works in seconds, which would be minutes at a lesson's speed. */
+const REAL_TIME = 1_000_000;
+
+export function OperatorConsole({ allow }: { allow: readonly string[] }) {
+  const session = useSession();
+  const lines = useModel((world) => operatorLines(world, allow), [allow]);
+  const [line, setLine] = useState('');
+  const [sentAt, setSentAt] = useState<number | null>(null);
+  const said = useViewer((viewer) => viewer.said);
+  // PD refuses with an event of its own, after the console has taken the line.
+  const refusal = useModel(
+    ({ pd: { refused } }) => (sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null),
+    [sentAt],
+  );
+  useEffect(() => {
+    const before = session.state().speed;
+    session.setSpeed(REAL_TIME);
+    return () => {
+      if (session.state().speed === REAL_TIME) session.setSpeed(before);
+    };
+  }, [session]);
+  const send = async (event: FormEvent): Promise<void> => {
+    event.preventDefault();
+    if (line.trim() === '') return;
+    const { answer } = await runLine(session, line);
+    setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
+    // A line that only looks stays, so that Enter looks again.
+    if (answer.ok && answer.kind === 'command') setLine('');
+  };
+  return (
+    <form className="operator-console" onSubmit={(event) => void send(event)}>
+      <pre role="status" aria-label="Answer" tabIndex={0}>
+        {said === null || said.refused
+          ? 'Type a command of pd-ctl, or pick one.'
+          : `» ${said.line}\n${refusal === null ? said.answer : `PD refused. ${refusal}`}`}
+      </pre>
+      <select
+        className="input"
+        aria-label="Pick a command"
+        value=""
+        onChange={({ target }) => setLine(target.value)}
+      >
+        <option value="">Pick</option>
+        {lines.map((each) => (
+          <option key={each}>{each}</option>
+        ))}
+      </select>
+      <input
+        className="input"
+        aria-label="Command"
+        placeholder="store"
+        autoCapitalize="off"
+        autoComplete="off"
+        spellCheck={false}
+        value={line}
+        onChange={({ target }) => setLine(target.value)}
+      />
+      <Button type="submit">Send</Button>
+    </form>
+  );
+}
