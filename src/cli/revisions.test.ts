@@ -14,6 +14,14 @@ const RELEASED = {
   'keep-the-promise': ['fc8becb7', '8c867713'],
   'leave-a-lock': ['2dc63633'],
   'wrong-total': ['fc53e966', '90e9e9c3'],
+  'rolling-restart': ['6436b0f5'],
+  'scale-in': ['110660c1'],
+  'replace-store': ['ed397d38'],
+  'slow-disk': ['db374414'],
+  'full-disk': ['f24b58e4'],
+  'lose-a-zone': ['a0f29fa8'],
+  'empty-regions': ['1411f7cf'],
+  'lost-majority': ['da498369'],
 };
 
 test('every released revision of a challenge is still there to grade by', () => {

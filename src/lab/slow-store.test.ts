@@ -28,7 +28,7 @@ async function cluster() {
 test('a hung leader hands over even a Region whose split it could not apply', async () => {
   const { lab, records, run, said, count } = await cluster();
   await run(`${ADD}; disk s1 stuck; c2: load append 10/s for 3s; wait 14s`);
-  expect(count('pd/slow-leader-ordered')).toBeGreaterThan(0);
+  expect(count('raftstore/slow-leader-resigning')).toBeGreaterThan(0);
   expect(leaderOf(lab.world, 1)?.store).not.toBe('s1');
   expect(await said('why r1')).toMatch(/slow score of 100/);
   await run("c1: put zzz 2; wait until {client('c1').last.ok} within 2s");
@@ -44,9 +44,9 @@ test('a slow store is evicted, stays so across a restart of PD, and is released 
   expect(await said('why r1')).toMatch(/the disk of S1 is slow[^]*slow score of 100/);
   await run('c2: load stop; kill pd1; restart pd1; wait 3s');
   expect(await said('scheduler show')).toMatch(/evict-slow-store-scheduler s1$/);
-  expect((await said('operator add transfer-leader r1 s1')) || lab.world.pd.refused?.reason).toContain(
-    'has found its disk slow',
-  );
+  expect(
+    (await said('operator add transfer-leader r1 s1')) || lab.world.pd.refused?.reason,
+  ).toContain('has found its disk slow');
   await run('disk s1 ok; wait 15s');
   expect(count('pd/slow-store-released')).toBe(0);
   await run("wait until {seen('pd/slow-store-released')} within 15s");

@@ -260,7 +260,10 @@ const disk = (node: NodeId, fault: DiskFault): Blow => [
 /** A disk is slow or hung for long enough that PD evicts its store. */
 function evictedStore({ rng, store }: Scene): Blow {
   const [watch] = pd({ type: 'add-scheduler', name: EVICT_SLOW_STORE, store: null });
-  const [begin, end = []] = disk(store, luck(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 });
+  const [begin, end = []] = disk(
+    store,
+    luck(rng, 500_000) ? { type: 'stuck' } : { type: 'slow', by: 300_000 },
+  );
   return [[...watch, ...begin], end, 12_000_000];
 }
 

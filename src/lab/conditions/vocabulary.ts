@@ -211,7 +211,9 @@ function regionView(world: World, id: number): Value {
     lastIndex: Math.max(0, ...replicas.map((replica) => replica.log.lastIndex)),
     candidates: candidatesOf(world, id).map(peerStore),
     stores: replicas.map(peerStore),
-    voters: state.region.peers.filter(({ role }) => role !== 'Learner').map(({ storeId }) => `s${storeId}`),
+    voters: state.region.peers
+      .filter(({ role }) => role !== 'Learner')
+      .map(({ storeId }) => `s${storeId}`),
     keys: state.data.length,
     version: state.region.epoch.version,
     confVer: state.region.epoch.confVer,

@@ -42,7 +42,12 @@ export const emptyRegions = defineScene({
     solved: 'The empty Regions are gone.',
     because:
       'The merge checker takes only Regions within max-merge-region-keys, and spares those that were split within split-merge-interval. In a real cluster, raise merge-schedule-limit too, and restore the interval afterward.',
-    goals: [{ text: 'At most two Regions are left', when: "seen('pd/operator-ended') && regions().length <= 2" }],
+    goals: [
+      {
+        text: 'At most two Regions are left',
+        when: "seen('pd/operator-ended') && regions().length <= 2",
+      },
+    ],
     allow: ['config'],
     hints: [
       `With max-merge-region-keys at 0, nothing is merged. Run “${CHECKER_ON}”.`,

@@ -42,7 +42,11 @@ export const loseAZone = defineScene({
         when: `!seen('node/killed') && seen('pd/operator-ended') && ${SPREAD}`,
       },
       { text: 'S1 and S2 are switched off', when: "!store('s1').up && !store('s2').up", end: true },
-      { text: 'Every Region has a leader without them', when: "!store('s1').up && !store('s2').up && regions().every(r => r.leader != null)", end: true },
+      {
+        text: 'Every Region has a leader without them',
+        when: "!store('s1').up && !store('s2').up && regions().every(r => r.leader != null)",
+        end: true,
+      },
     ],
     never: [
       ONLY_STORES,

@@ -40,7 +40,10 @@ export const lostMajority = defineScene({
     because:
       'PD forced S3 to lead and to demote the lost voters. Only then could the Region add replicas. S3 never had ann = 60, so ann is 100 again: tell the owners of the data.',
     goals: [
-      { text: 'The recovery finishes', when: "seen('pd/recovery-stage', e => e.stage == 'Finished')" },
+      {
+        text: 'The recovery finishes',
+        when: "seen('pd/recovery-stage', e => e.stage == 'Finished')",
+      },
       { text: 'The Region has three running voters', when: THREE_VOTERS, end: true },
     ],
     allow: ['unsafe', 'join'],
@@ -56,6 +59,9 @@ export const lostMajority = defineScene({
         'join s5',
       ],
     ],
-    wrong: [['join s4', 'join s5'], ['wait 4s', RECOVER]],
+    wrong: [
+      ['join s4', 'join s5'],
+      ['wait 4s', RECOVER],
+    ],
   },
 });

@@ -38,6 +38,9 @@ export const scaleIn = defineScene({
       'Offline does not mean off. Kill S3 only when “store” shows it as Tombstone.',
     ],
     solution: [['store delete s3', "wait until {store('s3').pd == 'Tombstone'}", 'kill s3']],
-    wrong: [['kill s3'], ['store delete s3', "wait until {store('s3').pd == 'Offline'}", 'kill s3']],
+    wrong: [
+      ['kill s3'],
+      ['store delete s3', "wait until {store('s3').pd == 'Offline'}", 'kill s3'],
+    ],
   },
 });

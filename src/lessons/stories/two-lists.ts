@@ -31,7 +31,8 @@ export const twoLists: TrueStory = {
       {
         id: 'add',
         do: ['add-peer r1 s4'],
-        until: "peer('s3').lastIndex == peer('s1').lastIndex && peer('s3').lastIndex > peer('s3').commit",
+        until:
+          "peer('s3').lastIndex == peer('s1').lastIndex && peer('s3').lastIndex > peer('s3').commit",
         bind: { $change: "peer('s3').lastIndex" },
         highlight: ['log:s3'],
         say: 'S1 proposes to add S4 as a fourth voter. S3 has that change in its log as entry {{$change}}.',

@@ -84,11 +84,6 @@ export const pd = {
     const found = strong(`PD found ${nodeName(node)} slow`);
     return line([node], found, ': its slow score is 100, so it must not lead any Region');
   },
-  'pd/slow-leader-ordered': ({ store, regionId: region }) => {
-    const node = storeNode(store);
-    const words = `PD told ${nodeName(node)} to hand over Region ${region}, because its disk is slow and its replica is out of date`;
-    return { ...line([node], words), region };
-  },
   'pd/slow-store-released': ({ store }) => {
     const node = storeNode(store);
     return line([node], `PD no longer treats ${nodeName(node)} as slow`);

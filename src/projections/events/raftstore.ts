@@ -34,6 +34,8 @@ export const raftstore = {
   },
   'raftstore/admin-refused': ({ reason }, scene) =>
     replicates(scene, 'refused', `refused: ${reason}`),
+  'raftstore/slow-leader-resigning': (_, scene) =>
+    replicates(scene, 'append', 'began to hand over its leadership, because PD has found it slow'),
   'raftstore/order-received': ({ order, detail, refused }, scene) =>
     refused === null
       ? replicates(scene, 'append', `accepted PD's order ${ORDERS[order](detail)}`)

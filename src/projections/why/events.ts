@@ -118,6 +118,7 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raftstore/region-changed':
     case 'raftstore/peer-created':
     case 'raftstore/order-received':
+    case 'raftstore/slow-leader-resigning':
       return whyOrdered(asked, what.region, record);
     case 'pd/operator-created':
       return [operator(asked, as(record, what))];

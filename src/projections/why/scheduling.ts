@@ -24,10 +24,15 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
     before,
     (command) => command.type === 'admin' && command.region === region,
   );
-  const slow = last(asked, 'pd/slow-leader-ordered', before, ({ event }) => event.regionId === region);
+  const slow = last(
+    asked,
+    'raftstore/slow-leader-resigning',
+    before,
+    ({ event }) => event.region === region,
+  );
   if (slow !== null && slow.n > Math.max(created?.n ?? -1, given?.n ?? -1)) {
     const { store } = slow.event;
-    const sentence = `PD told ${nodeName(storeNode(store))} to hand over Region ${region}, because its disk is slow`;
+    const sentence = `${nodeName(storeNode(store))} began to hand over Region ${region}, because PD had evicted it`;
     return [fact(slow, sentence, () => whySlow(asked, store, slow))];
   }
   return created !== null && created.n > (given?.n ?? -1)
@@ -66,7 +71,10 @@ function behindReason(
     case 'grant-leader':
       return askedOfPd(asked, created, /add-scheduler/);
     case 'slow-store':
-      return [...whySlow(asked, reason.store, created), ...askedOfPd(asked, created, /add-scheduler/)];
+      return [
+        ...whySlow(asked, reason.store, created),
+        ...askedOfPd(asked, created, /add-scheduler/),
+      ];
     case 'role':
     case 'rule-bounds':
     case 'location':
@@ -107,7 +115,8 @@ function whySlow(asked: Asked, store: StoreId, before: JournalRecord): Cause[] {
   if (found === null) return [];
   const node = storeNode(store);
   const sentence = `${nodeName(node)} reported a slow score of 100, because its writes kept taking too long`;
-  const fault = () => lastCommand(asked, found, (given) => given.type === 'disk' && given.node === node);
+  const fault = () =>
+    lastCommand(asked, found, (given) => given.type === 'disk' && given.node === node);
   return [fact(found, sentence, () => commandCause(fault()))];
 }
 

@@ -105,7 +105,7 @@ export class StorePd {
 
   /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
-    if (answer.type === 'store-heartbeat') this.#options.slowness.want(answer.inspect === true);
+    if (answer.type === 'store-heartbeat') this.#onSlowness(answer.slowness);
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
       this.#options.store.recovery.onOrder(answer.recovery);
       return true;
@@ -125,6 +125,23 @@ export class StorePd {
     if (answer.type === 'get-region-by-id' && answer.region !== null)
       this.#options.store.onRegionOfPd(answer.region);
     return true;
+  }
+
+  /**
+   * A leader says nothing to PD while a split or a membership change waits for its disk, so no operator reaches it if that
+   * disk hangs. An evicted store hands such Regions over by itself.
+   */
+  #onSlowness(standing: 'watched' | 'evicted' | undefined): void {
+    const { out, store, storeId, slowness } = this.#options;
+    slowness.want(standing !== undefined);
+    if (standing !== 'evicted') return;
+    for (const { regionId, peerId, region, settled } of [...store.leaders()]) {
+      const voters = region.peers.filter((peer) => peer.role === 'Voter' && peer.id !== peerId);
+      if (settled || voters.length === 0) continue;
+      out.emit({ type: 'raftstore/slow-leader-resigning', region: regionId, store: storeId });
+      const wanted = { type: 'transfer-leader', to: voters.map((peer) => peer.storeId) } as const;
+      store.admin.order({ regionId, peerId, epoch: region.epoch, wanted });
+    }
   }
 
   #splitRefused({ region }: SplitAsk, reason: string): void {

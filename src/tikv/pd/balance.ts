@@ -163,7 +163,11 @@ function shuffled<T>(view: ClusterView, list: readonly T[]): T[] {
  * Moves the leaders away from stores that must not lead any Region, one at a time: to any follower that is well, as the
  * leader likes. (PD: schedulers/evict_leader.go)
  */
-export function evictLeader(view: ClusterView, stores: readonly StoreId[], desc: string): Proposal | null {
+export function evictLeader(
+  view: ClusterView,
+  stores: readonly StoreId[],
+  desc: string,
+): Proposal | null {
   for (const from of stores) {
     const led = view.ledBy(from).filter((known) => view.isFree(known));
     const isSick = (known: KnownRegion) => Number(!view.isHealthy(known));

@@ -211,7 +211,6 @@ export class RaftCluster {
     if (learned.type === 'stale') {
       const { verdict } = learned;
       sink.emit({ type: 'pd/heartbeat-refused', regionId: region.id, leader, term, verdict });
-      this.coordinator.onStaleLeader(beat);
       return `Region ${region.id} is known in a newer state`;
     }
     if (learned.type === 'new') {

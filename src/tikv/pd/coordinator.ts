@@ -5,14 +5,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { Rng } from '../../base/rng.ts';
 import { microsOf, type Settings } from '../config.ts';
-import { storeNode, type Micros, type PeerId, type RegionId, type StoreId } from '../ids.ts';
+import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { peerOn } from '../raftstore/region.ts';
 import { checkRegion } from './checkers.ts';
 import { operatorFor, type OperatorCommand } from './handler.ts';
-import type { RegionHeartbeat } from './message.ts';
 import { OperatorController, type PdSink } from './operator-controller.ts';
 import type { PdConfig } from './pd-config.ts';
-import { takesLeaders } from './placement.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { Scatterer } from './scatter.ts';
@@ -122,30 +120,6 @@ export class Coordinator {
     this.tellSchedulers();
     this.hurry();
     return true;
-  }
-
-  /**
-   * A leader whose disk hangs cannot apply a split that its followers have applied. PD then knows only the new parts, and
-   * has no Region to make an operator for. So it answers the stale heartbeat of a slow store with the order itself.
-   */
-  onStaleLeader({ region, leader, pendingPeers, downPeers }: RegionHeartbeat): void {
-    if (!this.#schedulers.isFor('evict-slow-store-scheduler', leader.storeId)) return;
-    const view = this.view();
-    const unwell = [...pendingPeers, ...downPeers.map(({ peer }) => peer)].map(({ id }) => id);
-    const peers = region.peers.filter(
-      ({ id, role, storeId }) => role === 'Voter' && !unwell.includes(id) && takesLeaders(view, storeId),
-    );
-    const [peer] = peers;
-    if (peer === undefined) return;
-    const { sink } = this.#parts;
-    sink.emit({ type: 'pd/slow-leader-ordered', store: leader.storeId, regionId: region.id });
-    sink.send(storeNode(leader.storeId), {
-      type: 'pd-order',
-      regionId: region.id,
-      regionEpoch: region.epoch,
-      targetPeer: leader,
-      order: { type: 'TransferLeader', peer, peers },
-    });
   }
 
   /** The cluster in one look. */

@@ -115,8 +115,6 @@ export type PdEvent =
     }
   /** A store’s slow score reached 100, so evict-slow-store-scheduler moves its leaders away. */
   | { readonly type: 'pd/slow-store-evicted'; readonly store: StoreId }
-  /** PD told a slow store to hand over a Region whose heartbeat is stale, so that no operator can. */
-  | { readonly type: 'pd/slow-leader-ordered'; readonly store: StoreId; readonly regionId: RegionId }
   /** PD stopped evicting a slow store, because it has recovered or is a tombstone. */
   | { readonly type: 'pd/slow-store-released'; readonly store: StoreId }
   /** PD’s schedulers changed. */

@@ -139,8 +139,8 @@ export type PdAnswer =
   | { readonly type: 'alloc-id'; readonly id: number }
   /** The last timestamp of the batch; the caller owns `count` up to and including it. */
   | { readonly type: 'tso'; readonly timestamp: number; readonly count: number }
-  /** `inspect`: PD wants the store's slow score. */
-  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder; readonly inspect?: true }
+  /** `slowness`: PD wants the store's slow score, and may have evicted the store for it. */
+  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder; readonly slowness?: 'watched' | 'evicted' }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }
   | { readonly type: 'report-batch-split' }

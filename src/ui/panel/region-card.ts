@@ -132,7 +132,8 @@ export function pdCard(world: World, now: Micros) {
     })),
     moreOperators: Math.max(0, operators.length - LISTED),
     schedulers: pd.schedulers.map(({ name, pausedUntil, stores }) => {
-      const what = stores.length === 0 ? name : `${name} for ${stores.map((id) => `S${id}`).join(', ')}`;
+      const what =
+        stores.length === 0 ? name : `${name} for ${stores.map((id) => `S${id}`).join(', ')}`;
       return pausedUntil === null || pausedUntil <= now
         ? what
         : `${what}, paused for ${duration(pausedUntil - now)}`;

@@ -4,7 +4,14 @@ import { useMemo, useState } from 'react';
 import type { Scene, SceneSource } from '../../lab/scene-format.ts';
 import { problemWords, readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { ALL_CHALLENGES, BUILT_IN, CHALLENGES, COURSE, SCENES, TRACKS } from '../../lessons/catalogue.ts';
+import {
+  ALL_CHALLENGES,
+  BUILT_IN,
+  CHALLENGES,
+  COURSE,
+  SCENES,
+  TRACKS,
+} from '../../lessons/catalogue.ts';
 import { RETIRED } from '../../lessons/challenges/retired.ts';
 import { useOwnScenes } from './own-scenes.ts';
 

@@ -97,7 +97,9 @@ export function ChallengeColumn({ scene, challenge }: Props) {
 /** The last step's words, which the challenge would otherwise replace at once. */
 function Briefing({ scene }: { scene: Scene }) {
   const bound = useScene(({ steps }) => steps.at(-1)?.bound);
-  return <p className="challenge-because">{sayText(scene.script.at(-1)?.say ?? '', bound ?? {})}</p>;
+  return (
+    <p className="challenge-because">{sayText(scene.script.at(-1)?.say ?? '', bound ?? {})}</p>
+  );
 }
 
 interface GoalsProps {

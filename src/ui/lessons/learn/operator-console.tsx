@@ -18,7 +18,8 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const said = useViewer((viewer) => viewer.said);
   // PD refuses with an event of its own, after the console has taken the line.
   const refusal = useModel(
-    ({ pd: { refused } }) => (sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null),
+    ({ pd: { refused } }) =>
+      sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null,
     [sentAt],
   );
   useEffect(() => {

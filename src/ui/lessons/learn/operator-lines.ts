@@ -29,7 +29,10 @@ const LINES: Readonly<Record<string, (world: World) => readonly string[]>> = {
   unsafe: (world) => {
     const failed = storesOf(world).filter((store) => world.nodes[store]?.status !== 'up');
     const line = `unsafe remove-failed-stores ${failed.join(',')}`;
-    return [...(failed.length > 0 ? [`${line} --dry-run`, line] : []), 'unsafe remove-failed-stores show'];
+    return [
+      ...(failed.length > 0 ? [`${line} --dry-run`, line] : []),
+      'unsafe remove-failed-stores show',
+    ];
   },
 };
 
@@ -47,7 +50,9 @@ export const isOperated = ({ allow }: Challenge): boolean =>
 
 export function operatorLines(world: World, allow: readonly string[]): string[] {
   const forEachStore = (line: string) =>
-    line.includes('STORE') ? storesOf(world).map((id: NodeId) => line.replace('STORE', id)) : [line];
+    line.includes('STORE')
+      ? storesOf(world).map((id: NodeId) => line.replace('STORE', id))
+      : [line];
   const allowed = Object.entries(LINES).filter(([word]) => allow.includes(word));
   return [...LOOKS, ...allowed.flatMap(([, lines]) => lines(world).flatMap(forEachStore))];
 }
