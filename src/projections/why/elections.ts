@@ -20,7 +20,7 @@ import {
   SLOW_DISK,
 } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
-import { whyOrdered, whySplit } from './scheduling.ts';
+import { whyOrdered, whySplit, whySlow } from './scheduling.ts';
 import { during, last, lastCommand, latest, withId, type Limit, type Span } from './search.ts';
 
 type Won = RecordOf<'raft/became-leader'>;
@@ -131,6 +131,16 @@ export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-start
     ({ event }) => event.region === region && event.order === 'transfer-leader',
   );
   const elected = lastElection(asked, region, started)?.n ?? -1;
+  const slow = last(
+    asked,
+    'raftstore/slow-leader-resigning',
+    started,
+    ({ event }) => event.region === region,
+  );
+  if (slow !== null && slow.n > Math.max(elected, given?.n ?? -1, order?.n ?? -1)) {
+    const sentence = `${nodeName(started.id.node)} gave up its leadership, because PD had evicted it as slow`;
+    return [fact(slow, sentence, () => whySlow(asked, slow.event.store, slow))];
+  }
   if (full.length > 0 && (latest<JournalRecord>([given, order])?.n ?? -1) <= elected) {
     const sentence = `${nodeName(started.id.node)} gave up its leadership, because its disk had no room`;
     return [fact(started, sentence, () => full)];

@@ -33,7 +33,7 @@ import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
 import type { Asked, RecordOf } from './reason.ts';
-import { operator, unheardByPd, whyOrdered, whySplit } from './scheduling.ts';
+import { operator, unheardByPd, whyOrdered, whySplit, whySlow } from './scheduling.ts';
 import { last, withId } from './search.ts';
 import { whyLocked } from './transactions.ts';
 
@@ -118,8 +118,9 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     case 'raftstore/region-changed':
     case 'raftstore/peer-created':
     case 'raftstore/order-received':
-    case 'raftstore/slow-leader-resigning':
       return whyOrdered(asked, what.region, record);
+    case 'raftstore/slow-leader-resigning':
+      return whySlow(asked, what.store, record);
     case 'pd/operator-created':
       return [operator(asked, as(record, what))];
     case 'pd/operator-started':

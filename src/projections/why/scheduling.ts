@@ -24,17 +24,6 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
     before,
     (command) => command.type === 'admin' && command.region === region,
   );
-  const slow = last(
-    asked,
-    'raftstore/slow-leader-resigning',
-    before,
-    ({ event }) => event.region === region,
-  );
-  if (slow !== null && slow.n > Math.max(created?.n ?? -1, given?.n ?? -1)) {
-    const { store } = slow.event;
-    const sentence = `${nodeName(storeNode(store))} began to hand over Region ${region}, because PD had evicted it`;
-    return [fact(slow, sentence, () => whySlow(asked, store, slow))];
-  }
   return created !== null && created.n > (given?.n ?? -1)
     ? [operator(asked, created)]
     : commandCause(given);
@@ -110,7 +99,8 @@ function behindReason(
   }
 }
 
-function whySlow(asked: Asked, store: StoreId, before: JournalRecord): Cause[] {
+/** Why PD had evicted a store before that record. */
+export function whySlow(asked: Asked, store: StoreId, before: JournalRecord): Cause[] {
   const found = last(asked, 'pd/slow-store-evicted', before, ({ event }) => event.store === store);
   if (found === null) return [];
   const node = storeNode(store);

@@ -140,7 +140,11 @@ export type PdAnswer =
   /** The last timestamp of the batch; the caller owns `count` up to and including it. */
   | { readonly type: 'tso'; readonly timestamp: number; readonly count: number }
   /** `slowness`: PD wants the store's slow score, and may have evicted the store for it. */
-  | { readonly type: 'store-heartbeat'; readonly recovery?: RecoveryOrder; readonly slowness?: 'watched' | 'evicted' }
+  | {
+      readonly type: 'store-heartbeat';
+      readonly recovery?: RecoveryOrder;
+      readonly slowness?: 'watched' | 'evicted';
+    }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }
   | { readonly type: 'report-batch-split' }

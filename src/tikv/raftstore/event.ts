@@ -248,7 +248,11 @@ export type RaftstoreEvent =
       readonly to: Region;
     }
   /** A store that PD has evicted as slow began to hand over a Region that it cannot report to PD. */
-  | { readonly type: 'raftstore/slow-leader-resigning'; readonly region: RegionId; readonly store: StoreId }
+  | {
+      readonly type: 'raftstore/slow-leader-resigning';
+      readonly region: RegionId;
+      readonly store: StoreId;
+    }
   /** The leader got an operator step from PD. `refused` is null if it accepted the step. */
   | {
       readonly type: 'raftstore/order-received';

@@ -1,0 +1,34 @@
+// The operator's track from the page alone: the briefing, the command line under the picture, and the referee.
+
+import { expect, test, type Page } from './support/test.ts';
+import { openLoom } from './support/live-page.ts';
+import { axeFindings, scrolls } from './support/screen-page.ts';
+
+test.use({ storageState: { cookies: [], origins: [] } });
+
+const answer = (page: Page) => page.getByRole('status', { name: 'Answer' });
+
+async function pick(page: Page, line: string): Promise<void> {
+  await page.getByLabel('Pick a command').selectOption(line);
+  await page.getByRole('button', { name: 'Send' }).click();
+}
+
+test('a dead store is replaced with picked and typed commands', async ({ page }) => {
+  await openLoom(page, '?host=one&storage=memory&scene=replace-store&step=2');
+  await expect(page.locator('.challenge')).toContainText('S3’s disk is destroyed');
+  await pick(page, 'store delete s3');
+  await expect(page.locator('.challenge-tools')).toContainText('S3 cannot be removed');
+  await pick(page, 'join s4');
+  await expect(async () => {
+    await pick(page, 'store');
+    await expect(answer(page)).toContainText('s4 Up', { timeout: 1000 });
+  }).toPass();
+  expect([await axeFindings(page), await scrolls(page)]).toEqual([[], false]);
+  await page.getByLabel('Command', { exact: true }).fill('store delete 3');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('Every Region has three replicas again.')).toBeVisible({
+    timeout: 120_000,
+  });
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect(page.getByRole('button', { name: /^Replace a dead store.*done/ })).toBeVisible();
+});
