@@ -18,7 +18,7 @@ const RELEASED = {
   'scale-in': ['110660c1'],
   'replace-store': ['ed397d38'],
   'slow-disk': ['db374414'],
-  'full-disk': ['f24b58e4'],
+  'full-disk': ['9c12c7ee'],
   'lose-a-zone': ['a0f29fa8'],
   'empty-regions': ['1411f7cf'],
   'lost-majority': ['da498369'],

@@ -1,4 +1,4 @@
-// Two of three disks are almost full. Writes are refused, and the room that is left is for moving replicas away.
+// Two of three disks are full. Writes are refused, but membership changes still pass, so the replicas can move away.
 
 import { defineScene } from '../../lab/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
@@ -15,21 +15,28 @@ export const fullDisk = defineScene({
   script: [
     {
       ...THREE_REGIONS,
-      title: 'A store keeps some space in reserve.',
-      say: 'When only that reserve is left, it refuses new data. It still takes the small writes that move its replicas away.',
+      title: 'A store stops before its last byte.',
+      say: 'A store whose disk counts as full refuses new data, and keeps serving reads. Stores that were filled together become full together.',
+    },
+    {
+      id: 'full',
+      do: ['disk s2 full', 'disk s3 full'],
+      until: '500ms',
+      say: 'The disks of S2 and S3 are full. That is two of the three replicas of every Region.',
     },
     {
       id: 'briefing',
-      do: ['disk s2 almost-full', 'disk s3 almost-full'],
-      until: '500ms',
-      say: 'S2 and S3 are almost full, so no Region has a majority with room, and writes are refused. “join” starts a new store, and “store delete” empties an old one.',
+      do: ['put bob 1'],
+      until: '1s',
+      expect: ['!op(2).ok'],
+      say: 'S2 and S3 are full, so no Region has a majority with room, and c1’s write is refused. “join” starts a new store, and “store delete” empties an old one.',
     },
   ],
   challenge: {
     task: 'Get the cluster to take writes again.',
     solved: 'The cluster takes writes again.',
     because:
-      'A write needs a majority with room. Membership changes may use the reserve, which is why it exists: they let PD move the replicas to the new stores.',
+      'A write needs a majority with room. Membership changes are let through even without one, because they may bring room: PD used them to move the replicas to the new stores.',
     goals: [
       {
         text: 'Every replica is on a store with room',
@@ -37,14 +44,14 @@ export const fullDisk = defineScene({
         end: true,
       },
       {
-        text: 'A new write is confirmed',
+        text: 'A write is confirmed again',
         when: "seen('client/op-ended', e => e.request.type == 'put' && e.outcome.status == 'ok')",
       },
     ],
     allow: ['join', 'store', 'put'],
     hints: [
       'Three replicas need three stores with room. Run “join s4” and “join s5”.',
-      'Run “store delete s2” and “store delete s3”. When both are Tombstone, write a key.',
+      'Run “store delete s2” and “store delete s3”. If c1 has given up by then, write another key.',
     ],
     solution: [
       [
