@@ -118,7 +118,7 @@ export const CHALLENGES: readonly SceneSource[] = [
   caseWrongTotal,
 ];
 
-/** Scenes beside the course, with a section of their own in the list of lessons. */
+/** Scenes beside the course, with a section of their own in the list of lessons. It may repeat a lesson of the course. */
 export interface Track {
   readonly title: string;
   /** One sentence under the title. */
@@ -130,7 +130,7 @@ export const TRACKS: readonly Track[] = [
   {
     title: 'Operations',
     about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
-    scenes: [...OPERATIONS, losePdLeader],
+    scenes: [...OPERATIONS, losePdLeader, twoBecomeOne],
   },
   {
     title: 'True stories',
@@ -141,8 +141,7 @@ export const TRACKS: readonly Track[] = [
 
 /** The scenes that play to their end by themselves. Each has golden values. */
 export const SCRIPTED: readonly SceneSource[] = [
-  ...SCENES,
-  ...TRACKS.flatMap(({ scenes }) => scenes),
+  ...new Set([...SCENES, ...TRACKS.flatMap(({ scenes }) => scenes)]),
 ];
 
 /** Every scene that a referee can grade, or that is listed as a challenge. */

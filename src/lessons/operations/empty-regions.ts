@@ -28,7 +28,7 @@ export const emptyRegions = defineScene({
       do: [`batch-put ann 100 ${ROWS}`],
       until: "regions().length == 13 && seen('pd/split-reported') && quiet()",
       title: 'A large table has many Regions.',
-      say: 'Twelve Regions stand in for its thousands here. Each is a Raft group, and costs memory and heartbeats whether it holds data or not.',
+      say: 'Here twelve Regions play the part of its thousands. Each is a Raft group, and costs memory and heartbeats whether it holds data or not.',
     },
     {
       id: 'briefing',

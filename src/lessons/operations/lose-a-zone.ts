@@ -28,7 +28,7 @@ export const loseAZone = defineScene({
         'store label s4 zone=z3',
       ],
       until: '200ms',
-      say: 'S1 and S2 stand in z1, S3 in z2, and S4 in z3. “store” shows what PD believes, “store label” corrects it, and “region” shows where the replicas are.',
+      say: 'S1 and S2 are in z1, S3 in z2, and S4 in z3. “store” shows what PD believes, “store label” corrects it, and “region” shows where the replicas are.',
     },
   ],
   challenge: {
@@ -57,7 +57,7 @@ export const loseAZone = defineScene({
     ],
     allow: ['store', 'kill'],
     hints: [
-      'Compare the labels that “store” shows with where the stores stand.',
+      'Compare the labels that “store” shows with where the stores really are.',
       'Run “store label s2 zone=z1”. Kill S1 and S2 only when the first goal is ticked.',
     ],
     solution: [

@@ -49,7 +49,7 @@ export const twoLists: TrueStory = {
         id: 'lost',
         do: ['destroy s1', 'destroy s4'],
         until: "store('s1').pd != 'Up' && store('s4').pd != 'Up'",
-        say: 'S1 and S4 are lost with their disks. Two of four voters are no majority, so the Region stands still.',
+        say: 'S1 and S4 are lost with their disks. Two of four voters are not a majority, so the Region is stopped.',
       },
       {
         id: 'rescue',

@@ -56,7 +56,10 @@ function builtInGroups(): Known[] {
       title,
       scenes: readAll([...lessons, ...more]),
     })),
-    ...TRACKS.map(({ title, scenes }) => ({ title, scenes: readAll(scenes) })),
+    ...TRACKS.map(({ title, scenes }) => ({
+      title,
+      scenes: readAll(scenes.filter((each) => !SCENES.includes(each))),
+    })),
     { title: 'Challenges', scenes: readAll(CHALLENGES) },
   ];
 }
