@@ -58,8 +58,8 @@ export function answerWords(world: World, exchange: Exchange): string {
   const [error] = keyErrorsIn(exchange);
   if (error !== undefined) return keyErrorShort(error);
   return answer.type === 'kv-response'
-    ? rawWords(answer.result.response as RawResponse)
-    : txnWords(answer.result.response as TxnAnswer, keysAsked(message).length);
+    ? rawWords(answer.result.response)
+    : txnWords(answer.result.response, keysAsked(message).length);
 }
 
 function pdWords(world: World, answer: PdAnswer): string {

@@ -76,7 +76,7 @@ function Moment(props: { isPast: boolean; isChosen: boolean; onBack: () => void 
   const inScene = useInScene();
   const runs = isTimeRunning(state);
   const isLive = state.playground?.link === 'following';
-  const goesOn = isLive ? state.playground?.paused === false && !state.playground.isClosed : runs;
+  const goesOn = isLive ? !state.playground.paused && !state.playground.isClosed : runs;
   return (
     <p className="program-moment">
       <strong>
