@@ -21,7 +21,7 @@ import { showNote } from '../../session/page-notes.ts';
 import { ConsoleOutput } from './console-output.tsx';
 
 /** Runs a line and keeps what came of it in the console's log. */
-async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
+export async function runLogged({ session, source }: Live, line: string): Promise<RunAnswer> {
   const entry = openEntry(line.trim(), source.history);
   const recovery = await recoveryIn(line, source.world);
   const asked =

@@ -2,8 +2,7 @@
 
 import { useEffect, useState, type FormEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
-import { useModel, useSession } from '../../session/live.ts';
-import { runLine } from '../../session/tools.ts';
+import { useLive, useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
@@ -11,11 +10,14 @@ import { operatorLines } from './operator-lines.ts';
 const REAL_TIME = 1_000_000;
 
 export function OperatorConsole({ allow }: { allow: readonly string[] }) {
-  const session = useSession();
+  const live = useLive();
+  const { session } = live;
   const lines = useModel((world) => operatorLines(world, allow), [allow]);
   const [line, setLine] = useState('');
   const [sentAt, setSentAt] = useState<number | null>(null);
-  const said = useViewer((viewer) => viewer.said);
+  // What was said before this challenge opened is about another cluster.
+  const [earlier] = useState(() => useViewer.getState().said);
+  const said = useViewer((viewer) => (viewer.said === earlier ? null : viewer.said));
   // PD refuses with an event of its own, after the console has taken the line.
   const refusal = useModel(
     ({ pd: { refused } }) =>
@@ -32,7 +34,8 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;
-    const { answer } = await runLine(session, line);
+    const { runLogged } = await import('../../controls/console/open-console.tsx');
+    const answer = await runLogged(live, line);
     setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
     // A line that only looks stays, so that Enter looks again.
     if (answer.ok && answer.kind === 'command') setLine('');
