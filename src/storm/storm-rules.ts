@@ -10,7 +10,7 @@ import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
-import { drawMix, pdGroupMix } from './swarm-mix.ts';
+import { drawMix, mergeMix, type Mix, pdGroupMix, recoveryMix } from './swarm-mix.ts';
 import { runSwarmOnce } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
@@ -58,16 +58,18 @@ export const rulesToTry = (rules: readonly string[]): string[] =>
 export const whyHarmless = (rule: string): string | null =>
   isDecoy(rule) ? 'It is a decoy, which only looks dangerous.' : (HARMLESS_ALONE[rule] ?? null);
 
-/** Corrections, and the rules of merges, of recovery and of a PD group, are tried in mixed storms. */
-export function profileFor(rule: string): Profile | 'swarm' {
-  if (
-    [...CORRECTIONS, ...MERGE_RULES, ...RECOVERY_RULES, ...PD_GROUP_RULES].some(
-      (each) => each === rule,
-    )
-  )
-    return 'swarm';
-  return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
-}
+/** The rules that are tried in mixed storms, each with the mix that reaches it. */
+const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
+  [CORRECTIONS, drawMix],
+  [MERGE_RULES, mergeMix],
+  [RECOVERY_RULES, recoveryMix],
+  [PD_GROUP_RULES, pdGroupMix],
+];
+const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
+  MIXES.find(([rules]) => rules.includes(rule))?.[1];
+
+export const profileFor = (rule: string): Profile | 'swarm' =>
+  mixFor(rule) === undefined ? (AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections') : 'swarm';
 
 /** One storm with the rule off, up to its first violation. `seconds` does not apply to a mixed storm. */
 export async function stormWithout(
@@ -80,7 +82,7 @@ export async function stormWithout(
     const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
     return runToBreach({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
   }
-  const mix = (PD_GROUP_RULES.some((each) => each === rule) ? pdGroupMix : drawMix)(seed);
+  const mix = (mixFor(rule) ?? drawMix)(seed);
   const result = await runSwarmOnce(seed, [rule], mix);
   // A storm that also fails with the rule on says nothing about it.
   const isToBlame =

@@ -107,6 +107,7 @@ const SETTINGS = {
     late: true,
     settings: { 'schedule.max-merge-region-keys': 3, 'schedule.split-merge-interval': 2000 },
   },
+  'five-replicas': { in: [], percent: 10, late: true, settings: { 'replication.max-replicas': 5 } },
   'left-derive': { in: [], settings: { 'raftstore.right-derive-when-split': false } },
   'no-prevote': { in: [], settings: { 'raftstore.prevote': false } },
   // Timestamps are then consecutive numbers, so that one transaction can start where another commits.
@@ -203,4 +204,19 @@ export const pdGroupMix = (seed: number): Mix => ({
     ] as const),
     ...(seed % 2 === 0 ? [] : (['coarse-timestamps', 'pd-partitions'] as const)),
   ],
+});
+
+/** A storm about nothing but merges. Odd seeds have raw keys and lease reads, and even ones have transactions. */
+export const mergeMix = (seed: number): Mix => ({
+  ...{ chapter: R, stores: 3, clients: 4, seconds: 12, pace: 600_000 },
+  drawn:
+    seed % 2 === 0
+      ? ['async', '1pc', 'merges', 'transfers', 'late-pd', 'cut-off-pd', 'no-balancing']
+      : ['raw', 'lease-reads', 'merges', 'transfers', 'cut-links', 'no-balancing'],
+});
+
+/** A storm about nothing but a lost majority. With five replicas, two survive and can disagree. */
+export const recoveryMix = (): Mix => ({
+  ...{ chapter: R, stores: 5, clients: 3, seconds: 16, pace: 600_000 },
+  drawn: ['raw', 'lost-majority', 'five-replicas', 'cut-links', 'partitions', 'members'],
 });
