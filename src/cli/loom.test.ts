@@ -315,7 +315,7 @@ test('a folder of hand-ins becomes a table', async () => {
 });
 
 test.each([
-  [['grade', 'stop-writes'], 'Write: grade CHALLENGE FOLDER.'],
+  [['grade', 'stop-writes'], 'Write: grade CHALLENGE FOLDER [--out FILE].'],
   [['grade', 'elect', '.'], 'elect is a lesson without a challenge'],
   [['grade', 'stop-writes', '/no/such/folder'], 'Cannot read /no/such/folder'],
   [['run', 'http://localhost/?a=1'], 'Put the whole link in quotes.'],

@@ -77,7 +77,7 @@ export class DoorClient {
     [path, stem]: readonly [path: string, stem: Each],
     request: Asked<Each>,
   ): Promise<Answer<Each>> {
-    const bytes = this.codec.encode(`${stem}Request` as MessageName, request);
+    const bytes = this.codec.encode(`${stem}Request` as `${Each}Request` & MessageName, request);
     const answer = await this.bytes(address, path, bytes);
     return this.codec.decode(`${stem}Response` as MessageName, answer) as Answer<Each>;
   }
