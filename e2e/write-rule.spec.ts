@@ -48,6 +48,8 @@ test('a wrong rule is written, refuted by its story, and kept across a reload', 
   await expect(headline(page)).toHaveText('Your rule lost a confirmed write.');
   const steps = page.getByRole('region', { name: 'The story' });
   await expect(steps.locator('[aria-current]')).toContainText('Your rule says yes');
+  const clipped = (all: Element[]) => all.filter((e) => e.scrollHeight > e.clientHeight + 1).length;
+  expect(await steps.locator('li > button > :last-child').evaluateAll(clipped)).toBe(0);
   await expect(page.getByRole('group', { name: 'S1' })).toContainText('Without joe');
   await expect(page.getByRole('group', { name: 'S3' })).toContainText('joe = 30');
   const asked = await page.locator('.rule-row .rule-tag').allTextContents();
@@ -90,7 +92,10 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   expect(await axeFindings(page)).toEqual([]);
   await button(page, /ask why/).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('your rule said no');
+  await expect(page.locator('.page-note')).toBeHidden();
   await button(page, 'Open the exercise').click();
+  await expect(headline(page)).toHaveText('Your rule is safe, but nobody can win.');
+  await button(page, 'Fix the rule').click();
 
   await editor(page).fill(EXERCISES[0]?.answer ?? '');
   await button(page, 'Test my rule').click();
@@ -186,6 +191,9 @@ test('a true story offers why and what if, and ends with its guard and report @s
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
   await button(page, 'Ask c1 why').click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lease');
+  await expect(button(page, 'What if')).toBeInViewport({ ratio: 1 });
+  await button(page, 'What happened').click();
+  await expect(page.locator('.story')).toContainText('One rule is switched off.');
   await button(page, 'S3 voted too early').click();
   await expect(page.locator('.lesson-head')).toHaveText('Right. S3 forgot its promise.');
   await page.locator('.scene-next', { hasText: 'Next' }).click();
@@ -195,5 +203,6 @@ test('a true story offers why and what if, and ends with its guard and report @s
   );
   expect(await axeFindings(page, page.locator('.lesson'))).toEqual([]);
   await button(page, 'See the same run with the guard').click();
-  await expect(page.getByRole('dialog')).toContainText('would not have been broken');
+  await expect(page.getByRole('dialog')).toContainText('would have held');
+  await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
 });

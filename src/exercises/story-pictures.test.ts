@@ -2,20 +2,27 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
+import { foldRecord } from '../projections/fold/fold.ts';
+import { newWorld } from '../projections/state/world.ts';
+import { recordsOf } from '../projections/why/search.ts';
+import { why } from '../projections/why/why.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { replay } from '../sim/replay.ts';
 import { findExercise } from './catalog.ts';
 import { judgeRule } from './referee.ts';
 import { storyPictures } from './story-pictures.ts';
 
 async function picturesOf(name: string, text: string) {
   const exercise = must(findExercise(name), 'an exercise');
-  const judged = await judgeRule(exercise, text);
-  const story = must(judged.ok ? judged.verdict.story : null, 'a story');
+  const tested = await judgeRule(exercise, text);
+  const story = must(tested.ok ? tested.verdict.story : null, 'a story');
   const steps = await storyPictures(exercise, story);
-  const { rows, decision } = must(
+  const { rows, decision, judged } = must(
     steps.findLast((step) => step.decision),
     'a deciding step',
   );
-  return { rows, facts: must(decision, 'a decision').facts };
+  return { story, rows, judged, facts: must(decision, 'a decision').facts };
 }
 
 test('a wrong vote is shown between the candidate’s log and the voter’s', async () => {
@@ -31,6 +38,26 @@ test('a wrong vote is shown between the candidate’s log and the voter’s', as
     ...{ what: 'joe = 30', look: 'confirmed' },
   });
   expect(other?.role).toBe('down');
+});
+
+test('a wrong commit names the entry that was judged, and “why” follows that entry', async () => {
+  const { story, rows, facts, judged } = await picturesOf('commit', 'copies > voters / 2');
+  const holders = rows.filter(({ cells }) =>
+    cells.some(({ index, when }) => index === judged && when === `term ${facts['entryTerm']}`),
+  );
+  expect(holders).toHaveLength(Number(facts['copies']));
+
+  // S3 has a newer entry at the same index, which has nothing to do with this commit.
+  const world = newWorld();
+  const records: JournalRecord[] = [];
+  const onRecords = (more: readonly JournalRecord[]): void => void records.push(...more);
+  await replay(story.recording, { hosts: memoryHosts(), onRecords });
+  for (const record of records) foldRecord(world, record);
+  const n = story.decision?.seq ?? 0;
+  const { chain } = why({ world, records: recordsOf(records) }, { type: 'event', n });
+  expect(chain.map(({ sentence }) => sentence).join(' ')).toContain(
+    `S1 appended entry ${judged} for`,
+  );
 });
 
 test('a missed conflict has the same timestamps in its facts and in its transactions', async () => {

@@ -8,7 +8,7 @@ import { placeOf } from '../projections/state/mvcc.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { replay } from '../sim/replay.ts';
-import type { RegionId } from '../tikv/ids.ts';
+import type { Micros, RegionId } from '../tikv/ids.ts';
 import type { Exercise } from './exercise.ts';
 import { isAboutTransactions } from './scenes.ts';
 import { keyRows, logRows, type Row } from './story-rows.ts';
@@ -22,6 +22,8 @@ export interface StepPicture extends RuleStoryStep {
   readonly decision: Decision | null;
   /** If that answer refused a store, the last time that this store said no as well. Two such answers block each other. */
   readonly refusal: Refusal | null;
+  /** The index of the entry that the answer was about, where the facts give only its term. */
+  readonly judged: number | null;
 }
 
 /** Indexes, terms and counts stay far below this, and PD's timestamps far above. */
@@ -36,6 +38,18 @@ function withPositions({ transactions }: World, facts: Facts): Facts {
   return Object.fromEntries(entries);
 }
 
+/** Reads the world after the store's step, because the journal tells the leader's new progress after the rule's answer. */
+function judgedEntry(world: World, region: RegionId, { node, facts }: Decision): number | null {
+  const leader = world.replicas[node]?.[region];
+  if (leader === undefined || !('entryTerm' in facts && 'copies' in facts)) return null;
+  const ends = [leader.persistedIndex, ...leader.progress.map(({ matched }) => matched)];
+  const entry = leader.log.entries.findLast(
+    ({ index, term }) =>
+      term === facts['entryTerm'] && ends.filter((end) => end >= index).length === facts['copies'],
+  );
+  return entry?.index ?? null;
+}
+
 export async function storyPictures(exercise: Exercise, story: RuleStory): Promise<StepPicture[]> {
   const { steps, decisions, recording } = story;
   const world = newWorld();
@@ -43,12 +57,19 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
   const asked = new Map<number, Pick<StepPicture, 'decision' | 'refusal'>>();
   const answers = new Map<string, Refusal>();
   let region: RegionId | null = null;
+  const judged = new Map<number, number | null>();
+  const judgeBefore = (at: Micros): void => {
+    for (const each of decisions)
+      if (each.at < at && !judged.has(each.seq + 1))
+        judged.set(each.seq + 1, judgedEntry(world, region ?? 1, each));
+  };
   await replay(recording, {
     hosts: memoryHosts(),
     onRecords: (records) => {
       for (const record of records) {
         const { n, event } = record;
         while (n >= (steps[worlds.length]?.records ?? Infinity)) worlds.push(keepWorld(world));
+        judgeBefore(record.at);
         foldRecord(world, record);
         // What follows from the rule's answer says which Region it was asked in.
         if (asked.size > 0 && event.type.startsWith('raft/') && 'region' in event)
@@ -68,6 +89,7 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
       }
     },
   });
+  judgeBefore(Infinity);
   while (worlds.length < steps.length) worlds.push(world);
   const first = [story.decision?.from, story.decision?.node].flatMap((node) => node ?? []);
   const rows = isAboutTransactions(exercise.rule)
@@ -75,6 +97,7 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
     : logRows(worlds, region ?? 1, first);
   return steps.map((step, i) => ({
     ...{ ...step, rows: rows[i] ?? [], decision: null, refusal: null },
+    judged: step.kind === 'decision' ? (judged.get(step.records) ?? null) : null,
     ...(step.kind === 'decision' && asked.get(step.records)),
   }));
 }

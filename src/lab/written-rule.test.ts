@@ -17,9 +17,10 @@ test('a written rule decides, is explained, survives a restart and a checkpoint,
   expect(lab.evaluate('op(1).ended')).toMatchObject({ value: false });
   expect(await lab.run('why s1')).toMatchObject({
     text: expect.stringContaining(
-      'On S1, your rule said no, where TiKV says yes: `copies == voters` is `2 == 3` here.',
+      'On S1, your rule said no, where TiKV says yes: “copies == voters” is “2 == 3” here.',
     ),
   });
+  expect(JSON.stringify(await lab.run('why entry 6'))).toMatch(/^[^`]*“copies == voters”[^`]*$/);
   const recording = lab.conductor.recording();
   expect(await replayProblem(recording, lab.hash())).toBeNull();
   expect(await withSaves(recording, 1)).toBe(lab.hash());

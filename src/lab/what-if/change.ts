@@ -126,8 +126,10 @@ export function changeWords(recording: Recording, change: Change): ChangeWords {
   const { at, command } = changedCommand(recording, change);
   const { does, done, noun } = deedOf(command);
   const common = { noun, firstDifference: `you ${does}` };
-  if (change.type === 'remove')
-    return { ...common, question: `What if you had not ${done}?`, name: `Without ${noun}` };
+  if (change.type === 'remove') {
+    const name = command.type === 'mutate' && command.on ? 'With the rule' : `Without ${noun}`;
+    return { ...common, question: `What if you had not ${done}?`, name };
+  }
   if (change.type === 'step') {
     const by =
       COMMIT_STEPS.indexOf(change.step) - COMMIT_STEPS.indexOf(stepOf(command) ?? change.step);

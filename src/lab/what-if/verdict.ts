@@ -74,16 +74,18 @@ function few(clauses: readonly string[], what: string, would: string): string[] 
 }
 
 function ruleClauses({ broken: yours }: Outcome, { broken: other }: Outcome): string[] {
-  const named = (names: readonly string[]): string => {
-    const [name = ''] = names;
+  const clause = (names: readonly string[], would: string, where: string): string[] => {
+    const [name] = names;
+    if (name === undefined) return [];
     const others = names.length > 1 ? ` and ${plural(names.length - 1, 'other')}` : '';
-    return `the rule ${name} (“${brokenWords(name)}”)${others}`;
+    const harm = brokenWords(name).replace(/^[A-Z](?![A-Z])/, (first) => first.toLowerCase());
+    return [`the rule ${name}${others} ${would}${harm === name ? '' : `${where} ${harm}`}`];
   };
   const broken = other.filter((name) => !yours.includes(name));
   const held = yours.filter((name) => !other.includes(name));
   return [
-    ...(broken.length === 0 ? [] : [`${named(broken)} would have been broken`]),
-    ...(held.length === 0 ? [] : [`${named(held)} would not have been broken`]),
+    ...clause(broken, 'would have been broken', ':'),
+    ...clause(held, 'would have held', '. In your run,'),
   ];
 }
 

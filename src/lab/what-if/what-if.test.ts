@@ -35,7 +35,7 @@ test('without the kill, the write is faster, nobody is elected, and the restart 
   const hash = lab.hash();
   const text = await ask(lab, 'what-if without 2');
   expect(text).toMatch(/^What if you had not killed S1\?\nWithout command 2 at .* \(kill s1\)\n/);
-  expect(text).toMatch(/Left out: Command 4 at .* \(restart s1\)/);
+  expect(text).toMatch(/Left out: Command 4 at .* \(restart s1\): S1 is already running\.\n/);
   expect(text).toMatch(
     /The data would be the same\. But c1 would have waited only 0\.\d\d s to write ann = 130, not [1-3]\.\d\d s\./,
   );
@@ -88,7 +88,9 @@ test('a broken rule comes first, and no claim is made about data that replicas d
     ...['campaign s3', 'wait 1s', 'get joe', 'wait 2s'],
   );
   const text = await ask(lab, 'what-if without 2');
-  expect(text).toMatch(/\nThe rule .* would not have been broken\./);
+  expect(text).toMatch(
+    /\nThe rule .* would have held\. In your run, a leader lacks a confirmed write\./,
+  );
   expect(text).not.toContain('data would be the same');
 });
 

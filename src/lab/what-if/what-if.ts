@@ -3,7 +3,7 @@
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type Dropped, type Edit, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -43,6 +43,12 @@ export interface Compared extends ChangeWords, Verdict {
 
 export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
 
+/** A refusal goes on to say what to type instead, but nobody typed this command here. */
+const withoutRemedy = (dropped: Dropped): Dropped => ({
+  ...dropped,
+  reason: dropped.reason.replace(/(?<=\.) [A-Z].*$/s, ''),
+});
+
 /** The change must be one for which `changeProblem` finds nothing. */
 export async function whatIf(
   recording: Recording,
@@ -77,7 +83,7 @@ export async function whatIf(
     ...{ change, fork, end, yours, other },
     ...changeWords(recording, change),
     ...verdictOf(yours, other, change.type === 'remove' ? changedId : null),
-    dropped: droppedWords(other.rebased.dropped),
+    dropped: droppedWords(other.rebased.dropped.map(withoutRemedy)),
   };
 }
 

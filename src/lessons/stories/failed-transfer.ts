@@ -35,7 +35,7 @@ export const failedTransfer: TrueStory = {
         do: ['hold kv-prewrite from c1', 'c1: move 30 ann bob async as B'],
         until: "txn('B').phase == 'locking'",
         highlight: ['client:c1'],
-        say: 'c1 moves 30 from ann to bob, with async commit. It sends the prewrite for both keys.',
+        say: 'c1 moves 30 from ann to bob in transaction B, with async commit. It sends the prewrite for both keys.',
       },
       {
         id: 'locked',
@@ -89,7 +89,7 @@ export const failedTransfer: TrueStory = {
         expect: ['op(7).sum == 230'],
         highlight: ['client:c2'],
         title: 'The total is 230.',
-        say: 'ann has 100, and bob has 130. Half of the transfer happened. Look around before you name the cause.',
+        say: 'ann has 100, and bob has 130. Half of the transfer happened. c1 reported a failure, yet its card says that B is committed: it shows what a store did. Look around before you name the cause.',
       },
       {
         id: 'cause',

@@ -26,20 +26,21 @@ export const forgottenPromise: TrueStory = {
     script: [
       {
         id: 'symptom',
-        do: [`mutate ${GUARD} on`, 'c1: put ann 1', 'c2: get ann'],
-        until: 'op(1).ended && op(2).ended && quiet()',
+        do: [`mutate ${GUARD} on`, 'c1: put ann 1'],
+        until: 'op(1).ended && quiet()',
         bind: { $start: 'now' },
         expect: ["leader('r1') == 's1'"],
         highlight: ['store:s1'],
         title: 'A read returns old data.',
-        say: 'A write is confirmed, and a later read misses it. Every clock is right. We start with ann = 1. S1 leads, and may answer reads alone while its lease lasts.',
+        say: 'A write is confirmed, and a later read misses it. Every clock is right. We start with ann = 1. S1 leads and has a lease: for a short time after a majority has answered it, it may serve reads without asking anyone.',
       },
       {
         id: 'one-link',
-        do: ['cut s1 s2', 'cut s2 s1'],
+        do: ['cut s1 s2', 'cut s2 s1', 'c2: get ann'],
         until: "now > $start + 1200 && last('raftstore/lease-changed').until > now * 1000 + 800000",
+        expect: ["op(2).value == '1'"],
         highlight: ['store:s1', 'store:s3'],
-        say: 'S2 loses its link to S1. S3 still answers, and two of three are enough: S1 has just renewed its lease.',
+        say: 'S2 loses its link to S1. S3 still answers, and two of three are enough: c2 reads ann = 1, and S1 keeps renewing its lease.',
       },
       {
         id: 'restart',

@@ -22,7 +22,7 @@ export const lateLetter: TrueStory = {
         expect: ["leader('r1') == 's1'"],
         highlight: ['store:s1'],
         title: 'A leader is replaced during its lease.',
-        say: 'It then answers a read with old data. No clock is wrong, no store restarts, and every rule is followed. We start with ann = 1, and S1 as the leader.',
+        say: 'A lease is a short time in which a leader may serve reads without asking anyone. This leader serves old data. No clock is wrong, no store restarts, and every rule is followed. We start with ann = 1, and S1 as the leader.',
       },
       {
         id: 'transfer',

@@ -26,7 +26,7 @@ export const vanishedRegion: TrueStory = {
         until: 'op(1).ended && quiet()',
         highlight: ['store:s1'],
         title: 'A leader reads old data, and nobody has replaced it.',
-        say: 'There is no election, and no clock is wrong. We start with ann = 1.',
+        say: 'There is no election, and no clock is wrong. We start with ann = 1. A leader has a lease: a short time in which it may serve reads without asking anyone.',
       },
       {
         id: 'split',

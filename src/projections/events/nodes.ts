@@ -23,7 +23,7 @@ export const nodes = {
       : fault(
           [node],
           strong(`Your rule said ${yesOrNo(answer.said)} on ${nodeName(node)}`),
-          `: ${answerWords(answer).replaceAll('`', '')}`,
+          `: ${answerWords(answer)}`,
         ),
   // A store says it itself, with what its disk had.
   'node/booted': ({ node, incarnation }, { world }) =>

@@ -186,7 +186,7 @@ export function message(asked: Asked, sent: RecordOf<'network/sent'>): Cause[] {
   const { regionId: region, message: raft } = content;
   const [first] = raft.entries;
   if (raft.msgType === 'MsgAppend' && first !== undefined)
-    return origin(asked, { region, index: first.index }, sent.at);
+    return origin(asked, { region, index: first.index, term: first.term }, sent.at);
   if (raft.msgType === 'MsgAppend') return commitOf(asked, { region, index: raft.commit }, sent.at);
   if (raft.msgType === 'MsgRequestVote' || raft.msgType === 'MsgRequestPreVote')
     return lastCampaign(asked, { store: from, region }, sent);

@@ -7,7 +7,7 @@ import { REASONS } from './rule-reasons.ts';
 import type { RuleWords } from './rule-entry.ts';
 import { STORE_RULES } from './store-rules.ts';
 import { TXN_RULES } from './txn-rules.ts';
-import { yesOrNo } from './written-words.ts';
+import { inQuotes, yesOrNo } from './written-words.ts';
 
 /** Of any chapter. */
 export interface AnyVerdict {
@@ -32,7 +32,7 @@ const factText = (value: Plain | undefined): string =>
 export function verdictWords(verdict: AnyVerdict): string {
   const { written } = verdict.facts;
   if (typeof written === 'string')
-    return `your rule said ${yesOrNo(verdict.holds)}, because ${written}`;
+    return `your rule said ${yesOrNo(verdict.holds)}, because ${inQuotes(written)}`;
   const words = RULES[verdict.rule];
   return words === undefined
     ? verdict.rule

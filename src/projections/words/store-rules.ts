@@ -39,7 +39,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (f) => `it promised ${f('promised')}, and its disk has ${f('durable')}`,
   },
   'raftstore/lease-valid': {
-    rule: 'A leader answers reads alone only while its lease is valid, because its followers wait that long before they elect another. A late MsgTimeoutNow skips this wait.',
+    rule: 'A leader answers reads alone only while its lease is valid, because its followers wait that long before they elect another.',
     found: (_, holds) => (holds ? 'the lease is valid' : 'the lease has expired'),
   },
   'raftstore/creates-peer': {

@@ -8,8 +8,11 @@ import type { World } from '../state/world.ts';
 export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
   hasStrayed ? 'your rule' : 'a bug in Loom';
 
-/** Without a period: "`index >= myIndex` is `9 >= 8` here". */
+/** Without a period: “index >= myIndex” is “9 >= 8” here. */
 export const answerWords = ({ text, facts }: RuleAnswer): string =>
-  `\`${text}\` is \`${filledIn(text, facts)}\` here`;
+  `“${text}” is “${filledIn(text, facts)}” here`;
+
+/** The journal puts a rule's text between backticks, which a sentence on the page should not show. */
+export const inQuotes = (text: string): string => text.replaceAll(/`([^`]*)`/g, '“$1”');
 
 export const yesOrNo = (said: boolean): string => (said ? 'yes' : 'no');

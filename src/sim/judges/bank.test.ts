@@ -55,6 +55,6 @@ describe('the total of a bank', () => {
     const journal = bank();
     journal.beginTxn(30, 't7');
     pay(journal, [30, 40], { ann: '70', bob: '140' });
-    expect(judged(sameTotal(), journal)?.text).toMatch(/C1’s t7.*200.*210/);
+    expect(judged(sameTotal(), journal)?.text).toMatch(/c1’s transaction t7.*200.*210/);
   });
 });

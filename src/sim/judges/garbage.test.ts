@@ -16,7 +16,7 @@ class Collected extends TxnJournal {
     this.tell('c2', { type: 'client/op-started', op: 99, request: { type: 'gc', safePoint } });
   }
 
-  /** C1 tells PD where it reads. */
+  /** c1 tells PD where it reads. */
   report(startTs: number | null, isAnswered = true): number {
     const id = ++this.#calls;
     const call = { type: 'report-min-start-ts', startTs } as const;
@@ -46,7 +46,7 @@ describe('M14 only garbage', () => {
     journal.move(39, 0);
     expect(objections(journal)).toEqual([]);
     journal.move(40, 0);
-    expect(judged(onlyGarbage(), journal)?.text).toMatch(/40.*C1/);
+    expect(judged(onlyGarbage(), journal)?.text).toMatch(/40.*c1/);
   });
 
   test('who has ended, is silent for long or is passed by name, has no claim', () => {

@@ -95,7 +95,7 @@ export function judgeOf<T extends EventType>(parts: {
 }
 
 /** A node as people read it: S2. */
-export const called = (node: string): string => node.toUpperCase();
+export const called = (node: string): string => (node.startsWith('c') ? node : node.toUpperCase());
 
 /** A Region on a store, as a key. A number is found much faster than a text that is put together each time. */
 export const replicaKey = (region: RegionId, node: NodeId): number =>

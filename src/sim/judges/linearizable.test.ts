@@ -212,7 +212,7 @@ test('a violation is said in words', () => {
     verdict: 'violated',
     key: 'k',
     possible: ['1', '2'],
-    text: expect.stringMatching(/C2.*"k".*"k".*"1".*"2"/) as string,
+    text: expect.stringMatching(/c2.*"k".*"k".*"1".*"2"/) as string,
   });
 });
 

@@ -252,7 +252,7 @@ const allows = ({ needs, refuses }: Step, value: Value): boolean =>
 const shown = (value: Value): string => (value === null ? 'nothing' : JSON.stringify(value));
 
 function explain(key: Bytes, { entry }: RegisterOp, possible: readonly Value[]): string {
-  const client = entry.client.toUpperCase();
+  const { client } = entry;
   const could = `At that time ${JSON.stringify(key)} could only be ${possible.map(shown).join(' or ')}.`;
   switch (entry.operation) {
     case 'get':

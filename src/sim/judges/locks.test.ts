@@ -42,7 +42,7 @@ test('M11 pessimistic lock', () => {
   journal.write('a', [15, 15], { writeType: 'Rollback' });
   expect(judged(pessimisticLock(), journal)).toBeNull();
   journal.write('a', [15, 20]);
-  expect(judged(pessimisticLock(), journal)?.text).toMatch(/T15.*C1’s mine/);
+  expect(judged(pessimisticLock(), journal)?.text).toMatch(/T15.*c1’s transaction mine/);
 });
 
 describe('M13 no orphan lock', () => {
@@ -71,6 +71,6 @@ describe('M13 no orphan lock', () => {
     for (let i = 0; i < 3; i++) settle();
     expect(judged(noOrphanLock(), journal)).toBeNull();
     settle();
-    expect(judged(noOrphanLock(), journal)?.text).toMatch(/C2.*T10/);
+    expect(judged(noOrphanLock(), journal)?.text).toMatch(/c2.*T10/);
   });
 });

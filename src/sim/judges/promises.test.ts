@@ -180,7 +180,7 @@ describe('durable acknowledgement', () => {
   test('not committed', () => {
     const journal = proposed();
     journal.reply('s1', 'c1', 1, { type: 'raw-put' });
-    expect(judged(durableAck(), journal)?.text).toMatch(/S1.*C1.*7.*6/);
+    expect(judged(durableAck(), journal)?.text).toMatch(/S1.*c1.*7.*6/);
   });
 
   test('committed is another entry of that index', () => {
@@ -195,7 +195,7 @@ describe('durable acknowledgement', () => {
     const journal = proposed();
     journal.commit('s1', 7, 6, 'quorum');
     journal.reply('s1', 'c1', 1, { type: 'raw-put' });
-    expect(judged(durableAck(), journal)?.text).toMatch(/S1.*C1.*1.*3.*7/);
+    expect(judged(durableAck(), journal)?.text).toMatch(/S1.*c1.*1.*3.*7/);
   });
 
   test('who votes since does not count', () => {

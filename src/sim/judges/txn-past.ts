@@ -55,7 +55,7 @@ export interface KeyPast {
 
 export interface TxnPast {
   readonly startTs: Ts;
-  /** `C1's t5`, if a client has named it. */
+  /** `c1’s transaction t5`, if a client has named it. */
   name: string | null;
   primary: Bytes | null;
   /** As the primary's lock lists them, for an async commit. */
@@ -168,7 +168,7 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
       past.safePoint = event.gcSafePoint;
       return;
     case 'client/txn-begun':
-      txnPast(past, event.startTs).name = `${by.node.toUpperCase()}’s ${event.name}`;
+      txnPast(past, event.startTs).name = `${by.node}’s transaction ${event.name}`;
       return;
     case 'client/txn-ended': {
       const { startTs, commitTs: ts } = event;

@@ -3,7 +3,7 @@ import { judged, objections } from '../../testing/fixtures/hand-journal.ts';
 import { TxnJournal } from '../../testing/fixtures/txn-journal.ts';
 import { allOrNothing, asyncCommit, oneCommitTs, oneOutcome, primaryDecides } from './txns.ts';
 
-/** C1's t5 began at 10 and has locked a, its primary, and b. */
+/** c1's t5 began at 10 and has locked a, its primary, and b. */
 function prewritten(more = {}): TxnJournal {
   const journal = new TxnJournal();
   journal.beginTxn(10, 't5');
@@ -40,7 +40,7 @@ describe('M3 one outcome', () => {
     journal.lock('a', 10);
     journal.commitKey('a', [10, 20]);
     const found = judged(oneOutcome(), journal);
-    expect(found?.text).toMatch(/C1’s t5/);
+    expect(found?.text).toMatch(/c1’s transaction t5/);
     expect(found?.witnesses[1]).toEqual(rollback);
   });
 
@@ -59,7 +59,7 @@ describe('M4 primary first', () => {
   test('a secondary commits on its own', () => {
     const journal = prewritten();
     journal.commitKey('b', [10, 20]);
-    expect(judged(primaryDecides(), journal)?.text).toMatch(/C1’s t5/);
+    expect(judged(primaryDecides(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 
   test('one entry may commit both, in any order', () => {
@@ -82,7 +82,7 @@ describe('M5 all or nothing', () => {
     const journal = prewritten();
     journal.commitKey('a', [10, 20]);
     journal.rollbackKey('b', 10);
-    expect(judged(allOrNothing(), journal)?.text).toMatch(/C1’s t5/);
+    expect(judged(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 
   test('what a client was told is not taken back', () => {
@@ -96,7 +96,7 @@ describe('M5 all or nothing', () => {
     const journal = prewritten();
     journal.rollbackKey('b', 10);
     journal.commitKey('a', [10, 20]);
-    expect(judged(allOrNothing(), journal)?.text).toMatch(/C1’s t5/);
+    expect(judged(allOrNothing(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 });
 
@@ -104,7 +104,7 @@ test('M6 one commit_ts', () => {
   const journal = prewritten();
   journal.commitKey('a', [10, 20]);
   journal.commitKey('b', [10, 21]);
-  expect(judged(oneCommitTs(), journal)?.text).toMatch(/C1’s t5.*21.*20/);
+  expect(judged(oneCommitTs(), journal)?.text).toMatch(/c1’s transaction t5.*21.*20/);
 });
 
 describe('M12 async commit', () => {
@@ -113,12 +113,12 @@ describe('M12 async commit', () => {
     const journal = prewritten({ ...async, minCommitTs: 15 });
     journal.lock('b', 10, { ...async, primary: 'a', secondaries: [], minCommitTs: 17 });
     journal.commitKey('a', [10, 15]);
-    expect(judged(asyncCommit(), journal)?.text).toMatch(/C1’s t5.*15.*17/);
+    expect(judged(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5.*15.*17/);
   });
 
   test('a key was never locked', () => {
     const journal = prewritten({ useAsyncCommit: true, secondaries: ['b', 'c'] });
     journal.commitKey('a', [10, 11]);
-    expect(judged(asyncCommit(), journal)?.text).toMatch(/C1’s t5/);
+    expect(judged(asyncCommit(), journal)?.text).toMatch(/c1’s transaction t5/);
   });
 });

@@ -48,7 +48,7 @@ export const judgeOfWrites = (
     },
   });
 
-/** `C1’s t5`, or `T` and the start_ts if no client has named the transaction. */
+/** `c1’s transaction t5`, or `T` and the start_ts if no client has named the transaction. */
 export const txnWords = (past: RaftHistory, startTs: Ts): string =>
   past.txns.txns.get(startTs)?.name ?? `T${startTs}`;
 

@@ -35,7 +35,9 @@ describe('M8 no lost update', () => {
     journal.beginTxn(11, 'two', 'c2');
     journal.put('a', [10, 20]);
     journal.put('a', [11, 21]);
-    expect(judged(noLostUpdate(), journal)?.text).toMatch(/C2’s two.*C1’s one/);
+    expect(judged(noLostUpdate(), journal)?.text).toMatch(
+      /c2’s transaction two.*c1’s transaction one/,
+    );
   });
 
   test('an old commit record that is written again with a rollback is not a new commit', () => {
@@ -130,5 +132,5 @@ test('M15 sees acknowledged commits', () => {
   journal.beginTxn(21, 'later');
   expect(judged(seesAcknowledged(), journal)).toBeNull();
   journal.beginTxn(19, 'early', 'c2');
-  expect(judged(seesAcknowledged(), journal)?.text).toMatch(/C2’s early.*19.*20/);
+  expect(judged(seesAcknowledged(), journal)?.text).toMatch(/c2’s transaction early.*19.*20/);
 });

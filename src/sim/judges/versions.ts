@@ -4,7 +4,7 @@ import { textOf } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
-import { called, judgeOf, type Judge } from './judge.ts';
+import { judgeOf, type Judge } from './judge.ts';
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
@@ -42,7 +42,7 @@ export const noLostUpdate = (): Judge =>
         ? ` It is pessimistic and never locked ${textOf(key)}, so no store checked that key for a conflict.`
         : '';
       return {
-        text: `${txnWords(past, startTs)} writes ${textOf(key)}, and has not seen what ${txnWords(past, newest.startTs)} wrote there.${why}`,
+        text: `${txnWords(past, startTs)} overwrites ${textOf(key)}, but has not seen what ${txnWords(past, newest.startTs)} wrote there.${why}`,
         facts: {
           key,
           startTs,
@@ -188,9 +188,9 @@ export function seesAcknowledged(): Judge {
       const [before, startTs] = [begins.get(begin), startIn(event)];
       begins.delete(begin);
       if (before === undefined || startTs === null || before.ts <= startTs) return null;
-      const name = 'name' in event ? event.name : 'next transaction';
+      const name = 'name' in event ? `transaction ${event.name}` : 'next transaction';
       return {
-        text: `${called(id.node)}’s ${name} begins at ${startTs}, before the commit at ${before.ts} that was already acknowledged.`,
+        text: `${id.node}’s ${name} begins at ${startTs}, before the commit at ${before.ts} that was already acknowledged.`,
         facts: { client: id.node, startTs, acknowledged: before.ts },
         witnesses: [before.by],
       };

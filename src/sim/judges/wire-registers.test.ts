@@ -46,7 +46,7 @@ test('a read may return a concurrent write, but never an older value after that'
   const early = call(get('a'));
   expect(call(get('a'))({ value: '2' })).toBeNull();
   expect(early({ value: '1' })).toBeNull();
-  expect(call(get('a'))({ value: '1' })?.text).toMatch(/S1 told C2 that a was 1/);
+  expect(call(get('a'))({ value: '1' })?.text).toMatch(/S1 told c2 that a was 1/);
 });
 
 test('only one compare-and-swap can replace a value', () => {
@@ -122,7 +122,7 @@ test.each([
   await program.run('put a new', 'wait 3s');
   await program.ask('s1', get('a'), 'lease');
   const ofAnswers = violations(program).filter(({ text }) =>
-    text.includes('told C2 that a was old'),
+    text.includes('told c2 that a was old'),
   );
   expect(ofAnswers.map(({ judge }) => judge)).toEqual(found);
   const { verdict } = checkLinearizable(historyOf(program.records));

@@ -68,3 +68,7 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
   phase === 'standing' &&
   steps.length === scene.script.length &&
   !touched;
+
+/** A true story whose question has no answer yet. Until it has, nothing names the guard that the story switched off. */
+export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
+  scene !== null && scene.id.startsWith('story-') && steps.every(({ answer }) => answer === null);

@@ -17,6 +17,8 @@ export type Selection = Selectable & {
 export interface WhatIfSubject {
   readonly at: Micros;
   readonly command?: Command;
+  /** The title for leaving that command out, if the usual one does not fit. */
+  readonly question?: string;
 }
 
 type Selectable =

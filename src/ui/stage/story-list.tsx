@@ -4,6 +4,8 @@ import { clock } from '../../projections/state/format.ts';
 import { historyLines } from '../../projections/words/history-words.ts';
 import { useLive, useLiveModel, useLooking } from '../session/live.ts';
 import { leadTo } from '../session/lead-to.ts';
+import { useScene } from '../session/scene-store.ts';
+import { inSceneVoice } from '../session/scene-voice.ts';
 import { useBrokenRules } from './story.ts';
 import './story.css';
 
@@ -12,6 +14,7 @@ export function StoryList({ brief = false }: { readonly brief?: boolean }) {
   const live = useLive();
   const broken = useBrokenRules();
   const lines = useLiveModel((world) => historyLines(world, broken), [broken]);
+  const scene = useScene();
   const looking = useLooking();
   const shown = looking === null ? undefined : lines.find(({ at }) => at <= looking.at);
   return (
@@ -28,7 +31,7 @@ export function StoryList({ brief = false }: { readonly brief?: boolean }) {
             >
               <time>{clock(line.at)}</time>
               <span>
-                {line.text}
+                {inSceneVoice(scene, line.at, line.text)}
                 {!brief && line.why !== null && <small> {line.why}</small>}
               </span>
             </button>

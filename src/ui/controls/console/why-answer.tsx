@@ -6,6 +6,8 @@ import type { Step } from '../../../projections/why/cause.ts';
 import type { WhyAnswer } from '../../../projections/why/why.ts';
 import { reasonedRule } from '../../../projections/words/rule-words.ts';
 import { useLive, useLooking } from '../../session/live.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { inSceneVoice } from '../../session/scene-voice.ts';
 import './why.css';
 
 /** A narrow panel has no room to indent a long chain further. */
@@ -13,6 +15,7 @@ const DEEPEST = 5;
 
 export function WhyAnswerView({ answer: { reasons, chain } }: { answer: WhyAnswer }) {
   const { session, source } = useLive();
+  const scene = useScene();
   const looking = useLooking();
   const visit = ({ n }: Step): void => {
     session.stop();
@@ -40,7 +43,7 @@ export function WhyAnswerView({ answer: { reasons, chain } }: { answer: WhyAnswe
                 onClick={() => visit(step)}
               >
                 <time>{clock(step.at)}</time>
-                <span>{step.sentence}</span>
+                <span>{inSceneVoice(scene, step.at, step.sentence)}</span>
               </button>
             </li>
           ))}

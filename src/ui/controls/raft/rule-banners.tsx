@@ -9,6 +9,8 @@ import { brokenWords } from '../../../projections/words/mutation-words.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useModel, useSession, useSessionState } from '../../session/live.ts';
+import { isCaseOpen, useScene, useVisitorActs } from '../../session/scene-store.ts';
+import { SECRET_RULE } from '../../session/scene-voice.ts';
 import { act } from '../../session/tools.ts';
 import { Witnesses } from './witnesses.tsx';
 import './raft.css';
@@ -34,11 +36,18 @@ export function RuleBanners() {
 
 function BrokenOnPurpose({ rule }: { rule: string }) {
   const session = useSession();
+  const [isSecret, who] = [useScene(isCaseOpen), useVisitorActs() ? 'You' : 'The lesson'];
   return (
     <div className="rule-banner rule-banner-purpose" data-mutation={rule}>
       <Icon name="close" />
       <p>
-        <strong>You broke a rule on every node.</strong> {brokenWords(rule)}
+        {isSecret ? (
+          SECRET_RULE
+        ) : (
+          <>
+            <strong>{who} broke a rule on every node.</strong> {brokenWords(rule)}
+          </>
+        )}
       </p>
       <Button look="small" onClick={() => void act(session, { type: 'mutate', rule, on: false })}>
         Restore the rule

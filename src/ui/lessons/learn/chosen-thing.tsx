@@ -1,11 +1,12 @@
 // What was clicked, for a newcomer: what a store is doing, why there is such a role, and why this store has it. Each reason
 // leads to its moment.
 
+import { useEffect } from 'react';
 import { longName } from '../../../projections/state/format.ts';
 import { TERMS } from '../../../projections/words/terms.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import { WhySection } from '../../controls/console/ask-why.tsx';
+import { useWhyAnswer, WhySection } from '../../controls/console/ask-why.tsx';
 import { CloseButton } from '../../kit/close-button.tsx';
 import { Actions, Inspector } from '../../panel/inspector.tsx';
 import { useModel } from '../../session/live.ts';
@@ -14,6 +15,12 @@ import { cardsModel } from '../../views/cards/card-model.ts';
 import '../../stage/story.css';
 
 export function ChosenThing({ selection }: { selection: Selection }) {
+  const answer = useWhyAnswer(selection);
+  // Below a lesson's words, the panel may have room only for its heading and buttons.
+  useEffect(() => {
+    if (answer !== null)
+      document.querySelector('.learn-events .why-section')?.scrollIntoView({ block: 'nearest' });
+  }, [answer]);
   return selection.type === 'node' && selection.node.startsWith('s') ? (
     <ChosenStore key={selection.node} node={selection.node} selection={selection} />
   ) : (

@@ -163,9 +163,9 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: strin
           </button>
         ))}
       </div>
-      {asking && <StoryTools />}
       {asking && (
         <div className="lesson-stays">
+          <StoryTools />
           <button type="button" className="lesson-link lesson-show" onClick={() => answer(null)}>
             I don’t know, show me
           </button>

@@ -28,15 +28,11 @@ function Tools({ about }: { about: string }) {
   };
   return (
     <div className="story-tools" role="group" aria-label="Detective’s tools">
-      <Button icon="help" onClick={() => void why()}>
+      <Button onClick={() => void why()}>
         Ask {parseNodeId(about) === null ? about : nodeName(about)} why
       </Button>
-      <Button icon="branch" onClick={() => setViewer({ whatIf: { at: live.source.shownAt() } })}>
-        What if
-      </Button>
-      <Button icon="list" onClick={() => setViewer({ panelOpen: true, selection: null })}>
-        What happened
-      </Button>
+      <Button onClick={() => setViewer({ whatIf: { at: live.source.shownAt() } })}>What if</Button>
+      <Button onClick={() => setViewer({ panelOpen: true, selection: null })}>What happened</Button>
     </div>
   );
 }
@@ -44,7 +40,13 @@ function Tools({ about }: { about: string }) {
 function Ending({ story: { guard, reports } }: { story: TrueStory }) {
   const { source } = useLive();
   const compare = (rule: string): void =>
-    setViewer({ whatIf: { at: source.shownAt(), command: { type: 'mutate', rule, on: true } } });
+    setViewer({
+      whatIf: {
+        at: source.shownAt(),
+        command: { type: 'mutate', rule, on: true },
+        question: 'What if the guard had been in place?',
+      },
+    });
   return (
     <>
       {guard !== null && (

@@ -7,7 +7,7 @@ import { writeLink } from '../../../lab/recording/moment-link.ts';
 import { askWhy } from '../../controls/console/ask-why.tsx';
 import type { Live } from '../../session/live.ts';
 import { showNote } from '../../session/page-notes.ts';
-import { select, setAllTools, setViewer } from '../../session/viewer-store.ts';
+import { select, setAllTools, setViewer, showStatus } from '../../session/viewer-store.ts';
 
 const PLAN = { name: 'Your rule', stores: 3, clients: 2, seed: 3, settings: {} };
 
@@ -19,11 +19,8 @@ function enter(done: Done): boolean {
   }
   setAllTools(true);
   setViewer({ rule: null, selection: null, region: null, sheet: 'stage' });
-  showNote({
-    topic: 'lesson',
-    text: 'This is a cluster of its own. Yours keeps its data, and you can return to it under All clusters.',
-    seconds: 10,
-  });
+  // A note would cover the banner that says what went wrong.
+  showStatus('rule', 'This is a new cluster. Yours is under All clusters.');
   return true;
 }
 

@@ -143,7 +143,7 @@ interface RowsProps {
 }
 
 /** The rule stands between the store that asked and the store that answered, or else above all rows. */
-function Rows({ exercise, step: { rows, text }, decision, children }: RowsProps) {
+function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
   const asker = rows.find(({ id }) => id === decision?.from && id !== decision.node);
   const hasDecider = rows.some(({ id }) => id === decision?.node);
   const factsOf = (row: Row): string[] => {
@@ -166,6 +166,7 @@ function Rows({ exercise, step: { rows, text }, decision, children }: RowsProps)
         <Fragment key={row.id}>
           <StoryRow
             {...{ row, facts, names: factsOf(row), theirs: row === asker }}
+            judged={row.id === decision?.node ? judged : null}
             small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
             shows={!hasDecider}
           />
@@ -196,13 +197,15 @@ interface StoryRowProps {
   readonly facts: Facts;
   /** The facts that are about this row. */
   readonly names: readonly string[];
+  /** The index of the entry that the rule was asked about. */
+  readonly judged: number | null;
   readonly theirs: boolean;
   readonly small: boolean;
   /** Nothing else is in focus, so the row and its cut are shown on every screen. */
   readonly shows: boolean;
 }
 
-function StoryRow({ row, facts, names, theirs, small, shows }: StoryRowProps) {
+function StoryRow({ row, facts, names, judged, theirs, small, shows }: StoryRowProps) {
   const { phone } = useScreenKind();
   const at = (index: number | null, indexOf: (name: string) => string | undefined): string[] =>
     phone || index === null ? [] : names.filter((name) => facts[indexOf(name) ?? ''] === index);
@@ -210,6 +213,7 @@ function StoryRow({ row, facts, names, theirs, small, shows }: StoryRowProps) {
     ...cell,
     above: at(cell.index, (name) => INDEXES.find((each) => each === name)),
     below: at(cell.index, (name) => INDEX_OF_TERM[name]),
+    isJudged: judged !== null && cell.index === judged,
   }));
   const placed = cells.flatMap(({ above, below }) => [...above, ...below]);
   const rest = names.filter((name) => !placed.includes(name));
@@ -229,10 +233,20 @@ function StoryRow({ row, facts, names, theirs, small, shows }: StoryRowProps) {
       </div>
       <div className="rule-holds">
         <div className="rule-cells">
-          {cells.map(({ column, index, what, when, look, above, below }) => (
+          {cells.map(({ column, index, what, when, look, above, below, isJudged }) => (
             <div key={column} className="rule-column" style={{ gridColumn: column + 1 }}>
-              {index !== null && <span>{above.length > 0 ? tags(above, facts) : index}</span>}
-              <span className="rule-cell" data-look={look} title={what}>
+              {isJudged && (
+                <span className="rule-judged">{phone ? 'this' : `this entry, ${index}`}</span>
+              )}
+              {index !== null && !isJudged && (
+                <span>{above.length > 0 ? tags(above, facts) : index}</span>
+              )}
+              <span
+                className="rule-cell"
+                data-look={look}
+                data-judged={isJudged || undefined}
+                title={what}
+              >
                 <span>{what}</span> <strong>{when}</strong>
               </span>
               {tags(below, facts)}

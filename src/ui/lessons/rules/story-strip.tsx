@@ -1,6 +1,6 @@
 // The steps of a refuting story, side by side, each with a small picture. A phone shows one at a time.
 
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type CSSProperties } from 'react';
 import type { StepPicture } from '../../../exercises/story-pictures.ts';
 import type { Cell } from '../../../exercises/story-rows.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
@@ -18,6 +18,9 @@ const LEGEND: readonly (readonly [Cell['look'], string])[] = [
   ['confirmed', 'confirmed write'],
   ['lock', 'lock'],
 ];
+
+const captionOf = ({ decision, text }: StepPicture): string =>
+  decision === null ? text : `On ${nodeName(decision.node)}: ${decision.filledIn}`;
 
 export function StoryStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
@@ -73,7 +76,11 @@ export function StoryStrip({ steps, at, show }: Props) {
       {turn(-1, 'Previous step')}
       <ol ref={list}>
         {steps.map((step, i) => (
-          <li key={i} hidden={phone && i !== at}>
+          <li
+            key={i}
+            hidden={phone && i !== at}
+            style={{ '--letters': captionOf(step).length } as CSSProperties}
+          >
             <button
               type="button"
               data-kind={step.kind}
@@ -89,11 +96,7 @@ export function StoryStrip({ steps, at, show }: Props) {
                 )}
               </span>
               <Small step={step} />
-              <span>
-                {step.decision === null
-                  ? step.text
-                  : `On ${nodeName(step.decision.node)}: ${step.decision.filledIn}`}
-              </span>
+              <span>{captionOf(step)}</span>
             </button>
           </li>
         ))}

@@ -54,19 +54,32 @@ function useOffer(name: string, given: string | null) {
   return { offered, dismissOffer: () => setOffered(null) };
 }
 
+interface Visit {
+  readonly picture: Pick<Attempt, 'facts' | 'loads'>;
+  readonly last: { readonly text: string; readonly test: Test } | null;
+  readonly screen: 'write' | 'story' | 'fix';
+}
+
+/** Whoever returns from a cluster finds the verdict and its story as they were. */
+const visits = new WeakMap<Exercise, Visit>();
+
 export function useAttempt(exercise: Exercise, given: string | null): Attempt {
   const { name } = exercise;
   const work = useRuleWork((works) => workOn(name, works));
   const { text } = work;
   const compiled = useMemo(() => checkAnswer(exercise, text), [exercise, text]);
-  const [picture, setPicture] = useState({ facts: exercise.example, loads: 0 });
-  const [last, setLast] = useState<{ text: string; test: Test } | null>(null);
-  const [screen, setScreen] = useState<'write' | 'story' | 'fix'>('write');
+  const before = given === null ? visits.get(exercise) : undefined;
+  const [picture, setPicture] = useState(before?.picture ?? { facts: exercise.example, loads: 0 });
+  const [last, setLast] = useState(before?.last ?? null);
+  const [screen, setScreen] = useState(before?.screen ?? 'write');
+  useEffect(() => {
+    visits.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
+  }, [exercise, picture, screen, last]);
   const running = useRef<AbortController | null>(null);
   // A test is about one text, so it ends when that text changes.
   useEffect(() => {
-    const stop = useRuleWork.subscribe((now, before) => {
-      if (workOn(name, now).text !== workOn(name, before).text) running.current?.abort();
+    const stop = useRuleWork.subscribe((now, old) => {
+      if (workOn(name, now).text !== workOn(name, old).text) running.current?.abort();
     });
     return () => {
       stop();

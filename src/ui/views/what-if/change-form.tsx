@@ -5,8 +5,9 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
 import { changedCommand, stepOf } from '../../../lab/what-if/change.ts';
 import { clock } from '../../../projections/state/format.ts';
-import type { Recording } from '../../../sim/recording.ts';
+import type { Recording, TimedCommand } from '../../../sim/recording.ts';
 import { Button } from '../../kit/button.tsx';
+import { isCaseOpen, useScene } from '../../session/scene-store.ts';
 import { nudged } from './choose-change.ts';
 
 interface Props {
@@ -21,14 +22,17 @@ const NEIGHBORS = 150;
 export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {
   const { index } = change;
   const { at: given, command } = changedCommand(recording, change);
+  const isSecret = useScene(isCaseOpen);
   const options = useMemo(() => {
+    const hides = (timed: TimedCommand): boolean => isSecret && timed.command.type === 'mutate';
     const first = Math.max(0, index - NEIGHBORS);
     return recording.commands.slice(first, index + NEIGHBORS).map((timed, i) => (
-      <option key={first + i} value={first + i}>
-        {first + i + 1}. {printCommand(timed.command)} ({clock(timed.at)} s)
+      <option key={first + i} value={first + i} disabled={hides(timed)}>
+        {first + i + 1}. {hides(timed) ? 'hidden until you answer' : printCommand(timed.command)} (
+        {clock(timed.at)} s)
       </option>
     ));
-  }, [recording, index]);
+  }, [recording, index, isSecret]);
   const nudge = (by: 1 | -1, word: string) => {
     const next = nudged(recording, change, by);
     // A disabled button would lose the focus in the middle of repeated presses.

@@ -24,6 +24,11 @@ test('a time means the last fault before it, and a client’s death means the pl
   expect(indexOf(recording, { at: 2_500_000, command: { type: 'kill', node: 'c1' } })).toBe(0);
 });
 
+test('a command that was given earlier is meant, and not the last fault', () => {
+  const command = { type: 'kill-at', node: 'c1', step: 'between-locks' } as const;
+  expect(indexOf(recording, { at: 3_000_000, command })).toBe(0);
+});
+
 test('a moment is 50 ms or one commit step, and never leaves the run or the commit', () => {
   expect(nudged(recording, { type: 'remove', index: 1 }, -1)).toMatchObject({ at: 1_950_000 });
   expect(nudged(recording, { type: 'remove', index: 2 }, 1)).toBeNull();

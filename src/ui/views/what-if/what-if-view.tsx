@@ -64,7 +64,8 @@ export function WhatIfView({ subject }: { subject: WhatIfSubject }) {
 
 function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubject }) {
   const [recording, setRecording] = useState(given);
-  const [change, setChange] = useState<Change>({ type: 'remove', index: indexOf(given, subject) });
+  const [pointed] = useState(() => indexOf(given, subject));
+  const [change, setChange] = useState<Change>({ type: 'remove', index: pointed });
   const [shown, setShown] = useState<Side | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
@@ -74,6 +75,8 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
   const until = isZoomed ? Math.min(end, zoomedEnd) : end;
   const { at, playing, go } = usePlayhead(fork, until);
   const { question, noun } = changeWords(recording, change);
+  const isAsOpened = change.type === 'remove' && change.index === pointed;
+  const title = isAsOpened ? (subject.question ?? question) : question;
   useEffect(() => {
     const onKey = (event: KeyboardEvent): void => {
       if (!event.altKey || !['ArrowLeft', 'ArrowRight'].includes(event.key)) return;
@@ -93,7 +96,7 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
     go(null, false);
   };
   return (
-    <Window open onClose={close} title={question} className="what-if" closes="Close What if">
+    <Window open onClose={close} title={title} className="what-if" closes="Close What if">
       <div className="what-if-words">
         <Answer result={result} progress={progress} failure={failure} />
         <button
@@ -170,8 +173,8 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
           Here the client is set to die {COMMIT_STEP_WORDS[change.step].when}.
         </p>
       )}
-      {list('Left out, because it no longer applies', dropped)}
       {list('Also', more)}
+      {list('Left out, because it no longer applies', dropped)}
       <p className="what-if-note">Both histories end at {clock(end)} s.</p>
     </>
   );
