@@ -78,4 +78,5 @@ import './lessons/gradebook/gradebook.css';
 import './views/recovery/recovery.css';
 import './views/what-if/history-bands.css';
 import './views/what-if/what-if.css';
+import './views/program/call-list.css';
 import './views/program/program.css';

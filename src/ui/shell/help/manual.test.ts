@@ -41,7 +41,7 @@ test.each([
   ['Partition', 'console.md#partition'],
   ['console kill', 'console.md#kill'],
   ['raft/became-leader', 'events.md#raftbecame-leader'],
-  ['iframe', 'hosting.md#in-a-course-page'],
+  ['iframe', 'hosting.md#in-an-iframe'],
   ["don't edit a recording", 'file-formats.md#recordings'],
 ])('a search for %s finds %s first', (query, place) => {
   expect(search(allPages(), query)[0]?.place).toBe(place);
