@@ -45,7 +45,7 @@ const STATES: readonly State[] = [
     open: async (page) => {
       await page.getByRole('button', { name: 'Help' }).click();
       await page.getByRole('combobox', { name: 'Search the manual' }).fill('iframe');
-      await page.getByRole('option', { name: /^In a course page/ }).waitFor();
+      await page.getByRole('option', { name: /^In an iframe/ }).waitFor();
     },
   },
   {
