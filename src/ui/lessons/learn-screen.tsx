@@ -143,7 +143,8 @@ function ClusterScreen() {
 function Events() {
   const selection = useViewer((viewer) => viewer.selection);
   return (
-    <div className="learn-events">
+    // The list begins at its top, however far an answer was scrolled.
+    <div key={selection === null ? 'list' : 'chosen'} className="learn-events">
       {selection === null ? (
         <>
           <CloseButton closes="Close the panel" onClose={() => setViewer({ panelOpen: false })} />
