@@ -103,7 +103,7 @@ test('a flag that would be ignored, or taken for one more key, is refused at its
     ['split-at-leader r1 m --txn', '--txn'],
     ['get a --path lease --store s2', 's2'],
     ['scan a --path read-index --store s2', 's2'],
-    ['scan a --reverse', '--reverse'],
+    ['scan a --backward', '--backward'],
     ['lock a --no-wait', '--no-wait'],
     ['lock a --wait 1s --wait 2s', '--wait'],
     ['read a --nowait', '--nowait'],

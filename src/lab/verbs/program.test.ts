@@ -99,6 +99,33 @@ test('a put that meets a dead leader', async () => {
   );
 });
 
+test('a client that cannot connect to a dead leader shows only its lookups, and they count as the call’s time', async () => {
+  const program = await OutsideProgram.start();
+  await program.lookUp('a');
+  await program.ask('s1', { type: 'raw-get', key: 'a' });
+  await program.run('kill s1');
+  await program.lookUp('a');
+  await program.lookUp('other');
+  await program.lookUp('a');
+  await program.run("wait until {leader('r1')}", 'wait 500ms');
+  await program.lookUp('a');
+  await program.ask(program.leader, { type: 'raw-get', key: 'a' });
+  expect(rows(await program.run('calls --errors'))).toMatchInlineSnapshot(`
+    [
+      "S1 was killed.",
+      "get a: not found",
+      "GetRegion a to PD: Region 1, led by S1",
+      "GetRegion retry to PD: Region 1, led by S1",
+      "GetRegion retry to PD: Region 1, led by S2",
+      "RawGet a to S2: not found",
+      "S2 became the leader. The client doesn’t know yet.",
+    ]
+  `);
+  expect(lastStory(program)).toMatchInlineSnapshot(
+    `"One get, four requests. S1 was killed at 2.154 s. PD still named it as the leader, so the client kept asking until it found S2. Electing S2 took 1.2 s of that time. Your program waited 1.8 s longer."`,
+  );
+});
+
 test('a read resolves the lock of a program that died', async () => {
   const program = await OutsideProgram.start();
   const lockTs = await program.tso();

@@ -9,7 +9,7 @@ export interface CallRequest {
   exchange: Exchange;
   /** Another request of the call repeats this one. */
   isRetried: boolean;
-  readonly isRetry: boolean;
+  isRetry: boolean;
   /** `call` does the call's own work. The others prepare it, or clean up. */
   readonly part: 'call' | 'start-ts' | 'commit-ts' | 'lookup' | 'other-lock' | 'cleanup';
 }
@@ -79,7 +79,10 @@ export function fateOfCall(call: Call): Fate {
 export const hasRetries = ({ requests }: Call): boolean => requests.some(({ isRetry }) => isRetry);
 
 export const hasTrouble = ({ requests }: Call): boolean =>
-  requests.some(({ exchange, isRetry }) => isRetry || /retry|error/.test(fateOf(exchange)));
+  requests.some(
+    ({ exchange, isRetry, isRetried }) =>
+      isRetry || isRetried || /retry|error/.test(fateOf(exchange)),
+  );
 
 /** Up to its last answer, or up to `now` while one is awaited. Cleaning up does not count. */
 export function tookOf(call: Call, now: Micros): Micros {

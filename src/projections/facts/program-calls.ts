@@ -20,6 +20,7 @@ import {
   fateOf,
   keyErrorsIn,
   keysAsked,
+  leaderNamed,
   regionAsked,
   startTsAsked,
   writesAsked,
@@ -91,6 +92,9 @@ export class CallLog {
   /** The call that last ran into a lock, by the lock's timestamp. */
   readonly #blocked = new Recent<number, Call>();
   readonly #leaders = new Map<RegionId, NodeId>();
+  readonly #killed = new Set<NodeId>();
+  /** Lookups whose answer led nowhere. A dead store's port is closed, so Loom sees nothing else of such an attempt. */
+  readonly #deadEnds = new WeakSet<CallRequest>();
   readonly #asked = new Map<RegionId, NodeId>();
 
   /** From this duration on, a call is slow. */
@@ -118,6 +122,8 @@ export class CallLog {
       case 'node/paused':
       case 'node/resumed': {
         if (event.type === 'node/killed' && event.node === this.#relay) this.#abandon(at);
+        if (event.type === 'node/killed') this.#killed.add(event.node);
+        if (event.type === 'node/booted') this.#killed.delete(event.node);
         const what = NODE_NOTES[event.type];
         const isNew = event.type === 'node/booted' && event.incarnation <= 1;
         if (what !== undefined && !isNew) this.#note({ at, node: event.node, what });
@@ -157,11 +163,28 @@ export class CallLog {
       // The transaction is decided, and the program has its answer.
       if (isCommitted(call)) part = 'cleanup';
     }
-    const lookup = this.others.findLast((other) => isLookupFor(other.exchange, exchange));
-    if (lookup !== undefined) this.#claim(call, lookup);
+    this.#claimLookups(call, exchange);
     const request = { ...newRequest(exchange, part), isRetry: repeated !== undefined };
     this.#add(call, request);
     return { call, request };
+  }
+
+  /** Claims the lookup that led to this request, and the dead ends for the same keys before it. */
+  #claimLookups(call: Call, next: Exchange): void {
+    let later = this.others.findLast((other) => isLookupFor(other.exchange, next));
+    if (later !== undefined) this.#claim(call, later);
+    const keys = keysAsked(next.message);
+    for (const other of this.others.filter((each) => this.#deadEnds.has(each)).toReversed()) {
+      const [key] = keysAsked(other.exchange.message);
+      const isOwn =
+        key === undefined ? regionAsked(other.exchange) === regionAsked(next) : keys.includes(key);
+      if (!isOwn) continue;
+      if ((later?.exchange ?? next).sentAt - other.exchange.sentAt > RETRY_WITHIN) return;
+      other.isRetried = true;
+      if (later !== undefined) later.isRetry = true;
+      this.#claim(call, other);
+      later = other;
+    }
   }
 
   #callFor(name: string, startTs: number | null, exchange: Exchange): Call {
@@ -252,6 +275,9 @@ export class CallLog {
       for (let i = 0; i < Math.min(count, OTHERS_KEPT); i++)
         this.#stamps.set(timestamp - i, request);
     }
+    const leader = leaderNamed(request.exchange);
+    if (leader === null || (leader !== undefined && this.#killed.has(leader)))
+      this.#deadEnds.add(request);
     for (const error of keyErrorsIn(request.exchange))
       if (call !== null && error.kind === 'KeyIsLocked')
         this.#blocked.set(Number(error.lockVersion), call);

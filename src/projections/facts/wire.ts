@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts';
-import type { Micros, RegionId } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { keyOfBound } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
@@ -65,6 +65,13 @@ export function regionAsked({ message, answer }: Exchange): RegionId | null {
   if (answer?.type !== 'pd-response') return null;
   if ('regions' in answer.answer) return answer.answer.regions[0]?.region.id ?? null;
   return 'region' in answer.answer ? (answer.answer.region?.id ?? null) : null;
+}
+
+/** The leader that PD has named in its answer to a lookup: null if it knew none, undefined for any other exchange. */
+export function leaderNamed({ answer }: Exchange): NodeId | null | undefined {
+  if (answer?.type !== 'pd-response' || !('region' in answer.answer)) return undefined;
+  const { leader } = answer.answer;
+  return leader === null ? null : storeNode(leader.storeId);
 }
 
 export const regionErrorIn = ({ answer }: Exchange): RegionError | null =>

@@ -18,7 +18,7 @@ import {
 } from '../facts/call.ts';
 import { CallLog } from '../facts/program-calls.ts';
 import { hasManyRegions } from '../facts/questions.ts';
-import { fateOf, keyErrorsIn, keysAsked, regionErrorIn } from '../facts/wire.ts';
+import { fateOf, keyErrorsIn, keysAsked, leaderNamed, regionErrorIn } from '../facts/wire.ts';
 import { capital, clock, counted, duration, nodeName, plural, shown } from '../state/format.ts';
 import type { Exchange } from '../state/program.ts';
 import type { World } from '../state/world.ts';
@@ -162,7 +162,8 @@ function troubleWords(world: World, log: CallLog, call: Call): string[] {
   if (first === undefined) return plainWords(world, log, call);
   const { cause, answer } = causeOf(log, call, first);
   const retries = call.requests.filter(({ isRetry }) => isRetry);
-  const last = retries.at(-1)?.exchange;
+  const isDeadEnd = leaderNamed(first) !== undefined;
+  const last = (isDeadEnd ? decidingOf(call)[0] : retries.at(-1))?.exchange;
   if (fate === 'error') return [cause, `${answer}.`, `Your program’s ${call.name} failed.`];
   if (last === undefined)
     return [cause, `${answer}.`, fate === 'ok' ? '' : 'The client has not tried again.'];
@@ -175,7 +176,9 @@ function troubleWords(world: World, log: CallLog, call: Call): string[] {
   );
   return [
     cause,
-    `${answer}, so the client tried ${times} at ${nodeName(last.to)}.`,
+    isDeadEnd
+      ? `${answer}, so the client kept asking until it found ${nodeName(last.to)}.`
+      : `${answer}, so the client tried ${times} at ${nodeName(last.to)}.`,
     elected === undefined
       ? ''
       : `Electing ${nodeName(last.to)} took ${duration(elected.at - first.sentAt)} of that time.`,
@@ -191,6 +194,16 @@ function troubleWords(world: World, log: CallLog, call: Call): string[] {
 function causeOf(log: CallLog, call: Call, failed: Exchange): { cause: string; answer: string } {
   const store = nodeName(failed.to);
   const until = failed.endedAt ?? Infinity;
+  const named = leaderNamed(failed);
+  if (named === null) return { cause: '', answer: 'PD knew no leader of the Region' };
+  if (named !== undefined) {
+    const note = noteNear(log, 0, until, ({ node, what }) => node === named && what === 'killed');
+    const when = note === undefined ? '' : ` at ${clock(note.at)}\u00a0s`;
+    return {
+      cause: `${nodeName(named)} was killed${when}.`,
+      answer: 'PD still named it as the leader',
+    };
+  }
   if (failed.answer === null) {
     const note = noteNear(
       log,

@@ -71,7 +71,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) => (holds ? 'it has one' : 'it waits for PD'),
   },
   'raftstore/force-needs-survivors': {
-    rule: 'A forced leader needs the vote of every surviving voter, and commits an entry only when all of them have it.',
+    rule: 'A forced leader needs the vote of every surviving voter, and commits an entry only when all of them have it, so that whichever survivor leads next has that entry.',
     found: (_, holds) => (holds ? 'all survivors agree' : 'a survivor has not answered'),
   },
   'raftstore/recover-through-log': {

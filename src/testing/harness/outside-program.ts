@@ -10,6 +10,7 @@ import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { RawRequest, RequestContext } from '../../tikv/raftstore/message.ts';
 import type { PrewriteRequest, TxnRequest } from '../../tikv/txn/request.ts';
 
@@ -80,6 +81,13 @@ export class OutsideProgram {
     if (answer?.type !== 'pd-response' || answer.answer.type !== 'tso')
       throw new Error('No timestamp.');
     return answer.answer.timestamp;
+  }
+
+  /** Asks PD where a raw key lives. */
+  async lookUp(key: string): Promise<void> {
+    const call = { type: 'get-region', key: boundOf('raw', key) } as const;
+    await this.#give(PD_NODE, { type: 'pd-request', call });
+    await this.#answer();
   }
 
   async #give(to: NodeId, message: OutsideMessage): Promise<void> {

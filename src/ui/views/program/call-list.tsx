@@ -1,7 +1,7 @@
 // The program's calls and the requests behind them, as a tree with a bar for each. A row leads to its moment.
 
 import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
-import type { Call, CallItem } from '../../../projections/facts/call.ts';
+import type { CallItem } from '../../../projections/facts/call.ts';
 import type { CallLog } from '../../../projections/facts/program-calls.ts';
 import { duration, plural } from '../../../projections/state/format.ts';
 import { callsMatching, type CallFilter } from '../../../projections/words/program-words.ts';
@@ -32,7 +32,7 @@ export function CallList({ bars }: { readonly bars: boolean }) {
   const matching = callsMatching(log, filter, now);
   const { from, to } = windowOf(matching, {
     last: last?.item ?? null,
-    chosen: chosen?.call ?? null,
+    chosen: chosen?.call ?? matching.find(({ id }) => `${id}` === chosen?.row) ?? null,
     size: isBusy && chosen === null && last?.isPointed !== false ? PAGE_WHILE_BUSY : PAGE,
   });
   const items = matching.slice(from, to);
@@ -93,7 +93,7 @@ export function CallList({ bars }: { readonly bars: boolean }) {
 
 function windowOf(
   items: readonly CallItem[],
-  { last, chosen, size }: { last: CallItem | null; chosen: Call | null; size: number },
+  { last, chosen, size }: { last: CallItem | null; chosen: CallItem | null; size: number },
 ): { from: number; to: number } {
   const paged = last === null ? -1 : items.lastIndexOf(last);
   const around = chosen === null ? -1 : items.lastIndexOf(chosen);
