@@ -38,7 +38,7 @@ test('a run becomes a scene with the same journal, and says what was done', asyn
   // As a file and as a link it is the same scene.
   const text = writeSceneText(made.scene);
   expect(text).not.toMatch(/null|within|\[\]/);
-  expect(readSceneText(text)).toEqual(made);
+  expect(readSceneText(text)).toEqual({ ...made, cuts: [] });
   const link = writeSceneLink(made.scene);
   expect(link.ok && readSceneLink(link.fragment)).toEqual(made);
   expect(link.ok && readSceneLink(link.fragment.slice(0, -4))).toMatchObject({

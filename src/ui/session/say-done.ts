@@ -1,12 +1,11 @@
 // What the menus and dialogs do when they are done: a line under the stage, or a file.
 
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
-import { readFileText } from '../../lab/files/decode.ts';
 import { sizeProblem } from '../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { copy } from './copy.ts';
 import { needs, noteBlocked, sandboxAllows } from './embedding.ts';
-import { showNote } from './page-notes.ts';
+import { textOfFile } from './file-text.ts';
 import { setViewer, showStatus } from './viewer-store.ts';
 
 /** Says under the stage what came of it. */
@@ -60,13 +59,6 @@ export interface ChosenFile {
 export function sayOpened({ name }: ChosenFile, done: Done, words: string): void {
   setViewer({ refusedFile: done.ok ? null : { name, reason: done.reason } });
   if (done.ok) say(`open ${name}`, done, words);
-}
-
-/** The text of a file. A guess at its encoding is noted on the page. */
-export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly text: string }> {
-  const read = readFileText(bytes);
-  if (read.ok && read.note !== null) showNote({ topic: 'file', text: `${name}: ${read.note}` });
-  return read;
 }
 
 async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
