@@ -3,13 +3,14 @@
 import { readFileSync } from 'node:fs';
 import { writeAssignmentLink } from '../src/scenes/course/assignment-link.ts';
 import { writeAssignmentText } from '../src/scenes/course/assignment-text.ts';
-import { assignmentWith } from '../src/testing/fixtures/class.ts';
+import { assignmentWith, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
+test('a student’s work outlasts a reload, and counts in the gradebook under that name only @slow', async ({
   page,
 }) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
@@ -48,10 +49,83 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
     .setInputFiles([file('a.json', work), file('b.json', work.replace('<b>Zoë 李', '=1+1'))]);
   await expect(page.getByRole('heading', { name: 'One thing needs a look.' })).toBeVisible();
   await expect(
-    page.getByRole('row', { name: /^<b>Zoë 李 solved, 2 actions missing 1$/ }),
+    page.getByRole('row', { name: /^<b>Zoë 李 solved, 2 actions missing 50% 1 solved$/ }),
   ).toBeVisible();
   await expect(
-    page.getByRole('row', { name: /^=1\+1 1 copied from <b>Zoë 李 missing 0$/ }),
+    page.getByRole('row', { name: /^=1\+1 1 copied from <b>Zoë 李 missing 0% 0 solved$/ }),
   ).toBeVisible();
   expect(await axeFindings(page)).toEqual([]);
+});
+
+test('an answer counts without its verdict, and a right rule leads back to the tasks @slow', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  const made = writeAssignmentLink(
+    assignmentWith([{ lesson: 'case-lost-write' }, { rule: 'vote' }]),
+  );
+  await page.goto(`/?host=one&storage=memory${made.ok ? made.fragment : ''}`);
+  await page.getByLabel('Your name').fill('Zoë');
+  await page.keyboard.press('Enter');
+  await button(/^The case of the missing write/).click();
+  const right = button(/Write to disk before you answer/);
+  await expect(async () => {
+    if (await page.locator('.scene-next').isVisible())
+      await page.locator('.scene-next').click({ timeout: 1000 });
+    await expect(right).toBeVisible({ timeout: 500 });
+  }).toPass();
+  // Both clicks are in one task, so that no verdict can come between them.
+  await right.evaluate((answer: HTMLElement) => {
+    answer.click();
+    document.querySelector<HTMLElement>('.learn-back')?.click();
+  });
+  await expect(button(/1 of 1 right$/)).toBeVisible();
+  await button(/^Who gets a vote/).click();
+  await page
+    .getByRole('textbox')
+    .first()
+    .fill(RULES['vote']?.[0] ?? '');
+  await button('Test my rule').click();
+  await button('All tasks').click({ timeout: 120_000 });
+  await expect(page.getByText('2 of 2 tasks done.')).toBeVisible();
+});
+
+test('equal runs are marked in both rows, and open from the cell and the button @slow', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name });
+  const week = assignmentWith([
+    { challenge: 'two-leaders', seed: 'fixed' },
+    ...['who-can-win', 'write-done', 'case-lost-write'].map((lesson) => ({ lesson })),
+  ]);
+  const [, student] = await generateClass(week, { size: 2, every: 1 });
+  const work = Buffer.from(student?.file?.bytes ?? []).toString();
+  const begun = { 'lesson:who-can-win': { kind: 'lesson', answers: {} } } as const;
+  const add = (files: Record<string, string>) =>
+    page.locator('input[type=file]').setInputFiles(
+      Object.entries(files).map(([name, text]) => ({
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
+  await page.goto('/?host=one&storage=memory');
+  await button('Lessons').click();
+  await button(/^Gradebook/).click();
+  await add({ 'week.yaml': writeAssignmentText(week) });
+  await expect(page.getByRole('heading', { name: 'Who is in your class?' })).toBeVisible();
+  await add({
+    '1.json': work.replace('<b>', 'Chloe Dubois'),
+    '2.json': work.replace('<b>', 'Hugo Martin'),
+    '3.txt': linkOf({ assignment: week.id, by: 'Bo Sato', tasks: begun }),
+  });
+  await expect(button(/0 of 3 right 3 unanswered$/)).toBeVisible();
+  await expect(button(/same run as Chloe$/)).toBeVisible();
+  await shootThemes(page, 'same-run');
+  await button(/same run as Hugo$/).click();
+  await button('Open the run').click();
+  await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
+  await button('Gradebook').click();
+  await button('Open Chloe and Hugo’s run').click();
+  await expect(page.getByRole('heading', { name: 'Solved.' })).toBeVisible();
 });

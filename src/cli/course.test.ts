@@ -17,6 +17,7 @@ import { revisionOf } from '../scenes/challenge-revision.ts';
 import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
 import {
+  fileNameOf,
   isStudentsCopy,
   type Assignment,
   type ChallengeTask,
@@ -68,12 +69,15 @@ beforeAll(async () => {
   zoe = read.work;
 });
 
+/** It plays the week's lesson once for all tests. */
+const weekMarker = new Marker(week, LIBRARY, judgesOf(__BUILD_ID__));
+
 async function marked(
   assignment: Assignment,
   texts: Record<string, string>,
   judges = judgesOf(__BUILD_ID__),
 ) {
-  const marker = new Marker(assignment, LIBRARY, judges);
+  const marker = assignment === week ? weekMarker : new Marker(assignment, LIBRARY, judges);
   const entries: Marked[] = [];
   for await (const submission of collect(
     Object.entries(texts).map(([path, text]) => ({ path, text })),
@@ -163,7 +167,7 @@ test.each(['moodle', 'canvas'] as const)(
     expect(misjudged(book, students)).toEqual([]);
     expect(book.looks.map(({ title }) => title)).toEqual([
       'Elena handed in Zoë’s work',
-      'Femi’s run has Zoë’s seed',
+      'Femi’s run was made under Zoë’s name',
       'Grace’s run was edited',
       'Hugo’s link is cut off',
       'Ines’s hand-in is damaged',
@@ -229,6 +233,66 @@ test('equal runs, strangers and namesakes are shown to the teacher, who decides'
   expect(suggestion).toBe('Ben Sato');
   const decided = gradebookOf(fixed, entries, roster, new Map([[key, 'Ben Sato']]));
   expect(decided.rows.map((row) => row.entries.length)).toEqual([1, 1, 1, 0, 0]);
+});
+
+test('a copy is found by its link or its file’s name, where no platform says who sent it', async () => {
+  const link = linkOf({
+    ...zoe,
+    tasks: { 'lesson:case-lost-write': { kind: 'lesson', answers: {} } },
+  });
+  const asCy = link.replace(/by=[^#]*/, 'by=Cy');
+  const looksAt = async (
+    texts: Record<string, string>,
+    roster = 'Zoë 李\nCy\nDee A Novak\nZoë Week\nAl Zo',
+  ) =>
+    gradebookOf(week, await marked(week, texts), readRoster(roster)).looks.map(
+      ({ title }) => title,
+    );
+  const copied = ['Cy handed in Zoë 李’s work'];
+  expect(await looksAt({ pasted: `${link}\n${asCy}` })).toEqual(copied);
+  expect(await looksAt({ pasted: `${link}\n${asCy}` }, '')).toEqual(['Cy handed in Zoë’s work']);
+  expect(await looksAt({ 'all/cy.txt': link })).toEqual(copied);
+  expect(await looksAt({ 'Cy-homework-1.txt': link })).toEqual(copied);
+  expect(await looksAt({ 'dee2.txt': link })).toEqual(['Dee handed in Zoë 李’s work']);
+  for (const name of [
+    'a.txt',
+    'zo.txt',
+    'zoe.txt',
+    'Zoë-李-week-1.txt',
+    'for-dee.txt',
+    'Cy/work.txt',
+  ])
+    expect([name, await looksAt({ [name]: link })]).toEqual([name, []]);
+  const empty = linkOf({ ...zoe, by: 'Dee A Novak', tasks: {} });
+  expect(await looksAt({ 'cy.txt': `${link}\n${empty}` })).toEqual([]);
+  expect(gradebookCsv(gradebookOf(week, await marked(week, { link }), []))).toContain(
+    '0 of 1 right, 1 unanswered',
+  );
+});
+
+test('a run under a classmate’s name is explained, with what still counts', async () => {
+  const unsure = {
+    ...zoe.tasks,
+    'lesson:case-lost-write': { kind: 'lesson', answers: { who: null } },
+  } as const;
+  const links = [zoe, { ...zoe, by: 'Cy' }, { ...zoe, by: 'Dee', tasks: unsure }].map(linkOf);
+  const { looks } = gradebookOf(week, await marked(week, { pasted: links.join('\n') }), []);
+  const text =
+    'In “Two leaders at once”. That run does not count. The answers still count, because Loom cannot tell whose they are.';
+  expect(looks).toMatchObject([
+    { title: 'Cy’s run was made under Zoë’s name', text: `${text} They are identical to Zoë’s.` },
+    { title: 'Dee’s run was made under Zoë’s name', text },
+  ]);
+});
+
+test('files are named after the title', () => {
+  const titles = ['Week 2: Élections', '../O’Brien’s 李', '?!', 'a'.repeat(49) + ' b'];
+  expect(titles.map((title) => fileNameOf({ ...week, title }))).toEqual([
+    'week-2-élections',
+    'obriens-李',
+    'week-1',
+    'a'.repeat(49),
+  ]);
 });
 
 test('equal rules are judged once, and answers are counted for each question', async () => {

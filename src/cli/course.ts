@@ -14,6 +14,7 @@ import { isAssignmentText, writeAssignmentLink } from '../scenes/course/assignme
 import { readAssignmentText } from '../scenes/course/assignment-text.ts';
 import {
   assignmentOfChallenge,
+  fileNameOf,
   isStudentsCopy,
   STUDENTS_COPY,
   type Assignment,
@@ -136,7 +137,7 @@ export async function printLink(args: readonly string[]): Promise<void> {
 export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
 
   ASSIGNMENT  a YAML file that lists the tasks
-  --out FILE  the zip to write; without it, the assignment's id names it`;
+  --out FILE  the zip to write; without it, the assignment's title names it`;
 
 export async function writeScorm(args: readonly string[]): Promise<void> {
   const { name, out } = readOptions(
@@ -148,7 +149,7 @@ export async function writeScorm(args: readonly string[]): Promise<void> {
   await checkTasks(assignment, []);
   const page = await orExit(builtPage);
   const zip = await scormPackage(assignment, (path) => readFileSync(join(page, path)));
-  const file = out ?? `${assignment.id}.zip`;
+  const file = out ?? `${fileNameOf(assignment)}.zip`;
   await orExit(() => writeFileSync(file, zip), `Cannot write ${file}`);
   say(`Wrote ${file}. Upload it to your course as a SCORM 1.2 package.`);
 }

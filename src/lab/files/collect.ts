@@ -28,8 +28,8 @@ export type Payload =
   | { readonly kind: 'none'; readonly reason: string };
 
 export interface Owner extends Person {
-  /** A platform's name for a folder or a file, a row of a table, or the sender of a mail. */
-  readonly saidBy: 'platform' | 'table' | 'mail';
+  /** A platform's name for a folder or a file, a row of a table, the sender of a mail, or the `?by=` of a link. */
+  readonly saidBy: 'platform' | 'table' | 'mail' | 'link';
 }
 
 interface Origin {

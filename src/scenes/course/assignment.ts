@@ -91,6 +91,16 @@ export function assignmentOfChallenge(scene: Scene, isOwn: boolean): Assignment 
   return { id, title, about: null, pass: null, tasks: [task] };
 }
 
+/** What its files are called, without an ending: `week-2-élections`. */
+export const fileNameOf = ({ id, title }: Assignment): string =>
+  title
+    .toLowerCase()
+    .replaceAll(/['’]/g, '')
+    .match(/[\p{L}\p{M}\p{N}]+/gu)
+    ?.join('-')
+    .replace(/^(.{50}).+/u, '$1')
+    .replace(/-$/, '') ?? id;
+
 const text = (longest: number) =>
   v.pipe(
     v.string('must be text. Put it in quotes'),

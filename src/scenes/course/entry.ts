@@ -6,6 +6,7 @@ import { findHandIns } from '../hand-in.ts';
 import { sourceWords } from '../submission.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
 import type { Assignment } from './assignment.ts';
+import { nameKey } from './names.ts';
 import { readWork, readWorkBody, tidyName, WORK_MARK, workOfHandIn, type Work } from './work.ts';
 
 export interface Problem {
@@ -27,7 +28,7 @@ export const PROBLEMS = {
 export interface Entry {
   /** The file, and the place in it. */
   readonly source: string;
-  /** Who handed it in, as a platform, a form or a mail says. */
+  /** Who handed it in, as a platform, a form or a mail says, or a link that disagrees with its work. */
   readonly owner: Owner | null;
   /** The name on the hand-in; empty if there is none. */
   readonly by: string;
@@ -41,8 +42,11 @@ export function entryOf(
   const source = sourceWords({ path, place });
   const text = payload.kind === 'link' ? payload.link : payload.kind === 'file' ? payload.text : '';
   const read = payload.kind === 'none' ? refuse(payload.reason) : workIn(text, assignment);
-  if (read.ok)
-    return { entry: { source, owner, by: read.work.by, problem: null }, work: read.work };
+  if (read.ok) {
+    const { work } = read;
+    const sender = owner ?? (payload.kind === 'link' ? ownerOfLink(text, work) : null);
+    return { entry: { source, owner: sender, by: work.by, problem: null }, work };
+  }
   const id = payload.kind === 'link' ? fieldOf(text, 'challenge') : '';
   const problem: Problem = {
     kind: 'isOther' in read ? 'other' : kindOf(payload.kind, read.reason),
@@ -51,6 +55,14 @@ export function entryOf(
   };
   const by = tidyName(payload.kind === 'link' ? fieldOf(text, 'by') : nameInFile(text));
   return { entry: { source, owner, by, problem }, work: null };
+}
+
+/** Loom writes the same name before the `#` and into the work, so whoever changed the first one sent the link. */
+function ownerOfLink(link: string, { by }: Work): Owner | null {
+  const name = tidyName(fieldOf(link, 'by'));
+  return name === '' || nameKey(name) === nameKey(by)
+    ? null
+    : { name, email: '', id: '', saidBy: 'link' };
 }
 
 function kindOf(payload: Submission['payload']['kind'], reason: string): Problem['kind'] {

@@ -1,7 +1,8 @@
 // The gradebook: students by tasks, and the things that need a teacher's look. Every entry ends up in exactly one row.
 
 import type { Person } from '../../lab/files/people.ts';
-import { commas, listed } from '../../projections/state/format.ts';
+import { canonicalJson } from '../../lab/recording/recording-format.ts';
+import { capital, commas, listed } from '../../projections/state/format.ts';
 import { keyOf, type Assignment, type Task } from './assignment.ts';
 import { PROBLEMS, type Entry, type Problem } from './entry.ts';
 import { unreadable, type Mark, type MarkState } from './marks.ts';
@@ -120,11 +121,20 @@ export const someOf = (names: readonly string[], count = names.length): string[]
 const titlesOf = (cells: readonly Cell[]): string =>
   listed(someOf(cells.map(({ task }) => `“${task.title}”`)));
 
+interface CellMark {
+  readonly cell: Cell;
+  readonly mark: Mark;
+}
+
+const contentOf = (mark: Mark | undefined): string =>
+  canonicalJson(mark?.text ?? mark?.answers ?? null);
+
 class Checker {
   readonly short: (student: string) => string;
   readonly #assignment: Assignment;
   readonly #roster: Roster;
   readonly #rows: readonly Row[];
+  readonly #rowNamed: ReadonlyMap<string, Row>;
   readonly #looks: Look[] = [];
   readonly #runs = new Map<string, Map<Row, Cell>>();
   #seeds: Map<string, string> | null = null;
@@ -133,6 +143,7 @@ class Checker {
     this.#assignment = assignment;
     this.#roster = roster;
     this.#rows = rows;
+    this.#rowNamed = new Map(rows.map((row) => [row.name, row]));
     const firstOf = (name: string) => /^\p{L}+(?= [^,]*$)/u.exec(name)?.[0] ?? name;
     const counts = new Map<string, number>();
     for (const { name } of rows) counts.set(firstOf(name), (counts.get(firstOf(name)) ?? 0) + 1);
@@ -228,7 +239,7 @@ class Checker {
     this.#raiseMarks(row, marked);
   }
 
-  #raiseMarks(row: Row, marked: readonly { cell: Cell; mark: Mark }[]): void {
+  #raiseMarks(row: Row, marked: readonly CellMark[]): void {
     const name = this.short(row.name);
     for (const state of ['copied', 'edited', 'unreadable'] as const) {
       const found = marked.filter(({ mark }) => mark.state === state);
@@ -236,17 +247,38 @@ class Checker {
       if (first === undefined) continue;
       const cells = found.map(({ cell }) => cell);
       const from = this.#ownerOfSeed(first.cell.task, first.mark);
-      const whose = from === undefined ? 'another seed' : `${this.short(from)}’s seed`;
-      const title = {
-        copied: `${name}’s run has ${whose}`,
-        edited: `${name}’s run was edited`,
-        unreadable: `Part of ${name}’s hand-in cannot be read`,
+      const { task } = first.cell;
+      const made =
+        task.kind === 'challenge' && first.mark.seed === task.scene.seed
+          ? 'outside the assignment'
+          : `under ${from === undefined ? 'another' : `${this.short(from)}’s`} name`;
+      const lost = cells.length === 1 ? 'That run does not count.' : 'Those runs do not count.';
+      const [title = '', text] = {
+        copied: [`${name}’s run was made ${made}`, lost + this.#restWords(marked, from)],
+        edited: [`${name}’s run was edited`, lost],
+        unreadable: [`Part of ${name}’s hand-in cannot be read`, first.mark.note],
       }[state];
-      this.#raise(row, state, cells, [
-        title,
-        `In ${titlesOf(cells)}. ${state === 'unreadable' ? first.mark.note : 'That does not count.'}`,
-      ]);
+      this.#raise(row, state, cells, [title, `In ${titlesOf(cells)}. ${text}`]);
     }
+  }
+
+  /** What becomes of the rules and answers beside a run that was made under the name of `from`. */
+  #restWords(marked: readonly CellMark[], from: string | undefined): string {
+    const rest = marked.filter(({ mark }) => mark.text !== undefined || mark.answers !== undefined);
+    if (rest.length === 0) return '';
+    const { length: rules } = rest.filter(({ mark }) => mark.text !== undefined);
+    const parts = [
+      ...(rules === 0 ? [] : [rules === 1 ? 'rule' : 'rules']),
+      ...(rules === rest.length ? [] : ['answers']),
+    ];
+    const [counts, theyAre] =
+      rest.length === 1 && rules === 1 ? ['counts', 'it is'] : ['count', 'they are'];
+    const words = ` The ${listed(parts)} still ${counts}, because Loom cannot tell whose ${theyAre}.`;
+    const isSame = ({ marks }: Marked) =>
+      rest.every(({ cell, mark }) => contentOf(marks[keyOf(cell.task)]) === contentOf(mark));
+    return from !== undefined && this.#rowNamed.get(from)?.entries.some(isSame)
+      ? `${words} ${capital(theyAre)} identical to ${this.short(from)}’s.`
+      : words;
   }
 
   #ownerOfSeed(task: Task, { seed }: Mark): string | undefined {

@@ -17,6 +17,7 @@ import {
   type Task,
 } from './assignment.ts';
 import { seededScene } from './names.ts';
+import { rightAnswers } from './sheet.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
 /** `copied`: a run with a seed that is not this student's. */
@@ -26,6 +27,8 @@ export interface Mark {
   readonly state: MarkState;
   /** What fits in a cell: `5 actions`, `2 of 3 right`. */
   readonly words: string;
+  /** What the words would hide: `2 unanswered`. */
+  readonly detail?: string;
   /** Whole sentences; empty if there is nothing to add. */
   readonly note: string;
   /** From 0 to 1. Only a lesson earns a part. */
@@ -35,6 +38,8 @@ export interface Mark {
   /** Of a run with a foreign seed. */
   readonly seed?: number;
   readonly answers?: LessonWork['answers'];
+  /** A rule, as it was written. */
+  readonly text?: string;
 }
 
 export interface Question {
@@ -147,11 +152,11 @@ export class Marker {
     const scene = sceneOfRun(this, task, work, by);
     const { seed } = work.moment.recording;
     if (task.seed === 'name' && seed !== scene.seed) {
-      const note =
+      const [words, note] =
         seed === task.scene.seed
-          ? 'This run was made outside the assignment, so it does not have the student’s seed.'
-          : 'The seed of this run does not follow from the name on the hand-in.';
-      return { state: 'copied', words: 'another seed', note, credit: 0, seed };
+          ? ['made outside', 'This run was made outside the assignment.']
+          : ['other name', 'This run was not made under the name on the hand-in.'];
+      return { state: 'copied', words, note, credit: 0, seed };
     }
     const full = await this.#judges.run(scene, handInOf(task, work, by));
     // Equal commands under different seeds are different runs.
@@ -183,18 +188,18 @@ export class Marker {
     this.#rules.set(key, judging);
     const { isRight, words, note } = await judging;
     return isRight
-      ? { state: 'solved', words: plural(tries, 'try', 'tries'), note: '', credit: 1 }
-      : { state: 'attempted', words, note, credit: 0 };
+      ? { state: 'solved', words: plural(tries, 'try', 'tries'), note: '', credit: 1, text }
+      : { state: 'attempted', words, note, credit: 0, text };
   }
 
   async #lesson(scene: Scene, { answers }: LessonWork): Promise<Mark> {
     const questions = await this.questions(scene);
-    const right = questions.filter(
-      ({ id, right }) => right !== null && answers[id] === right,
-    ).length;
+    const right = rightAnswers(questions, answers);
+    const { length: open } = questions.filter(({ id }) => answers[id] === undefined);
     return {
       state: right === questions.length ? 'solved' : 'attempted',
       words: `${right} of ${questions.length} right`,
+      ...(open > 0 && { detail: `${open} unanswered` }),
       note: '',
       credit: right / questions.length,
       answers,

@@ -60,6 +60,30 @@ export class Names {
     ];
   }
 
+  /**
+   * The student whom a file's name means: by a part of the name and nothing else (`dee2`), or by the whole name among other
+   * words (`Dee-Novak-week-2`). Null if it means nobody for certain, or fits `signer` as well.
+   */
+  inFileName(stem: string, signer: string): string | null {
+    const spelled = this.find(stem);
+    if (spelled.length > 0) return spelled.length === 1 ? (spelled[0] ?? null) : null;
+    // `a.txt` is not named after somebody's initial, and `ben.txt` may be Benjamin's own.
+    const words = new Set(
+      wordsOf(stem.replaceAll(/\d+/g, ' ')).filter((word) => !/^[a-z]$/.test(word)),
+    );
+    const own = wordsOf(signer);
+    const isShortened = [...words].every((word) => own.some((each) => each.startsWith(word)));
+    if (isShortened || own.every((word) => words.has(word))) return null;
+    const shared = new Map<string, number>();
+    for (const word of words)
+      for (const student of this.#byWord.get(word) ?? [])
+        shared.set(student, (shared.get(student) ?? 0) + 1);
+    const [best, second] = [...shared].toSorted(([, a], [, b]) => b - a);
+    if (best === undefined || best[1] === second?.[1]) return null;
+    const [student, count] = best;
+    return count === words.size || count === wordsOf(student).length ? student : null;
+  }
+
   /** The student whom an unknown name most likely means; null if there is no single best guess. */
   suggest(name: string): string | null {
     const points = new Map<string, number>();

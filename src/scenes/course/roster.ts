@@ -73,7 +73,12 @@ export class Roster {
   /** Null if it is nobody's for certain. */
   whose({ owner, by, source }: Entry): string | null {
     const signed = only(this.names.find(by));
-    if (owner === null) return by === '' ? only(this.names.find(stemOf(source))) : signed;
+    if (owner === null) {
+      if (by === '') return only(this.names.find(stemOf(source)));
+      // A file with several hand-ins is a collection, and its name is not that of their sender.
+      const isOneFile = signed !== null && /\.\w+$/.test(source);
+      return (isOneFile ? this.names.inFileName(stemOf(source), by) : null) ?? signed;
+    }
     const named = this.names.find(owner.name);
     const byId = this.#byId.get(owner.id);
     // Moodle numbers its folders anew for each assignment, so a platform's number alone proves nothing.

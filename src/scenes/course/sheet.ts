@@ -3,7 +3,7 @@
 import { readBody, writeBody } from '../../lab/recording/link-body.ts';
 import { canonicalJson } from '../../lab/recording/recording-format.ts';
 import { keyOf, type Assignment } from './assignment.ts';
-import { readWork, WORK_FORMAT, type TaskWork, type Work } from './work.ts';
+import { readWork, WORK_FORMAT, type LessonWork, type TaskWork, type Work } from './work.ts';
 
 /** How far a task is: goals that were met, or right answers. A teacher's Loom works it out again. */
 export type Standing = readonly [reached: number, of: number];
@@ -30,6 +30,12 @@ export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: St
     standings: { ...sheet.standings, [key]: standing },
   };
 }
+
+/** The student's page and the gradebook both count with this, so that they agree. */
+export const rightAnswers = (
+  questions: readonly { readonly id: string; readonly right: string | null }[],
+  answers: LessonWork['answers'],
+): number => questions.filter(({ id, right }) => right !== null && answers[id] === right).length;
 
 /** Every task weighs the same. `credits` are from 0 to 1, and only all of them make 100. */
 export function percentOf(credits: readonly number[]): number {

@@ -21,7 +21,9 @@ export const resultOf = ({ best }: Cell): string =>
 /** `Solved: 5 actions; same run as Hugo Martin` */
 export function cellWords(cell: Cell): string {
   const same = cell.same.length === 0 ? '' : `; same run as ${listed(cell.same)}`;
-  return cell.best === null ? 'Missing' : `${resultOf(cell)}: ${cell.best.mark.words}${same}`;
+  if (cell.best === null) return 'Missing';
+  const { words, detail } = cell.best.mark;
+  return `${resultOf(cell)}: ${words}${detail === undefined ? '' : `, ${detail}`}${same}`;
 }
 
 const notesOf = ({ notes, unknown }: Row): string =>

@@ -9,6 +9,7 @@ import { isAssignmentText } from '../../../scenes/course/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../scenes/course/assignment-text.ts';
 import {
   assignmentData,
+  fileNameOf,
   isStudentsCopy,
   readAssignment,
   STUDENTS_COPY,
@@ -80,7 +81,7 @@ export function removeAssignment(assignment: Assignment): void {
 }
 
 export const saveAssignment = (assignment: Assignment): void =>
-  offerFile(writeAssignmentText(assignment), `${assignment.id}.yaml`, 'application/yaml');
+  offerFile(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
 /** An assignment's file, chosen together with the files of the scenes that it names. */
 export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {

@@ -6,6 +6,7 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { capital, withStop } from '../../../projections/state/format.ts';
 import { writeAssignmentLink } from '../../../scenes/course/assignment-link.ts';
 import {
+  fileNameOf,
   keyOf,
   questionCount,
   sceneTask,
@@ -212,7 +213,7 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
     setSaid('Packing the page.');
     try {
       const zip = await scormPackage(assignment, fetchOwn);
-      offerFile(zip as Uint8Array<ArrayBuffer>, `${assignment.id}.zip`, 'application/zip');
+      offerFile(zip as Uint8Array<ArrayBuffer>, `${fileNameOf(assignment)}.zip`, 'application/zip');
       setSaid('Saved. Upload it to your course as a SCORM package.');
     } catch (error) {
       setSaid(`Loom could not pack the page: ${(error as Error).message}. Check the network.`);

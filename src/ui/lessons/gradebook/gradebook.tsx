@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState, type DragEvent } from 'react';
 import { capital, counted, listed, plural } from '../../../projections/state/format.ts';
+import { fileNameOf } from '../../../scenes/course/assignment.ts';
 import {
   gradebookOf,
   solvedIn,
@@ -196,7 +197,8 @@ function Checked({ book, count }: { book: Book; count: number }) {
   const missing = withoutHandIn(book);
   const same = looks.find(({ kind }) => kind === 'same-run');
   const [sameCell] = same?.cells ?? [];
-  const save = () => offerFile(gradebookCsv(book), `${book.assignment.id}.csv`, 'text/csv');
+  const save = () =>
+    offerFile(gradebookCsv(book), `${fileNameOf(book.assignment)}.csv`, 'text/csv');
   return (
     <>
       <h1 className="lesson-head">

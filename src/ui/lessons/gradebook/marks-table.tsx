@@ -3,7 +3,13 @@
 import { memo, useState, type KeyboardEvent } from 'react';
 import { listed } from '../../../projections/state/format.ts';
 import { keyOf, type Task } from '../../../scenes/course/assignment.ts';
-import { solvedIn, type Cell, type Gradebook, type Row } from '../../../scenes/course/gradebook.ts';
+import {
+  scoreIn,
+  solvedIn,
+  type Cell,
+  type Gradebook,
+  type Row,
+} from '../../../scenes/course/gradebook.ts';
 import { cellWords } from '../../../scenes/course/tables.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
@@ -62,6 +68,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
         <span>
           {best !== null && <span className="unseen">{state}, </span>}
           {best?.mark.words ?? 'missing'}
+          {best?.mark.detail !== undefined && <small> {best.mark.detail}</small>}
         </span>
       )}
     </button>
@@ -155,7 +162,7 @@ export const MarksTable = memo(function MarksTable({
                 )}
               </th>
             ))}
-            <th scope="col">Solved</th>
+            <th scope="col">Score</th>
           </tr>
         </thead>
         <tbody onKeyDown={move}>
@@ -175,7 +182,9 @@ export const MarksTable = memo(function MarksTable({
                   <MarkButton book={book} row={row} cell={cell} tabIndex={-1} />
                 </td>
               ))}
-              <td>{solvedIn(row)}</td>
+              <td>
+                {scoreIn(row)}%<small> {solvedIn(row)} solved</small>
+              </td>
             </tr>
           ))}
         </tbody>
@@ -193,7 +202,7 @@ function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: rea
         <bdi>{row.name}</bdi>
         <span>
           {cells.some(isFlagged) && <strong>Needs a look · </strong>}
-          {solvedIn(row)} of {cells.length}
+          {solvedIn(row)} of {cells.length} · {scoreIn(row)}%
         </span>
       </summary>
       {cells.map((cell) => (

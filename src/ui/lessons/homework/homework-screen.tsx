@@ -2,7 +2,12 @@
 
 import { useEffect, useState } from 'react';
 import { plural } from '../../../projections/state/format.ts';
-import { keyOf, type Assignment, type Task } from '../../../scenes/course/assignment.ts';
+import {
+  fileNameOf,
+  keyOf,
+  type Assignment,
+  type Task,
+} from '../../../scenes/course/assignment.ts';
 import { isSolved, scoreOf, type Sheet } from '../../../scenes/course/sheet.ts';
 import { writeWork, writeWorkLink } from '../../../scenes/course/work.ts';
 import { NAME_MAX } from '../../../scenes/hand-in.ts';
@@ -135,7 +140,9 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
   const [said, setSaid] = useState('');
   const { work } = sheet;
   const save = () => {
-    const file = `${work.by}-${assignment.id}`.replace(/[^\p{L}\p{N}]+/gu, '-').replace(/^-/, '');
+    const file = `${work.by}-${fileNameOf(assignment)}`
+      .replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')
+      .replace(/^-/, '');
     offerFile(writeWork(work), `${file}.loom.json`);
   };
   const copyLink = async () => {

@@ -1,5 +1,6 @@
 // Opens a task of the assignment on the usual screen, and copies what the student does there to the sheet.
 
+import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { revisionOf } from '../../../scenes/challenge-revision.ts';
@@ -11,7 +12,9 @@ import {
   type RuleTask,
   type Task,
 } from '../../../scenes/course/assignment.ts';
+import type { Question } from '../../../scenes/course/marks.ts';
 import { seededScene } from '../../../scenes/course/names.ts';
+import { rightAnswers } from '../../../scenes/course/sheet.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
 import { closeScene, openScene } from '../../player/scene-player.ts';
@@ -28,7 +31,7 @@ export async function openTask(task: Task): Promise<void> {
   stopWatching();
   await closeScene();
   if (task.kind === 'rule') {
-    stopWatching = watchRules(task, assignment.tasks);
+    stopWatching = watchRule(task);
     return setViewer({ rule: task.id, courseOpen: false });
   }
   const scene = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, sheet.work.by);
@@ -40,6 +43,42 @@ export async function openTask(task: Task): Promise<void> {
 export function closeTask(): void {
   stopWatching();
   void closeScene();
+  // The page may have been closed before a verdict.
+  for (const task of useHomework.getState().assignment?.tasks ?? [])
+    if (task.kind === 'lesson') settle(task);
+}
+
+const played = new WeakMap<Scene, Promise<readonly Question[]>>();
+
+function questionsIn(scene: Scene): Promise<readonly Question[]> {
+  const known = played.get(scene);
+  if (known !== undefined) return known;
+  const { judges, end } = startJudges();
+  const questions = judges.questions(scene).finally(end);
+  played.set(scene, questions);
+  return questions;
+}
+
+/** The answers on the sheet, if some of them have earned nothing so far. */
+function unsettled(task: LessonTask) {
+  const { assignment, sheet } = useHomework.getState();
+  const work = sheet?.work.tasks[keyOf(task)];
+  const [reached = 0] = sheet?.standings[keyOf(task)] ?? [];
+  const isOpen = work?.kind === 'lesson' && Object.keys(work.answers).length > reached;
+  return isOpen && assignment?.tasks.includes(task) ? { work, reached } : null;
+}
+
+/** An answer counts also if the student leaves before its verdict, so a thread plays the lesson as the gradebook does. */
+function settle(task: LessonTask): void {
+  if (task.answers === 'hidden' || unsettled(task) === null) return;
+  const count = (questions: readonly Question[]): void => {
+    const now = unsettled(task);
+    if (now === null) return;
+    const right = rightAnswers(questions, now.work.answers);
+    if (right > now.reached) keepWork(task, now.work, [right, questions.length]);
+  };
+  // Verdicts on the screen still count if the thread fails, and the next answer or visit tries again.
+  questionsIn(task.scene).then(count, () => played.delete(task.scene));
 }
 
 function keepRule(task: RuleTask): void {
@@ -52,12 +91,10 @@ function keepRule(task: RuleTask): void {
     keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
 }
 
-/** One exercise leads on to the next, which may be a task too. */
-function watchRules(opened: RuleTask, tasks: readonly Task[]): () => void {
-  keepRule(opened);
+function watchRule(task: RuleTask): () => void {
+  keepRule(task);
   return useRuleWork.subscribe((works, before) => {
-    for (const task of tasks)
-      if (task.kind === 'rule' && works[task.id] !== before[task.id]) keepRule(task);
+    if (works[task.id] !== before[task.id]) keepRule(task);
   });
 }
 
@@ -78,6 +115,7 @@ function watchLesson(task: LessonTask): () => void {
       standings[keyOf(task)]?.[0] ?? 0,
     );
     keepWork(task, { kind: 'lesson', answers }, [reached, questionCount(scene)]);
+    settle(task);
   });
 }
 

@@ -11,7 +11,7 @@ import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { noteWork, useRuleWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../session/live.ts';
-import { setViewer } from '../../session/viewer-store.ts';
+import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { Terms } from '../learn/terms.tsx';
 import { FactPicture } from './fact-picture.tsx';
 import { runLive } from './in-a-cluster.ts';
@@ -176,21 +176,25 @@ function Vocabulary({ exercise, view }: { exercise: Exercise; view: View }) {
 }
 
 /** The black button is one element in all its roles, so that the focus stays on it. */
-function mainAction(attempt: Attempt): { label: string; act: () => void } {
+function mainAction(attempt: Attempt, homework: boolean): { label: string; act: () => void } {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: 'Stop the test', act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
     return { label: 'Test my rule', act: () => attempt.start() };
   const next = EXERCISES.find(({ number }) => number === (exercise.number ?? -1) + 1);
-  return next === undefined
-    ? { label: 'All lessons', act: () => setViewer({ rule: null, courseOpen: true }) }
+  return next === undefined || homework
+    ? {
+        label: homework ? 'All tasks' : 'All lessons',
+        act: () => setViewer({ rule: null, courseOpen: true }),
+      }
     : { label: 'Next rule', act: () => setViewer({ rule: next.name }) };
 }
 
 function Actions({ attempt }: { attempt: Attempt }) {
   const { exercise, work, compiled, test } = attempt;
   const live = useLive();
-  const { label, act } = mainAction(attempt);
+  const homework = useViewer((viewer) => viewer.homework);
+  const { label, act } = mainAction(attempt, homework);
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (
     <button type="button" className="lesson-link" onClick={onClick}>
