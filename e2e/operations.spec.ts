@@ -32,3 +32,27 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await page.getByRole('button', { name: 'Lessons' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store.*done/ })).toBeVisible();
 });
+
+test('a long answer opens, and killing a leader is foretold and fails @slow', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await openLoom(page, '?host=one&storage=memory&scene=rolling-restart&step=2');
+  const send = async (line: string): Promise<void> => {
+    await page.getByLabel('Command', { exact: true }).fill(line);
+    await page.keyboard.press('Enter');
+  };
+  await send('config show schedule');
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  expect((await answer(page).boundingBox())?.height).toBeGreaterThan(300);
+  await send('scheduler add shuffle');
+  await expect(page.locator('.challenge-line code').first()).toHaveText('shuffle');
+  await page.getByRole('button', { name: 'Kill', exact: true }).click();
+  await expect(page.locator('.weave-cost')).toContainText(/\d leader/);
+  await send('kill s1');
+  await expect(page.locator('.referee')).toHaveText('Referee: this attempt failed');
+  await send('scheduler add evict-leader-scheduler s2');
+  await expect(page.locator('.weave-sides')).toContainText('evicts S2');
+  await expect(page.locator('.weave-place')).toHaveText('evicted');
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await page.getByRole('button', { name: 'Operations', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Your cluster' })).toBeInViewport();
+});

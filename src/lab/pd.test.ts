@@ -154,6 +154,8 @@ describe('asking PD', () => {
     ['store limit s1 0', /not a number of replicas a minute/],
     ['scheduler add grant-leader', /needs a store/],
     ['store label s1 zone=z1 s2', /`s2` is not a label/],
+    ['store label 2 zone z1', 'command'],
+    ['store label 2 zone', /^Missing label value/],
     ['store cancel-delete s1', /is Up: only a store that is being emptied/],
     ['scheduler resume evict-leader', /scheduler add evict-leader-scheduler/],
     ['scheduler add evict-leader', /needs a store/],

@@ -174,7 +174,7 @@ function store(args: Args): Action {
   if (args.has('label')) {
     const id = storeOf(args);
     const place = args.place();
-    const found = labels(args);
+    const found = /^[a-z][\w-]*$/.test(args.peek() ?? '') ? labelPairs(args) : labels(args);
     if (found.length === 0) throw new LineProblem('Name a label: store label s1 zone=z1', place);
     return asks({ type: 'label-store', store: id, labels: found });
   }
@@ -203,6 +203,20 @@ const NOT_HERE: Readonly<Record<string, string>> = {
 };
 
 const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
+
+/** The older form of pd-ctl: `zone z1`. */
+function labelPairs(args: Args): StoreLabel[] {
+  const found: StoreLabel[] = [];
+  const wrong = 'part of a label. Write it like zone=z1.';
+  const name = (text: string) => (LABEL.test(`${text}=a`) ? text : null);
+  const value = (text: string) => (LABEL.test(`a=${text}`) ? text : null);
+  while (!args.done)
+    found.push({
+      key: args.value({ type: 'free', what: 'a label' }, name, wrong),
+      value: args.value({ type: 'free', what: 'a label value' }, value, wrong),
+    });
+  return found;
+}
 
 function labels(args: Args): StoreLabel[] {
   const found: StoreLabel[] = [];

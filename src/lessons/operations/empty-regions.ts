@@ -44,13 +44,13 @@ export const emptyRegions = defineScene({
       'The merge checker takes only Regions within max-merge-region-keys, and spares those that were split within split-merge-interval. In a real cluster, raise merge-schedule-limit too, and restore the interval afterward.',
     goals: [
       {
-        text: 'At most two Regions are left',
-        when: "seen('pd/operator-ended') && regions().length <= 2",
+        text: 'At most two Regions are left, and no merge is under way',
+        when: "seen('pd/operator-ended') && operators().length == 0 && regions().length <= 2 && quiet()",
       },
     ],
     allow: ['config'],
     hints: [
-      `With max-merge-region-keys at 0, nothing is merged. Run “${CHECKER_ON}”.`,
+      `PD merges only if max-merge-region-keys is above 0. “${CHECKER_ON}” sets it.`,
       'PD also spares a Region for an hour after its split. Run “config set split-merge-interval 1s”.',
     ],
     solution: [[CHECKER_ON, 'config set split-merge-interval 1s']],

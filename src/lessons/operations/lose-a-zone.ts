@@ -51,7 +51,7 @@ export const loseAZone = defineScene({
     never: [
       ONLY_STORES,
       {
-        text: 'A Region lost its majority: too many of its voters were on the stores that you stopped.',
+        text: 'A Region lost its majority. PD spreads voters by zone label: correct the labels, and wait until the replicas move.',
         when: "seen('node/killed') && regions().some(r => r.voters.filter(s => store(s).up).length * 2 <= r.voters.length)",
       },
     ],

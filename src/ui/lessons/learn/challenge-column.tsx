@@ -143,8 +143,10 @@ function StartAgain() {
 
 function Over({ reason }: { reason: string }) {
   return (
-    <div role="status">
-      <p className="lesson-say">{reason}</p>
+    <div className="challenge-over" role="status">
+      <p className="lesson-say">
+        <strong>Not solved.</strong> {reason}
+      </p>
       <button type="button" className="big-button big-primary" onClick={() => backTo(Infinity)}>
         <Icon name="restart" />
         <strong>Try again</strong>
@@ -218,8 +220,15 @@ function Result({ scene, challenge }: Props) {
   if (attempt === null) return null;
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
   const next = ALL_CHALLENGES[ALL_CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
+  // An operator goes on to the next challenge; a student hands in first.
+  const onward = next !== undefined && !homework && (
+    <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
+      Next challenge: {inLanguage(next.title)}
+    </button>
+  );
   return (
     <>
+      {isOperated(challenge) && onward}
       <dl className="result">
         {rule !== undefined && (
           <>
@@ -251,11 +260,7 @@ function Result({ scene, challenge }: Props) {
       <button type="button" className="big-button" onClick={() => backTo(Infinity)}>
         <strong>{rule === undefined ? 'Try again' : 'Try it with another rule'}</strong>
       </button>
-      {next !== undefined && !homework && (
-        <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
-          Next challenge: {inLanguage(next.title)}
-        </button>
-      )}
+      {!isOperated(challenge) && onward}
     </>
   );
 }

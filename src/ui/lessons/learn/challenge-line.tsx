@@ -1,6 +1,7 @@
 // One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
 
 import type { Attempt } from '../../../lab/referee.ts';
+import { Ticked } from '../../kit/ticked.tsx';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useSessionState } from '../../session/live.ts';
 import { usePins } from '../../session/use-view.ts';
@@ -36,7 +37,14 @@ export function ChallengeLine() {
       role="status"
       data-refused={(tool === null && refusal !== null) || undefined}
     >
-      {instruction ?? refusal ?? waiting}
+      {instruction ??
+        (refusal === null ? (
+          waiting
+        ) : (
+          <span>
+            <Ticked>{refusal}</Ticked>
+          </span>
+        ))}
     </p>
   );
 }

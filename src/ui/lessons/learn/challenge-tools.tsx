@@ -258,12 +258,15 @@ export function Budget({ most }: { most: number | null }) {
 export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;
+  const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
+  const isWell = first === undefined && !failed;
+  const verdict = failed ? 'this attempt failed' : 'no promise is broken';
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
   return (
-    <p className="referee" data-broken={broken.length > 0 || undefined} role="status">
-      <Icon name={first === undefined ? 'check' : 'close'} />
-      Referee: {first === undefined ? 'no promise is broken' : brokenWords(first)}
+    <p className="referee" data-broken={!isWell || undefined} role="status">
+      <Icon name={isWell ? 'check' : 'close'} />
+      Referee: {first === undefined ? verdict : brokenWords(first)}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>
           Show

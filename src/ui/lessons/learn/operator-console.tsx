@@ -1,7 +1,8 @@
 // The command line of an operator's challenge: type a line or pick one, and read the answer.
 
-import { useEffect, useState, type FormEvent } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
 import { Button } from '../../kit/button.tsx';
+import { Ticked } from '../../kit/ticked.tsx';
 import { useLive, useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
@@ -24,6 +25,16 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
       sentAt !== null && refused !== null && refused.at >= sentAt ? refused.reason : null,
     [sentAt],
   );
+  const box = useRef<HTMLPreElement>(null);
+  const [isLong, setLong] = useState(false);
+  const [opened, setOpened] = useState<typeof said>(null);
+  const isOpen = said !== null && opened === said;
+  useLayoutEffect(() => {
+    const pre = box.current;
+    if (pre === null) return;
+    pre.scrollTop = 0;
+    setLong(said !== null && pre.scrollHeight > pre.clientHeight);
+  }, [said]);
   useEffect(() => {
     const before = session.state().speed;
     session.setSpeed(REAL_TIME);
@@ -42,11 +53,21 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   };
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>
-      <pre role="status" aria-label="Answer" tabIndex={0}>
+      <pre ref={box} role="status" aria-label="Answer" tabIndex={0}>
         {said === null || said.refused
           ? 'Type a command of pd-ctl, or pick one.'
-          : `» ${said.line}\n${refusal === null ? said.answer : `PD refused. ${refusal}`}`}
+          : `» ${said.line}\n${refusal === null ? said.answer : ''}`}
+        {said?.refused === false && refusal !== null && <Ticked>{`PD refused. ${refusal}`}</Ticked>}
       </pre>
+      {isLong && (
+        <Button
+          type="button"
+          aria-expanded={isOpen}
+          onClick={() => setOpened(isOpen ? null : said)}
+        >
+          {isOpen ? 'Less' : 'More'}
+        </Button>
+      )}
       <select
         className="input"
         aria-label="Pick a command"

@@ -9,9 +9,10 @@ import type { Decision, Outcome, RefereeProgress } from '../../../exercises/verd
 import { nodeName } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { Ticked } from '../../kit/ticked.tsx';
 import { useLive } from '../../session/live.ts';
 import { askAbout } from './in-a-cluster.ts';
-import { Exchange, RuleCount, RuleSays, Tag, Think, Ticked } from './rule-parts.tsx';
+import { Exchange, RuleCount, RuleSays, Tag, Think } from './rule-parts.tsx';
 import { StoryStrip } from './story-strip.tsx';
 import type { Attempt, Refutation } from './use-attempt.ts';
 

@@ -30,10 +30,6 @@ export function RuleCount({ exercise }: { exercise: Exercise }) {
   );
 }
 
-/** A sentence whose `quoted` parts are code. */
-export const Ticked = ({ children }: { children: string }) =>
-  children.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
-
 export const Think = ({ children }: { children: string | null }) =>
   children !== null && (
     <div className="lesson-rule">

@@ -9,6 +9,7 @@ import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
+import { Ticked } from '../../kit/ticked.tsx';
 import { noteWork, useRuleWork, workOn } from '../../player/rule-work.ts';
 import { useLive } from '../../session/live.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
@@ -17,7 +18,7 @@ import { FactPicture } from './fact-picture.tsx';
 import { runLive } from './in-a-cluster.ts';
 import { RefereePanel } from './referee-panel.tsx';
 import { insertWord, MISTAKE_ID, newRuleEditor, PROMPT_ID, replaceText } from './rule-editor.ts';
-import { RuleCount, Think, Ticked } from './rule-parts.tsx';
+import { RuleCount, Think } from './rule-parts.tsx';
 import type { Attempt } from './use-attempt.ts';
 
 export function Writing({ attempt }: { attempt: Attempt }) {

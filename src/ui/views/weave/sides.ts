@@ -7,6 +7,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { clientCard, type ClientCardModel } from '../ring/ring-model.ts';
 import { nodesOf } from '../../session/readings.ts';
+import { evictedStores } from './weave-shape.ts';
 
 interface Side {
   readonly node: NodeId;
@@ -54,7 +55,9 @@ function pdDoes(world: World): string {
   const operators = Object.keys(world.pd.operators).length;
   const calls = flightCount(world, 'pd');
   const given = world.pd.given;
+  const evicted = evictedStores(world);
   return [
+    ...(evicted.size === 0 ? [] : [`evicts ${[...evicted].map((id) => `S${id}`).join(', ')}`]),
     operators === 0 ? 'no moves under way' : plural(operators, 'operator'),
     ...(given === 0 ? [] : [`timestamp ${commas(given)}`]),
     ...(calls === 0 ? [] : [`${plural(calls, 'call')} in flight`]),

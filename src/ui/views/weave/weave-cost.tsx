@@ -63,6 +63,7 @@ export function WeaveCost({ tool, layout, width, height }: Props) {
           {layout.rows.map(({ name, cellY, cellHeight }) => {
             const regions = costs.find(({ store }) => store === name)?.regions ?? null;
             const count = regions?.filter(({ fate }) => fate === 'stops').length;
+            const leads = regions?.filter(({ isLeader }) => isLeader).length ?? 0;
             return (
               <text
                 key={name}
@@ -71,7 +72,7 @@ export function WeaveCost({ tool, layout, width, height }: Props) {
                 x={x}
                 y={cellY + cellHeight / 2 + 5}
               >
-                {sumWords(count)}
+                {sumWords(count, leads)}
               </text>
             );
           })}
@@ -81,9 +82,11 @@ export function WeaveCost({ tool, layout, width, height }: Props) {
   );
 }
 
-function sumWords(count: number | undefined): string {
+/** A Region that keeps its majority still waits for an election if it loses its leader. */
+function sumWords(count: number | undefined, leads: number): string {
   if (count === undefined) return 'already out';
-  return count === 0 ? 'nothing' : plural(count, 'Region');
+  if (count > 0) return plural(count, 'Region');
+  return leads === 0 ? 'nothing' : plural(leads, 'leader');
 }
 
 function Columns({ cost, layout }: { readonly cost: StoreCost } & Pick<Props, 'layout'>) {

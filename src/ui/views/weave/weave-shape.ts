@@ -247,10 +247,15 @@ function writerWord(
   return group === 0 ? 'above' : 'below';
 }
 
+/** The stores that a scheduler keeps free of leaders. */
+export const evictedStores = ({ pd }: StableWorld): ReadonlySet<number> =>
+  new Set(pd.schedulers.flatMap(({ name, stores }) => (name.startsWith('evict-') ? stores : [])));
+
 function storeHead(world: StableWorld, node: NodeId): StoreHead {
   const { leads, replicas } = countsOf(world, node);
   const store = world.pd.stores[Number(node.slice(1))];
   const labels = store?.labels ?? [];
+  const evicted = evictedStores(world).has(Number(node.slice(1))) ? 'evicted' : null;
   return {
     node,
     name: nodeName(node),
@@ -264,7 +269,7 @@ function storeHead(world: StableWorld, node: NodeId): StoreHead {
           ],
     state:
       store === undefined || store.state === 'Up'
-        ? null
+        ? evicted
         : (STATE_WORDS[store.state] ?? store.state),
     leads: `leader of ${commas(leads)}`,
     replicas: plural(replicas, 'replica'),
