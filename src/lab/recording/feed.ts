@@ -59,8 +59,14 @@ const FROM_TAB = v.variant('type', [
   v.object({ type: v.literal('order'), id: v.number(), order: ORDER }),
 ]);
 
-export type FeedOrder = v.InferOutput<typeof ORDER>;
-export type FromTab = v.InferOutput<typeof FROM_TAB>;
+// These are written out, because the package's public types reach this file and must not need valibot.
+export type FeedOrder =
+  | { readonly type: 'give'; readonly command: Command }
+  | { readonly type: 'pause'; readonly on: boolean }
+  | { readonly type: 'step' };
+export type FromTab =
+  | { readonly type: 'next' }
+  | { readonly type: 'order'; readonly id: number; readonly order: FeedOrder };
 
 /** Null if the text is not a message of a tab. */
 export function readFromTab(text: string): FromTab | null {
