@@ -22,7 +22,7 @@ async function ask(
   await form.getByRole('combobox', { name: 'Client', exact: true }).click();
   await page.getByRole('option', { name: client }).click();
   await form.getByRole('combobox', { name: 'Operation' }).click();
-  await page.getByRole('option', { name: verb }).click();
+  await page.getByRole('option', { name: verb, exact: true }).click();
   for (const [label, text] of Object.entries(words))
     await form.getByLabel(label, { exact: true }).fill(text);
   await form.getByRole('button', { name: 'Send', exact: true }).click();
@@ -114,7 +114,7 @@ test('a new cluster of five stores stands beside its logs, and the old one can b
   await page.getByRole('button', { name: /Cluster 1/ }).click();
   await page.getByRole('menuitem', { name: 'New cluster' }).click();
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
-  await dialog.getByRole('radio', { name: '5' }).check({ force: true });
+  await dialog.getByRole('radio', { name: '5', exact: true }).check({ force: true });
   await dialog.getByLabel(/^Seed/).fill('11');
   await dialog.getByRole('button', { name: 'Create' }).click();
   await expect(dialog).toBeHidden();
