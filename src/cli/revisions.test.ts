@@ -20,7 +20,7 @@ const RELEASED = {
   'slow-disk': ['db374414'],
   'full-disk': ['9c12c7ee'],
   'lose-a-zone': ['a0f29fa8'],
-  'empty-regions': ['1411f7cf'],
+  'empty-regions': ['de3470e3'],
   'lost-majority': ['da498369'],
 };
 

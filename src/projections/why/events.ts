@@ -58,7 +58,29 @@ export const event = (asked: Asked, record: JournalRecord): Cause[] =>
   whyMergeStep(asked, record) ??
   whyRecoveryStep(asked, record) ??
   whyOfPdGroup(asked, record) ??
+  pdEvent(asked, record) ??
   otherEvent(asked, record);
+
+/** Null unless the record is one of PD's decisions. */
+function pdEvent(asked: Asked, record: JournalRecord): Cause[] | null {
+  const { event: what, at } = record;
+  switch (what.type) {
+    case 'pd/operator-created':
+      return [operator(asked, as(record, what))];
+    case 'pd/operator-started':
+    case 'pd/operator-step-finished':
+    case 'pd/operator-ended':
+      return whyOrdered(asked, what.regionId, record);
+    case 'pd/region-learned':
+      return leadership(asked, what.region.id, at);
+    case 'pd/store-changed':
+      if (what.store.state === 'Disconnected' || what.store.state === 'Down')
+        return unheardByPd(asked, what.store.id, record);
+      return triggered(asked, record);
+    default:
+      return null;
+  }
+}
 
 function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
   const { event: what, at, id } = record;
@@ -121,18 +143,6 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
       return whyOrdered(asked, what.region, record);
     case 'raftstore/slow-leader-resigning':
       return whySlow(asked, what.store, record);
-    case 'pd/operator-created':
-      return [operator(asked, as(record, what))];
-    case 'pd/operator-started':
-    case 'pd/operator-step-finished':
-    case 'pd/operator-ended':
-      return whyOrdered(asked, what.regionId, record);
-    case 'pd/region-learned':
-      return leadership(asked, what.region.id, at);
-    case 'pd/store-changed':
-      if (what.store.state === 'Disconnected' || what.store.state === 'Down')
-        return unheardByPd(asked, what.store.id, record);
-      return triggered(asked, record);
     case 'client/op-started':
       return requestOf(asked, what.op);
     default:

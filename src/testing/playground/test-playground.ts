@@ -21,7 +21,7 @@ export interface TestPlayground {
   /** The histories that have ended: each as a file, with what the judges said if they found something. */
   readonly histories: { readonly file: string; readonly problem: string | null }[];
   /** Ends the last history too. */
-  close(): Promise<void>;
+  readonly close: () => Promise<void>;
 }
 
 /** The test client does not retry, so PD must not move leaders under it. */
