@@ -13,7 +13,7 @@ async function pick(page: Page, line: string): Promise<void> {
   await page.getByRole('button', { name: 'Send' }).click();
 }
 
-test('a dead store is replaced with picked and typed commands', async ({ page }) => {
+test('a dead store is replaced with picked and typed commands @slow', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=replace-store&step=2');
   await expect(page.locator('.challenge')).toContainText('S3’s disk is destroyed');
   await pick(page, 'store delete s3');

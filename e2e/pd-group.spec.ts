@@ -11,7 +11,9 @@ import { expect, test, type Page } from './support/test.ts';
 const member = (page: Page, node: string) =>
   page.locator(`:is(.member-card, .pd-member)[data-node="${node}"]`);
 
-test('members are drawn, and can be killed, paused and cut off like stores', async ({ page }) => {
+test('members are drawn, and can be killed, paused and cut off like stores @slow', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
   await run(page, "wait until {leader('r1')}");

@@ -138,7 +138,7 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
 });
 
-test('reloads at random moments under load lose nothing that was acknowledged', async ({
+test('reloads at random moments under load lose nothing that was acknowledged @slow', async ({
   page,
 }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'reloads');

@@ -277,7 +277,7 @@ test('a cluster has one home: a second tab says so, and makes its own', async ({
   expect(await complete(second, 'get ann')).toEqual(VALUE);
 });
 
-test('clusters are listed with their sizes, renamed, started over, taken back and deleted', async ({
+test('clusters are listed with their sizes, renamed, started over, taken back and deleted @slow', async ({
   page,
 }) => {
   const id = await written(page);
