@@ -230,9 +230,9 @@ function mergeHead(world: StableWorld, { id, region }: MappedRegion): RegionHead
     ({ source, target }) => source.id === id || target.id === id,
   );
   if (mark === undefined) return null;
-  const fate = mark.source.id === id ? 'goes away' : 'takes over';
+  const [role, fate] = mark.source.id === id ? ['source', 'goes away'] : ['target', 'takes over'];
   const keys = [...heldKeys(world).keys()].filter((key) => regionHolds(region, key));
-  return [fate, `${plural(keys.length, 'key')}, ${fate}`];
+  return [role, `${plural(keys.length, 'key')}, ${fate}`];
 }
 
 function writerWord(
