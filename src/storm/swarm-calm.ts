@@ -51,6 +51,13 @@ export async function makeProgressPossible(
     if (!canPlaceAll(world)) await ask({ type: 'remove-rules', group });
   if (world.pd.limits.length > 0)
     await ask({ type: 'store-limit', store: null, limit: null, rate: null });
+  // A key with many versions can make a merged Region split at the same place again. PD's own interval makes that rare.
+  if (world.settings['schedule.max-merge-region-keys'] > 0)
+    await conductor.give({
+      type: 'config-set',
+      name: 'schedule.split-merge-interval',
+      value: 3_600_000,
+    });
   for (const { name } of [...world.pd.schedulers]) {
     const known = schedulerNamed(name);
     if (known !== null && (isForStores(known) || known === EVICT_SLOW_STORE))

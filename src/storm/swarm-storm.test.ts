@@ -19,6 +19,9 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   [43, ['gc', 'clock-jumps', 'pd-crashes'], null],
   [21, ['members', 'placement-rules', 'hibernation', 'deleted-stores'], 'missingLock'],
   [3, ['stalled-transfers', 'lease-reads', 'cut-off-leaders'], 'lateTimeoutNow'],
+  // A Region that splits again after each merge, and a removed peer that a recovery brings back.
+  [125, ['merge-checker', 'small-regions'], null],
+  [192, ['lost-majority', 'members'], null],
 ])(
   'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
   async (seed, names, cause) => {

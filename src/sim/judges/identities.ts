@@ -106,6 +106,7 @@ export function noZombie(): Judge {
       'disk/durable',
       'raftstore/peer-created',
       'raftstore/peer-started',
+      'raftstore/leader-forced',
     ],
     skipsReplication: true,
     memory,
@@ -118,6 +119,11 @@ export function noZombie(): Judge {
         case 'node/killed':
         case 'node/panicked':
           leave(event.node, []);
+          return null;
+        case 'raftstore/leader-forced':
+          // The survivor may have missed a removal. That peer then returns empty, and without its vote.
+          for (const peer of event.described.peers)
+            if (event.failed.includes(peer.storeId)) gone.delete(peer.id);
           return null;
         case 'raftstore/peer-destroyed':
           leave(id.node, [...mine, { peer: event.peer, node: id.node, by: id, write: null }]);
