@@ -22,6 +22,8 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   // A Region that splits again after each merge, and a removed peer that a recovery brings back.
   [125, ['merge-checker', 'small-regions'], null],
   [192, ['lost-majority', 'members'], null],
+  // The primary of an async commit is lost, and a read then passes its other lock.
+  [633, ['lost-majority', 'async'], null],
 ])(
   'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
   async (seed, names, cause) => {

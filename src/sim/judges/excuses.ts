@@ -23,4 +23,6 @@ export const isExcused = (
   { torn }: TxnsPast,
 ): boolean =>
   torn.size > 0 &&
-  [facts['startTs'], facts['returned']].some((ts) => typeof ts === 'number' && torn.has(ts));
+  [facts['startTs'], facts['returned'], facts['visible']].some(
+    (ts) => typeof ts === 'number' && torn.has(ts),
+  );
