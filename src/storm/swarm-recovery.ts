@@ -55,8 +55,10 @@ export class Disaster {
         run.stages.some(({ stage }) => stage === 'CreateEmptyRegion'));
   }
 
-  #recover({ nodes }: World): Command {
-    const stores = this.#lost.map((node) => nodes[node]?.number ?? 0);
+  #recover({ nodes, pd }: World): Command {
+    const lost = this.#lost.map((node) => nodes[node]?.number ?? 0);
+    // PD refuses the whole command for one store that it does not list.
+    const stores = lost.filter((id) => Object.values(pd.stores).some((store) => store.id === id));
     return { type: 'pd', request: { type: 'remove-failed-stores', stores, timeout: 15_000_000 } };
   }
 
