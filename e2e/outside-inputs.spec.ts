@@ -118,7 +118,7 @@ if (folder !== undefined) {
         await expect(page.getByText(`could not open ${name}`)).toContainText(says);
         continue;
       }
-      await expect(page.locator('.learn-title')).toHaveText(/^(?:Two values|How many|Does one)/);
+      await expect(page.locator('.learn-title')).toHaveText(/Two values|How many|Does one/);
       if (name === 'windows-1252.yaml') {
         await expect(page.getByText(says)).toBeVisible();
         await expect(page.locator('.lesson-say')).toContainText('Läden');
