@@ -45,7 +45,7 @@ const HAND_INS: Readonly<Record<string, readonly RegExp[]>> = {
 const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> = {
   'bind-order.yaml': [0, /1 step happens/],
   'capital-allow.yaml': [0, /solution 1: solved/],
-  'capital-field.yaml': [2, /Line 27, .*Say: .*`say`/],
+  'capital-field.yaml': [2, /Line 26, .*Say: .*`say`/],
   'comma-in-hint.yaml': [1, /comma needs quotes/],
   'comma-in-option.yaml': [2, /comma needs quotes/],
   'curly-condition.yaml': [0, /solution 1: solved/],

@@ -46,7 +46,9 @@ export function MergeLanes({ brief }: { readonly brief: boolean }) {
     );
   return (
     <section className="merge-lanes" aria-label="The merge over time">
-      <p>Click a phase to see it again. {model.ordered}</p>
+      <p>
+        {brief && model.ordered ? model.ordered : `Click a phase to see it again. ${model.ordered}`}
+      </p>
       {model.lanes.slice(0, brief ? 1 : 3).map(({ name, stretches }, lane) => (
         <div key={name} className="merge-lane">
           <span>{name}</span>

@@ -6,12 +6,10 @@ import { WeaveView, type WeaveViewProps } from './weave-view.tsx';
 
 /** Below this height, only the lane of the phases stays. */
 const ROOMY = 680;
-/** Below this width, the sentence above the lanes takes two lines. */
-const WIDE = 760;
 
 export function MergeStage({ width, height }: WeaveViewProps) {
   const brief = height < ROOMY;
-  const top = height - (brief ? 96 : 168) - (width < WIDE ? 24 : 0);
+  const top = height - (brief ? 96 : 168);
   return (
     <>
       <div className="stage-part merge-stage" style={placeOf({ x: 0, y: 0, width, height: top })}>
