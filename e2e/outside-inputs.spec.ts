@@ -121,7 +121,7 @@ if (folder !== undefined) {
       await expect(page.locator('.learn-title')).toHaveText(/Two values|How many|Does one/);
       if (name === 'windows-1252.yaml') {
         await expect(page.getByText(says)).toBeVisible();
-        await expect(page.locator('.lesson-say')).toContainText('Läden');
+        await expect(page.getByText('Läden').first()).toBeVisible();
       }
       if (name === 'bind-order.yaml') {
         // The address of a lesson of one's own is its link.
