@@ -31,7 +31,10 @@ export type KnownCause = (typeof KNOWN_CAUSES)[number];
 
 export function knownCauseOf({ judge, facts }: Violation): KnownCause | null {
   if (judge === 'inv:R14' && facts.lateTimeoutNow === true) return 'lateTimeoutNow';
-  return judge === 'inv:M8' && facts.missingLock === true ? 'missingLock' : null;
+  // With equal commit timestamps, the lost update also overwrites the other version.
+  return (judge === 'inv:M7' || judge === 'inv:M8') && facts.missingLock === true
+    ? 'missingLock'
+    : null;
 }
 
 export interface StormKind {

@@ -24,6 +24,8 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   [192, ['lost-majority', 'members'], null],
   // The primary of an async commit is lost, and a read then passes its other lock.
   [633, ['lost-majority', 'async'], null],
+  // A forced leader restarts after only a learner has applied its demotion.
+  [1099, ['lost-majority', 'store-crashes'], null],
 ])(
   'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
   async (seed, names, cause) => {

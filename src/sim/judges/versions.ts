@@ -14,13 +14,16 @@ export const versionStays = (): Judge =>
     id: 'inv:M7',
     name: 'version-stays',
     says: 'A version of a key is never overwritten.',
-    find({ key, ts, startTs, on }, past) {
+    find({ key, ts, startTs, on, txn }, past) {
       const stood = on?.writes.find((write) => write.ts === ts);
       if (stood === undefined || stood.startTs === startTs) return null;
       if (stood.type === 'Rollback' && !stood.isProtected) return null;
       return {
         text: `${txnWords(past, startTs)} overwrites the version of ${textOf(key)} at ${ts}, which ${txnWords(past, stood.startTs)} wrote.`,
-        facts: { key, commitTs: ts, startTs, stood: stood.startTs },
+        facts: {
+          ...{ key, commitTs: ts, startTs, stood: stood.startTs },
+          ...(txn?.unlocked.has(key) === true && { missingLock: true }),
+        },
         witnesses: [stood.by],
       };
     },

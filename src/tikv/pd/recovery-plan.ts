@@ -122,7 +122,14 @@ export function nextStage({
         .filter(([, gone]) => gone.length > 0);
       return { force: idsOn(store, chosen), ...(removed.length > 0 && { removed }) };
     };
-  const lost = newest.filter(isLost);
+  // A forced leader can restart before it has applied the demotion that a learner has, and then still needs a failed voter.
+  const isStranded = ({ id }: Region): boolean => {
+    const voters = survivors.filter(
+      ({ region, store }) => region.id === id && peerOn(region, store)?.role !== 'Learner',
+    );
+    return voters.length > 0 && voters.every(({ region }) => isLost(region));
+  };
+  const lost = newest.filter((region) => isLost(region) || isStranded(region));
   const forced = survivors.filter(({ isForced }) => isForced);
   const stage = (name: RecoveryStage, planOf: (store: StoreId) => RecoveryPlan): Planned => ({
     stage: name,
