@@ -11,7 +11,7 @@ import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
 import { drawMix, mergeMix, type Mix, pdGroupMix, recoveryMix } from './swarm-mix.ts';
-import { runSwarmOnce } from './swarm-storm.ts';
+import { runSwarmOnce, swarmBreach } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
@@ -85,7 +85,6 @@ export async function stormWithout(
   const mix = (mixFor(rule) ?? drawMix)(seed);
   const result = await runSwarmOnce(seed, [rule], mix);
   // A storm that also fails with the rule on says nothing about it.
-  const isToBlame =
-    result.breaches.length > 0 && (await runSwarmOnce(seed, [], mix)).breaches.length === 0;
+  const isToBlame = result.breaches.length > 0 && (await swarmBreach(seed, [], mix)) === null;
   return isToBlame ? result : { ...result, breaches: [] };
 }

@@ -93,7 +93,8 @@ export function runSwarmOnce(
 export const swarmBreach = async (
   seed: number,
   broken: readonly string[],
-): Promise<Breach | null> => (await runSwarmOnce(seed, broken)).breaches[0] ?? null;
+  mix = drawMix(seed),
+): Promise<Breach | null> => (await runSwarmOnce(seed, broken, mix)).breaches[0] ?? null;
 
 export const runSwarm = (
   seed: number,
