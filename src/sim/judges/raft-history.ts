@@ -329,6 +329,8 @@ export class RaftHistory {
       case 'txn/rolled-back':
       case 'txn/status-checked':
       case 'pd/safe-point-moved':
+      case 'pd/tso-given':
+      case 'client/outside-sent':
       case 'client/txn-begun':
       case 'client/txn-ended':
         return takeTxn(this.txns, record);

@@ -88,6 +88,13 @@ export interface TxnsPast {
   safePoint: Ts;
   /** Transactions of which an unsafe recovery has lost a lock or a record. */
   readonly torn: Set<Ts>;
+  /** The highest timestamp that PD has issued. */
+  issued: Ts;
+  /**
+   * Timestamps at which a program asked to read before PD had reached them, as when it makes one from the wall clock.
+   * PD can still issue a lower commit_ts, so such a read is not a snapshot, in TiKV or here.
+   */
+  readonly madeUp: Set<Ts>;
 }
 
 /** Transactions and records of a key that are remembered; the oldest are forgotten first. */
@@ -100,6 +107,8 @@ export const newTxnsPast = (): TxnsPast => ({
   txns: new Map(),
   safePoint: 0,
   torn: new Set(),
+  issued: 0,
+  madeUp: new Set(),
 });
 
 export function keyPast(past: TxnsPast, key: Bytes): KeyPast {
@@ -167,6 +176,12 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
     case 'pd/safe-point-moved':
       past.safePoint = event.gcSafePoint;
       return;
+    case 'pd/tso-given':
+      past.issued = Math.max(past.issued, event.timestamp);
+      return;
+    case 'client/outside-sent':
+      if (event.message.type === 'txn-request') noteMadeUp(past, event.message.request);
+      return;
     case 'client/txn-begun':
       txnPast(past, event.startTs).name = `${by.node}’s transaction ${event.name}`;
       return;
@@ -185,6 +200,13 @@ export function takeRequest(past: TxnsPast, request: TxnRequest): void {
   for (const { key, pessimisticAction } of request.mutations)
     if (pessimisticAction === 'SkipPessimisticCheck')
       txnPast(past, request.startTs).unlocked.add(key);
+}
+
+function noteMadeUp({ issued, madeUp }: TxnsPast, request: TxnRequest): void {
+  if (!('version' in request) || request.version === 'max' || request.version <= issued) return;
+  madeUp.add(request.version);
+  const [oldest] = madeUp.size > TXNS_MAX ? madeUp : [];
+  if (oldest !== undefined) madeUp.delete(oldest);
 }
 
 /** What a store answers about a transaction that will never commit. */
@@ -240,7 +262,7 @@ function put(writes: WritePast[], write: WritePast): void {
 
 function keyRead(past: TxnsPast, { key, ...read }: Told<'mvcc/key-read'>, by: RecordId): void {
   const { readTs } = read;
-  if (readTs === 'max') return;
+  if (readTs === 'max' || past.madeUp.has(readTs)) return;
   const known = keyPast(past, key);
   const startTs = read.startTs === null ? null : tsOf(read.startTs);
   const before = known.reads.find((other) => other.startTs === startTs);

@@ -83,7 +83,7 @@ export const snapshotRead = (): Judge =>
     find({ event }, past) {
       const { key, readTs, found } = event;
       const known = past.txns.keys.get(key);
-      if (known === undefined || readTs === 'max') return null;
+      if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
       // What it misses may be collected. Its client asks for the safe point and returns nothing.
       if (readTs < past.txns.safePoint) return null;
       const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
@@ -157,7 +157,7 @@ function startIn(event: Told<'client/txn-begun' | 'client/outside-answered'>): T
 /** Real time: who begins after an answer sees what was answered. */
 export function seesAcknowledged(): Judge {
   const begins = new Map<string, Acknowledged>();
-  const memory = { begins, newest: null as Acknowledged | null, issued: 0 };
+  const memory = { begins, newest: null as Acknowledged | null };
   const acknowledge = (ts: Ts, by: RecordId): void => {
     if (ts > (memory.newest?.ts ?? 0)) memory.newest = { ts, by };
   };
@@ -171,13 +171,15 @@ export function seesAcknowledged(): Judge {
       'client/txn-ended',
       'client/outside-sent',
       'client/outside-answered',
-      'pd/tso-given',
     ],
     memory,
-    find({ event, id }) {
-      if (event.type === 'pd/tso-given') memory.issued = Math.max(memory.issued, event.timestamp);
-      if (event.type === 'client/txn-ended') acknowledge(event.commitTs ?? 0, id);
-      if (event.type === 'pd/tso-given' || event.type === 'client/txn-ended') return null;
+    find({ event, id }, { txns: { issued, madeUp } }) {
+      if (event.type === 'client/txn-ended') {
+        const ts = event.commitTs ?? 0;
+        // A store computes a commit_ts above every read, even one at a timestamp that a program made up.
+        if (ts <= issued + 1 || madeUp.size === 0) acknowledge(ts, id);
+        return null;
+      }
       const begin = `${id.node} ${event.op}`;
       if (event.type === 'client/op-started' || event.type === 'client/outside-sent') {
         if (!beginsNow(event) || memory.newest === null) return null;
@@ -186,7 +188,7 @@ export function seesAcknowledged(): Judge {
         return null;
       }
       // A program can make up a timestamp in the future, for which the cluster promises nothing.
-      if (event.type === 'client/outside-answered' && confirmedIn(event) <= memory.issued + 1)
+      if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
         acknowledge(confirmedIn(event), id);
       const [before, startTs] = [begins.get(begin), startIn(event)];
       begins.delete(begin);

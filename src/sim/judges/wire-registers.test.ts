@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
+import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
 import type { JournalRecord } from '../record.ts';
 import { historyOf } from './history.ts';
@@ -165,4 +166,17 @@ test('a timestamp from before an acknowledged commit is noticed, but a made-up c
   const forged = JSON.stringify(program.records).replaceAll(`"timestamp":${last}`, '"timestamp":1');
   const found = new InvariantMonitor().observe(JSON.parse(forged) as JournalRecord[]);
   expect(found.map(({ name }) => name)).toContain('sees-acknowledged');
+});
+
+test('a read at a timestamp that PD has not issued yet need not be repeatable', async () => {
+  const program = await OutsideProgram.start();
+  const ahead = composeTs(program.lab.conductor.now / 1000 + 5000, 0);
+  await program.ask('s1', getAt('a', ahead));
+  const startTs = await program.tso();
+  await program.ask('s1', prewriteOf(startTs, { a: '1' }));
+  const commitTs = await program.tso();
+  await program.ask('s1', { type: 'commit', keys: ['a'], startTs, commitTs });
+  expect(commitTs).toBeLessThan(ahead);
+  await program.run('begin 1pc', 'put b 1', 'commit', 'begin');
+  expect(violations(program)).toEqual([]);
 });
