@@ -1,8 +1,8 @@
 // What must hold once PD has nothing left to do: each key has one owner, PD and the stores agree on it, and the stores
 // are as balanced as the schedulers promise.
 
+import { SETTINGS } from '../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../tikv/ids.ts';
-import { LEADER_TOLERANCE } from '../tikv/pd/balance.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import { leaderOf, storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
@@ -10,6 +10,7 @@ import { tilingOf, type Breach } from './storm-run.ts';
 
 /** An empty Region counts as so many bytes, for PD. */
 const SIZE_MIN = 128;
+const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
 
 /**
  * PD's tree tiles the key space; each of its Regions has its replicas, voters all, on the very stores that it names and

@@ -38,6 +38,7 @@ export const changeableSettings: readonly SettingName[] = [
   'server.concurrent-recv-snap-limit',
   'replication.max-replicas',
   'schedule.leader-schedule-limit',
+  'schedule.leader-tolerance',
   'schedule.region-schedule-limit',
   'schedule.replica-schedule-limit',
   'schedule.hot-region-schedule-limit',

@@ -238,6 +238,11 @@ export const SETTINGS = {
     'How many operators balance leaders at the same time. 0 turns this off.',
     [0, 1000],
   ),
+  'schedule.leader-tolerance': count(
+    [1, 10],
+    'PD moves a leader only if its store leads more than this many Regions more than another. (PD derives this from tolerant-size-ratio.)',
+    [1, 1000],
+  ),
   'schedule.region-schedule-limit': count(
     [2, 2048],
     'How many operators balance replicas at the same time. 0 turns this off.',

@@ -35,6 +35,7 @@ export const PLAYGROUND_SETTINGS: SettingChanges = {
   'disk.fsync-jitter': 0,
   'client.lease-reads': true,
   'replication.max-replicas': 3,
+  'schedule.leader-tolerance': 10,
   'raftstore.capacity': 64 * 1024 * MIB,
   'raftstore.raft-entry-max-size': 8 * MIB,
   'raftstore.raft-max-size-per-msg': MIB,

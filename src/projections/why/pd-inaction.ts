@@ -5,7 +5,6 @@ import { pdOutages } from './pd-leadership.ts';
 import { pdLeader, pdNode } from '../facts/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
-import { LEADER_TOLERANCE } from '../../tikv/pd/balance.ts';
 import { leaderOf } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames, plural } from '../state/format.ts';
 import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
@@ -178,10 +177,11 @@ function balancing(asked: Asked, region: RegionId): Inaction {
         `it moves one only to a store that holds less by more than a Region’s size (${nodeNames(spare.map(({ node }) => node))} could take one)`);
   const led = holders.map((id) => storeCounts(pd, id).leaders);
   const gap = storeCounts(pd, known.leader.storeId).leaders - Math.min(...led);
+  const tolerance = settings['schedule.leader-tolerance'];
   const leader =
     blocked('leader') ??
-    (gap <= LEADER_TOLERANCE
-      ? `${nodeName(storeNode(known.leader.storeId))} leads at most ${plural(LEADER_TOLERANCE, 'Region')} more than the other replicas’ stores`
+    (gap <= tolerance
+      ? `${nodeName(storeNode(known.leader.storeId))} leads at most ${plural(tolerance, 'Region')} more than the other replicas’ stores`
       : 'it moves one leader at a time, and skips Regions that are hot or have a lagging replica');
   return {
     sentence: `PD is not moving a replica of Region ${region}, because ${replicas}. It is not moving the leader, because ${leader}.`,

@@ -11,9 +11,6 @@ import type { KnownStore } from './stores.ts';
 import { EVICT_SLOW_STORE } from './slow-store.ts';
 import type { ClusterView } from './view.ts';
 
-/** Stores whose leaders differ by no more than this are even. (PD: twice 5) */
-export const LEADER_TOLERANCE = 1;
-
 export function balanceLeader(view: ClusterView): Proposal | null {
   if (view.count('leader') >= view.settings['schedule.leader-schedule-limit']) return null;
   const sources = view.stores
@@ -33,13 +30,14 @@ export function balanceLeader(view: ClusterView): Proposal | null {
 }
 
 function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Proposal | null {
+  const tolerance = view.settings['schedule.leader-tolerance'];
   // In an even cluster, which is the usual one, nobody has to be looked at more closely.
-  const most = view.leaderScore(from) - LEADER_TOLERANCE;
+  const most = view.leaderScore(from) - tolerance;
   if (known.region.peers.every(({ storeId }) => view.leaderScore(storeId) >= most)) return null;
   const [to] = leaderTargets(view, known, from);
   if (to === undefined) return null;
   const [fromCount, toCount] = [view.leaderScore(from), view.leaderScore(to)];
-  if (fromCount - toCount <= LEADER_TOLERANCE) return null;
+  if (fromCount - toCount <= tolerance) return null;
   return transferLeader(view, known, [to], {
     desc: 'balance-leader-scheduler',
     kind: 'leader',
