@@ -1,5 +1,5 @@
-// Applies a recovery's loss to what the judges remember. Lost entries, locks and versions are forgotten, as if they had
-// never been written. Everything that survived must still be there.
+// Transactions that the judges cannot judge: those that began in an earlier history, and those that a recovery tore.
+// Lost locks and versions are forgotten, as if they had never been written. Everything that survived must still be there.
 
 import type { Plain } from '../../base/plain.ts';
 import { isLostKey, type Loss } from './losses.ts';
@@ -17,12 +17,15 @@ export function forgetVersions(past: TxnsPast, loss: Loss): void {
   }
 }
 
-/** Whether a finding is about such a transaction. */
-export const isExcused = (
+/** Whether a finding is about a torn transaction, or one from an earlier history. */
+export function isExcused(
   { facts }: { readonly facts: Readonly<Record<string, Plain>> },
-  { torn }: TxnsPast,
-): boolean =>
-  torn.size > 0 &&
-  [facts['startTs'], facts['returned'], facts['visible']].some(
-    (ts) => typeof ts === 'number' && torn.has(ts),
+  { torn, firstIssued }: TxnsPast,
+): boolean {
+  const timestamps = (...fields: string[]): number[] =>
+    fields.map((field) => facts[field]).filter((ts) => typeof ts === 'number');
+  return (
+    timestamps('startTs', 'returned', 'visible').some((ts) => torn.has(ts)) ||
+    timestamps('startTs', 'commitTs').some((ts) => ts < firstIssued)
   );
+}

@@ -14,6 +14,19 @@ test('M1 one lock', () => {
   expect(found?.witnesses[1]?.node).toBe(first.node);
 });
 
+test('M1 forgets a replayed lock if another store starts beyond that entry', () => {
+  const journal = new TxnJournal();
+  const cluster = { stores: 3, clients: 1, settings: {}, begins: 0 };
+  journal.tell('world', { type: 'world/started', seed: 7, cluster });
+  journal.tell('pd1', { type: 'pd/tso-given', to: 'c1', timestamp: 20, count: 1 });
+  journal.lock('a', 10);
+  journal.start('s2', { commit: 9, lastIndex: 9 });
+  journal.lock('a', 20, {}, 's2');
+  expect(judged(oneLock(), journal)).toBeNull();
+  journal.lock('a', 30, {}, 's2');
+  expect(judged(oneLock(), journal)?.text).toMatch(/T30.*T20/);
+});
+
 describe('M2 no lost lock', () => {
   test('a lock goes without a record', () => {
     const journal = new TxnJournal();

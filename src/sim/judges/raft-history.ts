@@ -329,6 +329,7 @@ export class RaftHistory {
       case 'txn/rolled-back':
       case 'txn/status-checked':
       case 'pd/safe-point-moved':
+      case 'world/started':
       case 'pd/tso-given':
       case 'client/outside-sent':
       case 'client/txn-begun':
@@ -361,6 +362,9 @@ export class RaftHistory {
     const peer = known?.id === peerId ? known : this.#join(region, { peer: peerId, by: record.id });
     if (known === peer && peer.alive && !peer.initialized) peer.initialize(record);
     else peer.restart(record);
+    // On older disks, a store can start beyond what another has replayed. The journal never shows the entries between.
+    if (this.txns.firstIssued > 0 && region.reached > 0 && peer.applied > region.reached)
+      this.txns.keys.clear();
     region.reached = Math.max(region.reached, peer.applied);
     region.commit(peer, commit, record.id);
     region.prune();

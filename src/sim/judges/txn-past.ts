@@ -88,6 +88,11 @@ export interface TxnsPast {
   safePoint: Ts;
   /** Transactions of which an unsafe recovery has lost a lock or a record. */
   readonly torn: Set<Ts>;
+  /**
+   * In a history that goes on from older disks, the first timestamp that PD has issued, and infinity until then. The
+   * journal has only fragments of the transactions before it, in the order in which the stores replay their logs.
+   */
+  firstIssued: Ts;
   /** The highest timestamp that PD has issued. */
   issued: Ts;
   /**
@@ -107,6 +112,7 @@ export const newTxnsPast = (): TxnsPast => ({
   txns: new Map(),
   safePoint: 0,
   torn: new Set(),
+  firstIssued: 0,
   issued: 0,
   madeUp: new Set(),
 });
@@ -176,7 +182,11 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
     case 'pd/safe-point-moved':
       past.safePoint = event.gcSafePoint;
       return;
+    case 'world/started':
+      if (event.cluster.begins !== undefined) past.firstIssued = Infinity;
+      return;
     case 'pd/tso-given':
+      past.firstIssued = Math.min(past.firstIssued, event.timestamp - event.count + 1);
       past.issued = Math.max(past.issued, event.timestamp);
       return;
     case 'client/outside-sent':
