@@ -7,14 +7,21 @@ import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { clock, plural } from '../projections/state/format.ts';
 
+const OWN_FAULT =
+  'Your program can be the cause. As in TiKV, stores trust a client to follow the transaction protocol. See “When a program breaks a rule” in the manual’s page on the playground.';
+
 /** Looks at one journal, records as they come. */
 export class Judged {
   readonly #bench = new InvariantMonitor();
   readonly #history = new ClientHistory();
+  #hasOutsideTransactions = false;
 
   take(records: readonly JournalRecord[]): void {
     this.#bench.observe(records);
     this.#history.observe(records);
+    this.#hasOutsideTransactions ||= records.some(
+      ({ event }) => event.type === 'client/outside-sent' && event.message.type === 'txn-request',
+    );
   }
 
   /** The history as a file: see README.md. */
@@ -36,6 +43,8 @@ export class Judged {
       lines.push(`${id} ${name} was broken at ${clock(at)}, record ${record}: ${text}`);
       lines.push(`  seen in ${shown}`);
     }
+    const isAboutTransactions = verdicts.some(({ id, holds }) => !holds && id.startsWith('inv:M'));
+    if (isAboutTransactions && this.#hasOutsideTransactions) lines.push(OWN_FAULT);
     const holding = verdicts.filter((verdict) => verdict.holds).length;
     lines.push(`rules ${holding} of ${verdicts.length} hold`);
     const order = checkLinearizable(this.#history.entries(), { fromEmpty });

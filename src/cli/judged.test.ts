@@ -1,0 +1,20 @@
+// What the summary says when a program, not the cluster, breaks an invariant.
+
+import { expect, test } from 'vitest';
+import { OutsideProgram, prewriteOf } from '../testing/harness/outside-program.ts';
+import { Judged } from './judged.ts';
+
+test.each([
+  ['a', false],
+  ['b', true],
+])('a program whose primary is a commits %s first', async (key, isBroken) => {
+  const program = await OutsideProgram.start();
+  const startTs = await program.tso();
+  await program.ask('s1', prewriteOf(startTs, { a: '1', b: '2' }));
+  await program.ask('s1', { type: 'commit', keys: [key], startTs, commitTs: await program.tso() });
+  const judged = new Judged();
+  judged.take(program.records);
+  const { lines, broken } = judged.words(true);
+  expect(broken).toBe(isBroken);
+  expect(lines.join('\n').includes('Your program can be the cause')).toBe(isBroken);
+});
