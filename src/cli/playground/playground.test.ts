@@ -141,6 +141,14 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
     version: version + composeTs(3_600_000, 0),
   });
   expect(future.error.abort).toContain('ahead of PD');
+  const ahead = { version: version + composeTs(3_600_000, 0) };
+  for (const { pairs } of [
+    await client.store(route, 'BatchGet', { keys: ['k'], ...ahead }),
+    await client.store(route, 'Scan', { limit: 1, ...ahead }),
+  ])
+    expect(pairs[0]?.error.abort, 'Rust and Python look only at the pairs').toContain(
+      'ahead of PD',
+    );
   expect(said).toContain('Refused RawPut. Loom does not support the option ttl of RawPutRequest.');
 
   await client.pd('GetMembers', {});
@@ -251,4 +259,16 @@ test('old versions are collected, and a program that dies in mid-commit is repor
     { key },
   );
   expect(BigInt(kvs[0]!.value)).toBeGreaterThan(client.codec.outward(version));
+});
+
+test('a fair lock that has to give up says so in its result', async () => {
+  const { client } = await start();
+  const { route } = await prewrite(client, 'k', 'held');
+  const startVersion = await client.timestamp();
+  const { results, errors } = await client.store(route, 'PessimisticLock', {
+    mutations: [{ op: 'PessimisticLock', key: 'k' }],
+    ...{ primaryLock: 'k', startVersion, forUpdateTs: startVersion, waitTimeout: -1 },
+    wakeUpMode: 'WakeUpModeForceLock',
+  });
+  expect([results[0]?.type, errors[0]?.locked.key]).toEqual(['LockResultFailed', 'k']);
 });

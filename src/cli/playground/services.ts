@@ -95,7 +95,8 @@ export function failure(response: MessageName, error: unknown): object | null {
   try {
     const errors =
       error instanceof KeyRefusal ? error.errors.map(keyErrorOnWire) : [{ abort: message }];
-    return { errors, error: errors[0] };
+    // As in TiKV, a scan or a batch get repeats the error in a pair. Rust and Python would otherwise read no keys.
+    return { errors, error: errors[0], pairs: [{ error: errors[0] }] };
   } catch (instead) {
     return failure(response, instead);
   }

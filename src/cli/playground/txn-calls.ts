@@ -92,6 +92,19 @@ async function lock(
   };
 }
 
+/** A request for a forced lock has a result even when it fails. Without one, client-go calls the answer corrupted. */
+async function lockOrFail(
+  asked: Decoded<'PessimisticLockRequest'>,
+  call: Call,
+): Promise<Encodable<'PessimisticLockResponse'>> {
+  try {
+    return await lock(asked, call);
+  } catch (error) {
+    if (asked.wakeUpMode !== 'WakeUpModeForceLock' || !(error instanceof KeyRefusal)) throw error;
+    return { errors: error.errors.map(keyErrorOnWire), results: [{ type: 'LockResultFailed' }] };
+  }
+}
+
 async function rollBackPessimistic(asked: Decoded<'PessimisticRollbackRequest'>, call: Call) {
   const startTs = startOf(call, asked.startVersion);
   let keys = keysOf(asked.keys);
@@ -244,7 +257,7 @@ export const TXN_CALLS: Readonly<Record<string, Method>> = {
     },
     { batch: 11 },
   ),
-  KvPessimisticLock: method(['PessimisticLockRequest', 'PessimisticLockResponse'], lock, {
+  KvPessimisticLock: method(['PessimisticLockRequest', 'PessimisticLockResponse'], lockOrFail, {
     batch: 23,
   }),
   KVPessimisticRollback: method(
