@@ -4,6 +4,7 @@ import type { Lab } from '../../lab/lab.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
+import { ServiceSafePoints } from './service-safe-points.ts';
 
 /** Stores report their size about this much later than a write. */
 const MEASURE_LAG: Micros = 2_000_000;
@@ -12,6 +13,7 @@ export class Housekeeping {
   /** PD's safe points, which outlast a history. */
   txnSafePoint = 0;
   gcSafePoint = 0;
+  readonly services = new ServiceSafePoints();
   readonly #lifeTime: Micros;
   #measured = 0;
   /** Bytes that were written in this period of `MEASURE_LAG`, and in the one before. */
@@ -64,7 +66,9 @@ export class Housekeeping {
     const client = [...nodes].find(([id, status]) => id.startsWith('c') && status === 'up')?.[0];
     if (client === undefined) return;
     this.#nextRound = now + Math.max(5_000_000, this.#lifeTime / 4);
-    const safePoint = composeTs(Math.floor((now - this.#lifeTime) / 1000), 0);
+    const oldEnough = composeTs(Math.floor((now - this.#lifeTime) / 1000), 0);
+    const safePoint = this.services.allow(oldEnough, now);
+    if (safePoint < oldEnough && safePoint <= this.gcSafePoint) return;
     const request = { type: 'gc', safePoint } as const;
     await lab.serve(() => lab.conductor.give({ type: 'request', client, request }));
   }

@@ -16,6 +16,8 @@ export const CONNECTIONS_MAX = 1024;
 export const STORED_BYTES_MAX = 64 * MIB;
 /** Keys or ranges in one call to PD. */
 export const LOOKUPS_MAX = 10_000;
+/** Services that hold garbage collection back. */
+export const SERVICES_MAX = 1024;
 /** How far a program's timestamp may be ahead of PD. (TiKV: storage.max-ts.max-drift) */
 export const DRIFT_MS_MAX = 60_000;
 

@@ -9,6 +9,7 @@ import { LOGICAL_MAX } from '../../tikv/pd/tso.ts';
 import { method, plausible, type Call, type Method } from './call.ts';
 import { Unavailable } from './live-cluster.ts';
 import { askPd, beliefs, ofLeader } from './pd-request.ts';
+import { GC_WORKER } from './service-safe-points.ts';
 import { lacks, Refusal, type Decoded, type Encodable } from './wire/codec.ts';
 
 /** The release of TiKV whose protocol the stores speak. Clients choose features by it. */
@@ -50,7 +51,7 @@ function checkScope({
 const advanceTxnSafePoint = (call: Call, target: number) =>
   askPd(call, {
     type: 'advance-txn-safe-point',
-    target: plausible(call, target),
+    target: call.housekeeping.services.allow(plausible(call, target), call.live.now),
     behindReaders: false,
   });
 const advanceGcSafePoint = (call: Call, target: number) =>
@@ -117,6 +118,18 @@ export const PD_CALLS: Readonly<Record<string, Method>> = {
     async ({ safePoint }, call) => {
       await advanceTxnSafePoint(call, safePoint);
       return { newSafePoint: (await advanceGcSafePoint(call, safePoint)).gcSafePoint };
+    },
+  ),
+  UpdateServiceGCSafePoint: ofLeader(
+    ['UpdateServiceGCSafePointRequest', 'UpdateServiceGCSafePointResponse'],
+    async ({ serviceId: id, ttl, safePoint }, call) => {
+      await (id === GC_WORKER ? advanceTxnSafePoint(call, safePoint) : beliefs(call));
+      const { now } = call.live;
+      const { services, txnSafePoint } = call.housekeeping;
+      if (id !== GC_WORKER) services.set({ id, safePoint, until: now + ttl * 1_000_000 }, now);
+      const oldest = services.oldest(txnSafePoint, now);
+      const left = Math.ceil((oldest.until - now) / 1_000_000);
+      return { serviceId: oldest.id, ttl: left, minSafePoint: oldest.safePoint };
     },
   ),
   AdvanceTxnSafePoint: ofLeader(

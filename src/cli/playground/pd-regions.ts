@@ -70,7 +70,7 @@ async function scan(call: Call, range: Decoded<'KeyRange'>, limit: number) {
   return { found, isWhole };
 }
 
-function checkCount(count: number): void {
+export function checkCount(count: number): void {
   if (count > LOOKUPS_MAX)
     throw new Refusal(`One call can look up at most ${LOOKUPS_MAX} Regions.`);
 }

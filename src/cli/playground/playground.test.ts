@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
-import type { DoorClient } from '../../testing/playground/door-client.ts';
+import type { DoorClient, Route } from '../../testing/playground/door-client.ts';
 import {
   replayProblem,
   testPlayground,
@@ -131,8 +131,8 @@ test('what Loom lacks or cannot read is refused by name, and the next call works
   await expect(put({}, [0xff])).rejects.toThrow('not a valid RawPutRequest');
   await expect(put({ value: 'v'.repeat(MESSAGE_BYTES_MAX) })).rejects.toThrow('larger than max');
   await expect(
-    client.bytes(route.address, '/tikvpb.Tikv/SplitRegion', Buffer.alloc(0)),
-  ).rejects.toThrow('SplitRegion');
+    client.bytes(route.address, '/tikvpb.Tikv/KvImport', Buffer.alloc(0)),
+  ).rejects.toThrow('KvImport');
   expect(
     String(await client.bytes(route.address, '/tikvpb.Tikv/Coprocessor', Buffer.alloc(0))),
   ).toContain('the call Coprocessor');
@@ -271,4 +271,44 @@ test('a fair lock that has to give up says so in its result', async () => {
     wakeUpMode: 'WakeUpModeForceLock',
   });
   expect([results[0]?.type, errors[0]?.locked.key]).toEqual(['LockResultFailed', 'k']);
+});
+
+test('a program splits a Region at its keys, and has PD scatter the parts', async () => {
+  const { client } = await start();
+  const split = (route: Route, splitKeys: string[]) =>
+    client.store(route, 'SplitRegion', { splitKeys }, 'SplitRegion');
+  await client.timestamp();
+  const route = await client.route('txn', 'a');
+  expect((await split(route, [''])).regionError.message).toContain('no valid key');
+  const { regions } = await split(route, ['t', 'f', 't']);
+  expect(regions.map(({ endKey }) => endKey)).toEqual([encodeBytes('f'), encodeBytes('t'), '']);
+  expect((await split(route, ['u'])).regionError.message).toBe('EpochNotMatch');
+
+  const regionsId = regions.map(({ id }) => id);
+  expect((await client.pd('ScatterRegion', { regionsId })).finishedPercentage).toBe(100);
+  const operators = regionsId.map((regionId) => client.pd('GetOperator', { regionId }));
+  expect((await Promise.all(operators)).map(({ desc }) => desc)).toContain('scatter-region');
+});
+
+test('a service safe point keeps old versions until it is removed', async () => {
+  const { client, playground } = await start({ gcLifeTime: 30_000_000 });
+  const hold = (serviceId: string, safePoint: number, ttl: number) =>
+    client.pd('UpdateServiceGCSafePoint', { serviceId, safePoint, ttl });
+  const version = await commit(client, 'k', 'old');
+  await hold('backup', version, 600);
+  const newer = await commit(client, 'k', 'new');
+  expect(await hold('gc_worker', newer, 600)).toMatchObject({
+    serviceId: 'backup',
+    minSafePoint: version,
+  });
+  expect((await hold('late', version - 1, 600)).minSafePoint).toBe(version);
+  await run('wait 40s');
+  const collection = { type: 'request', client: 'c1', request: { type: 'gc', safePoint: version } };
+  await soon(() =>
+    expect(playground.lab.conductor.commands.map(({ command }) => command)).toContainEqual(
+      collection,
+    ),
+  );
+  await hold('backup', 0, 0);
+  expect((await hold('gc_worker', newer, 600)).minSafePoint).toBe(newer);
 });

@@ -6,6 +6,7 @@ import { method, type Call, type Method } from './call.ts';
 import { ETCD_MEMBERS, ETCD_RANGE, PD_CALLS } from './pd-calls.ts';
 import { REGION_CALLS } from './pd-regions.ts';
 import { RAW_CALLS } from './raw-calls.ts';
+import { SCATTER_CALLS, SPLIT_REGION } from './split-calls.ts';
 import { keyErrorOnWire, RegionRefusal } from './store-errors.ts';
 import { TXN_CALLS } from './txn-calls.ts';
 import { KeyRefusal } from './txn-request.ts';
@@ -32,6 +33,7 @@ const HEALTH = {
 export const TIKV_CALLS: Readonly<Record<string, Method>> = {
   ...RAW_CALLS,
   ...TXN_CALLS,
+  SplitRegion: SPLIT_REGION,
   // No timestamp is safe for a stale read, because Loom has none.
   GetStoreSafeTS: method(['StoreSafeTSRequest', 'StoreSafeTSResponse'], async (_, call) => {
     await call.live.reach(call.node, call.caller);
@@ -74,7 +76,7 @@ export const STORE_SERVICES: ServiceTable = {
 };
 
 export const PD_SERVICES: ServiceTable = {
-  'pdpb.PD': { ...PD_CALLS, ...REGION_CALLS },
+  'pdpb.PD': { ...PD_CALLS, ...REGION_CALLS, ...SCATTER_CALLS },
   'etcdserverpb.KV': { Range: ETCD_RANGE },
   'etcdserverpb.Cluster': { MemberList: ETCD_MEMBERS },
   'grpc.health.v1.Health': HEALTH,

@@ -43,7 +43,8 @@ export const bytes = v.pipe(
   v.check(isBytes, 'must be a string of bytes: every code unit below 256'),
 );
 /** Keys that one split may be asked for. */
-export const splitKeys = listOf(bytes, 64);
+export const SPLIT_KEYS_MAX = 64;
+export const splitKeys = listOf(bytes, SPLIT_KEYS_MAX);
 
 const labelWord = (longest: number) =>
   v.pipe(

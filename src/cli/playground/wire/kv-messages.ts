@@ -123,6 +123,8 @@ export const KV_MESSAGES = {
   },
   RawCASResponse: { ...rawAnswer, succeed: '3 bool', previousNotExist: '4 bool', previousValue: '5 bytes' },
 
+  SplitRegionRequest: { context, splitKey: '2 bytes', splitKeys: '3 bytes[]', isRawKv: '4 bool' },
+  SplitRegionResponse: { regionError, left: '2 metapb.Region', right: '3 metapb.Region', regions: '4 metapb.Region[]' },
   StoreSafeTSRequest: { keyRange: '1 KeyRange' },
   StoreSafeTSResponse: { safeTs: '1 ts' },
   GetHealthFeedbackRequest: { context },

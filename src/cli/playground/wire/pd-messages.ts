@@ -44,10 +44,20 @@ export const PD_MESSAGES = {
   ScanRegionsResponse: { ...answered, regionMetas: '2 metapb.Region[]', leaders: '3 Peer[]', regions: '4 pdpb.Region[]' },
   BatchScanRegionsRequest: { ...asked, needBuckets: '2 hint', ranges: '3 KeyRange[]', limit: '4 int', containAllKeyRange: '5 bool' },
   BatchScanRegionsResponse: { ...answered, regions: '2 pdpb.Region[]' },
+  // PD waits to hear of a new Region from its leader, and tries once. It scatters all Regions as one group.
+  ScatterRegionRequest: {
+    ...asked, regionId: '2 uint', region: '3 hint', leader: '4 hint', group: '5 hint', regionsId: '6 uint[]',
+    retryLimit: '7 hint', skipStoreLimit: '8 hint',
+  },
+  ScatterRegionResponse: { ...answered, finishedPercentage: '2 uint', failedRegionsId: '3 uint[]' },
+  GetOperatorRequest: { ...asked, regionId: '2 uint' },
+  GetOperatorResponse: { ...answered, regionId: '2 uint', desc: '3 bytes', status: '4 OperatorStatus', kind: '5 bytes' },
   GetGCSafePointRequest: asked,
   GetGCSafePointResponse: { ...answered, safePoint: '2 ts' },
   UpdateGCSafePointRequest: { ...asked, safePoint: '2 ts' },
   UpdateGCSafePointResponse: { ...answered, newSafePoint: '2 ts' },
+  UpdateServiceGCSafePointRequest: { ...asked, serviceId: '2 bytes', ttl: '3 int', safePoint: '4 ts' },
+  UpdateServiceGCSafePointResponse: { ...answered, serviceId: '2 bytes', ttl: '3 int', minSafePoint: '4 ts' },
   KeyspaceScope: { keyspaceId: '1 uint' },
   // There are no barriers to exclude.
   GetGCStateRequest: { ...asked, keyspaceScope, excludeGcBarriers: '3 hint' },
@@ -79,6 +89,15 @@ export const PD_ENUMS = {
   StoreState: ['Up', 'Offline', 'Tombstone'],
   NodeState: ['Preparing', 'Serving', 'Removing', 'Removed'],
   ServiceMode: ['UnknownSvcMode', 'PdSvcMode'],
-  ErrorType: ['Ok', 'Unknown'],
+  ErrorType: [
+    'Ok',
+    'Unknown',
+    'NotBootstrapped',
+    'StoreTombstone',
+    'AlreadyBootstrapped',
+    'IncompatibleVersion',
+    'RegionNotFound',
+  ],
+  OperatorStatus: ['Success', 'Timeout', 'Cancel', 'Replace', 'Running'],
   ServingStatus: ['Unknown', 'Serving'],
 } as const;

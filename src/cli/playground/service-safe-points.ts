@@ -1,0 +1,57 @@
+// The timestamps at which programs still want to read, such as a backup's. Garbage collection does not pass them.
+// (PD: UpdateServiceGCSafePoint)
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { SERVICES_MAX } from './limits.ts';
+import { Refusal } from './wire/codec.ts';
+
+/** The service that stands for garbage collection itself. */
+export const GC_WORKER = 'gc_worker';
+/** Far beyond the end of virtual time. */
+const FOREVER: Micros = Number.MAX_SAFE_INTEGER;
+const ID_BYTES_MAX = 256;
+
+export interface Service {
+  readonly id: Bytes;
+  readonly safePoint: number;
+  readonly until: Micros;
+}
+
+export class ServiceSafePoints {
+  readonly #services = new Map<Bytes, Service>();
+  /** The highest safe point that any collection has aimed at. It may not have reached PD yet. */
+  #allowed = 0;
+
+  #alive(now: Micros): Service[] {
+    for (const { id, until } of this.#services.values())
+      if (until <= now) this.#services.delete(id);
+    return [...this.#services.values()];
+  }
+
+  /** How far a collection that wants to reach `target` may go. */
+  allow(target: number, now: Micros): number {
+    const safePoint = Math.min(target, ...this.#alive(now).map((each) => each.safePoint));
+    this.#allowed = Math.max(this.#allowed, safePoint);
+    return safePoint;
+  }
+
+  /** One that has expired is removed. One that comes too late is dropped, which its program learns from `oldest`. */
+  set(service: Service, now: Micros): void {
+    const { id, safePoint, until } = service;
+    if (until <= now) return void this.#services.delete(id);
+    if (id === '' || id.length > ID_BYTES_MAX)
+      throw new Refusal(`A service_id has 1 to ${ID_BYTES_MAX} bytes.`);
+    if (this.#alive(now).length >= SERVICES_MAX && !this.#services.has(id))
+      throw new Refusal(`The playground keeps at most ${SERVICES_MAX} service safe points.`);
+    if (safePoint >= this.#allowed)
+      this.#services.set(id, { ...service, until: Math.min(until, FOREVER) });
+  }
+
+  /** The service that holds collection back the most. `txnSafePoint` is PD's, which the console can move too. */
+  oldest(txnSafePoint: number, now: Micros): Service {
+    const safePoint = Math.max(this.#allowed, txnSafePoint);
+    const holder = this.#alive(now).find((each) => each.safePoint === safePoint);
+    return holder ?? { id: GC_WORKER, safePoint, until: FOREVER };
+  }
+}

@@ -1,0 +1,160 @@
+// The calls with which a program prepares Regions for a load: it splits them, has PD scatter them, and waits for that.
+// They become the commands that the console gives, because Loom's nodes take such requests from nobody else.
+// (TiKV: src/server/service/kv.rs split_region; PD: server/grpc_service.go)
+
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Bytes } from '../../base/bytes.ts';
+import { SPLIT_KEYS_MAX } from '../../lab/commands/atoms.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { ALREADY_SCATTERED } from '../../tikv/pd/scatter.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
+import type { RegionError } from '../../tikv/raftstore/message.ts';
+import { peerById, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import { method, type Call, type Method } from './call.ts';
+import { regionOnWire } from './key-spaces.ts';
+import { checkCount } from './pd-regions.ts';
+import { beliefs, ofLeader } from './pd-request.ts';
+import { regionRefusal } from './store-errors.ts';
+import { contextOf, keysOf } from './store-request.ts';
+import { Refusal, type Decoded, type Encodable } from './wire/codec.ts';
+
+/** A split or a report to PD that takes longer has met a fault. */
+const PATIENCE: Micros = 2_000_000;
+const LOOK_MS = 5;
+
+async function give({ live }: Call, command: Command) {
+  const answer = await live.inTurn((lab) => lab.give(command));
+  live.wake();
+  return answer;
+}
+
+/** False if it does not come true in time. */
+async function comesTrue({ live, caller }: Call, holds: () => boolean): Promise<boolean> {
+  const since = live.now;
+  while (!holds()) {
+    if (caller.cancelled || live.now - since >= PATIENCE) return false;
+    await sleep(LOOK_MS, null, { ref: false });
+    live.wake();
+  }
+  return true;
+}
+
+const replicasOn = ({ live, node }: Call) => live.lab.world.replicas[node] ?? {};
+
+const regionOn = (call: Call, isIt: (region: Region) => boolean): Region | undefined =>
+  Object.values(replicasOn(call))
+    .flatMap(({ described }) => described ?? [])
+    .find(isIt);
+
+/** Why the called store cannot split this version of the Region. Null if it can. */
+function obstacle(call: Call, regionId: number, version: number): RegionError | null {
+  const replica = replicasOn(call)[regionId];
+  if (!replica?.described) return { type: 'RegionNotFound', regionId };
+  const { described: region, role, leaderId } = replica;
+  if (role !== 'leader')
+    return { type: 'NotLeader', regionId, leader: peerById(region, leaderId) ?? null };
+  if (region.epoch.version !== version) return { type: 'EpochNotMatch', currentRegions: [region] };
+  return null;
+}
+
+/** Splits at each of these bounds, in as many commands as that takes. False if a fault came between. */
+async function splitAt(call: Call, bounds: readonly Bytes[]): Promise<boolean> {
+  for (let i = 0; i < bounds.length; i += SPLIT_KEYS_MAX) {
+    const keys = bounds.slice(i, i + SPLIT_KEYS_MAX);
+    const holder = () => regionOn(call, (region) => regionHolds(region, keys[0]!))?.id ?? 0;
+    // The rest of the keys may be in a new Region, which has to elect its leader first.
+    if (!(await comesTrue(call, () => replicasOn(call)[holder()]?.role === 'leader'))) return false;
+    const request = { type: 'split', policy: 'usekey', keys } as const;
+    const region = holder();
+    const version = () => replicasOn(call)[region]?.described?.epoch.version;
+    const before = version();
+    const given = await give(call, { type: 'admin', node: call.node, region, request });
+    if (!given.ok) throw new Refusal(given.reason);
+    if (!(await comesTrue(call, () => version() !== before))) return false;
+  }
+  return true;
+}
+
+async function split(
+  asked: Decoded<'SplitRegionRequest'>,
+  call: Call,
+): Promise<Encodable<'SplitRegionResponse'>> {
+  const space = asked.isRawKv ? 'raw' : 'txn';
+  const { regionId, regionEpoch } = contextOf(call, asked.context, false);
+  const keys = keysOf(asked.splitKey === '' ? asked.splitKeys : [asked.splitKey]);
+  checkCount(keys.length);
+  await call.live.reach(call.node, call.caller);
+  const error = obstacle(call, regionId, regionEpoch.version);
+  if (error !== null) throw regionRefusal(error, space, regionId);
+  const whole = replicasOn(call)[regionId]!.described!;
+  const bounds = keys
+    .flatMap((key) => (key === '' ? [] : boundOf(space, key)))
+    .filter((bound) => bound > whole.startKey && regionHolds(whole, bound))
+    .toSorted();
+  if (bounds.length === 0) throw new Refusal('no valid key found for split.');
+  const isDone = await splitAt(call, bounds);
+  // Clients expect the Region before each key, and then the one after the last.
+  const regions = [
+    ...bounds.flatMap((bound) => regionOn(call, ({ endKey }) => endKey === bound) ?? []),
+    ...[regionOn(call, ({ startKey }) => startKey === bounds.at(-1)) ?? []].flat(),
+  ].map((region) => regionOnWire(space, region));
+  if (!isDone || regions.length <= bounds.length)
+    throw regionRefusal({ type: 'StaleCommand' }, space, regionId);
+  return { regions, ...(regions.length === 2 && { left: regions[0], right: regions[1] }) };
+}
+
+export const SPLIT_REGION = method(['SplitRegionRequest', 'SplitRegionResponse'], split);
+
+/** False if PD cannot scatter the Region now. */
+async function scatter(call: Call, region: number): Promise<boolean> {
+  const given = await give(call, { type: 'pd', request: { type: 'scatter-region', region } });
+  return given.ok || given.reason.endsWith(ALREADY_SCATTERED);
+}
+
+const STATUSES = {
+  CREATED: 'Running',
+  STARTED: 'Running',
+  SUCCESS: 'Success',
+  CANCELED: 'Cancel',
+  REPLACED: 'Replace',
+  EXPIRED: 'Timeout',
+  TIMEOUT: 'Timeout',
+} as const;
+
+export const SCATTER_CALLS: Readonly<Record<string, Method>> = {
+  ScatterRegion: ofLeader(
+    ['ScatterRegionRequest', 'ScatterRegionResponse'],
+    async ({ regionId, regionsId }, call) => {
+      const ids = regionsId.length > 0 ? regionsId : [regionId];
+      checkCount(ids.length);
+      await beliefs(call);
+      // A program asks right after the split, before the new Regions have reported to PD.
+      const isKnown = (id: number): boolean => id in call.live.lab.world.pd.regions;
+      await comesTrue(call, () => ids.every(isKnown));
+      const failed = [];
+      for (const id of ids) if (!isKnown(id) || !(await scatter(call, id))) failed.push(id);
+      if (regionsId.length === 0 && failed.length > 0) {
+        const message = `PD cannot scatter Region ${regionId} now.`;
+        return { header: { clusterId: call.origin, error: { type: 'Unknown', message } } } as const;
+      }
+      const finishedPercentage = Math.floor(100 - (100 * failed.length) / ids.length);
+      return { finishedPercentage, failedRegionsId: failed };
+    },
+  ),
+  GetOperator: ofLeader(
+    ['GetOperatorRequest', 'GetOperatorResponse'],
+    async ({ regionId }, call) => {
+      const { ended, operators } = await beliefs(call);
+      const newest = [...ended, ...Object.values(operators)].findLast(
+        ({ plan }) => plan.regionId === regionId,
+      );
+      if (newest === undefined) {
+        const error = { type: 'RegionNotFound', message: 'Not Found' } as const;
+        return { header: { clusterId: call.origin, error } };
+      }
+      const { plan, status } = newest;
+      return { regionId, desc: plan.desc, status: STATUSES[status], kind: plan.kinds.join(',') };
+    },
+  ),
+};
