@@ -385,6 +385,13 @@ describe('texts', () => {
     expect(sheets.filter((path) => !order.includes(`'./${path.slice(7)}'`))).toEqual([]);
   });
 
+  test('only styles.ts imports style sheets, so that it alone decides their order', () => {
+    const importers = everything.filter(
+      (path) => /^src\/.*\.tsx?$/.test(path) && /^import '.*\.css';/m.test(read(path)),
+    );
+    expect(importers).toEqual(['src/ui/styles.ts']);
+  });
+
   test('no code has a marker for unfinished work', () => {
     const marker = new RegExp(
       ['FIX', 'TO', 'X'].map((start, i) => `\\b${start}${['ME', 'DO', 'XX'][i]}\\b`).join('|'),

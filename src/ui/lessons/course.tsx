@@ -15,7 +15,6 @@ import { OwnLessons } from './teach/own-lessons.tsx';
 import { Teachers } from './teach/teachers.tsx';
 import { LearnBar } from './learn/learn-bar.tsx';
 import { progressOf, useProgress, type Progress } from './learn/progress.ts';
-import './course.css';
 
 const LESSONS = COURSE.flatMap(({ lessons }) => lessons);
 

@@ -23,9 +23,6 @@ import { FirstVisit } from './learn/first-visit.tsx';
 import { LearnBar } from './learn/learn-bar.tsx';
 import { useLearnTime } from './learn/learn-time.ts';
 import { useAttempt } from '../player/referee-store.ts';
-import './learn/learn.css';
-import './learn/learn-phone.css';
-import './learn/learn-fits.css';
 
 const BrokenChip = later(() => import('./learn/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('./learn/challenge-column.tsx'), 'ChallengeColumn');

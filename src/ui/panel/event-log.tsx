@@ -16,7 +16,6 @@ import { LogFilters } from './log-filters.tsx';
 import { columnsOf, EVERYTHING, filtered, marksOf, type LogFilter } from '../kit/log-rows.ts';
 import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
 import { useRowWindow } from '../kit/row-window.ts';
-import './event-log.css';
 
 const ROW = 26;
 /** As high as a finger wants it; the words have two lines. */

@@ -13,7 +13,6 @@ import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { regionBefore } from '../kit/log-rows.ts';
 import { Slots } from './row-recycling.ts';
-import './panel.css';
 
 /** Lines drawn; the console and `window.lab.events` have the rest. */
 const MOST = 150;

@@ -27,7 +27,6 @@ import { WeavePanel } from './weave-panel.tsx';
 import { EventsList } from './events-list.tsx';
 import { Inspector } from './inspector.tsx';
 import { Legend } from './legend.tsx';
-import './panel.css';
 
 /** Replication goes on in the background. */
 const OF_THE_BANK = ['clients', 'faults'] as const;

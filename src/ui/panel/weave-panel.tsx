@@ -19,7 +19,6 @@ import type { Glyph } from '../../projections/words/line.ts';
 import { attentionOf, pdCard, regionRows } from './region-card.ts';
 import { MergeButtons, MergePart } from './merge-part.tsx';
 import { splitCard } from './split-card.ts';
-import './weave-panel.css';
 
 const GLYPHS: Readonly<Record<AlarmKind, Glyph>> = {
   unavailable: 'fault',

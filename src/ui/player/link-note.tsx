@@ -1,7 +1,6 @@
 // The teacher's sentence that came with a class link, until its question is answered.
 
 import { useScene } from '../session/scene-store.ts';
-import '../lessons/teach/teach.css';
 
 export function LinkNote() {
   const { note, steps } = useScene();

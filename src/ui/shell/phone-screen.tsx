@@ -38,7 +38,6 @@ import { Notices } from '../controls/notices.tsx';
 import { Stage } from '../stage/stage.tsx';
 import { TopBar } from './top-bar.tsx';
 import { UndoToast } from '../controls/undo-toast.tsx';
-import './phone.css';
 
 interface Tab {
   readonly sheet: Sheet;

@@ -16,8 +16,6 @@ import { useEditor } from '../lessons/teach/editor-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
 import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
-import './controls.css';
-import './shell.css';
 
 const Course = later(() => import('../lessons/course.tsx'), 'Course');
 const FullScreen = later(() => import('./full-screen.tsx'), 'FullScreen');

@@ -17,7 +17,6 @@ import { act } from '../session/tools.ts';
 import { setAllTools, setViewer } from '../session/viewer-store.ts';
 import { Hint } from '../kit/hint.tsx';
 import { tryNext, type Suggestion } from './try-next.ts';
-import '../shell/shell.css';
 
 export function useNarration(): Narration {
   const broken = useBrokenRules();

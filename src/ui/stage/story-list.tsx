@@ -7,7 +7,6 @@ import { leadTo } from '../session/lead-to.ts';
 import { useScene } from '../session/scene-store.ts';
 import { inSceneVoice } from '../session/scene-voice.ts';
 import { useBrokenRules } from './story.ts';
-import './story.css';
 
 /** `brief`: without the explanations, for where "Now" gives them. */
 export function StoryList({ brief = false }: { readonly brief?: boolean }) {

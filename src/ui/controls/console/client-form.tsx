@@ -13,7 +13,6 @@ import { showNote } from '../../session/page-notes.ts';
 import { act, runLine } from '../../session/tools.ts';
 import { useViewer, type ViewerState } from '../../session/viewer-store.ts';
 import { accountsToOpen, openingLines, requestLine, type Verb } from './request-line.ts';
-import './client.css';
 
 /** An input: its name, its label, what it says while it is empty, and a word before it. */
 type Input = readonly [name: string, label: string, hint: string, before?: string];

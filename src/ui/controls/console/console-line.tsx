@@ -9,8 +9,6 @@ import { useViewer, type SaidLine } from '../../session/viewer-store.ts';
 import { openConsole } from './console-log.ts';
 import { loadEditor, OpenConsole } from './open-console.tsx';
 import { outcomeOf } from './operation-words.ts';
-import './client.css';
-import './console.css';
 
 export function ConsoleLine() {
   const open = useViewer((viewer) => viewer.consoleOpen);

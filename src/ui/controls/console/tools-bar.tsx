@@ -11,7 +11,6 @@ import { useLive } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { ClientForm } from './client-form.tsx';
-import './client.css';
 
 /** Tools that have a button in the bar. */
 const FIRST = 4;

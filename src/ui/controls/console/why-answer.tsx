@@ -8,7 +8,6 @@ import { reasonedRule } from '../../../projections/words/rule-words.ts';
 import { useLive, useLooking } from '../../session/live.ts';
 import { useScene } from '../../session/scene-store.ts';
 import { inSceneVoice } from '../../session/scene-voice.ts';
-import './why.css';
 
 /** A narrow panel has no room to indent a long chain further. */
 const DEEPEST = 5;

@@ -15,7 +15,6 @@ import { useAiming, useCost } from './aim.ts';
 import { CostSentence } from './cost-panel.tsx';
 import { toolKind } from './tool-work.ts';
 import { EMPTY_HAND, give } from './touch.ts';
-import './faults.css';
 
 const makeStrip = (world: World) => ({
   things: brokenThings(world),

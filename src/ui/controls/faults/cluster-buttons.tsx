@@ -9,7 +9,6 @@ import { setViewer, showStatus, useViewer } from '../../session/viewer-store.ts'
 import { untilChange } from '../../../projections/state/until-change.ts';
 import { clusterActions, type ClusterAction } from './cluster-actions.ts';
 import { takeTool } from './touch.ts';
-import './cost.css';
 
 function useActions(): ClusterAction[] {
   const chosen = useViewer((viewer) => viewer.region);

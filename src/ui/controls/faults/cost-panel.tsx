@@ -9,7 +9,6 @@ import { setViewer } from '../../session/viewer-store.ts';
 import { useAim, useCost } from './aim.ts';
 import { toolKind } from './tool-work.ts';
 import { applyTool, EMPTY_HAND } from './touch.ts';
-import './cost.css';
 
 const ICONS: Readonly<Record<CostPoint['tone'], IconName>> = {
   bad: 'close',

@@ -17,7 +17,6 @@ import { LINK_PRESETS } from './link-presets.ts';
 import { giveFocusBack } from './open-menu.ts';
 import { wholeLink } from './tool-work.ts';
 import { give } from './touch.ts';
-import './faults.css';
 
 type LinkTarget = Extract<Target, { type: 'link' }>;
 

@@ -12,7 +12,6 @@ import { Icon } from '../../kit/icon.tsx';
 import { useLive, useModel } from '../../session/live.ts';
 import { openAt } from './open-menu.ts';
 import { give, touchLink } from './touch.ts';
-import './faults.css';
 
 const squaresOf = (world: World, now: Micros) => {
   const stores = [...storesOf(world), ...(isPdGroup(world) ? pdMembers(world) : [])];

@@ -9,7 +9,6 @@ import { EntryButton } from './entry-button.tsx';
 import { menuOf } from './menu-model.ts';
 import { DELAY } from './tool-work.ts';
 import { give } from './touch.ts';
-import './faults.css';
 
 export function MessageActions({ id }: { id: string }) {
   const menu = useModel(

@@ -11,7 +11,6 @@ import { useLive, useModel, useSessionState } from '../../session/live.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { messageList, type MessageRow } from './message-model.ts';
 import { EMPTY_HAND, chooseMessage, give, touch } from './touch.ts';
-import './faults.css';
 
 const HOLD_ALL: Command = { type: 'hold-kind', kind: null, from: null, to: null };
 const RELEASE_ALL: Command = { type: 'release', message: null };

@@ -16,7 +16,6 @@ import { menuOf } from './menu-model.ts';
 import { giveFocusBack, openAt } from './open-menu.ts';
 import { showSnapshot } from '../../session/chronicle-store.ts';
 import { chooseMessage, give } from './touch.ts';
-import './faults.css';
 
 export function TargetMenu() {
   const opened = useViewer((viewer) => viewer.opened);

@@ -4,7 +4,6 @@ import { storesOf } from '../../../projections/facts/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Choice } from '../../kit/choice.tsx';
 import { useModel } from '../../session/live.ts';
-import './raft.css';
 
 export const USUAL = ' ';
 

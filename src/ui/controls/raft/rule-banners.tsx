@@ -13,7 +13,6 @@ import { isCaseOpen, useScene, useVisitorActs } from '../../session/scene-store.
 import { SECRET_RULE } from '../../session/scene-voice.ts';
 import { act } from '../../session/tools.ts';
 import { Witnesses } from './witnesses.tsx';
-import './raft.css';
 
 const brokenOf = (world: World): readonly string[] => world.broken;
 

@@ -11,7 +11,6 @@ import { later } from '../../kit/later.ts';
 import { useSessionState } from '../../session/live.ts';
 import { BreakMenu } from './break-menu.tsx';
 import { Witnesses } from './witnesses.tsx';
-import './raft.css';
 
 const StoryDialog = later(() => import('./story-dialog.tsx'), 'StoryDialog');
 

@@ -9,8 +9,6 @@ import { changeableSettings } from '../../../tikv/changeable-settings.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../kit/window.tsx';
 import { useModel, useSession } from '../../session/live.ts';
-import './raft.css';
-import './settings.css';
 
 const NAMES = Object.keys(SETTINGS) as SettingName[];
 const GROUPS = [...new Set(NAMES.map((name) => name.split('.')[0] ?? ''))];

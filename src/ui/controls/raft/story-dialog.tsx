@@ -14,7 +14,6 @@ import { Window } from '../../kit/window.tsx';
 import { copy } from '../../session/copy.ts';
 import { useSession } from '../../session/live.ts';
 import { addressOf } from '../../session/page-link.ts';
-import './story-dialog.css';
 
 type State =
   | StoryAnswer

@@ -37,7 +37,6 @@ import {
 import { FileButton } from './file-button.tsx';
 import { chooseAssignment } from './gradebook-store.ts';
 import { GROUPS } from './marks-table.tsx';
-import './gradebook.css';
 
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
 const blank = (): Assignment => ({

@@ -33,7 +33,6 @@ import {
 } from './gradebook-store.ts';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
-import './gradebook.css';
 
 const addText = (text: string): void =>
   void (text.trim() !== '' && addSources([{ path: 'pasted', text }]).catch(reportFailure));

@@ -18,7 +18,6 @@ import { offerFile } from '../../session/say-done.ts';
 import { LearnBar } from '../learn/learn-bar.tsx';
 import { leaveHomework, report, signAs, useHomework } from './homework-store.ts';
 import { closeTask, openTask } from './open-task.ts';
-import './homework.css';
 
 export function HomeworkScreen() {
   const { assignment, sheet, platform } = useHomework();

@@ -26,7 +26,6 @@ import { CloseTools } from './close-tools.tsx';
 import { isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from './progress.ts';
 import { useAttempt } from '../../player/referee-store.ts';
-import './challenge.css';
 
 interface Props {
   readonly scene: Scene;

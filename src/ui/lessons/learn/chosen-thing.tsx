@@ -12,7 +12,6 @@ import { Actions, Inspector } from '../../panel/inspector.tsx';
 import { useModel } from '../../session/live.ts';
 import { select, type Selection } from '../../session/viewer-store.ts';
 import { cardsModel } from '../../views/cards/card-model.ts';
-import '../../stage/story.css';
 
 export function ChosenThing({ selection }: { selection: Selection }) {
   const answer = useWhyAnswer(selection);

@@ -26,7 +26,6 @@ import { noteAnswer, noteDone } from './progress.ts';
 import { StoryTools } from './story-tools.tsx';
 import { Terms } from './terms.tsx';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
-import './learn.css';
 
 export function LessonColumn() {
   const state = useScene();

@@ -27,7 +27,6 @@ import {
 } from '../../views/program/program-store.ts';
 import { LearnBar } from './learn-bar.tsx';
 import { Terms } from './terms.tsx';
-import '../../views/program/program.css';
 
 /** In a lower window the program folds under its heading. */
 const SNIPPET_FROM = 800;

@@ -6,7 +6,6 @@ import { useEffect, useRef, useState, type PointerEvent } from 'react';
 import { TERMS, termsIn, termsOf } from '../../../projections/words/terms.ts';
 import { capital } from '../../../projections/state/format.ts';
 import { useViewer } from '../../session/viewer-store.ts';
-import './terms.css';
 
 /** So long the mouse rests on a word that is asked. */
 const REST_MS = 450;

@@ -42,7 +42,6 @@ import {
   useTalk,
 } from '../../player/talk.ts';
 import { footOf, wallModelOf } from '../../views/cards/wall-model.ts';
-import './present.css';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;

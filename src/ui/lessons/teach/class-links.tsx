@@ -14,7 +14,6 @@ import { copy } from '../../session/copy.ts';
 import { usePublicAddress } from '../../session/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { useHandouts } from './use-handouts.ts';
-import './teach.css';
 
 export function ClassLinks() {
   const groups = useKnownGroups();

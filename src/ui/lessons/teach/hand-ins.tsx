@@ -34,7 +34,6 @@ import {
   useHandIns,
   type HandedIn,
 } from '../../player/hand-in-store.ts';
-import './teach.css';
 
 export function HandIns() {
   const { runs, taken, repeated, reading } = useHandIns();

@@ -14,8 +14,6 @@ import { usePublicAddress } from '../../session/public-address.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { HandoutPicture } from './handout-picture.tsx';
 import { useHandouts, type Made } from './use-handouts.ts';
-import './teach.css';
-import './handouts.css';
 
 export function Handouts() {
   usePublicAddress();

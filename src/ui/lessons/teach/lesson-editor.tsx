@@ -14,8 +14,6 @@ import { useLive } from '../../session/live.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import { useEditor, writeLesson } from './editor-store.ts';
 import { newLessonEditor, showWrong, type Wrong } from './editor-view.ts';
-import '../../controls/console/console.css';
-import './editor.css';
 
 /** The guide's example is where one begins. */
 const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';

@@ -27,7 +27,6 @@ import { setViewer } from '../../session/viewer-store.ts';
 import { showLessonLink } from '../../controls/share.tsx';
 import { openEditor } from './editor-store.ts';
 import { DraftRows, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
-import './teach.css';
 
 export function OwnLessons() {
   const { scenes, unstored } = useOwnScenes();

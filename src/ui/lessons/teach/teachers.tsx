@@ -3,7 +3,6 @@
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { useOffline } from '../../session/offline.ts';
 import { setViewer, type ViewerState } from '../../session/viewer-store.ts';
-import './teach.css';
 
 interface Page {
   readonly icon: IconName;

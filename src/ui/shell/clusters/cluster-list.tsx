@@ -12,7 +12,6 @@ import { HistoryRows } from '../../controls/histories/history-rows.tsx';
 import { say } from '../../session/say-done.ts';
 import { bytesWords } from './size-words.ts';
 import { RowActions } from '../../kit/row-actions.tsx';
-import './clusters.css';
 
 /** Nobody answers: there is nothing to offer. */
 const NOTHING: Listed = { clusters: [], usage: null, quota: null };

@@ -24,7 +24,6 @@ import {
 } from '../../session/say-done.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { showStatus } from '../../session/viewer-store.ts';
-import './clusters.css';
 
 export function ClusterMenu() {
   const session = useSession();

@@ -8,7 +8,6 @@ import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useSession } from '../../session/live.ts';
 import { say } from '../../session/say-done.ts';
-import './clusters.css';
 
 const STORES = [1, 2, 3, 4, 5, 6, 7];
 const PDS = [1, 3, 5];

@@ -14,7 +14,6 @@ import { setViewer } from '../../session/viewer-store.ts';
 import { ClusterRows } from './cluster-list.tsx';
 import { NewClusterForm } from './new-cluster.tsx';
 import { offerFile } from '../../session/say-done.ts';
-import './clusters.css';
 
 export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' | 'rerunning' }> }) {
   switch (phase.name) {

@@ -10,8 +10,6 @@ import { allPages, groups, INDEX } from './pages.ts';
 import { goBack, goTo, noteScroll, resume, useReader, type Visit } from './reader-store.ts';
 import { Search } from './search-field.tsx';
 import { bestOf } from './search.ts';
-import './help.css';
-import './markdown.css';
 
 /** Links in pages, the contents and the results all say where they lead in `data-place`. */
 function follow(event: MouseEvent): void {

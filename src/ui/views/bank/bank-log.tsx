@@ -12,7 +12,6 @@ import { placeOf } from '../../kit/place.ts';
 import { useStageModel } from '../../session/live.ts';
 import { select } from '../../session/viewer-store.ts';
 import { entryKind, wordOfEntry } from './bank-cells.ts';
-import './bank-regions.css';
 
 const COLUMNS = 5;
 

@@ -13,7 +13,6 @@ import { useStageModel } from '../../session/live.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';
 import { bankRegions, type RegionModel, type ReplicaCell } from './bank-cells.ts';
 import type { BankLayout } from './bank-layout.ts';
-import './bank-regions.css';
 
 interface ColumnsProps {
   readonly keys: readonly Bytes[];

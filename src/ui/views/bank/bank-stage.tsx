@@ -19,8 +19,6 @@ import { bankModel, type BankModel } from '../../session/bank-model.ts';
 import { RegionColumns } from './bank-regions.tsx';
 import { BankThreads, Knots } from './bank-threads.tsx';
 import { TellerCard } from './teller-card.tsx';
-import './bank.css';
-import './bank-fits.css';
 
 export interface BankStageProps {
   /** In the units of the drawing. */

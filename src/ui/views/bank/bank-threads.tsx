@@ -11,7 +11,6 @@ import { select } from '../../session/viewer-store.ts';
 import type { BankMessage } from './bank-flights.ts';
 import type { BankLayout } from './bank-layout.ts';
 import type { BankModel, ThreadModel } from '../../session/bank-model.ts';
-import './bank-threads.css';
 
 export interface ThreadsProps {
   readonly model: BankModel;

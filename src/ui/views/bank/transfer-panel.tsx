@@ -20,7 +20,6 @@ import { select } from '../../session/viewer-store.ts';
 import { PLACES } from './dying.ts';
 import { killAt, offerKillSteps } from './kill-at.ts';
 import { usePinned } from '../../session/pins.ts';
-import './transfer-panel.css';
 
 /** `startTs` null: the transfer that the stage is about, or the one that could begin. */
 function panelModel(

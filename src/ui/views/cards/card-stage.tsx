@@ -24,7 +24,6 @@ import {
   type SceneCardsModel,
 } from './card-model.ts';
 import { LearnStoreCard, type CardPart } from './learn-card.tsx';
-import './cards.css';
 
 /** How the stores stand to a question; by their names. */
 export type Parts = Readonly<

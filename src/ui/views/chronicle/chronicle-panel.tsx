@@ -10,7 +10,6 @@ import { chronicleShape } from './chronicle-model.ts';
 import { readingOf } from './chronicle-layout.ts';
 import { setChronicle, useChronicle } from '../../session/chronicle-store.ts';
 import { worthALook, type Finding } from './worth-a-look.ts';
-import './chronicle-panel.css';
 
 function panelModel(world: World, chosen: number | null) {
   const shape = chronicleShape(world);

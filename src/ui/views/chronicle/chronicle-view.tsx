@@ -31,7 +31,6 @@ import { KeyMenu } from './key-menu.tsx';
 import { ReadLine } from './read-line.tsx';
 import { readAtPlace } from './reading.ts';
 import { useDrag } from './use-drag.ts';
-import './chronicle.css';
 
 export interface ChronicleProps {
   /** In the units of the drawing. */

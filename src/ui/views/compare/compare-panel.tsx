@@ -8,7 +8,6 @@ import { useSession } from '../../session/live.ts';
 import { runLine } from '../../session/tools.ts';
 import { closeComparison, playAgain, useCompare } from '../../session/compare-store.ts';
 import { wordsFor } from './compare-words.ts';
-import './compare-panel.css';
 
 /** TiDB's defaults. (tikv-client.async-commit.keys-limit, total-key-size-limit) */
 const CHOICE = [

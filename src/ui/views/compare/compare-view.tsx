@@ -11,7 +11,6 @@ import { endOf, type Scale } from './compare-layout.ts';
 import { closeComparison, useCompare } from '../../session/compare-store.ts';
 import { WayLanes } from './compare-way.tsx';
 import { readerWords, wordsFor } from './compare-words.ts';
-import './compare.css';
 
 interface CompareProps {
   /** In the units of the drawing. */

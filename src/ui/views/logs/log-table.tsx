@@ -12,7 +12,6 @@ import { useModel } from '../../session/live.ts';
 import { Hint } from '../../kit/hint.tsx';
 import { select } from '../../session/viewer-store.ts';
 import { logBounds, logModel, type LogRow } from './log-model.ts';
-import './log-table.css';
 
 /** Of the drawing: a row is so high. */
 const ROW = 28;

@@ -7,7 +7,6 @@ import { useStageModel } from '../../session/live.ts';
 import { select, setViewer, useViewer } from '../../session/viewer-store.ts';
 import { layoutLogs, type LogLayout } from './log-layout.ts';
 import { logBounds, logModel, type LogCell, type LogModel, type LogRow } from './log-model.ts';
-import './logs.css';
 
 /** Room for two lines of words to the right of a row. */
 const NOTE_WIDTH = 136;

@@ -7,7 +7,6 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { leadTo } from '../../session/lead-to.ts';
 import { useLive, useLiveModel, useModel } from '../../session/live.ts';
 import { mergeLanes, type MergeLanes as Lanes } from './merge-model.ts';
-import './merge.css';
 
 export function MergePhases({ phases }: { readonly phases: readonly MergePhase[] }) {
   const live = useLive();

@@ -13,7 +13,6 @@ import { useModel } from '../../session/live.ts';
 import { select } from '../../session/viewer-store.ts';
 import { arrowOf, boxOf, heightOf, labelled, placeOn, WIDTH, type Column } from './mvcc-layout.ts';
 import { mvccModel, type BoxModel, type MvccModel, type RowModel } from './mvcc-model.ts';
-import './mvcc.css';
 
 export function MvccInspector({ name, children }: { name: Bytes; children: ReactNode }) {
   const [store, setStore] = useState<NodeId | null>(null);

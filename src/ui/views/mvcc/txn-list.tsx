@@ -20,7 +20,6 @@ import { useView } from '../../session/use-view.ts';
 import { select, useViewer } from '../../session/viewer-store.ts';
 import { txnKeys } from './mvcc-model.ts';
 import { toneOf } from './txn-tone.ts';
-import './mvcc.css';
 
 const KEYS_SHOWN = 12;
 const LOCKS_SHOWN = 8;

@@ -12,7 +12,6 @@ import { select, useViewer } from '../../session/viewer-store.ts';
 import { LockedKeys } from './txn-list.tsx';
 import { txnTimes, waitChains, type TxnRow } from './txn-times-model.ts';
 import { WaitGraph } from './wait-graph.tsx';
-import './txn-times.css';
 
 interface TimesProps {
   /** In the units of the drawing. */

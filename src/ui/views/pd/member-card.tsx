@@ -4,7 +4,6 @@ import { memo } from 'react';
 import type { Box } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
 import type { MemberModel } from './member-model.ts';
-import './pd.css';
 
 interface MemberCardProps {
   readonly card: MemberModel;

@@ -8,7 +8,6 @@ import { useTouch } from '../../controls/faults/use-touch.ts';
 import { useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { memberModels } from './member-model.ts';
-import './pd.css';
 
 /** In the units of the drawing. */
 export const PD_ROW = 52;

@@ -29,7 +29,6 @@ import { ringModel } from '../ring/ring-model.ts';
 import { PdCard } from '../ring/side-cards.tsx';
 import { toneOf } from './call-rows.ts';
 import { useChosen, type Chosen } from './program-store.ts';
-import '../cards/cards.css';
 
 /** An election is news for this long. */
 const NEWS: Micros = 5_000_000;

@@ -11,7 +11,6 @@ import { useInScene } from '../../session/scene-store.ts';
 import { CallList } from './call-list.tsx';
 import { ProgramPicture } from './program-picture.tsx';
 import { chooseNothing, useChosen } from './program-store.ts';
-import './program.css';
 
 interface Props {
   /** Buttons at the end of the first line. */

@@ -23,7 +23,6 @@ import { ChosenWay, drawTwins, TwinLine } from './moved-messages.tsx';
 import { aside, parkedParts } from './parked.ts';
 import { endOf, lostPart, progressOf, spotOn, type Spot } from '../../kit/message-path.ts';
 import { fateLine, fullLabel, plainLabel, shortLabel } from '../../kit/message-words.ts';
-import './messages.css';
 
 export interface MessageLayerProps {
   readonly lanes: Lanes;

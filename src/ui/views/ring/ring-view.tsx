@@ -23,8 +23,6 @@ import { ringModel, type RingModel } from './ring-model.ts';
 import { NO_MESSAGES, TOO_FAST, useTempo } from './tempo.ts';
 import { ClientCard, PdCard } from './side-cards.tsx';
 import { StoreCard } from './store-card.tsx';
-import './members.css';
-import './ring.css';
 
 export interface RingViewProps {
   /** In the units of the drawing. Title and chip take all of the width, the ring its left part. */

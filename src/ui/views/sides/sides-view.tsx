@@ -24,7 +24,6 @@ import {
   type SidesLayout,
 } from './sides-layout.ts';
 import { sidesModel, type Side, type SidesModel } from './sides-model.ts';
-import './sides.css';
 
 /** What each side can do would give away the answer to a question that is still to come. */
 const hasQuestionAhead = ({ scene, steps }: SceneState): boolean =>

@@ -5,7 +5,6 @@ import { Button } from '../../kit/button.tsx';
 import { clock } from '../../../projections/state/format.ts';
 import { useFrame, useIsPast, useLive, useLooking, useSessionState } from '../../session/live.ts';
 import { isFollowing, isTimeRunning, toggleTime } from '../../session/playground.ts';
-import './timeline.css';
 
 export function PastBanner({ short }: { short: boolean }) {
   return useIsPast() ? <Banner short={short} /> : null;

@@ -7,7 +7,6 @@ import { clipped } from '../../kit/words.ts';
 import { useFrameAndLayout, useLive } from '../../session/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { PinnedBand, PinnedTimeline } from './pinned-bands.ts';
-import '../bank/transfer-panel.css';
 
 interface PinnedProps {
   readonly timeline: PinnedTimeline;

@@ -3,8 +3,6 @@
 import { typeScale, useSize } from '../../kit/use-size.ts';
 import { TimelineView } from './timeline-view.tsx';
 import { Clock, Transport } from './transport.tsx';
-import './timeline.css';
-import './timeline-phone.css';
 
 export function TimelineDeck({ phone }: { phone: boolean }) {
   const [ref, size] = useSize<HTMLDivElement>();

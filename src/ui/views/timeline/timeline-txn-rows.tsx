@@ -7,7 +7,6 @@ import { useFrameAndLayout, useLive } from '../../session/live.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 import type { Rows } from './timeline-model.ts';
 import type { TimelineTxn } from './timeline-txns.ts';
-import './timeline-txns.css';
 
 interface RowsProps {
   readonly txns: readonly TimelineTxn[];

@@ -33,7 +33,6 @@ import { TimelineScrub } from './timeline-scrub.tsx';
 import { setStretch, useStretch } from './timeline-stretch.ts';
 import { TxnRows } from './timeline-txn-rows.tsx';
 import { timelineTxns } from './timeline-txns.ts';
-import './timeline.css';
 
 export interface TimelineViewProps {
   readonly width: number;

@@ -8,7 +8,6 @@ import { select } from '../../session/viewer-store.ts';
 import { diamond, letterOf } from './knot.ts';
 import { LANE_WIDTH, ROW } from './phone-layout.ts';
 import { threadSays, type Knot, type Thread } from './thread-model.ts';
-import './phone-threads.css';
 
 interface LanesProps {
   readonly threads: readonly Thread[];

@@ -12,7 +12,6 @@ import { useAim } from '../../controls/faults/aim.ts';
 import { lossOf } from '../../controls/faults/tool-work.ts';
 import { useModel } from '../../session/live.ts';
 import { cellBox, type WeaveLayout } from './weave-layout.ts';
-import './weave-cost.css';
 
 type OutageTool = 'kill' | 'pause' | 'cut';
 

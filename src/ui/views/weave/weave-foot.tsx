@@ -10,7 +10,6 @@ import { useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
 import { sidesOf } from './sides.ts';
 import type { WeaveLayout } from './weave-layout.ts';
-import './weave-foot.css';
 
 interface FootProps {
   readonly layout: WeaveLayout<RegionId>;

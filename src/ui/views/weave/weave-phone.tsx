@@ -35,8 +35,6 @@ import { useTouch } from '../../controls/faults/use-touch.ts';
 import { PhoneLanes, PhoneStates } from './phone-threads.tsx';
 import { laneModel, trafficOf } from './traffic.ts';
 import { lockShape, weaveShape, type LockedKey } from './weave-shape.ts';
-import './weave-threads.css';
-import './weave-phone.css';
 
 const HEAD = 36;
 /** A line for each transaction, under the cloth. */

@@ -6,7 +6,6 @@ import type { Column } from './columns.ts';
 import type { Seam } from '../merge/merge-model.ts';
 import { Label, type MarksProps } from './weave-breaks.tsx';
 import { cellBox, type Row } from './weave-layout.ts';
-import '../merge/merge.css';
 
 type Layout = MarksProps['layout'];
 

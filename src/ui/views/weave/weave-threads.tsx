@@ -18,7 +18,6 @@ import { rowsOf, threadSays, type Knot, type Thread } from './thread-model.ts';
 import { ThreadFlights } from './thread-messages.tsx';
 import type { WeaveLayout } from './weave-layout.ts';
 import { lockShape, type LockShape, type WeaveShape } from './weave-shape.ts';
-import './weave-threads.css';
 
 interface WeaveThreadsProps {
   readonly flags: WeaveShape['flags'];

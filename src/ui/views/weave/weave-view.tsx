@@ -30,7 +30,6 @@ import { SeamGround } from './weave-seams.tsx';
 import { WeaveSwitch } from './weave-switch.tsx';
 import { WeaveThreads } from './weave-threads.tsx';
 import { WeaveTwin } from './accessible-grid.tsx';
-import './weave.css';
 
 export interface WeaveViewProps {
   /** In the units of the drawing. */

@@ -16,7 +16,6 @@ import { LearnStoreCard } from '../cards/learn-card.tsx';
 import { layoutCards } from '../ring/cluster-layout.ts';
 import { LanesView } from '../ring/lanes-view.tsx';
 import { MessageMark } from '../ring/message-mark.tsx';
-import '../cards/cards.css';
 
 export interface PictureProps {
   readonly world: World;

@@ -12,7 +12,6 @@ import { textWidth } from '../../kit/text-width.ts';
 import { useScreenKind, useSize } from '../../kit/use-size.ts';
 import { layoutTimeline, type TimelineLayout } from '../timeline/timeline-layout.ts';
 import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
-import './history-bands.css';
 
 interface Props {
   readonly result: Playable;

@@ -25,7 +25,6 @@ import { HistoryBands } from './history-bands.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import { fitsCards, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
-import './what-if.css';
 
 const close = (): void => setViewer({ whatIf: null });
 
