@@ -15,6 +15,7 @@ import {
 } from '../protocol/protocol.ts';
 import type { Caller, Port } from '../protocol/rpc.ts';
 import {
+  isCatchingUp,
   PAUSE_WARNING,
   type Clusters,
   type Notice,
@@ -217,7 +218,8 @@ export class PageSession implements Session {
     if (behind !== this.#own.behind) this.#set({ behind });
   };
   readonly shownAt = (): number => this.#journal.reached;
-  readonly rushes = (): boolean => this.#rushes;
+  readonly rushes = (): boolean =>
+    this.#rushes || (this.#own.playing && isCatchingUp(this.#engine.playground));
   readonly setVisible: Session['setVisible'] = (visible) => {
     const back = visible && !this.#visible && this.#own.playing;
     this.#visible = visible;

@@ -116,6 +116,12 @@ export interface Following extends PlaygroundStatus {
   readonly rolledOver: { readonly count: number; readonly skipped: number } | null;
 }
 
+/** A shorter lag is gone before you could read about it. */
+const BEHIND_SECONDS = 2;
+
+export const isCatchingUp = (following: Following | null): boolean =>
+  (following?.behind ?? 0) >= BEHIND_SECONDS;
+
 export const PAUSE_WARNING = 'Your program may time out while time is paused.';
 
 export interface PlaygroundCalls {
@@ -290,7 +296,7 @@ export interface Session {
   frame(wallMs: number): void;
   /** The instant to draw: what the engine has reached, and what the records go up to. */
   shownAt(): Micros;
-  /** The engine runs towards a distant moment as fast as it can, not frame by frame. */
+  /** The engine runs towards a distant moment, or after a playground, as fast as it can and not frame by frame. */
   rushes(): boolean;
   /** Call with false when the page is hidden or left, and with true when it is back. Time is stopped in between. */
   setVisible(visible: boolean): void;

@@ -1,16 +1,17 @@
 // What a tab has to say about the playground that it follows, or no longer follows.
 
 import { useState } from 'react';
-import { PAUSE_WARNING, type Following } from '../../browser/protocol/session-types.ts';
+import {
+  isCatchingUp,
+  PAUSE_WARNING,
+  type Following,
+} from '../../browser/protocol/session-types.ts';
 import { plural } from '../../projections/state/format.ts';
 import { Button } from '../kit/button.tsx';
 import { useIsPast, useSession, useSessionState } from '../session/live.ts';
 import { toggleTime } from '../session/playground.ts';
 import { saveRun } from '../session/say-done.ts';
 import { Box } from './notice-box.tsx';
-
-/** A shorter lag is gone before you could read about it. */
-const BEHIND_SECONDS = 2;
 
 const LEFT = {
   private: {
@@ -44,7 +45,8 @@ export function PlaygroundNotices({ playground }: { readonly playground: Followi
   );
 }
 
-function WhileFollowing({ paused, behind, mayCommand, rolledOver }: Following) {
+function WhileFollowing(following: Following) {
+  const { paused, behind, mayCommand, rolledOver } = following;
   const session = useSession();
   const { playing } = useSessionState();
   const isPast = useIsPast();
@@ -66,7 +68,7 @@ function WhileFollowing({ paused, behind, mayCommand, rolledOver }: Following) {
           </Button>
         </Box>
       )}
-      {playing && !isPast && behind >= BEHIND_SECONDS && (
+      {playing && !isPast && isCatchingUp(following) && (
         <Box
           head={`This tab is ${behind}\u00a0s behind the cluster.`}
           text="It is catching up. Your program doesn’t wait for it."

@@ -1,6 +1,6 @@
 // The program's calls and the requests behind them, as a tree with a bar for each. A row leads to its moment.
 
-import { useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
+import { memo, useLayoutEffect, useRef, useState, type KeyboardEvent } from 'react';
 import type { CallItem } from '../../../projections/facts/call.ts';
 import type { CallLog } from '../../../projections/facts/program-calls.ts';
 import { duration, plural } from '../../../projections/state/format.ts';
@@ -19,7 +19,8 @@ const FILTERS_FROM = 8;
 const OPEN_UP_TO = 3;
 const NO_FILTER: CallFilter = { key: '', slow: false, errors: false };
 
-export function CallList({ bars }: { readonly bars: boolean }) {
+/** It renders at the pace of `useCallLog`, and not with each change of the screen around it. */
+export const CallList = memo(function CallList({ bars }: { readonly bars: boolean }) {
   const live = useLive();
   const log = useCallLog();
   const { chosen } = useChosen();
@@ -89,7 +90,7 @@ export function CallList({ bars }: { readonly bars: boolean }) {
       )}
     </section>
   );
-}
+});
 
 function windowOf(
   items: readonly CallItem[],

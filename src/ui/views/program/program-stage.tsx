@@ -1,6 +1,7 @@
 // The stage of a program: which moment is shown, the cluster at that moment, and the list of calls.
 
 import { useEffect, useRef, type ReactNode } from 'react';
+import { isCatchingUp } from '../../../browser/protocol/session-types.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -75,11 +76,14 @@ function Moment(props: { isPast: boolean; isChosen: boolean; onBack: () => void 
   const inScene = useInScene();
   const runs = isTimeRunning(state);
   const isLive = state.playground?.link === 'following';
+  const running = isCatchingUp(state.playground)
+    ? 'Catching up at'
+    : `${isLive ? 'Live' : 'Running'} at`;
   const goesOn = isLive ? !state.playground.paused && !state.playground.isClosed : runs;
   return (
     <p className="program-moment">
       <strong>
-        {isPast ? 'You’re viewing' : runs ? (isLive ? 'Live at' : 'Running at') : 'Paused at'}{' '}
+        {isPast ? 'You’re viewing' : runs ? running : 'Paused at'}{' '}
         <span ref={time} data-testid="shown-at" />.
       </strong>
       {isPast && goesOn && <span className="program-aside">The cluster keeps running.</span>}

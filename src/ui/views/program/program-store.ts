@@ -52,16 +52,28 @@ function logOf({ session, source }: Live): CallLog {
   return held.log;
 }
 
+/** Starts the log under any screen, before the page forgets the first records. */
+export function CallKeeper(): null {
+  logOf(useLive());
+  return null;
+}
+
 /** The list changes at most this often, however busy the program is. */
 const REFRESH_MS = 250;
+/** Drawing all rows again costs more than replaying their calls, so a tab that is catching up does it seldom. */
+const CATCHING_UP_MS = 4000;
 
 /** Renders again when the log has changed, and while a request waits for its answer. */
 export function useCallLog(): CallLog {
   const live = useLive();
   const [, setSeen] = useState('');
   useEffect(() => {
-    const { source } = live;
+    const { session, source } = live;
+    let lookedMs = performance.now();
     const look = (): void => {
+      const rushes = session.rushes() && source.looking === null;
+      if (rushes && performance.now() - lookedMs < CATCHING_UP_MS) return;
+      lookedMs = performance.now();
       const waits = (source.live.program?.open.length ?? 0) > 0;
       const isBusy = isBusyAt(logOf(live), source.liveAt());
       setSeen(`${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`);
