@@ -34,6 +34,15 @@ export const writtenEntry = (rule: string, text: string): string => `${MARK}${ru
 export const compileWritten = (rule: string, text: string): Compiled =>
   compileRule(text, must(WRITABLE_RULES.get(rule), `the facts of ${rule}`));
 
+/** The written rules after this command. */
+export function withWrittenRule(
+  written: Readonly<Record<string, string>>,
+  { rule, text }: { readonly rule: string; readonly text: string | null },
+): Record<string, string> {
+  const { [rule]: _replaced, ...others } = written;
+  return text === null ? others : { ...others, [rule]: text };
+}
+
 const compiled = new WeakMap<readonly string[], WrittenRules | null>();
 
 /** The written rules in a node's list, or null if it has none. */

@@ -45,7 +45,7 @@ import { markFault } from './fold-timeline.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
-import { withWrittenRule } from '../../sim/commands/settings.ts';
+import { withWrittenRule } from '../../tikv/written-rules.ts';
 
 type ChapterOf<Type> = Type extends `${infer Chapter}/${string}` ? Chapter : never;
 type Chapter = ChapterOf<LoomEvent['type']>;

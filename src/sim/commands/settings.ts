@@ -7,7 +7,7 @@ import type { SettingName } from '../../tikv/config.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { NodeCommand } from '../../tikv/node/command.ts';
 import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
-import { compileWritten } from '../../tikv/written-rules.ts';
+import { compileWritten, withWrittenRule } from '../../tikv/written-rules.ts';
 import { tellNodes } from '../ask-node.ts';
 import { ruleIdOf } from '../broken-rules.ts';
 import type { Missed } from '../node-lifecycle.ts';
@@ -97,15 +97,6 @@ export const settings: CommandTable<SettingsCommand> = {
     },
   },
 };
-
-/** The written rules after this command. */
-export function withWrittenRule(
-  written: Readonly<Record<string, string>>,
-  { rule, text }: { readonly rule: string; readonly text: string | null },
-): Record<string, string> {
-  const { [rule]: _replaced, ...others } = written;
-  return text === null ? others : { ...others, [rule]: text };
-}
 
 async function tellRules(sim: Simulation, command: SettingsCommand): Promise<null> {
   await tellNodes(sim, command, toAll(sim, { type: 'break-rules', rules: sim.rulesOff() }));

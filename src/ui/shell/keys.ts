@@ -9,7 +9,7 @@ import { lookAtPrevious, runToNext } from '../session/run-on.ts';
 import { share } from '../controls/share.tsx';
 import { undoNewest } from '../controls/undo-toast.tsx';
 import { stepped } from '../session/speed.ts';
-import { moveByKey } from '../views/timeline/timeline-scrub.tsx';
+import { moveByKey } from '../views/timeline/move-by-key.ts';
 import type { Live } from '../session/live.ts';
 import { TIMER_GESTURES } from '../controls/raft/timers.ts';
 import { toggleTime } from '../session/playground.ts';

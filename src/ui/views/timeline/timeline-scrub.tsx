@@ -14,6 +14,7 @@ import {
   useLooking,
 } from '../../session/live.ts';
 import { setViewer } from '../../session/viewer-store.ts';
+import { moveByKey } from './move-by-key.ts';
 import { snapped, type TimelineLayout, type TimelineWindow } from './timeline-layout.ts';
 import { markAt, type TimelineModel } from './timeline-model.ts';
 import { setStretch, zoomBy } from './timeline-stretch.ts';
@@ -29,7 +30,6 @@ const EDGE = 24;
 /** How much of the window it moves in a frame at most. */
 const PER_FRAME = 0.02;
 const TENTH: Micros = 100_000;
-const SECOND: Micros = 1_000_000;
 
 /** Tenths of a second: the slider's own steps. */
 const tenths = (at: Micros): number => Math.round(at / TENTH) / 10;
@@ -182,23 +182,3 @@ function Handle({ layout }: { layout: TimelineLayout }) {
     />
   );
 }
-
-/** What a key does to the moment that is drawn; false where it does nothing. */
-export function moveByKey(
-  { lookBack }: Pick<ReturnType<typeof useLive>['source'], 'lookBack'>,
-  key: string,
-  far: boolean,
-): boolean {
-  const by = MOVES[key];
-  if (key === 'Home') lookBack.to(lookBack.begins());
-  else if (key === 'End') lookBack.backToNow();
-  else if (by === undefined) return false;
-  // After now there is nothing to look at.
-  else if (by < 0 || lookBack.looking !== null) lookBack.by(far ? by * 10 : by);
-  return true;
-}
-
-const MOVES: Readonly<Record<string, Micros>> = {
-  ...{ ArrowLeft: -TENTH, ArrowDown: -TENTH, ArrowRight: TENTH, ArrowUp: TENTH },
-  ...{ PageUp: 5 * SECOND, PageDown: -5 * SECOND },
-};

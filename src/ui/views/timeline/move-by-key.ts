@@ -1,0 +1,27 @@
+// The keys that move the playhead. They work before the timeline and its drawing code are loaded.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import type { WorldSource } from '../../session/world-source.ts';
+
+const TENTH: Micros = 100_000;
+const SECOND: Micros = 1_000_000;
+
+/** What a key does to the moment that is drawn; false where it does nothing. */
+export function moveByKey(
+  { lookBack }: Pick<WorldSource, 'lookBack'>,
+  key: string,
+  far: boolean,
+): boolean {
+  const by = MOVES[key];
+  if (key === 'Home') lookBack.to(lookBack.begins());
+  else if (key === 'End') lookBack.backToNow();
+  else if (by === undefined) return false;
+  // After now there is nothing to look at.
+  else if (by < 0 || lookBack.looking !== null) lookBack.by(far ? by * 10 : by);
+  return true;
+}
+
+const MOVES: Readonly<Record<string, Micros>> = {
+  ...{ ArrowLeft: -TENTH, ArrowDown: -TENTH, ArrowRight: TENTH, ArrowUp: TENTH },
+  ...{ PageUp: 5 * SECOND, PageDown: -5 * SECOND },
+};
