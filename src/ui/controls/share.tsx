@@ -15,7 +15,7 @@ import { useScene } from '../session/scene-store.ts';
 import { copy } from '../session/copy.ts';
 import { useSession } from '../session/live.ts';
 import { addressOf } from '../session/page-link.ts';
-import { showStatus } from '../session/viewer-store.ts';
+import { showStatus, useViewer } from '../session/viewer-store.ts';
 
 interface TooLongProps {
   readonly reason: string;
@@ -41,6 +41,7 @@ export function copyMoment(
   fragment: string,
   at: number,
   feedback: 'note' | 'caller',
+  warning: string | null = null,
 ): Promise<boolean> {
   const save = async () => {
     const [{ readLink }, { writeRecording }] = await Promise.all([
@@ -55,7 +56,7 @@ export function copyMoment(
     text: addressOf(fragment),
     title: `Link to ${clock(at)}\u00a0s`,
     about: `This link opens the cluster at ${clock(at)}\u00a0s.`,
-    link: { save: () => void save() },
+    link: { save: () => void save(), warning },
     feedback,
   });
 }
@@ -76,11 +77,21 @@ export async function share(session: Session): Promise<void> {
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
-  if (await copyMoment(fragment, at, 'caller'))
+  const { allTools, lessonTools } = useViewer.getState();
+  const hasStatusLine = state.scene === null ? allTools : lessonTools;
+  if (await copyMoment(fragment, at, hasStatusLine ? 'caller' : 'note', lastingWarning(session)))
     showStatus(
       'share',
       `Copied a link to ${clock(at)}\u00a0s (${addressOf(fragment).length} characters). It opens this cluster at that moment.`,
     );
+}
+
+/** The run is in the link, but the page that opens it comes from the playground. */
+function lastingWarning(session: Session): string | null {
+  const isServed = (session.state().playground?.link ?? 'absent') !== 'absent';
+  return isServed && new URL(addressOf('')).origin === location.origin
+    ? 'It needs this playground’s page, which ends with the playground.'
+    : null;
 }
 
 export function ShareButton() {

@@ -12,8 +12,8 @@ export interface Copy {
   readonly title: string;
   /** The dialog's first sentence. */
   readonly about?: string;
-  /** Set if the text is a link to Loom. `save` saves the same content as a file. */
-  readonly link?: { readonly save?: (() => void) | undefined };
+  /** Set if the text is a link to Loom. `save` saves the same content as a file. `warning` says why it may not last. */
+  readonly link?: { readonly save?: (() => void) | undefined; readonly warning?: string | null };
   /**
    * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
    * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
@@ -63,12 +63,13 @@ export async function copy(what: Copy): Promise<boolean> {
   }
   const warns = link !== undefined && feedback !== 'caller-warns';
   const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
+  const frail = [link?.warning, long].filter(Boolean).join(' ');
   const actions: NoteAction[] = [
     ...(local === null ? [] : [{ label: 'Change the address', run: openDialog }]),
-    ...(long === null || !link?.save ? [] : [{ label: 'Save as a file', run: link.save }]),
+    ...(frail === '' || !link?.save ? [] : [{ label: 'Save as a file', run: link.save }]),
   ];
-  const words = [feedback === 'note' ? 'Copied.' : null, local, long].filter(Boolean).join(' ');
-  const brief = local === null && long === null;
+  const words = [feedback === 'note' ? 'Copied.' : null, local, frail].filter(Boolean).join(' ');
+  const brief = local === null && frail === '';
   if (words !== '') showNote({ topic: 'copy', text: words, actions, ...(brief && { seconds: 3 }) });
   return true;
 }
