@@ -82,7 +82,7 @@ async function start(root: HTMLElement): Promise<void> {
     keepView(session);
     keepPins(session);
     drawHome(session, source);
-    followLinks(session);
+    followLinks(session, source);
     followPublicAddress();
     checkEmbedding();
     window.loomRemote = async () => (await import('./shell/remote.ts')).remoteOf(live);

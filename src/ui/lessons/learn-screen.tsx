@@ -14,9 +14,11 @@ import { answer } from '../player/scene-player.ts';
 import { isChallengeOpen, useInScene, useScene, type SceneState } from '../session/scene-store.ts';
 import { refusedVote } from '../../projections/facts/refused-vote.ts';
 import { useLive, useLiveModel, useModel, useSessionState } from '../session/live.ts';
+import { hasProgram } from '../session/program-run.ts';
 import { setAllTools, setViewer, useViewer } from '../session/viewer-store.ts';
 import { HistoriesMenu } from '../controls/histories/histories-menu.tsx';
 import { Notices } from '../controls/notices.tsx';
+import { OpenButton } from '../controls/open-file.tsx';
 import { CardStage, type Parts } from '../views/cards/card-stage.tsx';
 import { useSides } from '../views/sides/use-sides.ts';
 import { FirstVisit } from './learn/first-visit.tsx';
@@ -46,13 +48,11 @@ const TimelineDeck = later(() => import('../views/timeline/timeline-deck.tsx'), 
 const isLeaderless = (world: World, _now: Micros, region: RegionId): boolean =>
   leaderOf(world, region) === null && canDecide(world, region, (store) => isAlive(world, store));
 
-const hasProgram = ({ program, cluster }: World): boolean =>
-  program !== undefined || cluster.program !== undefined;
-
 export function LearnScreen() {
   const scene = useScene((state) => state.scene);
   const { playground } = useSessionState();
-  const isProgram = useLiveModel(hasProgram) || playground !== null;
+  const isProgram =
+    useLiveModel(hasProgram) || (playground !== null && playground.link !== 'private');
   return (scene === null ? isProgram : scene.picture === 'program' && scene.challenge === null) ? (
     <ProgramScreen />
   ) : (
@@ -181,6 +181,7 @@ function PlainBar() {
   return (
     <LearnBar>
       <HistoriesMenu short={phone} />
+      {!phone && <OpenButton />}
       <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
         Lessons
       </Button>
@@ -190,6 +191,7 @@ function PlainBar() {
 
 /** What is closed, and one click away. */
 function Parts() {
+  const { phone } = useScreenKind();
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
@@ -218,6 +220,7 @@ function Parts() {
       >
         All tools
       </Button>
+      {phone && !scene && <OpenButton short />}
     </div>
   );
 }

@@ -1,7 +1,9 @@
 // Turns a file's bytes into text for the page.
 
 import { readFileText } from '../../lab/files/decode.ts';
-import type { Read } from '../../lab/recording/recording-format.ts';
+import { sizeProblem } from '../../lab/recording/limits.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { chooseFile } from './choose-file.ts';
 import { showNote } from './page-notes.ts';
 
 /** The text of a file. A guess at its encoding is noted on the page. */
@@ -9,4 +11,25 @@ export function textOfFile(name: string, bytes: Uint8Array): Read<{ readonly tex
   const read = readFileText(bytes);
   if (read.ok && read.note !== null) showNote({ topic: 'file', text: `${name}: ${read.note}` });
   return read;
+}
+
+export async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
+  const problem = sizeProblem(file.size);
+  if (problem !== null) return refuse(problem);
+  const buffer = await file.arrayBuffer().catch(() => null);
+  return buffer === null
+    ? refuse('The browser cannot read this file. Choose it again.')
+    : textOfFile(file.name, new Uint8Array(buffer));
+}
+
+/** Lets the user choose a file; null if they cancel, or if the file cannot be read, which `refused` then hears. */
+export async function askForFile(
+  accept: string,
+  refused: (name: string, reason: string) => void,
+): Promise<{ readonly name: string; readonly text: string } | null> {
+  const file = await chooseFile(accept);
+  if (file === null) return null;
+  const read = await readChosen(file);
+  if (!read.ok) refused(file.name, read.reason);
+  return read.ok ? { name: file.name, text: read.text } : null;
 }

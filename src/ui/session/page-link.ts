@@ -3,7 +3,9 @@
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
+import { showCallsIfAny } from './program-run.ts';
 import { linkBase } from './public-address.ts';
+import type { WorldSource } from './world-source.ts';
 
 /** A whole link for other people, from its query and fragment. */
 export const addressOf = (rest: string): string => linkBase() + rest;
@@ -15,13 +17,20 @@ const isHandIn = (): boolean =>
 /** The link that leads to a cluster of its own; else nothing. */
 export const linkToOpen = (): string => (isHandIn() ? '' : location.hash);
 
-export function followLinks(session: Session): void {
+export function followLinks(session: Session, source: WorldSource): void {
+  if (isLink(linkToOpen())) {
+    const stop = session.subscribe(() => {
+      if (session.state().phase.name !== 'running') return;
+      stop();
+      showCallsIfAny(source);
+    });
+  }
   if (!isHandIn()) takeOut();
   addEventListener('hashchange', () => {
     const link = location.hash;
     if (!isLink(link)) return;
     takeOut();
-    void session.openLink(link);
+    void session.openLink(link).then(({ ok }) => ok && showCallsIfAny(source));
   });
 }
 

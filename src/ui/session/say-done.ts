@@ -1,11 +1,8 @@
 // What the menus and dialogs do when they are done: a line under the stage, or a file.
 
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
-import { sizeProblem } from '../../lab/recording/limits.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { copy } from './copy.ts';
 import { needs, noteBlocked, sandboxAllows } from './embedding.ts';
-import { textOfFile } from './file-text.ts';
 import { setViewer, showStatus } from './viewer-store.ts';
 
 /** Says under the stage what came of it. */
@@ -47,48 +44,6 @@ export function offerFile(
       typeof text === 'string'
         ? [{ label: 'Copy the file’s text', run: () => void copy({ text, title: name }) }]
         : [],
-  });
-}
-
-export interface ChosenFile {
-  readonly name: string;
-  readonly text: string;
-}
-
-/** Says what came of opening a file. Why one is refused may take several lines: that stands in a notice. */
-export function sayOpened({ name }: ChosenFile, done: Done, words: string): void {
-  setViewer({ refusedFile: done.ok ? null : { name, reason: done.reason } });
-  if (done.ok) say(`open ${name}`, done, words);
-}
-
-async function readChosen(file: File): Promise<Read<{ readonly text: string }>> {
-  const problem = sizeProblem(file.size);
-  if (problem !== null) return refuse(problem);
-  const buffer = await file.arrayBuffer().catch(() => null);
-  return buffer === null
-    ? refuse('The browser cannot read this file. Choose it again.')
-    : textOfFile(file.name, new Uint8Array(buffer));
-}
-
-/** Lets the user choose a file; null if they cancel, or if the file cannot be read, which `refused` then hears. */
-export function askForFile(
-  accept: string,
-  refused = (name: string, reason: string): void => setViewer({ refusedFile: { name, reason } }),
-): Promise<ChosenFile | null> {
-  const input = document.createElement('input');
-  input.type = 'file';
-  input.accept = accept;
-  return new Promise((resolve) => {
-    input.addEventListener('cancel', () => resolve(null));
-    input.addEventListener('change', () => {
-      const file = input.files?.[0];
-      if (file === undefined) return resolve(null);
-      return void readChosen(file).then((read) => {
-        if (!read.ok) refused(file.name, read.reason);
-        return resolve(read.ok ? { name: file.name, text: read.text } : null);
-      });
-    });
-    input.click();
   });
 }
 

@@ -8,12 +8,14 @@ import { listenToMenus } from '../controls/faults/open-menu.ts';
 import { LearnScreen } from '../lessons/learn-screen.tsx';
 import { StageTerms } from '../lessons/learn/terms.tsx';
 import { listenToKeys } from './keys.ts';
-import { useLive } from '../session/live.ts';
+import { useLive, useLiveModel } from '../session/live.ts';
+import { hasProgram } from '../session/program-run.ts';
 import { useViewer } from '../session/viewer-store.ts';
 import { useTalk } from '../player/talk.ts';
 import { useInScene, useScene } from '../session/scene-store.ts';
 import { useEditor } from '../lessons/teach/editor-store.ts';
 import { HistoryToast } from '../controls/histories/history-toast.tsx';
+import { useDroppedRecording } from '../controls/open-file.tsx';
 import { ShareDialog } from '../controls/share.tsx';
 import { Spoken } from './spoken.tsx';
 
@@ -33,6 +35,7 @@ const Present = later(() => import('../lessons/present/present.tsx'), 'Present')
 const RulePage = later(() => import('../lessons/rules/rule-page.tsx'), 'RulePage');
 const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'TargetMenu');
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
+const CallKeeper = later(() => import('../views/program/program-store.ts'), 'CallKeeper');
 const RecoveryView = later(() => import('../views/recovery/recovery-view.tsx'), 'RecoveryView');
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
@@ -42,6 +45,7 @@ export function Screen() {
   const { phone } = kind;
   const recovery = useViewer((viewer) => viewer.recovery);
   const whatIf = useViewer((viewer) => viewer.whatIf);
+  const isProgram = useLiveModel(hasProgram);
   useEffect(() => listenToKeys(live), [live]);
   useEffect(() => listenToMenus(live), [live]);
   useEffect(() => {
@@ -61,6 +65,7 @@ export function Screen() {
         <TargetMenu />
         <LinkEditor />
       </Suspense>
+      <Suspense>{isProgram && <CallKeeper />}</Suspense>
       <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
       <Suspense>{whatIf !== null && <WhatIfView subject={whatIf} />}</Suspense>
     </Tooltip.Provider>
@@ -110,6 +115,7 @@ function Frame(kind: ScreenKind) {
   const talk = useTalk(({ on }) => on);
   const editing = useEditor(({ open }) => open);
   const challenge = useScene((state) => (state.scene?.challenge ?? null) !== null);
+  useDroppedRecording(page === null && !scene && !editing);
   if (page !== null) return page;
   if (talk && !challenge) return <Present />;
   if (editing && !kind.phone)

@@ -30,7 +30,9 @@ export function LearnBar({ back, onBack, group, title, share = false, children }
       <div className="top-left">
         <Logo />
         <span className="top-name">Loom</span>
-        {back === undefined && <span className="learn-about">a TiKV cluster in your browser</span>}
+        {back === undefined && title === undefined && (
+          <span className="learn-about">a TiKV cluster in your browser</span>
+        )}
         {typeof back === 'string' && (
           <>
             <span className="top-line" aria-hidden="true" />

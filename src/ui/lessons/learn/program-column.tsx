@@ -8,6 +8,7 @@ import { plural } from '../../../projections/state/format.ts';
 import { storyOf } from '../../../projections/words/program-words.ts';
 import { purposeOf } from '../../../projections/words/wire-words.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
+import { OpenButton } from '../../controls/open-file.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -37,6 +38,7 @@ export function ProgramBar() {
   return (
     <LearnBar title="Your cluster" share>
       <HistoriesMenu short={phone} />
+      {!phone && <OpenButton />}
       {!phone && (
         <Button
           look="plain"

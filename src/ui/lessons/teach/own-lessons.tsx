@@ -7,7 +7,7 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
-import { askForFile } from '../../session/say-done.ts';
+import { askForFile } from '../../session/file-text.ts';
 import { openRun } from '../../player/open-address.ts';
 import {
   exerciseAddress,

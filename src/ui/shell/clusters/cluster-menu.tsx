@@ -5,7 +5,7 @@ import { plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem, MenuLine, SubMenu } from '../../kit/menu.tsx';
-import { useModel, useSession, useSessionState } from '../../session/live.ts';
+import { useLive, useModel, useSessionState } from '../../session/live.ts';
 import { storeCount } from '../../session/readings.ts';
 import { ExportItems } from '../../views/spacetime/export-menu.tsx';
 import { share } from '../../controls/share.tsx';
@@ -14,19 +14,12 @@ import { SettingsDialog } from '../../controls/raft/settings-dialog.tsx';
 import { NewCluster } from './new-cluster.tsx';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { offerUndo } from '../../controls/undo-toast.tsx';
-import {
-  askForFile,
-  offerFile,
-  say,
-  sayOpened,
-  undoStartOver,
-  type ChosenFile,
-} from '../../session/say-done.ts';
-import { showNote } from '../../session/page-notes.ts';
-import { showStatus } from '../../session/viewer-store.ts';
+import { offerFile, say, undoStartOver } from '../../session/say-done.ts';
+import { chooseRecording } from '../../controls/open-file.tsx';
 
 export function ClusterMenu() {
-  const session = useSession();
+  const live = useLive();
+  const { session } = live;
   const { cluster } = useSessionState();
   const [dialog, setDialog] = useState<'new' | 'list' | 'settings' | null>(null);
   const stores = useModel(storeCount);
@@ -75,7 +68,7 @@ export function ClusterMenu() {
         <SubMenu icon="download" word="Export">
           <ExportItems />
         </SubMenu>
-        <MenuItem icon="upload" onSelect={() => void openRecording(session)}>
+        <MenuItem icon="folder" onSelect={() => void chooseRecording(live)}>
           Open a recording
         </MenuItem>
       </Menu>
@@ -97,30 +90,4 @@ async function saveRecording(session: Session): Promise<void> {
   const name = session.state().cluster?.name ?? 'loom';
   const text = await session.exportRecording();
   offerFile(text, `${name.replace(/[^\p{L}\p{N}]+/gu, '-').toLowerCase()}.loom.json`);
-}
-
-/** A script is run to its end in a thread of its own, and its recording is opened. */
-async function played({ name, text }: ChosenFile) {
-  showStatus(`open ${name}`, 'Running the script.');
-  const { startReplays } = await import('../../../browser/page/replays.ts');
-  const { call, end } = await startReplays([]);
-  try {
-    const read = await call.recordingOfScript(text);
-    const [note] = read.ok ? read.notes : [];
-    if (note !== undefined) showNote({ topic: 'quotes', text: `${name}: ${note}` });
-    return read;
-  } finally {
-    end();
-  }
-}
-
-/** A file becomes a cluster of its own; a damaged one changes nothing and says where it is wrong. */
-async function openRecording(session: Session): Promise<void> {
-  const file = await askForFile('.json,.txt,.loom,application/json');
-  if (file === null) return;
-  const read = /^\s*\{/.test(file.text)
-    ? ({ ok: true, recording: file.text } as const)
-    : await played(file);
-  const done = read.ok ? await session.importRecording(read.recording) : read;
-  sayOpened(file, done, 'It runs in its own cluster.');
 }

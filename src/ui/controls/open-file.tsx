@@ -1,0 +1,53 @@
+// The ways to open a recording or a script: choosing it, or dropping it on the page.
+
+import { useEffect } from 'react';
+import { Button } from '../kit/button.tsx';
+import { chooseFile } from '../session/choose-file.ts';
+import { useLive, type Live } from '../session/live.ts';
+import { showNote } from '../session/page-notes.ts';
+
+const open = async (live: Live, file: File): Promise<void> =>
+  (await import('../session/open-recording.ts')).openRecording(live, file);
+
+export async function chooseRecording(live: Live): Promise<void> {
+  const file = await chooseFile('.json,.txt,.loom,application/json');
+  if (file !== null) await open(live, file);
+}
+
+/** `short` leaves out the word. */
+export function OpenButton({ short = false }: { readonly short?: boolean }) {
+  const live = useLive();
+  return (
+    <Button
+      look={short ? 'bare' : 'plain'}
+      icon="folder"
+      hint="Open a recording or a script"
+      aria-label="Open a recording"
+      onClick={() => void chooseRecording(live)}
+    >
+      {short ? undefined : 'Open'}
+    </Button>
+  );
+}
+
+const ONE_FILE = 'Loom opens one recording at a time. Drop a single file.';
+
+/** While `isOn`, a file that is dropped anywhere on the page is opened. */
+export function useDroppedRecording(isOn: boolean): void {
+  const live = useLive();
+  useEffect(() => {
+    if (!isOn) return undefined;
+    const onDrag = (event: DragEvent): void => {
+      if (event.dataTransfer?.types.includes('Files') !== true) return;
+      // Otherwise the browser would show the file in place of Loom.
+      event.preventDefault();
+      const [file, another] = event.type === 'drop' ? event.dataTransfer.files : [];
+      if (another !== undefined) showNote({ topic: 'file', text: ONE_FILE });
+      else if (file !== undefined) void open(live, file);
+    };
+    const stop = new AbortController();
+    for (const type of ['dragover', 'drop'] as const)
+      addEventListener(type, onDrag, { signal: stop.signal });
+    return () => stop.abort();
+  }, [isOn, live]);
+}
