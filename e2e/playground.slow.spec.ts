@@ -1,10 +1,13 @@
 // The page that follows a playground, while a program talks to it over gRPC.
 
+import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
 import { servePage } from '../src/cli/playground/page-server.ts';
+import type { DoorClient } from '../src/testing/playground/door-client.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
+import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 
@@ -25,6 +28,24 @@ const setHidden = (page: Page, isHidden: boolean): Promise<void> =>
     isHidden ? 'hidden' : 'visible',
   );
 
+/** Writes through the store that PD names, and tries again as a client library would. */
+const writerOf =
+  (client: DoorClient) =>
+  (key: string, value = 'v'): Promise<void> =>
+    expect(async () => {
+      const route = await client.route('raw', key);
+      await client.store(route, 'RawPut', { key, value });
+      expect((await client.store(route, 'RawGet', { key })).value).toBe(value);
+    }).toPass({ intervals: [200] });
+
+const callsOn = (page: Page): Promise<string[]> => page.locator('.calls-call').allTextContents();
+
+/** The row of a call, without those of its requests. */
+const callRow = (page: Page, words: string) => page.locator('.calls-call', { hasText: words });
+
+/** No compression makes this fit into a link. */
+const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
+
 test('a program runs while tabs kill its leader, hide, look back, and save the run', async ({
   context,
   page,
@@ -32,13 +53,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
 }) => {
   const { playground, client, close, histories } = await testPlayground();
   const server = await servePage({ host: '127.0.0.1', port: 0, playground });
-  /** Writes through the store that PD names, and tries again as a client library would. */
-  const put = (key: string): Promise<void> =>
-    expect(async () => {
-      const route = await client.route('raw', key);
-      await client.store(route, 'RawPut', { key, value: 'v' });
-      expect((await client.store(route, 'RawGet', { key })).value).toBe('v');
-    }).toPass({ intervals: [200] });
+  const put = writerOf(client);
   try {
     await context.addInitScript(drawFewerFrames);
     await page.goto(server.address);
@@ -104,4 +119,125 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await close();
   }
   expect(histories.map(({ problem }) => problem)).toEqual([null]);
+});
+
+test('a short run opens from its link, and a long one from its file, with no playground', async ({
+  context,
+  page,
+  browser,
+}, info) => {
+  const { playground, client, close } = await testPlayground();
+  const server = await servePage({ host: '127.0.0.1', port: 0, playground });
+  const put = writerOf(client);
+  const file = info.outputPath('run.loom.json');
+  /** Pauses the playground once the page lists the read of this key, and gives what the page shows then. */
+  const pauseAfter = async (key: string) => {
+    await expect(callRow(page, `get ${key}`)).toHaveAttribute('data-fate', 'ok');
+    await page.getByRole('button', { name: 'Pause' }).click();
+    await expect(page.getByText('The playground is paused.')).toBeVisible();
+    const hash = playground.lab.hash();
+    await expect.poll(() => hashOf(page)).toBe(hash);
+    return { hash, calls: await callsOn(page) };
+  };
+  const share = page.getByRole('button', { name: 'Copy a link to this moment' });
+  let [link, short, long] = ['', { hash: '', calls: [''] }, { hash: '', calls: [''] }];
+  try {
+    await context.addInitScript(drawFewerFrames);
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.goto(server.address);
+    for (const key of ['ann', 'bob']) await put(key);
+    short = await pauseAfter('bob');
+    expect(short.calls).toHaveLength(4);
+    await share.click();
+    await expect(page.getByText(/^Copied\..*ends with the playground\./)).toBeVisible();
+    link = new URL(await page.evaluate(() => navigator.clipboard.readText())).hash;
+    await page.getByRole('button', { name: 'Dismiss' }).click();
+
+    await page.getByRole('button', { name: 'Run the cluster' }).click();
+    await put('large', noise(40_000));
+    long = await pauseAfter('large');
+    await share.click();
+    const dialog = page.getByRole('dialog', { name: 'Too long for a link' });
+    await expect(dialog).toContainText('Save the recording as a file and send that.');
+    const saving = page.waitForEvent('download');
+    await dialog.getByRole('button', { name: 'Save the recording' }).click();
+    await (await saving).saveAs(file);
+  } finally {
+    await server.close();
+    await close();
+  }
+  await page.close();
+
+  const other = await browser.newPage();
+  const allTools = other.getByRole('button', { name: 'All tools' });
+  const shows = async ({ hash, calls }: typeof short): Promise<void> => {
+    await expect.poll(() => callsOn(other)).toEqual(calls);
+    expect(await hashOf(other)).toBe(hash);
+  };
+  await openLoom(other, link);
+  await shows(short);
+  await chooseWith(other, other.getByRole('button', { name: 'Open a recording' }), file);
+  await shows(long);
+  await allTools.click();
+  await other.goto(`/${link}`);
+  await shows(short);
+  await allTools.click();
+  await dropOn(other, other.getByRole('button', { name: 'Fewer tools' }), [file]);
+  await shows(long);
+  // All tools is still the stored choice.
+  await other.goto('about:blank');
+  await openLoom(other, link);
+  await shows(short);
+  await other.close();
+});
+
+test('tabs follow a rollover: one live, one in the past, and one that opens after it', async ({
+  context,
+  page,
+}) => {
+  const { playground, client, close, histories } = await testPlayground({ historySize: 20_000 });
+  const server = await servePage({ host: '127.0.0.1', port: 0, playground });
+  const put = writerOf(client);
+  const rowOf = (tab: Page, key: string) => callRow(tab, `put ${key}`);
+  const rolledOver = (tab: Page) => tab.getByText('so a new history began');
+  try {
+    await context.addInitScript(drawFewerFrames);
+    const [past, late] = [await context.newPage(), await context.newPage()];
+    for (const tab of [page, past]) await tab.goto(server.address);
+    await put('before');
+    await expect(rowOf(page, 'before')).toBeVisible();
+    await rowOf(past, 'before').click();
+    await expect(past.getByText('You’re viewing')).toBeVisible();
+    const moment = await past.getByTestId('shown-at').textContent();
+
+    await put('filler', 'x'.repeat(20_000));
+    await expect.poll(() => histories.length).toBe(1);
+    await put('after');
+    await expect(rolledOver(page)).toBeVisible();
+    await expect(rowOf(page, 'after')).toBeVisible();
+    await expect(rowOf(page, 'before')).toHaveCount(0);
+    await late.goto(server.address);
+    await expect(rowOf(late, 'after')).toBeVisible();
+    await expect(rolledOver(late)).toHaveCount(0);
+
+    await expect(rowOf(past, 'before')).toHaveAttribute('aria-selected', 'true');
+    await expect(past.getByTestId('shown-at')).toHaveText(moment ?? '');
+    await past.getByRole('button', { name: 'Back to live' }).click();
+    await expect(rolledOver(past)).toBeVisible();
+    await rowOf(past, 'after').click();
+    await expect(past.getByText('You’re viewing')).toBeVisible();
+    await past.getByRole('button', { name: 'Back to live' }).click();
+
+    await page.locator('.learn-leader').click();
+    await page.getByRole('button', { name: /^Kill/ }).click();
+    await expect(late.getByRole('row', { name: /was killed/ })).toBeVisible();
+    await late.getByRole('button', { name: 'Pause' }).click();
+    await expect(late.getByText('The playground is paused.')).toBeVisible();
+    for (const tab of [page, past, late])
+      await expect.poll(() => hashOf(tab)).toBe(playground.lab.hash());
+  } finally {
+    await server.close();
+    await close();
+  }
+  expect(histories.map(({ problem }) => problem)).toEqual([null, null]);
 });
