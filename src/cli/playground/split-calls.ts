@@ -7,7 +7,6 @@ import type { Bytes } from '../../base/bytes.ts';
 import { SPLIT_KEYS_MAX } from '../../lab/commands/atoms.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { ALREADY_SCATTERED } from '../../tikv/pd/scatter.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import { peerById, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
@@ -109,7 +108,8 @@ export const SPLIT_REGION = method(['SplitRegionRequest', 'SplitRegionResponse']
 /** False if PD cannot scatter the Region now. */
 async function scatter(call: Call, region: number): Promise<boolean> {
   const given = await give(call, { type: 'pd', request: { type: 'scatter-region', region } });
-  return given.ok || given.reason.endsWith(ALREADY_SCATTERED);
+  // PD's sentences are in the journal, so their words never change.
+  return given.ok || given.reason.includes('is already where scattering would put it');
 }
 
 const STATUSES = {

@@ -12,9 +12,6 @@ import type { ClusterView } from './view.ts';
 /** Counts that nobody has added to for so long are forgotten. (PD: 3 min) */
 const MEMORY = 60_000_000;
 
-/** How the answer ends if there is nothing to do. */
-export const ALREADY_SCATTERED = 'is already where scattering would put it.';
-
 type Counts = readonly (readonly [StoreId, number])[];
 
 export interface SavedScatterer {
@@ -60,7 +57,7 @@ export class Scatterer {
       this.#peers.set(storeId, this.#peersOn(storeId) + 1);
     const leads = isMoved && to !== null ? to : leader.storeId;
     this.#leaders.set(leads, this.#leadersOn(leads) + 1);
-    return isMoved ? made : `Region ${region.id} ${ALREADY_SCATTERED}`;
+    return isMoved ? made : `Region ${region.id} is already where scattering would put it.`;
   }
 
   /** Each replica goes to the store that has received the fewest, or stays if its own is just as good. */
