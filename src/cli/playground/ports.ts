@@ -20,7 +20,7 @@ export interface PortsOptions {
   readonly port: number;
   readonly say: (text: string) => void;
   readonly onRefusal: (text: string) => void;
-  /** A connection to a store or PD has ended from the program's side. */
+  /** A program has closed the connection on which it took timestamps. Clients close others while they run, as after a probe. */
   readonly onHangUp: () => void;
 }
 
@@ -119,10 +119,11 @@ export class Ports {
   async #listen(node: NodeId, port: Port): Promise<void> {
     const listener = createServer({ noDelay: true }, (socket) => {
       const peer = `${socket.remoteAddress}:${socket.remotePort}`;
-      port.connections.set(peer, { space: null, socket });
+      const connection: Connection & { socket: Socket } = { space: null, socket };
+      port.connections.set(peer, connection);
       socket.on('close', () => {
         port.connections.delete(peer);
-        if (port.listener === listener) this.#options.onHangUp();
+        if (port.listener === listener && connection.space === 'txn') this.#options.onHangUp();
       });
       port.grpc.injector.injectConnection(socket);
     });
