@@ -26,6 +26,11 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   [633, ['lost-majority', 'async'], null],
   // A forced leader restarts after only a learner has applied its demotion.
   [1099, ['lost-majority', 'store-crashes'], null],
+  // A voter was told of its removal, and another has missed the split that made its Region.
+  [2299, ['lost-majority'], null],
+  [2784, ['lost-majority'], null],
+  // A read is under way while a recovery loses entries.
+  [2536, ['lost-majority'], null],
 ])(
   'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
   async (seed, names, cause) => {

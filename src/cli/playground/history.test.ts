@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { InvariantMonitor, type Violation } from '../../sim/judges/invariant-monitor.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import type { Violation } from '../../sim/judges/judge.ts';
 import { getReady, nextHistory, startHistory } from './history.ts';
 import { PLAYGROUND_SETTINGS } from './limits.ts';
 

@@ -98,7 +98,7 @@ function rescues(world: World, failed: readonly StoreId[]): Rescue[] {
         ({ id, kind, number }) =>
           kind === 'store' && !peerOn(region, number) && !world.replicas[id]?.[region.id],
       )
-      .map(({ number: store }) => ({ ...region, store })),
+      .map(({ number: store }) => ({ id: region.id, store })),
   );
   const forced = newest
     .filter((region) => !canElect(region, [...failed, ...removedFrom(region, tombstones)]))

@@ -162,9 +162,9 @@ export function notOnSurvivors(
   conf: Voters,
   entry: Entry,
 ): ReturnType<typeof notOnDisks> {
-  const survivors = region.peers.filter(
-    ({ id }) => conf.voters.includes(id) || conf.votersOutgoing.includes(id),
-  );
+  const survivors = region.peers
+    .filter(({ id }) => conf.voters.includes(id) || conf.votersOutgoing.includes(id))
+    .filter(({ node }) => !region.forcedWithout.includes(node));
   const holders = survivors.filter((peer) => onDisk(peer, entry)).map(({ node }) => node);
   return holders.length === survivors.length
     ? null

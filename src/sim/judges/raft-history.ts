@@ -60,6 +60,8 @@ export class RegionPast {
   readonly applied: Indexed<Applied>;
   /** The term of its newest forced leader, which commits without a majority. */
   forcedTerm = 0;
+  /** The stores that it goes on without. One that runs may get a new, empty replica meanwhile. */
+  forcedWithout: readonly NodeId[] = NONE;
   /** The highest index that any peer has applied. */
   reached = 0;
   private prunedAt = 0;
@@ -280,7 +282,8 @@ export class RaftHistory {
         const region = this.region(event.region);
         const survivor = region?.peerOn(id.node);
         if (region === undefined || survivor === undefined) return;
-        for (const store of event.failed) this.#leave(region.id, storeNode(store));
+        region.forcedWithout = event.failed.map(storeNode);
+        for (const node of region.forcedWithout) this.#leave(region.id, node);
         return region.goOnFrom(survivor, loss?.kept ?? region.reached);
       }
       case 'raftstore/peer-started':

@@ -1,7 +1,7 @@
 // Invariant R15: what a read may miss.
 
 import { outsideCall } from '../../tikv/client/outside.ts';
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, RegionId } from '../../tikv/ids.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import { isBlindWrite } from '../../tikv/raftstore/message.ts';
 import type { RecordId } from '../record-id.ts';
@@ -19,6 +19,7 @@ import {
 
 /** What was committed somewhere when a read was asked. */
 interface Asked {
+  readonly region: RegionId;
   readonly committed: number;
   readonly committedBy: RecordId | null;
   readonly at: Micros;
@@ -63,6 +64,9 @@ export function readIndex(): Judge {
           return null;
         case 'raftstore/leader-forced':
         case 'raftstore/region-recreated':
+          // A read that is under way may miss the entries that the recovery loses.
+          for (const asks of [rounds, calls])
+            for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);
           if (registers !== null) excuseLoss(registers, record.n);
           return null;
         case 'client/outside-unanswered':
@@ -139,7 +143,7 @@ function note(
   if (region === undefined) return;
   const { committed } = region;
   const committedBy = committed.at(committed.last)?.by ?? null;
-  map.set(key, { committed: committed.last, committedBy, at, by: id });
+  map.set(key, { region: region.id, committed: committed.last, committedBy, at, by: id });
   if (map.size <= ASKED_MAX) return;
   for (const oldest of map.keys()) {
     map.delete(oldest);

@@ -19,9 +19,9 @@ const survivor = (store: number, more: Partial<Survivor> = {}): Survivor => ({
   ...{ isForced: false, hasCommitMerge: false, ...more },
 });
 
-function plan(survivors: Survivor[], failed = [2, 3], tombstones: Tombstone[] = []) {
+function plan(survivors: Survivor[], failed = [2, 3], tombstones: Tombstone[] = [], stores = [1]) {
   let id = 100;
-  return nextStage({ survivors, tombstones, stores: [1], failed, newId: () => ++id });
+  return nextStage({ survivors, tombstones, stores, failed, newId: () => ++id });
 }
 
 test('store:U10 the survivor with the newest last term leads, then the one that is furthest, then a voter', () => {
@@ -56,10 +56,10 @@ test('store:U11 a Region that a newer one overlaps is buried, and one with a Com
 });
 
 test('a voter whose replica was removed does not count as a survivor', () => {
-  const removed = { store: 2, id: 1, epoch: { confVer: 2, version: 1 } };
+  const removed = { store: 2, id: 1 };
   expect(plan([survivor(1)], [3])).toMatchObject({ stage: 'Finished' });
-  expect(plan([survivor(1)], [3], [removed])).toMatchObject({
-    plans: [{ force: [1], removed: [[1, [2]]] }],
+  expect(plan([survivor(1)], [3], [removed], [1, 2])).toMatchObject({
+    plans: [{ force: [1], removed: [[1, [2]]] }, { force: [] }],
   });
 });
 

@@ -5,7 +5,6 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { canElect, type PeerReport, type RecoveryPlan } from '../raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Region } from '../raftstore/region.ts';
-import { epochStale } from '../raftstore/rules.ts';
 
 /** How long a recovery may take, unless the command says otherwise. (pd-ctl: 300 s) */
 export const RECOVERY_TIMEOUT: Micros = 60_000_000;
@@ -74,17 +73,18 @@ export function bestSurvivor(region: Region, survivors: readonly Survivor[]): Su
   return survivors.filter((one) => one.region.id === region.id).toSorted(ahead)[0];
 }
 
-export interface Tombstone extends Pick<Region, 'id' | 'epoch'> {
+export interface Tombstone {
+  readonly id: RegionId;
   readonly store: StoreId;
 }
 
-/** The stores that this description still counts on, although their replicas were removed since. They can never vote. */
+/**
+ * The stores that this description still counts on, although their replicas were removed. They can never vote. Epochs
+ * say nothing here, because a replica that is told of its removal leaves a tombstone with the last epoch that it knew.
+ */
 export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
   tombstones
-    .filter(
-      ({ id, epoch, store }) =>
-        id === region.id && epochStale(region.epoch, epoch) && peerOn(region, store) !== undefined,
-    )
+    .filter(({ id, store }) => id === region.id && peerOn(region, store) !== undefined)
     .map(({ store }) => store);
 
 export interface Planning {
@@ -113,12 +113,18 @@ export function nextStage({
   const newest = newestRegions(survivors);
   const isLost = (region: Region) =>
     !canElect(region, [...failed, ...removedFrom(region, tombstones)]);
+  // A voter whose store has missed the Region's split cannot answer either, while the old parent holds its keys there.
+  const withoutReplica = ({ id, peers }: Region): StoreId[] =>
+    peers
+      .filter(({ role, storeId }) => role !== 'Learner' && stores.includes(storeId))
+      .map(({ storeId }) => storeId)
+      .filter((store) => !survivors.some((one) => one.store === store && one.region.id === id));
   const forcing =
     (chosen: readonly Survivor[]) =>
     (store: StoreId): RecoveryPlan => {
       const removed = chosen
         .filter((one) => one.store === store)
-        .map(({ region }) => [region.id, removedFrom(region, tombstones)] as const)
+        .map(({ region }) => [region.id, withoutReplica(region)] as const)
         .filter(([, gone]) => gone.length > 0);
       return { force: idsOn(store, chosen), ...(removed.length > 0 && { removed }) };
     };

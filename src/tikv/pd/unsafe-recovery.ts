@@ -107,8 +107,8 @@ export class UnsafeRecovery {
     const survivors = stores.flatMap((id) =>
       (reports[id]?.peers ?? []).map((peer): Survivor => ({ ...peer, store: id })),
     );
-    const tombstones = stores.flatMap((id) =>
-      (reports[id]?.tombstones ?? []).map((each) => ({ ...each, store: id })),
+    const tombstones = stores.flatMap((from) =>
+      (reports[from]?.tombstones ?? []).map((id) => ({ id, store: from })),
     );
     this.#forgetLost(survivors, failed);
     const next = nextStage({ survivors, tombstones, stores, failed, newId: this.#parts.newId });

@@ -20,13 +20,13 @@ export interface StoreReport {
   /** The step of the plan that the store has carried out. */
   readonly step: number;
   readonly peers: readonly PeerReport[];
-  readonly tombstones: readonly Pick<Region, 'id' | 'epoch'>[];
+  readonly tombstones: readonly RegionId[];
 }
 
 /** What one store has to do before it reports. A plan without `force` also ends all forced leadership. */
 export interface RecoveryPlan {
   readonly force?: readonly RegionId[];
-  /** For a Region in `force`: running stores whose replica was removed by a change that the survivor has not applied. */
+  /** For a Region in `force`: running stores that it lists as voters, but that have no replica of it. */
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
   /** Regions in which the forced leader turns the failed voters into learners. */
   readonly demote?: readonly RegionId[];

@@ -152,9 +152,7 @@ export class StoreRecovery {
     const { engines } = this.#parts;
     const tombstones = engines
       .regionIds()
-      .filter((id) => !this.#store.peers.has(id))
-      .flatMap((id) => engines.regionState(id)?.region ?? [])
-      .map(({ id, epoch }) => ({ id, epoch }));
+      .filter((id) => !this.#store.peers.has(id) && engines.regionState(id) !== null);
     return { step: order.step, peers, tombstones };
   }
 
