@@ -6,7 +6,14 @@ import { fullRoom, isZip, readZip, type Room } from './archive.ts';
 import { binaryKind, decodeText, plainLines } from './decode.ts';
 import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
-import { documentText, isMarkup, rowsOfMarkup, textOfMarkup, workbookSheets } from './markup.ts';
+import {
+  documentMarkup,
+  isMarkup,
+  rowsOfMarkup,
+  textBesideRows,
+  textOfMarkup,
+  workbookSheets,
+} from './markup.ts';
 import { headerOf, isHidden, peopleOf, personOfPath, type Person } from './people.ts';
 import { readTable, type Row } from './table.ts';
 
@@ -116,8 +123,8 @@ async function* ofZip(at: Inside, bytes: Uint8Array): AsyncGenerator<Submission>
   for (const [i, rows] of sheets.entries())
     yield* ofTable({ ...at, place: sheets.length > 1 ? `sheet ${i + 1}` : '' }, rows);
   if (sheets.length > 0) return undefined;
-  const text = documentText(read.files);
-  if (text !== null) return yield* ofLinks(at, findLinks(text), 'document', false);
+  const markup = documentMarkup(read.files);
+  if (markup !== null) return yield* ofMarkup(at, markup, 'document');
   const shown = read.files
     .filter(({ path }) => !path.split('/').some(isHidden))
     .toSorted((a, b) => (a.path < b.path ? -1 : Number(a.path > b.path)));
@@ -141,28 +148,49 @@ async function* ofText(at: Inside, text: string): AsyncGenerator<Submission> {
   if ((isJson(text) && !hasLink(text)) || isScene(text))
     return yield submission(at, { kind: 'file', text });
   if (isMail(text)) return yield* ofMailbox(at, text);
-  const rows = tableIn(at, text);
+  const isPage = /^\s*</.test(text) && !/\.[ct]sv$/i.test(at.path);
+  const rows = isPage ? null : tableIn(at, text);
   if (rows !== null) return yield* ofTable(at, rows);
-  const plain = isMarkup(text) ? textOfMarkup(text) : text;
+  if (isMarkup(text)) return yield* ofMarkup(at, text, 'text');
+  return yield* ofLinks(at, findLinks(text), 'text', isList(at, text));
+}
+
+/** Whether equal links come from different people. One person may send a link twice, and a reply repeats what it quotes. */
+const isList = ({ owner }: Origin, text: string): boolean =>
+  owner === null && !/^(?:>|-+ ?Original|From: )/m.test(text);
+
+function* ofMarkup(at: Inside, markup: string, what: string): Generator<Submission> {
+  const rows = rowsOfMarkup(markup);
+  if (hasColumns(rows)) {
+    const beside = findLinks(textBesideRows(markup)).filter(({ fragment }) =>
+      /^#[^sa]/.test(fragment),
+    );
+    yield* ofTable(at, rows);
+    return beside.length > 0 ? yield* ofLinks(at, beside, what, true) : undefined;
+  }
+  const text = textOfMarkup(markup);
   // A file's text that was pasted into a platform's editor.
-  if (isJson(plain) && !hasLink(plain)) return yield submission(at, { kind: 'file', text: plain });
-  // A reply repeats what it quotes, and a page shows a link in several ways. Only a plain list has one link for each person.
-  const isList = at.owner === null && plain === text && !/^(?:>|-+ ?Original|From: )/m.test(text);
-  return yield* ofLinks(at, findLinks(plain), 'text', isList);
+  if (isJson(text) && !hasLink(text)) return yield submission(at, { kind: 'file', text });
+  return yield* ofLinks(
+    at,
+    findLinks(text),
+    what,
+    isList(at, text) && !/<blockquote/i.test(markup),
+  );
 }
 
 /** A sentence has commas too, so a text counts as a table only by its file's name, a header, or tabs in every row. */
 function tableIn({ path }: Origin, text: string): Row[] | null {
   if (/\.[ct]sv$/i.test(path)) return readTable(text);
-  const isPage = /^\s*</.test(text);
-  const rows = isPage ? rowsOfMarkup(text) : readTable(text);
+  const rows = readTable(text);
   const lines = text.split('\n', 100).filter((line) => line.trim() !== '');
-  const isTabbed =
-    !isPage && lines.length > 1 && lines.every((line) => line.trimStart().includes('\t'));
-  const header = headerOf(rows);
-  const width = header?.cells.length ?? 0;
-  const fitting = rows.filter(({ cells }) => cells.length === width).length;
-  return isTabbed || (width > 1 && fitting > 1) ? rows : null;
+  const isTabbed = lines.length > 1 && lines.every((line) => line.trimStart().includes('\t'));
+  return isTabbed || hasColumns(rows) ? rows : null;
+}
+
+function hasColumns(rows: readonly Row[]): boolean {
+  const width = headerOf(rows)?.cells.length ?? 0;
+  return width > 1 && rows.filter(({ cells }) => cells.length === width).length > 1;
 }
 
 function* ofTable(at: Inside, rows: readonly Row[]): Generator<Submission> {

@@ -104,6 +104,18 @@ describe('a link', () => {
         `--b\r\n\r\nAttached.\r\n--b\r\nContent-Disposition: attachment; filename=a.txt\r\nContent-Transfer-Encoding: base64\r\n\r\n${base64(ADDRESS)}\r\n--b--`,
       ),
       'behind a scanner, wrapped': wrapped(safe(ADDRESS), 72, '\n'),
+      'beside its scanned form': `${ADDRESS}<${safe(ADDRESS)}>`,
+      'behind a scanner, as quoted-printable': wrapped(
+        safe(ADDRESS).replaceAll('=', '=3D'),
+        70,
+        '=\n',
+      ),
+      'behind Google': safe(ADDRESS).replace('url=https%3A%2F%2F', 'q=https://'),
+      'in Slack': `<${ADDRESS}|${ADDRESS}>`,
+      'in BBCode': `[url=${ADDRESS}]${ADDRESS}[/url]`,
+      'in RTF': `{\\rtf1{\\field{\\*\\fldinst{HYPERLINK "${ADDRESS}"}}{\\fldrslt \\cf0 ${ADDRESS}}}}`,
+      'with marks of direction': wrapped(ADDRESS, 50, '\u202C\u2066'),
+      'with encoded breaks': ADDRESS.replace(BODY, wrapped(BODY, 60, '%0D%0A')),
       'behind two scanners': safe(safe(ADDRESS)),
       'behind Proofpoint 2': `https://scan.example/v2/url?u=${ADDRESS.replace(/[^a-z\d./]/gi, hex).replaceAll('/', '_')}&d=Dw`,
       'behind Proofpoint 3': `https://scan.example/v3/__${ADDRESS.replace(/[#%]/g, '*')}__;JSM!!ab$`,
@@ -119,6 +131,80 @@ describe('a link', () => {
     const [cut = ''] = LINK.split('#');
     const text = [cut, LINK, LINK].map((link) => `https://loom.example/${link}`).join('\n');
     expect((await all({ path: 'pasted', text })).map(said)).toEqual([cut, LINK, LINK]);
+  });
+});
+
+describe('a document', () => {
+  const html = ADDRESS.replaceAll('&', '&amp;');
+  const [site = '', anchor = ''] = html.split('#');
+  const run = (text: string) => `<w:r><w:t>${text}</w:t></w:r>`;
+  const mark = (type: string) => `<w:r><w:fldChar w:fldCharType="${type}"/></w:r>`;
+  const field = (shown: string) =>
+    `${mark('begin')}<w:r><w:instrText> HYPERLINK "${site}" \\l "${anchor.slice(0, 50)}</w:instrText></w:r><w:r><w:instrText>${anchor.slice(50)}" </w:instrText></w:r>${mark('separate')}${run(shown)}${mark('end')}`;
+  const hyperlink = (shown: string) =>
+    `<w:hyperlink r:id="r1" w:anchor="${anchor}">${run(shown)}</w:hyperlink>`;
+  const word = (body: string) =>
+    zip({
+      'word/document.xml': body,
+      'word/_rels/document.xml.rels': `<Relationship Id="r1" Target="${site}"/>`,
+    });
+  const inWord = (links: string[]) => word(links.map((link) => `<w:p>${link}</w:p>`).join(''));
+  const inPage = (links: string[]) => `<html><body><p>${links.join('</p><p>')}</p></body></html>`;
+  const inWriter = (links: string[]) =>
+    zip({ 'content.xml': links.map((link) => `<text:p>${link}</text:p>`).join('') });
+  const a = (shown: string) => `<a href="${html}">${shown}</a>`;
+
+  test.each([
+    ['text in a page', inPage, html],
+    ['target and text', inPage, a(html)],
+    ['target, and text beside it', inPage, `${a('my run')} (${html})`],
+    ['two halves', inPage, `<b>${a(html.slice(0, 80))}</b>${a(html.slice(80))}`],
+    ['text in Word', inWord, run(html)],
+    ['a hyperlink of Word', inWord, hyperlink(html)],
+    ['a field of Word', inWord, field(html)],
+    ['a field of Word with other words', inWord, field('my run')],
+    [
+      'a text box of Word',
+      inWord,
+      `<mc:Choice>${run(html)}</mc:Choice><mc:Fallback>${run(html)}</mc:Fallback>`,
+    ],
+    ['a hyperlink of Writer', inWriter, `<text:a xlink:href="${html}">${html}</text:a>`],
+  ])('counts a link that is %s once for each time that it was pasted', async (_, saved, link) => {
+    expect((await all(file('one', saved([link])))).map(said)).toEqual([LINK]);
+    expect((await all(file('two', saved([link, link])))).map(said)).toEqual([LINK, LINK]);
+  });
+
+  test('that leads on to its link, or quotes it, has it once', async () => {
+    const leading = `<html><head><meta content="0; url=${html}"><title>${html}</title></head>${a('here')}`;
+    const quoting = `<p>${a(html)}</p><blockquote>${a(html)}</blockquote>`;
+    expect((await all(file('a', leading), file('b', quoting))).map(said)).toEqual([LINK, LINK]);
+  });
+
+  test('names its students in a table, and loses no link outside it', async () => {
+    const rows = [
+      ['Name', 'Link'],
+      ['Ann', html],
+      ['Bo', html],
+      ['Cy', ''],
+    ];
+    const table = rows
+      .map(
+        (row) =>
+          `<w:tr>${row.map((cell) => `<w:tc><w:p>${run(cell)}</w:p></w:tc>`).join('')}</w:tr>`,
+      )
+      .join('');
+    const late = `<w:p>${run(html)}</w:p>`;
+    expect(await people(file('a.docx', word(`${late}${table}${late}`)))).toEqual([
+      ...[
+        ['Ann', true],
+        ['Bo', true],
+        ['Cy', expect.stringContaining('no link')],
+      ],
+      ...[
+        [undefined, true],
+        [undefined, true],
+      ],
+    ]);
   });
 });
 

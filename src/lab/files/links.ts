@@ -15,9 +15,13 @@ export interface FoundLink {
 
 /** A line's end with the next line's quote marks. A line that begins an address of its own continues nothing. */
 const WRAP = /\n[\s>|]*(?![\s>|]|https?:\/\/)/g;
-const INVISIBLE = /[\u00AD\u200B-\u200F\u2060\uFEFF]/g;
+const INVISIBLE = /[\u00AD\u200B-\u200F\u202A-\u202E\u2060-\u2069\uFEFF]/g;
 const LINK =
   /(?:\?((?:(?!https?:\/\/)[^<>#?\n]){0,2000}))?#([a-z])=(?=\s*\d|\s*$)|\?((?:challenge|scene|rev|by|hints|assignment)=[^\s"<>#?]*)/gi;
+
+/** What stands between a link and its repetition: in mail, Markdown, HTML, Slack, BBCode and RTF. */
+const ECHO =
+  /^(?: {0,2}(?:< ?|\]?\(<? ?|\[ ?|"+>|[|\]])|"[^\n]{0,80}\\fldrslt[^\n]{0,200}?)(?:\S*= )?\S*$/;
 
 export function findLinks(sent: string): FoundLink[] {
   const lines = withoutQuotedPrintable(plainLines(sent)).replace(INVISIBLE, '').split('\n');
@@ -37,7 +41,7 @@ export function findLinks(sent: string): FoundLink[] {
     const body = mark === undefined ? { text: '', end: start } : bodiesAt(text, start);
     const fragment = mark === undefined ? '' : `#${mark.toLowerCase()}=${body.text}`;
     const between = text.slice(end, match.index);
-    const isEcho = links.at(-1)?.fragment === fragment && /^ ?(?:<|\]?\(|\[|"+>)\S*$/.test(between);
+    const isEcho = links.at(-1)?.fragment === fragment && ECHO.test(between);
     links.push({ query: query || alone.replace(/[.,;:!)\]]+$/, ''), fragment, isEcho });
     end = body.end;
   }
@@ -62,14 +66,17 @@ function bodiesAt(text: string, start: number): Span {
   return { text: `${first.text}${mark}${second.text}`, end: second.end };
 }
 
-/** A field of one line turns the breaks of a wrapped link into spaces. Word turns two hyphens into a dash. */
+/** A field of one line turns the breaks of a wrapped link into spaces, which a browser encodes. Word turns two hyphens into a dash. */
 function bodyAt(text: string, start: number): Span {
   const from = (pattern: RegExp) => {
     pattern.lastIndex = start;
     return pattern.exec(text)?.[0] ?? '';
   };
-  const spaced = from(/[\d >]+\.[\w\s>‐‑–—-]+\.(?:[\s>]*[\da-f]){8}/iy);
-  const tight = spaced.replace(/[\s>]/g, '').replace(/[‐‑]/g, '-').replace(/[–—]/g, '--');
+  const spaced = from(/[\d >]+\.[\w\s>%‐‑–—-]+\.(?:(?:[\s>]|%20|%0[AD])*[\da-f]){8}/iy);
+  const tight = unescaped(spaced)
+    .replace(/[\s>]|%20|%0[AD]/gi, '')
+    .replace(/[‐‑]/g, '-')
+    .replace(/[–—]/g, '--');
   const whole = `${tight.slice(0, -8)}${tight.slice(-8).toLowerCase()}`;
   if (spaced !== '' && isWholeBody(whole)) return { text: whole, end: start + spaced.length };
   const rest = from(/[\w-]*(?:\.[\w-]+){0,2}/y);
@@ -79,7 +86,7 @@ function bodyAt(text: string, start: number): Span {
 /** The source of a mail that was pasted without its header. */
 function withoutQuotedPrintable(text: string): string {
   const joined = text.replace(/=\n/g, '');
-  if (!/#[a-z]=3D\d+\./.test(joined)) return text;
+  if (!/#[a-z]=3D\d+\.|[?&]url=3Dhttp/.test(joined)) return text;
   return joined.replace(/=([0-7][\dA-F])/g, (_, hex: string) => charOf(hex));
 }
 
@@ -104,6 +111,8 @@ function unscanned(scanned: string): string {
           .replace(/\*(?=[\dA-F]{2})/g, '%')
           .replaceAll('*', '+')} `,
     );
+  // Google leaves the colon and the slashes as they are.
+  text = text.replace(/(?<=[?&]q=)https?:\/\/[^\s&"<>#]*/g, (address) => ` ${unescaped(address)}`);
   for (let round = 0; round < 3; round++)
     text = text.replace(/https?%(?:25)*3A[^\s&"<>]*/gi, (address) => ` ${unescaped(address)}`);
   // Some programs encode only the `#`.

@@ -19,10 +19,16 @@ const targetOf = (tag: string): string => {
   return double ?? single ?? '';
 };
 
+/** Anchors with nothing but formatting between them. An editor splits a link where its look changes. */
+const ANCHORS =
+  /(<a\s[^<>]*>)((?:[^<]|<(?!\/?a[\s>])|<\/a>(?:<\/?(?:b|i|u|em|strong|span|font|wbr|w:proofErr|w:bookmark\w+)\b[^<>]*>)*\1)*)<\/a>/gi;
+
 /** An anchor counts once: by its target if that is whole, since the text may be shortened, and else by its text. */
 export function textOfMarkup(markup: string): string {
-  const text = markup
-    .replace(/(<a\s[^<>]*>)((?:[^<]|<(?!\/?a[\s>]))*)<\/a>/gi, (_, tag: string, shown: string) =>
+  // A page that leads on to a link has it in its head too.
+  const [, body = ''] = markup.split(/<\/head>/i);
+  const text = (WHOLE.test(body) ? body : markup)
+    .replace(ANCHORS, (_, tag: string, shown: string) =>
       WHOLE.test(targetOf(tag)) || !/[?#]\w+=/.test(shown) ? ` ${targetOf(tag)} ` : shown,
     )
     .replace(TAG, (tag) => {
@@ -34,27 +40,39 @@ export function textOfMarkup(markup: string): string {
 
 const inner = (xml: string): string => decodeHTMLStrict(xml.replace(TAG, '')).trim();
 
-/** The rows of the tables in a web page, or in an OpenDocument spreadsheet. */
+const ROW = /<(tr|w:tr|table:table-row)(?=[\s>])[^]*?(?=<\1[\s>]|<\/\1>|<\/table>|$)/gi;
+
+/** The rows of the tables in a web page or an office document. */
 export const rowsOfMarkup = (markup: string): Row[] =>
-  markup
-    .split(/<(?:tr|table:table-row)(?=[\s>])/i)
-    .slice(1)
+  (markup.match(ROW) ?? [])
     .map((row, i) => ({
       number: i + 1,
       cells: row
-        .split(/(?=<(?:t[dh]|table:table-cell)[\s/>])/i)
+        .split(/(?=<(?:t[dh]|w:tc|table:table-cell)[\s/>])/i)
         .slice(1)
         .map((cell) => textOfMarkup(cell).trim()),
     }))
     .filter(({ cells }) => cells.some((cell) => cell !== ''));
+
+export const textBesideRows = (markup: string): string => textOfMarkup(markup.replace(ROW, '\n'));
 
 const partOf = (files: readonly Packed[], name: string): string | null => {
   const bytes = files.find(({ path }) => path === name)?.bytes ?? null;
   return bytes === null ? null : decodeText(bytes).text;
 };
 
-/** The text of a Word or OpenDocument file, which is a zip of XML. Null for any other archive. */
-export function documentText(files: readonly Packed[]): string | null {
+/** A link as Word's older kind of field: its code with the target, and then what it shows. */
+const FIELD =
+  /<w:fldChar\s[^<>]*"begin"[^<>]*>((?:[^<]|<(?!w:fldChar))*)<w:fldChar\s[^<>]*"separate"[^<>]*>((?:[^<]|<(?!w:fldChar))*)/g;
+
+function anchorOfField(field: string, code: string, shown: string): string {
+  const [, target, anchor] = /HYPERLINK "([^"]*)"(?: +\\l "([^"]*)")?/.exec(inner(code)) ?? [];
+  if (target === undefined) return field;
+  return `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">${shown}</a>`;
+}
+
+/** The markup of a Word or OpenDocument file, which is a zip of XML, with its links as in HTML. Null for any other archive. */
+export function documentMarkup(files: readonly Packed[]): string | null {
   const body = partOf(files, 'word/document.xml') ?? partOf(files, 'content.xml');
   if (body === null) return null;
   // Word keeps the target of a link apart, and cuts it at the `#`.
@@ -69,7 +87,12 @@ export function documentText(files: readonly Packed[]): string | null {
     const target = targets.get(/r:id="([^"]*)"/.exec(tag)?.[1]) ?? '';
     return `<a href="${target}${anchor === undefined ? '' : `#${anchor}`}">`;
   });
-  return textOfMarkup(anchored.replaceAll('</w:hyperlink>', '</a>'));
+  // Word stores a text box twice, the second time for older programs.
+  return anchored
+    .replace(/<mc:Fallback[\s>][^]*?(?:<\/mc:Fallback>|$)/g, '')
+    .replace(FIELD, anchorOfField)
+    .replaceAll('<text:a ', '<a ')
+    .replace(/<\/(?:w:hyperlink|text:a)>/g, '</a>');
 }
 
 /** The rows of each sheet of a workbook. Empty for any other archive. */

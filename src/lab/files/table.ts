@@ -13,7 +13,7 @@ const SEPARATORS = ['\t', ';', ',', '|'];
 /** Rows that decide which separator a table has. */
 const SAMPLE = 50;
 
-/** All rows that are not empty, titles and header among them. Cells are trimmed. */
+/** All rows that are neither empty nor the line under a Markdown header, titles and header among them. Cells are trimmed. */
 export function readTable(saved: string): Row[] {
   const [declaration = '', declared] = /^"?sep=(.)"?\n/i.exec(plainLines(saved)) ?? [];
   const text = plainLines(saved).slice(declaration.length);
@@ -25,7 +25,7 @@ export function readTable(saved: string): Row[] {
     : data;
   return rows
     .map((cells, i) => ({ number: i + 1, cells: cells.map((cell) => cell.trim()) }))
-    .filter(({ cells }) => cells.some((cell) => cell !== ''));
+    .filter(({ cells }) => cells.some((cell) => !/^(?::?-{3,}:?)?$/.test(cell)));
 }
 
 /** The one that splits the most rows into the same number of cells. */
