@@ -10,6 +10,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { Button } from '../kit/button.tsx';
 import { CloseButton } from '../kit/close-button.tsx';
 import { useAllLines, useLive, useLiveModel, useLooking } from '../session/live.ts';
+import { useInSceneVoice } from '../session/scene-voice.ts';
 import { setViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { LogFilters } from './log-filters.tsx';
@@ -30,7 +31,7 @@ export function EventLog({ phone = false }: { phone?: boolean }) {
   const [filter, setFilter] = useState<LogFilter>(EVERYTHING);
   const columns = useLiveModel(nodesOf);
   const regions = useLiveModel(regionsOf);
-  const lines = useAllLines();
+  const lines = useInSceneVoice(useAllLines());
   const shown = useMemo(() => filtered(lines, filter), [lines, filter]);
   const names = columns.map((node) => (
     <button

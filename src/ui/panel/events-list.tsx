@@ -9,6 +9,7 @@ import { useRowWindow } from '../kit/row-window.ts';
 import { useScreenKind } from '../kit/use-size.ts';
 import { useManyRegions } from '../session/use-view.ts';
 import { useLines, useSessionState } from '../session/live.ts';
+import { useInSceneVoice } from '../session/scene-voice.ts';
 import { select, setViewer, useViewer } from '../session/viewer-store.ts';
 import { GlyphMark } from './glyph.tsx';
 import { regionBefore } from '../kit/log-rows.ts';
@@ -29,7 +30,7 @@ interface EventsListProps {
 
 export function EventsList({ title, first = null }: EventsListProps) {
   const [families, setFamilies] = useState<readonly Family[] | null>(first);
-  const lines = useLines();
+  const lines = useInSceneVoice(useLines());
   const shown = families === null ? lines : lines.filter((line) => families.includes(line.family));
   return (
     <section className="events" aria-label="Events">

@@ -7,13 +7,16 @@ import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu } from '../../kit/menu.tsx';
 import { useModel, useSession } from '../../session/live.ts';
+import { isCaseOpen, useScene } from '../../session/scene-store.ts';
 import { act } from '../../session/tools.ts';
 
 const brokenOf = (world: World): readonly string[] => world.broken;
 
 export function BreakMenu() {
   const session = useSession();
-  const broken = useModel(brokenOf);
+  const off = useModel(brokenOf);
+  // A check mark would name the guard of a true story.
+  const broken = useScene(isCaseOpen) ? [] : off;
   const opener = (
     <Button look="small">
       Break a rule

@@ -10,6 +10,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { Patterns } from '../../kit/patterns.tsx';
 import { textWidth } from '../../kit/text-width.ts';
 import { useScreenKind, useSize } from '../../kit/use-size.ts';
+import { useScene } from '../../session/scene-store.ts';
 import { layoutTimeline, type TimelineLayout } from '../timeline/timeline-layout.ts';
 import { nameOf, operationWords, SIDES, stretchesOf, type Stretch } from './what-if-model.ts';
 
@@ -31,6 +32,7 @@ const PHONE_HEIGHT = 196;
 const OPERATIONS_MAX = 60;
 
 export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props) {
+  const scene = useScene();
   const [ref, size] = useSize<HTMLDivElement>();
   const { phone } = useScreenKind();
   const width = size?.width ?? 0;
@@ -91,7 +93,7 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
             aria-pressed={shown === side}
             onClick={() => onShow(side)}
           >
-            {nameOf(result, side)}
+            {nameOf(scene, result, side)}
             <small aria-hidden="true">
               {shown === side || shown === 'both'
                 ? 'shown above'

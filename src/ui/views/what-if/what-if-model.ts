@@ -2,6 +2,7 @@
 
 import { countWhile } from '../../../base/sorted.ts';
 import { must } from '../../../base/assert.ts';
+import { changedCommand } from '../../../lab/what-if/change.ts';
 import type { Filmed, Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf, seconds } from '../../../lab/what-if/verdict.ts';
@@ -11,15 +12,30 @@ import { hasManyRegions, leaderOf, storesOf } from '../../../projections/facts/q
 import { duration, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
+import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { regionShown } from '../../session/readings.ts';
+import type { SceneState } from '../../session/scene-store.ts';
+import { changeInSceneVoice, runInSceneVoice } from '../../session/scene-voice.ts';
 
 export const SIDES: readonly Side[] = ['yours', 'other'];
 
 export const opposite = (side: Side): Side => (side === 'yours' ? 'other' : 'yours');
 
-export const nameOf = ({ name }: Playable, side: Side): string =>
-  side === 'yours' ? 'Your run' : name;
+export const nameOf = (scene: SceneState, { name }: Playable, side: Side): string =>
+  side === 'yours' ? runInSceneVoice(scene, 'Your run') : name;
+
+/** The comparison as it reads in the lesson that is open. */
+export const inVoiceOf = (scene: SceneState, recording: Recording, result: Playable): Playable => ({
+  ...result,
+  firstDifference: changeInSceneVoice(
+    scene,
+    changedCommand(recording, result.change).at,
+    result.firstDifference,
+  ),
+  sentence: runInSceneVoice(scene, result.sentence),
+  more: result.more.map((line) => runInSceneVoice(scene, line)),
+});
 
 export const worldAt = ({ frames }: Filmed, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;

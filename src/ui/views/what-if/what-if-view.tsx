@@ -1,9 +1,9 @@
 // What if: words on the left, the picture on the right, and both histories below. It covers the page, whose time waits.
 
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Change } from '../../../lab/verbs/verb.ts';
-import { changeWords, forkOf } from '../../../lab/what-if/change.ts';
+import { changedCommand, changeWords, forkOf } from '../../../lab/what-if/change.ts';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
@@ -16,6 +16,8 @@ import { Icon } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { noteDone, showHistoryNote } from '../../session/history-note.ts';
 import { useSession } from '../../session/live.ts';
+import { useScene } from '../../session/scene-store.ts';
+import { changeInSceneVoice, runInSceneVoice } from '../../session/scene-voice.ts';
 import { setViewer, type WhatIfSubject } from '../../session/viewer-store.ts';
 import { BoardPicture } from './board-picture.tsx';
 import { CardPicture } from './card-picture.tsx';
@@ -24,7 +26,7 @@ import { indexOf } from './choose-change.ts';
 import { HistoryBands } from './history-bands.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
-import { fitsCards, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
+import { fitsCards, inVoiceOf, nameOf, opposite, SIDES, worldAt } from './what-if-model.ts';
 
 const close = (): void => setViewer({ whatIf: null });
 
@@ -68,12 +70,18 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
   const [shown, setShown] = useState<Side | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
-  const { result, progress, failure } = useComparison(recording, change);
+  const { result: compared, progress, failure } = useComparison(recording, change);
+  const scene = useScene();
+  const result = useMemo(
+    () => compared && inVoiceOf(scene, recording, compared),
+    [scene, recording, compared],
+  );
   const { fork, end } = result ?? { fork: forkOf(recording, change), end: recording.end?.at ?? 0 };
   const zoomedEnd = Math.max(fork, result?.change.type === 'move' ? result.change.at : 0) + ZOOMED;
   const until = isZoomed ? Math.min(end, zoomedEnd) : end;
   const { at, playing, go } = usePlayhead(fork, until);
-  const { question, noun } = changeWords(recording, change);
+  const { question: asked, noun } = changeWords(recording, change);
+  const question = changeInSceneVoice(scene, changedCommand(recording, change).at, asked);
   const isAsOpened = change.type === 'remove' && change.index === pointed;
   const title = isAsOpened ? (subject.question ?? question) : question;
   useEffect(() => {
@@ -108,7 +116,11 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
           <strong>{playing ? 'Pause' : `Play both from ${noun}`}</strong>
         </button>
         <button type="button" className="big-button" onClick={close}>
-          <strong>{result === null && failure === null ? 'Cancel' : 'Back to your run'}</strong>
+          <strong>
+            {result === null && failure === null
+              ? 'Cancel'
+              : runInSceneVoice(scene, 'Back to your run')}
+          </strong>
         </button>
         {result !== null && <Details result={result} />}
       </div>
@@ -232,6 +244,7 @@ interface PicturesProps extends Omit<KeepProps, 'isStale'> {
 }
 
 function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
+  const scene = useScene();
   const isCards = fitsCards(result);
   return (
     <div className="what-if-pictures" data-shown={shown} data-cards={isCards || undefined}>
@@ -239,14 +252,19 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
         const props = {
           world: worldAt(result[side], at),
           beside: worldAt(result[opposite(side)], at),
-          besideName: shown === 'both' ? null : side === 'other' ? 'your run' : 'what if',
+          besideName:
+            shown === 'both'
+              ? null
+              : side === 'other'
+                ? runInSceneVoice(scene, 'your run')
+                : 'what if',
           chosen: side === 'other' ? chosen : null,
           onChoose,
         };
         return (
-          <section key={side} aria-label={nameOf(result, side)}>
+          <section key={side} aria-label={nameOf(scene, result, side)}>
             <h3>
-              {nameOf(result, side)} <span>{clock(at)} s</span>
+              {nameOf(scene, result, side)} <span>{clock(at)} s</span>
             </h3>
             {isCards ? <CardPicture {...props} at={at} /> : <BoardPicture {...props} />}
           </section>
