@@ -62,7 +62,7 @@ export function layoutInspector(): () => Fault[] {
     }
     const known = clips.get(element);
     if (known !== undefined) return known;
-    const { overflowX: x, overflowY: y, position, textOverflow } = styleOf(element);
+    const { overflowX: x, overflowY: y, position, textOverflow, display } = styleOf(element);
     const outer = clipsOf(position === 'fixed' ? null : element.parentElement);
     // An ellipsis says that there is more, as a scrollbar does.
     const own = {
@@ -71,7 +71,8 @@ export function layoutInspector(): () => Fault[] {
       x: textOverflow === 'ellipsis' ? 'auto' : x,
       y,
     };
-    const found = x === 'visible' && y === 'visible' ? outer : [own, ...outer];
+    const found =
+      (x === 'visible' && y === 'visible') || display === 'contents' ? outer : [own, ...outer];
     clips.set(element, found);
     return found;
   }

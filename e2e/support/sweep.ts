@@ -1,7 +1,9 @@
 // The layout sweep: opens a lesson or a challenge with time stopped, and looks for faults at every size with every panel.
 
 import type { JSHandle, Page } from 'playwright/test';
+import type { Exercise } from '../../src/exercises/exercise.ts';
 import { CHALLENGES, SCENES } from '../../src/lessons/catalogue.ts';
+import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
 import { layoutInspector, type Fault } from './layout-faults.ts';
 
 export const SIZES = [
@@ -122,5 +124,33 @@ export async function sweep(
       await onLayout?.(where, faults);
     }
   }
+  return found;
+}
+
+/** The same for an exercise: its editor with the right rule, and the story of an unsafe one. Neither shows a cluster. */
+export async function sweepRule(page: Page, { name, answer }: Exercise): Promise<string[]> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`/?host=one&storage=memory&${new URLSearchParams({ rule: name, answer })}`);
+  await page.addStyleTag({ content: 'html { opacity: 0 }' });
+  const inspector = await page.evaluateHandle(layoutInspector);
+  const found: string[] = [];
+  const look = async (screen: string): Promise<void> => {
+    const shows = `.rules[data-screen=${screen}]`;
+    await page.locator(shows).waitFor();
+    for (const size of SIZES) {
+      await page.setViewportSize(size);
+      const faults = await faultsWith(inspector, { name: screen, press: [], shows });
+      for (const { kind, what } of faults.filter(({ kind }) => kind !== 'missing cluster'))
+        found.push(`${size.width}×${size.height} on the screen “${screen}”: ${kind}: ${what}`);
+    }
+  };
+  await look('write');
+  const unsafe = RULE_ANSWERS.find(({ exercise, kind }) => exercise === name && kind === 'unsafe');
+  await page
+    .locator('.rule-editor')
+    .getByRole('textbox')
+    .fill(unsafe?.text ?? '');
+  await page.getByRole('button', { name: 'Test my rule' }).click();
+  await look('refuted');
   return found;
 }
