@@ -5,12 +5,16 @@ import { readFileText } from '../lab/files/decode.ts';
 import { FILE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 
+/** A file is read several times to find out its kind. */
+const noted = new Set<string>();
+
 /** `-` is standard input. Throws if the file cannot be opened. A guess at the encoding is noted on standard error. */
 export function readLimited(file: string, max = FILE_BYTES_MAX): Read<{ readonly text: string }> {
   const bytes = readBytes(file, max);
   const read = bytes.ok ? readFileText(bytes.bytes) : bytes;
   if (!read.ok) return read;
-  if (read.note !== null) process.stderr.write(`${file}: ${read.note}\n`);
+  if (read.note !== null && !noted.has(file)) process.stderr.write(`${file}: ${read.note}\n`);
+  noted.add(file);
   return { ok: true, text: read.text };
 }
 

@@ -9,16 +9,34 @@ import { nameKey, Names } from './names.ts';
 /** Canvas puts these rows into the table of a class. */
 const NOBODY = /^(?:points possible|student, test|test student)$/i;
 
-/** One name on each line, or a table with a header or with mail addresses. */
-export function readRoster(text: string): Person[] {
+/** One name on each line, the recipients of a mail, or a table with a header, with numbers or with mail addresses. */
+export function readRoster(saved: string): Person[] {
+  const text = plainLines(saved).replaceAll(
+    /[\u00AD\u200B\u200E\u200F\u202A-\u202E\u2060\uFEFF]/g,
+    '',
+  );
   const rows = readTable(text);
-  const isTable = headerOf(rows) !== null || /\S[\t;,] *\S+@|\S\t\S/.test(text);
-  const people = isTable
-    ? peopleOf(rows).map(({ person }) => ({ ...person, name: person.name || person.email }))
-    : plainLines(text)
-        .split('\n')
-        .map((line) => ({ name: unquoted(line.trim()), email: '', id: '' }));
-  return people.filter(({ name }) => name !== '' && !NOBODY.test(name));
+  const isTable =
+    headerOf(rows) !== null ||
+    (!/<\S+@\S+>/.test(text) && /\S[\t;,] *\S+@|\S\t\S|^\d+[;,] *\S|[;,] *\d+$/m.test(text));
+  const people = isTable ? peopleOf(rows).map(({ person }) => person) : listed(text);
+  return people
+    .map((person) => ({ ...person, name: person.name || person.email }))
+    .filter(({ name }) => name !== '' && !NOBODY.test(name));
+}
+
+/** A comma may be part of a name, so it parts two people only after an address. */
+function listed(text: string): Person[] {
+  const isOneLine = !text.trim().includes('\n');
+  return text.split(isOneLine ? /;|(?<=@\S{1,200}>),/ : /\n|(?<=@\S{1,200}>)[;,]/).map((item) => {
+    const email = /<(\S+@\S+)>/.exec(item)?.[1] ?? '';
+    const name = item
+      .replace(`<${email}>`, '')
+      .replaceAll(/\s+/g, ' ')
+      .replace(/^ ?(?:\d+[.)]|[-–•*]) /, '')
+      .replace(/[;, ]+$/, '');
+    return { name: unquoted(name.trim()), email, id: '' };
+  });
 }
 
 const unquoted = (line: string): string =>
