@@ -134,6 +134,68 @@ test('a teacher picks tasks, a student does them, and the link that comes back o
   await expect(page.getByRole('rowheader', { name: 'O\'Brien, "Bo"' })).toBeVisible();
 });
 
+const OWN_RULE = `format: loom-rule/1
+name: follow
+title: Whom do I follow?
+rule: accept
+answer: myTerm <= senderTerm
+mistakes:
+  - { when: senderTerm < myTerm, cost: An old leader still writes., think: Who is newer?, unsafe: true }
+`;
+
+test('a teacher’s own rule exercise is assigned without its answer, solved and graded', async ({
+  page,
+}) => {
+  test.slow();
+  const LONG = { timeout: 150_000 };
+  await page.goto(fast);
+  await button(page, 'Lessons').click();
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, 'Open a rule exercise').click();
+  await (await chooser).setFiles(fileOf('follow.yaml', OWN_RULE));
+  await expect(button(page, 'Test my rule')).toBeVisible();
+  await button(page, 'Lessons').click();
+  await button(page, /^Assignments/).click();
+  await page.getByRole('checkbox', { name: 'Whom do I follow?' }).check();
+  await expect(page.getByText('Your answer passes the referee.')).toBeVisible(LONG);
+  await look(page, 'own-rule');
+  const link = await page.getByLabel('The link, without solutions').inputValue();
+  const kept = await download(page, 'Save your file');
+  const packed = unzipSync(await download(page, 'Save a SCORM package'));
+  expect(strFromU8(packed['index.html'] ?? new Uint8Array())).toContain(link.split('#a=')[1]);
+
+  // Teachers try their link in their own browser, which must not cost them the answer.
+  await page.goto('about:blank');
+  await page.goto(link);
+  await page.getByLabel('Your name').fill('Zoë');
+  await button(page, /^Start$/).click();
+  await button(page, /^Whom do I follow/).click();
+  await page.getByRole('textbox').first().fill('true');
+  await button(page, 'Test my rule').click();
+  await expect(page.getByText('An old leader still writes.')).toBeVisible(LONG);
+  await page.reload();
+  await button(page, /^Whom do I follow.*Not solved yet$/).click();
+  await page.getByRole('textbox').first().fill('senderTerm + 1 > myTerm');
+  await button(page, 'Test my rule').click();
+  await button(page, 'All tasks').click(LONG);
+  await expect(button(page, /^Whom do I follow.*Solved$/)).toBeVisible();
+  const work = await download(page, 'Save a file to hand in');
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain('answer: myTerm <=');
+
+  await button(page, 'All lessons').click();
+  await button(page, /^Gradebook/).click();
+  await page.locator('main input[type=file]').setInputFiles(fileOf('zoe.json', work));
+  await expect(button(page, /2 tries$/)).toBeVisible(LONG);
+
+  const folder = mkdtempSync(join(tmpdir(), 'loom-homework-'));
+  const files = [join(folder, 'week.yaml'), join(folder, 'zoe.json')];
+  for (const [i, file] of files.entries()) writeFileSync(file, i === 0 ? kept : work);
+  const loom = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts'];
+  const table = execFileSync(process.execPath, [...loom, 'grade', ...files], { stdio: 'pipe' });
+  rmSync(folder, { recursive: true });
+  expect(table.toString()).toMatch(/^Zoë,Solved,.*follow/m);
+});
+
 test.describe('with a touch screen', () => {
   test.use({ hasTouch: true });
 

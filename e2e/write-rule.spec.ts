@@ -3,6 +3,7 @@
 import { EXERCISES } from '../src/exercises/catalog.ts';
 import { openStopped, reload } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { shootThemes } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 const CHEAP = '?seed=7&host=one&storage=memory';
@@ -126,6 +127,18 @@ possible: entryTerm <= term
 answer: entryTerm == term
 `;
 
+test('a teacher’s exercise opens from a path on the server @slow', async ({ page }) => {
+  const body = Buffer.from(`\uFEFF${OWN_EXERCISE.replaceAll('\n', '\r\n')}`, 'utf16le');
+  await page.route('**/exercises/mine.yaml', (route) => route.fulfill({ body }));
+  await openStopped(page, `${CHEAP}&rule=exercises/missing.yaml`);
+  await expect(page.getByText('There is no exercise at /exercises/missing.yaml')).toBeVisible();
+  await openStopped(page, `${CHEAP}&rule=exercises/mine.yaml&answer=true`);
+  await expect(headline(page)).toContainText('Which entries may a leader count?');
+  await expect(editor(page)).toHaveText('true');
+  await reload(page);
+  await expect(headline(page)).toContainText('Which entries may a leader count?');
+});
+
 test('a teacher’s exercise opens from a file, and its link works in another browser @slow', async ({
   page,
 }) => {
@@ -194,6 +207,13 @@ test('a true story offers why and what if, and ends with its guard and report @s
   await expect(button(page, 'What if')).toBeInViewport({ ratio: 1 });
   await button(page, 'What happened').click();
   await expect(page.locator('.story')).toContainText('One rule is switched off.');
+  await button(page, 'What if').click();
+  await expect(page.getByRole('dialog', { name: /^What if the lesson had not / })).toContainText(
+    'First difference: the lesson ',
+  );
+  await expect(page.getByRole('dialog')).not.toContainText(/your run/i);
+  await shootThemes(page, 'story-what-if');
+  await button(page, 'Back to the lesson’s run').click();
   await button(page, 'S3 voted too early').click();
   await expect(page.locator('.lesson-head')).toHaveText('Right. S3 forgot its promise.');
   await page.locator('.scene-next', { hasText: 'Next' }).click();
@@ -205,4 +225,14 @@ test('a true story offers why and what if, and ends with its guard and report @s
   await button(page, 'See the same run with the guard').click();
   await expect(page.getByRole('dialog')).toContainText('would have held');
   await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
+});
+
+test('the event log does not name the guard of an open true story @slow', async ({ page }) => {
+  await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
+  await button(page, 'All tools').click();
+  await page.keyboard.press('l');
+  const log = page.getByRole('region', { name: 'Event log' });
+  await log.getByRole('searchbox').fill('rule');
+  await expect(log).toContainText('One rule is switched off.');
+  await expect(page.locator('body')).not.toContainText(/vote right after|vote-after-start/);
 });

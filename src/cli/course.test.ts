@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
-import { judgesOf } from '../exercises/judges.ts';
+import { checkTask, judgesOf } from '../exercises/judges.ts';
 import { collect } from '../lab/files/collect.ts';
 import { readTable } from '../lab/files/table.ts';
 import { readBody } from '../lab/recording/link-body.ts';
@@ -14,6 +14,7 @@ import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
 import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { revisionOf } from '../scenes/challenge-revision.ts';
+import { attemptWith } from '../scenes/check-scene.ts';
 import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
 import {
@@ -22,7 +23,6 @@ import {
   type Assignment,
   type ChallengeTask,
 } from '../scenes/course/assignment.ts';
-import { checkTask } from '../scenes/course/check-assignment.ts';
 import { entryOf } from '../scenes/course/entry.ts';
 import { gradebookOf, type Marked } from '../scenes/course/gradebook.ts';
 import { Marker, questionsOf, type Judges } from '../scenes/course/marks.ts';
@@ -42,7 +42,7 @@ import {
   misjudged,
   type Student,
 } from '../testing/fixtures/class.ts';
-import { gradeAnything, gradeClass } from './course.ts';
+import { checkAny, gradeAnything, gradeClass } from './course.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-course-'));
 const saved = (name: string, content: string | Uint8Array): string => {
@@ -135,7 +135,12 @@ test('the teacher’s file reads back whole, and a mistake in it is named with i
   );
   expect(reasonOf('title: A\ntask: []')).toMatch(/^Line 4, .*Did you mean tasks\?/);
   expect(reasonOf('title: Week 1: votes')).toMatch(/^Line 3, .*must be in quotes/);
-  expect(reasonOf('title: Week #1')).toMatch(/# starts a comment/);
+  expect(reasonOf('title: Week #1\ntasks: [{ rule: 1 }]')).toMatch(/`#` starts a comment/);
+  expect(reasonOf('title:\u00A0“Week 1: votes”\ntasks:\n\u00A0 - rule: 1\u200B')).toBe('');
+  expect(reasonOf('title: A\ntasks: [{ challenge: read-old, seed: Fixed }]')).toBe('');
+  expect(reasonOf('title: A\ntasks:\n  – rule: 1\n  – rule: 2\n    seed: x')).toMatch(
+    /^Line 5, .*hyphen/,
+  );
   expect(reasonOf('title: A\ntasks: [{ rule: 1 }, { rule: 1 }]')).toMatch(/twice/);
   expect(reasonOf('title: A\ntasks: [{ lesson: elect, seed: fixed }]')).toMatch(/Remove `seed`/);
 });
@@ -146,6 +151,28 @@ test('a seed follows from the name, however it is spelled, and never changes', (
   expect(seedOf("Zoe O'Brien")).toBe(seedOf('O’Brien, Zoë'));
   expect(new Set(['李明', '王芳', 'कमल', 'कमला', '!', '?'].map(seedOf)).size).toBe(6);
   expect(seedOf('Ann Lee')).toBe(882_078_777);
+});
+
+test('a challenge that is won before the solution’s last line counts as solved', async () => {
+  const { scene } = challengeOf(week);
+  const lines = [
+    ...(scene.challenge?.solution[0] ?? []),
+    'wait 5s',
+    'wait until {false} within 1s',
+  ];
+  expect(await attemptWith(scene, lines)).toMatchObject({ solved: true });
+});
+
+test('a built-in challenge that fails with some seeds needs a fixed one, whatever the sample says', async () => {
+  const unlucky = { 'lose-a-write': 'student 5', 'read-old': 'student 3' };
+  expect(LIBRARY.needFixedSeed).toEqual(Object.keys(unlucky));
+  for (const [challenge, name] of Object.entries(unlucky)) {
+    const task = challengeOf(assignmentWith([{ challenge }]));
+    const says = async (...roster: string[]) =>
+      (await checkTask({ id: 'w1' }, task, roster))[0]?.says;
+    expect(await says(name)).toContain(`with the seed of ${name} its solution fails`);
+    expect(await says()).toContain('with some seeds its solution fails');
+  }
 });
 
 test('a challenge whose solution depends on the seed is told to fix it', async () => {
@@ -297,9 +324,9 @@ test('files are named after the title', () => {
 
 test('equal rules are judged once, and answers are counted for each question', async () => {
   const mixed = assignmentWith([{ rule: 1 }, { lesson: 'case-lost-write' }]);
-  const rule = vi.fn<Judges['rule']>(async (id, text) =>
+  const rule = vi.fn<Judges['rule']>(async (task, text) =>
     text.includes('myindex')
-      ? judgesOf('').rule(id, text)
+      ? judgesOf('').rule(task, text)
       : { isRight: false, words: 'unsafe', note: '' },
   );
   const linkWith = (by: string, text: string, who: string | null) =>
@@ -366,4 +393,25 @@ test('a SCORM package lists its files, keeps a title as text, and has no solutio
   const body = /content="(.*?)"/.exec(textOf('index.html'))?.[1] ?? '';
   expect(readAssignmentBody(body, LIBRARY)).toMatchObject({ assignment: { title } });
   expect(JSON.stringify(readBody(body, ''))).not.toContain('"solution"');
+});
+
+test('`check` notes a guessed encoding once', async () => {
+  const noted = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  const text = 'format: loom-assignment/1\nid: a\ntitle: Läden\ntasks: [{ rule: 1 }]';
+  await checkAny([saved('old.yaml', Buffer.from(text, 'latin1'))]);
+  expect(noted.mock.calls).toEqual([[expect.stringContaining('Windows-1252')]]);
+});
+
+test.each([
+  '1. Ann Lee\n2) Li, Bo',
+  '• Ann Le\u00ADe\u200B\n- Li,\u00A0Bo',
+  'Ann Lee <ann@example.org>; "Li, Bo" <bo@example.org>',
+  'Ann Lee <ann@example.org>, "Li, Bo" <bo@example.org>,\n',
+  'Ann Lee; Li, Bo',
+  'Ann Lee;;\nLi, Bo;;',
+  '101;Ann Lee\n102;Li, Bo',
+  '| Name |\n| --- |\n| Ann Lee |\n| Li, Bo |',
+])('the roster %j has two students', (text) => {
+  expect(readRoster(text).map(({ name }) => name)).toEqual(['Ann Lee', 'Li, Bo']);
 });

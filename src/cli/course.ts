@@ -3,7 +3,7 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { judgesOf } from '../exercises/judges.ts';
+import { checkTask, judgesOf } from '../exercises/judges.ts';
 import { collect } from '../lab/files/collect.ts';
 import type { Person } from '../lab/files/people.ts';
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
@@ -19,14 +19,12 @@ import {
   STUDENTS_COPY,
   type Assignment,
 } from '../scenes/course/assignment.ts';
-import { checkTask } from '../scenes/course/check-assignment.ts';
 import { entryOf } from '../scenes/course/entry.ts';
 import { gradebookOf, type Gradebook, type Marked } from '../scenes/course/gradebook.ts';
 import { Marker } from '../scenes/course/marks.ts';
 import { readRoster } from '../scenes/course/roster.ts';
 import { scormPackage } from '../scenes/course/scorm.ts';
 import { gradebookCsv, resultsCsv, summaryLines } from '../scenes/course/tables.ts';
-import { readSceneText } from '../scenes/scene-text.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
 import { gradeFolder } from './grade.ts';
 import { say } from './program.ts';
@@ -58,7 +56,7 @@ function isAssignment(name: string): boolean {
 function assignmentIn(file: string): Assignment {
   const read = readAssignmentText(textOf(file, SCENE_BYTES_MAX), LIBRARY, (name) => {
     const path = resolve(dirname(file), name);
-    return existsSync(path) ? readSceneText(textOf(path, SCENE_BYTES_MAX)) : null;
+    return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
   });
   if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
   if (isStudentsCopy(read.assignment)) throw new ExitError(2, `${file}: ${STUDENTS_COPY}`);

@@ -5,13 +5,15 @@ import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { EXERCISES, findExercise } from '../exercises/catalog.ts';
-import { isExerciseText, readExerciseText, type ExerciseFile } from '../exercises/exercise-text.ts';
+import type { ExerciseFile } from '../exercises/exercise-file.ts';
+import { isExerciseText, readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
 import type { Outcome, RefereeProgress, RuleVerdict } from '../exercises/verdict.ts';
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
+import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
@@ -54,14 +56,16 @@ function textOf(file: string): string | null {
   }
 }
 
-function exerciseIn(file: string, text: string): ExerciseFile {
+type CutFile = ExerciseFile & { readonly cuts?: readonly Mistake[] };
+
+function exerciseIn(file: string, text: string): CutFile {
   const read = readExerciseText(text);
   if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
   return read;
 }
 
 /** The exercise in this file, or null if the file does not claim to hold one. */
-export function exerciseFile(file: string): ExerciseFile | null {
+export function exerciseFile(file: string): CutFile | null {
   const text = textOf(file);
   return text !== null && isExerciseText(text) ? exerciseIn(file, text) : null;
 }

@@ -13,7 +13,8 @@ import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
 import { problemWords, readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
-import { readSceneText, type Mistake } from '../scenes/scene-text.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
+import type { Mistake } from '../scenes/yaml-text.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { OperationLog } from './operations.ts';
 import { say } from './program.ts';
@@ -67,13 +68,15 @@ async function checksOf(name: string): Promise<readonly Check[]> {
   const file = exerciseFile(name);
   if (file !== null) {
     say(`${file.exercise.title} (${file.exercise.name})`);
-    return checkExercise(file);
+    return [...lostIn(file.cuts), ...(await checkExercise(file))];
   }
-  const { scene, cuts = [] } = readNamed(name);
+  const { scene, cuts } = readNamed(name);
   say(`${scene.title} (${scene.id})`);
-  const lost = cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
-  return [...lost, ...(await checkScene(scene))];
+  return [...lostIn(cuts), ...(await checkScene(scene))];
 }
+
+const lostIn = (cuts: readonly Mistake[] = []): Check[] =>
+  cuts.map(({ line, message }) => ({ ok: false, says: `line ${line}: ${message}` }));
 
 const ids = (): string => BUILT_IN.map(({ id }) => id).join(', ');
 

@@ -3,6 +3,7 @@
 import type { Expression } from '../base/expression.ts';
 import { filledIn, ruleSays, type Facts, type FlatRule } from '../base/flat-rule.ts';
 import { checkAnswer, type Exercise, type Fact, type Mistake } from './exercise.ts';
+import { everyCase, mistakeIn, placeOf } from './outcomes.ts';
 import type { WrongCase } from './verdict.ts';
 
 /** One of the exercise's own expressions, which were checked when it was read. */
@@ -12,16 +13,26 @@ export function ownRule(exercise: Exercise, text: string): FlatRule {
   return compiled.rule;
 }
 
+/** The right answer to any facts. The students' copy knows it only for the small cases, and gives null for the others. */
+export function rightAnswers(exercise: Exercise): (facts: Facts) => boolean | null {
+  const { outcomes } = exercise;
+  if (outcomes === undefined) {
+    const right = ownRule(exercise, exercise.answer);
+    return (facts) => ruleSays(right, facts);
+  }
+  return (facts) => {
+    const outcome = outcomes.answers[placeOf(exercise.facts, facts) ?? -1] ?? '-';
+    return outcome === '-' ? null : outcome === 'y';
+  };
+}
+
 /** Whether a cluster can ever ask the rule about these facts. */
 export const canOccur = (exercise: Exercise, facts: Facts): boolean =>
   ruleSays(ownRule(exercise, exercise.possible), facts);
 
 function combinations(exercise: Exercise, facts: readonly Fact[]): Facts[] {
   const possible = ownRule(exercise, exercise.possible);
-  let cases: Facts[] = [{}];
-  for (const { name, values } of facts)
-    cases = cases.flatMap((known) => values.map((value) => ({ ...known, [name]: value })));
-  return cases.filter((each) => ruleSays(possible, each));
+  return everyCase(facts).filter((each) => ruleSays(possible, each));
 }
 
 interface Sorted {
@@ -116,6 +127,23 @@ function casesAtThresholds(exercise: Exercise, rule: FlatRule): Facts[] {
   });
 }
 
+/** Large enough to show a factor or a share that fits only small numbers, as in `term * 100 + index` or `copies / voters > 0.55`. */
+const FAR_VALUES = [1, 2, 5, 6, 9, 11, 999];
+
+const far = new WeakMap<Exercise, readonly Facts[]>();
+
+/** Only the teacher knows which values the facts of an own exercise can have. */
+function farCases(exercise: Exercise): readonly Facts[] {
+  if (exercise.number === null) return [];
+  const widened = exercise.facts.map((fact) => {
+    const others = fact.values.filter((value) => typeof value !== 'number');
+    return fact.type.startsWith('number') ? { ...fact, values: [...others, ...FAR_VALUES] } : fact;
+  });
+  const cases = far.get(exercise) ?? combinations(exercise, widened);
+  far.set(exercise, cases);
+  return cases;
+}
+
 export interface Compared {
   readonly total: number;
   readonly differing: number;
@@ -124,11 +152,14 @@ export interface Compared {
 }
 
 export function compareOnCases(exercise: Exercise, rule: FlatRule): Compared {
-  const right = ownRule(exercise, exercise.answer);
-  const differs = (facts: Facts): boolean => ruleSays(rule, facts) !== ruleSays(right, facts);
+  const right = rightAnswers(exercise);
+  const differs = (facts: Facts): boolean => right(facts) === !ruleSays(rule, facts);
   const { all, cells } = sortedCases(exercise);
   const kinds = cells.flat().filter((cases) => cases.length > 0);
-  const facts = all.find(differs) ?? casesAtThresholds(exercise, rule).find(differs);
+  const facts =
+    all.find(differs) ??
+    casesAtThresholds(exercise, rule).find(differs) ??
+    farCases(exercise).find(differs);
   if (facts === undefined) return { total: kinds.length, differing: 0, wrongCase: null };
   return {
     total: kinds.length,
@@ -137,5 +168,9 @@ export function compareOnCases(exercise: Exercise, rule: FlatRule): Compared {
   };
 }
 
-export const mistakeAt = (exercise: Exercise, facts: Facts): Mistake | null =>
-  exercise.mistakes.find(({ when }) => ruleSays(ownRule(exercise, when), facts)) ?? null;
+export function mistakeAt(exercise: Exercise, facts: Facts): Mistake | null {
+  const { mistakes, outcomes } = exercise;
+  if (outcomes?.mistakes !== undefined)
+    return mistakes[mistakeIn(exercise.facts, outcomes, facts) ?? -1] ?? null;
+  return mistakes.find(({ when }) => ruleSays(ownRule(exercise, when), facts)) ?? null;
+}

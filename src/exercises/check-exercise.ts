@@ -1,7 +1,8 @@
 // What a teacher wants to know about an exercise before a class gets it.
 
 import { yesOrNo } from '../projections/words/written-words.ts';
-import type { ExerciseFile } from './exercise-text.ts';
+import { STUDENTS_COPY } from '../scenes/course/assignment.ts';
+import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
 import { playScene } from './play-scene.ts';
 import { playStorm } from './play-storm.ts';
@@ -16,14 +17,19 @@ export interface Check {
 
 const STORMS_TO_COMPARE = 6;
 
-export async function checkExercise({ exercise, right, wrong }: ExerciseFile): Promise<Check[]> {
+/** `given`: the copy that judges the class, if that is not the teacher's own. */
+export async function checkExercise(
+  { exercise, right, wrong }: ExerciseFile,
+  given: Exercise = exercise,
+): Promise<Check[]> {
+  if (exercise.outcomes !== undefined) return [{ ok: false, says: STUDENTS_COPY }];
   const checks = await checkRuns(exercise);
   const tries = [
     ...[exercise.answer, ...right].map((text) => ({ text, isRight: true })),
     ...wrong.map((text) => ({ text, isRight: false })),
   ];
   for (const { text, isRight } of tries) {
-    const judged = await judgeRule(exercise, text);
+    const judged = await judgeRule(given, text);
     const kind = judged.ok ? judged.verdict.kind : judged.problem.message;
     const ok = judged.ok && (kind === 'right') === isRight;
     checks.push({ ok, says: `The ${isRight ? 'right' : 'wrong'} answer ${text}: ${kind}` });

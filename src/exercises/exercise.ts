@@ -49,6 +49,14 @@ export interface Mistake {
   readonly think: string;
 }
 
+/** Each text has one character for each combination of the facts' values, in the order of `everyCase`. */
+export interface Outcomes {
+  /** `y` or `n`, and `-` for a case that cannot occur. */
+  readonly answers: string;
+  /** The index of the mistake that explains the case, or `-`. Missing if the mistakes have their conditions. */
+  readonly mistakes?: string;
+}
+
 export interface Exercise {
   /** Such as `vote`. */
   readonly name: string;
@@ -66,8 +74,9 @@ export interface Exercise {
   readonly facts: readonly Fact[];
   /** True for the combinations of facts that can occur. */
   readonly possible: string;
-  /** The right answer. */
+  /** The right answer. Empty in the students' copy of a teacher's exercise, which has `outcomes` instead. */
   readonly answer: string;
+  readonly outcomes?: Outcomes;
   readonly hints: readonly string[];
   readonly picture: Picture;
   /** The facts that the picture shows first. */

@@ -1,8 +1,11 @@
-// The judges of an assignment's tasks, in the calling thread. They are here because rules need the referee.
+// The judges of an assignment's tasks and their check, in the calling thread. They are here because rules need the referee.
 
-import { must } from '../base/assert.ts';
+import type { Assignment, Task } from '../scenes/course/assignment.ts';
+import { checkSceneTask } from '../scenes/course/check-assignment.ts';
 import { gradeRun, questionsOf, type Judges } from '../scenes/course/marks.ts';
-import { findExercise } from './catalog.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
+import { checkExercise } from './check-exercise.ts';
+import { exerciseOfTask, ownFile } from './own-rule.ts';
 import { judgeRule } from './referee.ts';
 
 const WORDS = {
@@ -15,10 +18,26 @@ const WORDS = {
 export const judgesOf = (build: string): Judges => ({
   run: (scene, handIn) => gradeRun(scene, handIn, build),
   questions: questionsOf,
-  async rule(id, text) {
-    const judged = await judgeRule(must(findExercise(id), 'an exercise'), text);
+  async rule(task, text) {
+    const judged = await judgeRule(exerciseOfTask(task), text);
     if (!judged.ok) return { isRight: false, words: 'a mistake', note: judged.problem.message };
     const { kind, label, text: note } = judged.verdict;
     return { isRight: kind === 'right', words: WORDS[kind], note: `${label}. ${note}` };
   },
 });
+
+/** Whether a task is ready for a class. `roster`: the names whose seeds are tried, if they are known. */
+export async function checkTask(
+  assignment: Pick<Assignment, 'id'>,
+  task: Task,
+  roster: readonly string[] = [],
+): Promise<Finding[]> {
+  if (task.kind !== 'rule') return checkSceneTask(assignment, task, roster);
+  if (task.own === null) return [{ ok: true, says: 'a built-in rule exercise' }];
+  const checks = await checkExercise(
+    ownFile(task.own.file ?? task.own.forStudents),
+    exerciseOfTask(task),
+  );
+  const wrong = checks.filter(({ ok }) => !ok);
+  return wrong.length > 0 ? wrong : [{ ok: true, says: 'your answer passes the referee' }];
+}

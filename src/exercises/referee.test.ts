@@ -75,6 +75,16 @@ test.each([
   expect(compareOnCases(named(name), ownRule(named(name), text)).wrongCase).toBeNull();
 });
 
+test.each([
+  ['vote', 'term * 100 + index >= myTerm * 100 + myIndex'],
+  ['accept', 'senderTerm >= myTerm && senderTerm - myTerm < 3 * 3'],
+  ['accept', 'senderTerm >= myTerm || senderTerm * 10 < myTerm'],
+  ['commit', 'copies / voters > 0.55 && entryTerm == myTerm'],
+  ['commit', '(2 * copies > voters || copies > 3) && entryTerm == myTerm'],
+])('%s: %s differs, though it fits all small cases', (name, text) => {
+  expect(compareOnCases(named(name), ownRule(named(name), text)).wrongCase).not.toBeNull();
+});
+
 test('the longest rule still answers', () => {
   const rule = ownRule(vote, `${'1+'.repeat(245)}1 > index`);
   expect(ruleSays(rule, vote.example)).toBe(true);
@@ -150,17 +160,27 @@ describe('an exercise in YAML', () => {
     expect(read).toMatchObject({ exercise: { number: null, picture: 'tail', source: 'Raft' } });
   });
 
+  test('is read as a word processor left it, and says which texts YAML has cut', () => {
+    const rest = 'rule:\u00A0truncate\nanswer: “conflict ? true : false”\nhints: [Look, then cut.]';
+    expect(readExerciseText(HEAD + rest)).toMatchObject({
+      exercise: { answer: 'conflict ? true : false' },
+      cuts: [{ line: 6, message: expect.stringContaining('comma') }],
+    });
+  });
+
   test.each([
     ['rule: comit\nanswer: true', /^Line 4.*Did you mean `commit`/],
-    ['rule: truncate\nanswer: !conflict', /^Line 5.*in quotes if it begins with !/],
+    ['rule: truncate\nanswer: !conflict', /^Line 5.*`!` at the start.*in quotes/],
+    ['rule: truncate\n\tanswer: conflict', /^Line 5.*Indent with spaces/],
+    ['rule: truncate\nAnswer: conflict', /^Line 5.*Answer: does not belong/],
     ['rule: truncate\nanswer: conflikt', /^Line 5.*answer: Unknown fact `conflikt`/],
     ['rule: truncate\nanswer: true', /^Line 5.*the same to every case/],
     ['rule: raft/snapshot-newer\nanswer: true', /describe some of: index, committed/],
     ['rule: vote\nanswer: true\nfacts:\n  idnex: x', /^Line 7.*Did you mean `index`/],
     ['rule: vote\nanswer: true\nhint: x', /^Line 6.*hint: does not belong here/],
-    [`rule: ${'['.repeat(20_000)}`, /./],
+    [`rule: ${'['.repeat(20_000)}`, /nested this deeply/],
   ])('refuses %.30j', (rest, reason) => {
-    expect(readExerciseText(HEAD + rest)).toEqual({
+    expect(readExerciseText(HEAD + rest)).toMatchObject({
       ok: false,
       reason: expect.stringMatching(reason),
     });

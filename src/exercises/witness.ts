@@ -11,7 +11,7 @@ import type { Micros } from '../tikv/ids.ts';
 import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
 import { EXERCISE_RULES } from '../tikv/writable-rules.ts';
 import type { RuleAnswer } from '../tikv/written-rules.ts';
-import { ownRule } from './cases.ts';
+import { ownRule, rightAnswers } from './cases.ts';
 import type { Exercise } from './exercise.ts';
 import type { Decision } from './verdict.ts';
 
@@ -47,13 +47,13 @@ export class Witness {
   readonly #monitor = new InvariantMonitor();
   readonly #history = new ClientHistory();
   readonly #exercise: Exercise;
-  readonly #right: FlatRule;
+  readonly #right: ReturnType<typeof rightAnswers>;
   readonly #possible: FlatRule;
   #lastAnswer: JournalRecord | null = null;
 
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
-    this.#right = ownRule(exercise, exercise.answer);
+    this.#right = rightAnswers(exercise);
     this.#possible = ownRule(exercise, exercise.possible);
   }
 
@@ -89,7 +89,8 @@ export class Witness {
     const { rule, text, facts, said } = answer;
     this.asked += 1;
     if (said !== answer.tikvSays) this.departure ??= answer;
-    if (rule !== this.#exercise.rule || said === ruleSays(this.#right, facts)) return;
+    // Beyond its small cases, the students' copy goes by TiKV, with which the teacher's answer was checked to agree.
+    if (rule !== this.#exercise.rule || said === (this.#right(facts) ?? answer.tikvSays)) return;
     if (!ruleSays(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
     this.wrong.push({ facts, said, filledIn: filledIn(text, facts), at, seq, node: id.node, from });

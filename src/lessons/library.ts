@@ -1,6 +1,7 @@
 // The built-in scenes and rule exercises, as assignments name them.
 
 import { EXERCISES } from '../exercises/catalog.ts';
+import { readOwnRule } from '../exercises/own-rule.ts';
 import type { Scene } from '../lab/scene-format.ts';
 import type { Library } from '../scenes/course/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
@@ -21,5 +22,7 @@ export const LIBRARY: Library = {
     if (revisions.length > 0) read.set(id, revisions);
     return revisions;
   },
-  rules: EXERCISES.map(({ name, title }) => ({ id: name, title })),
+  needFixedSeed: ['lose-a-write', 'read-old'],
+  rules: EXERCISES.map(({ name, title }) => ({ kind: 'rule', id: name, title, own: null })),
+  ownRule: readOwnRule,
 };

@@ -101,6 +101,8 @@ export async function attemptWith(
   const judge = must(referee, 'a referee');
   for (const line of lines) {
     const answer = await lab.run(line);
+    // With another seed, the win may come before the last line.
+    if (judge.attempt.solvedAt !== null) break;
     if (!answer.ok) return { solved: false, says: `\`${line}\` is refused: ${answer.reason}` };
   }
   await settle(lab, judge);

@@ -9,8 +9,8 @@ export interface Cut {
 }
 
 /** Fields that people read, and those among them that are whole sentences. */
-const SENTENCES = /^(?:say|why|question|task|solved|because|hints)$/;
-const LABELS = /^(?:title|text|note|name|tag|rule)$/;
+const SENTENCES = /^(?:say|why|question|task|solved|because|hints|about|intro|cost|think)$/;
+const LABELS = /^(?:title|text|note|name|tag|rule|prompt)$/;
 const LANGUAGE = /^(?!id|do|hi|to|ms)[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
 const ENDS = /[.?!…。？！][)"'”’]*$/;
 

@@ -33,7 +33,7 @@ export function startJudges(): JudgePool {
   return {
     judges: {
       run: (scene, handIn) => inThread((call) => call.gradeRun(scene, handIn)),
-      rule: (id, text) => inThread((call) => call.markRule(id, text)),
+      rule: (task, text) => inThread((call) => call.markRule(task, text)),
       questions: (scene) => inThread((call) => call.questionsOf(scene)),
     },
     size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),

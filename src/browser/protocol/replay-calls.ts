@@ -2,10 +2,10 @@
 // they search for a story.
 
 import type { Exercise } from '../../exercises/exercise.ts';
+import type { checkTask } from '../../exercises/judges.ts';
 import type { StepPicture } from '../../exercises/story-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
 import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
-import { checkTask } from '../../scenes/course/check-assignment.ts';
 import type { Judges } from '../../scenes/course/marks.ts';
 import type { FoundHandIn } from '../../scenes/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
@@ -99,7 +99,7 @@ export function replayTable(): Answering<ReplayCalls> {
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
-    checkTask,
+    checkTask: async (...args) => (await import('../../exercises/judges.ts')).checkTask(...args),
     sceneFromRun,
     recordingOfScript,
     handoutOf,

@@ -13,7 +13,7 @@ import {
   unpackScene,
 } from '../for-students.ts';
 import { problemWords, readScene } from '../scene-reader.ts';
-import type { readSceneText } from '../scene-text.ts';
+import { readSceneText } from '../scene-text.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -33,6 +33,8 @@ export interface ChallengeTask extends WithScene {
   readonly kind: 'challenge';
   /** `name`: each student's seed follows from their name. */
   readonly seed: 'name' | 'fixed';
+  /** It is built in, and its solution is known to fail with some seeds. */
+  readonly needsFixedSeed?: true;
 }
 
 export interface LessonTask extends WithScene {
@@ -43,6 +45,18 @@ export interface LessonTask extends WithScene {
 
 export interface RuleTask extends Named {
   readonly kind: 'rule';
+  /** Null for a built-in exercise. */
+  readonly own: OwnRule | null;
+}
+
+/** A teacher's exercise, as data that only the floor of the exercises reads. */
+interface OwnRule {
+  /** Null in the students' copy. */
+  readonly file: object | null;
+  /** It has the outcomes of the small cases in place of the answer. */
+  readonly forStudents: object;
+  /** A browser keeps a student's rule under this name, so that solving another exercise of the same name does not count. */
+  readonly workName: string;
 }
 
 export type Task = ChallengeTask | LessonTask | RuleTask;
@@ -60,11 +74,15 @@ export interface Library {
   readonly sceneIds: readonly string[];
   /** The revisions of a built-in scene, oldest first; empty if there is none with this id. */
   revisions(id: string): readonly Scene[];
-  readonly rules: readonly Named[];
+  /** The built-in challenges whose solutions fail with some seeds. A sample of seeds could miss that. */
+  readonly needFixedSeed: readonly string[];
+  readonly rules: readonly RuleTask[];
+  /** Reads a teacher's exercise from the text of its file, or from its fields. */
+  ownRule(given: unknown): Read<{ readonly task: RuleTask }>;
 }
 
-/** Finds a teacher's own scene by the name of its file; null if there is none. */
-export type OpenScene = (name: string) => ReturnType<typeof readSceneText> | null;
+/** The text of a teacher's own file, by its name; null if there is none. */
+export type OpenFile = (name: string) => string | null;
 
 export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
   readonly path?: ScenePath;
@@ -82,6 +100,13 @@ export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonT
   return scene.challenge === null
     ? { kind: 'lesson', id, title, scene, isOwn, answers: isOwn ? 'hidden' : 'shown' }
     : { kind: 'challenge', id, title, scene, isOwn, seed: 'name' };
+}
+
+export function builtInTask(scene: Scene, { needFixedSeed }: Library): ChallengeTask | LessonTask {
+  const task = sceneTask(scene, false);
+  return task.kind === 'challenge' && needFixedSeed.includes(task.id)
+    ? { ...task, needsFixedSeed: true }
+    : task;
 }
 
 /** One challenge as it is handed out by a class link, where everybody has the same seed. */
@@ -109,6 +134,11 @@ const text = (longest: number) =>
     v.maxLength(longest, `is longer than ${longest} characters`),
   );
 
+function either<const Word extends string>(...words: [Word, Word]) {
+  const message = `must be ${words.join(' or ')}`;
+  return v.pipe(v.string(message), v.toLowerCase(), v.picklist(words, message));
+}
+
 const PERCENT = 'must be a whole number from 1 to 100, such as 70';
 const ID = 'must be a name of lowercase letters, digits and hyphens, such as week-3';
 
@@ -117,8 +147,8 @@ const TaskSchema = v.strictObject(
     challenge: v.optional(v.unknown()),
     lesson: v.optional(v.unknown()),
     rule: v.optional(v.unknown()),
-    seed: v.optional(v.picklist(['name', 'fixed'], 'must be name or fixed')),
-    answers: v.optional(v.picklist(['shown', 'hidden'], 'must be shown or hidden')),
+    seed: v.optional(either('name', 'fixed')),
+    answers: v.optional(either('shown', 'hidden')),
   },
   'must name its kind, as in challenge: stop-writes',
 );
@@ -153,7 +183,7 @@ function issueWords({ type, expected, received, input, message }: v.BaseIssue<un
 export function readAssignment(
   data: unknown,
   library: Library,
-  open: OpenScene = () => null,
+  open: OpenFile = () => null,
 ): AssignmentRead {
   const refuseAt = (path: ScenePath, message: string) => ({
     ...refuse(problemWords({ path, message }, data)),
@@ -187,14 +217,14 @@ export function readAssignment(
 function readTask(
   { seed, answers, ...kinds }: v.InferOutput<typeof TaskSchema>,
   library: Library,
-  open: OpenScene,
+  open: OpenFile,
 ): Read<{ readonly task: Task }> {
   const [[kind, what] = [], more] = Object.entries(kinds);
   if (kind === undefined || more !== undefined)
     return refuse(
       'A task has exactly one of challenge, rule and lesson. Start each with a hyphen.',
     );
-  const read = kind === 'rule' ? readRule(what, library) : readSceneTask(what, library, open);
+  const read = kind === 'rule' ? readRule(what, library, open) : readSceneTask(what, library, open);
   if (!read.ok) return read;
   const { task } = read;
   if (seed !== undefined && task.kind !== 'challenge')
@@ -204,20 +234,26 @@ function readTask(
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
-function readRule(what: unknown, { rules }: Library): Read<{ readonly task: Task }> {
+function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
+  if (typeof what === 'object' && what !== null) return library.ownRule(what);
+  const { rules } = library;
   const name = typeof what === 'string' ? what.toLowerCase() : '';
   const rule = typeof what === 'number' ? rules[what - 1] : rules.find(({ id }) => id === name);
-  if (rule !== undefined)
-    return { ok: true, task: { kind: 'rule', id: rule.id, title: rule.title } };
-  return refuse(
-    `There is no rule exercise of that name. Use one of: ${rules.map(({ id }) => id).join(', ')}.`,
-  );
+  if (rule !== undefined) return { ok: true, task: rule };
+  const shown = String(what).slice(0, 200);
+  const file = typeof what === 'string' ? open(what) : null;
+  if (file === null)
+    return refuse(
+      `There is no built-in rule exercise or file ${shown}. Put its file with the assignment’s, or use one of: ${rules.map(({ id }) => id).join(', ')}.`,
+    );
+  const read = library.ownRule(file);
+  return read.ok ? read : refuse(`${shown}: ${read.reason}`);
 }
 
 function readSceneTask(
   what: unknown,
   library: Library,
-  open: OpenScene,
+  open: OpenFile,
 ): Read<{ readonly task: Task }> {
   const builtIn = typeof what === 'string' ? library.revisions(what.toLowerCase()).at(-1) : null;
   const read = builtIn ? ({ ok: true, scene: builtIn } as const) : ownScene(what, library, open);
@@ -225,13 +261,13 @@ function readSceneTask(
   const { scene } = read;
   if (scene.challenge === null && questionCount(scene) === 0)
     return refuse(`${scene.id} has neither a question nor a challenge, so it cannot be graded.`);
-  return { ok: true, task: sceneTask(scene, !builtIn) };
+  return { ok: true, task: builtIn ? builtInTask(scene, library) : sceneTask(scene, true) };
 }
 
 function ownScene(
   what: unknown,
   { sceneIds }: Library,
-  open: OpenScene,
+  open: OpenFile,
 ): Read<{ readonly scene: Scene }> {
   if (typeof what !== 'string') {
     const data = unpackScene(what);
@@ -239,7 +275,8 @@ function ownScene(
     return read.ok ? read : refuse(problemWords(read.problem, data));
   }
   const name = what.slice(0, 200);
-  const read = open(what);
+  const file = open(what);
+  const read = file === null ? null : readSceneText(file);
   const [cut] = read?.cuts ?? [];
   if (cut !== undefined) return refuse(`${name}, line ${cut.line}: ${cut.message}`);
   if (read !== null) return read.ok ? read : refuse(`${name}: ${read.reason}`);
@@ -248,13 +285,16 @@ function ownScene(
   return refuse(`There is no built-in scene or file ${name}. ${remedy}`);
 }
 
-/** What `readAssignment` reads. Own scenes are inside it, so it needs no other file. */
-export function assignmentData({ id, title, about, pass, tasks }: Assignment): object {
-  return { format: ASSIGNMENT_FORMAT, id, title, about, pass, tasks: tasks.map(taskData) };
+/** What `readAssignment` reads. Own scenes and exercises are inside it, so it needs no other file. */
+export function assignmentData({ id, title, about, pass, tasks }: Assignment): {
+  readonly tasks: readonly object[];
+} {
+  const head = { format: ASSIGNMENT_FORMAT, id, title, about, pass };
+  return { ...head, tasks: tasks.map(taskData) };
 }
 
 function taskData(task: Task): object {
-  if (task.kind === 'rule') return { rule: task.id };
+  if (task.kind === 'rule') return { rule: task.own?.file ?? task.own?.forStudents ?? task.id };
   const named = { [task.kind]: task.isOwn ? packScene(task.scene) : task.id };
   if (task.kind === 'challenge') return task.seed === 'fixed' ? { ...named, seed: 'fixed' } : named;
   return task.isOwn && task.answers === 'shown' ? { ...named, answers: 'shown' } : named;
@@ -263,7 +303,8 @@ function taskData(task: Task): object {
 /** Without solutions and hidden answers. With `scoresItself` lessons keep their answers, because no teacher adds them up. */
 export function studentsCopy(assignment: Assignment, { scoresItself = false } = {}): Assignment {
   const tasks = assignment.tasks.map((task): Task => {
-    if (task.kind === 'rule' || !task.isOwn) return task;
+    if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
+    if (!task.isOwn) return task;
     if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
     const answers = scoresItself ? 'shown' : task.answers;
     return { ...task, answers, scene: forStudents(task.scene, answers) };
@@ -272,8 +313,10 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
 }
 
 export const isStudentsCopy = ({ tasks }: Assignment): boolean =>
-  tasks.some(
-    (task) => task.kind !== 'rule' && (hidesAnswers(task.scene) || lacksSolution(task.scene)),
+  tasks.some((task) =>
+    task.kind === 'rule'
+      ? task.own?.file === null
+      : hidesAnswers(task.scene) || lacksSolution(task.scene),
   );
 
 export const STUDENTS_COPY =

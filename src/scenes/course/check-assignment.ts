@@ -6,7 +6,12 @@ import { attemptWith, checkScene } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
 import { failureWords } from '../scene-run.ts';
 import type { Finding } from '../scene-warnings.ts';
-import { questionCount, type Assignment, type Task } from './assignment.ts';
+import {
+  questionCount,
+  type Assignment,
+  type ChallengeTask,
+  type LessonTask,
+} from './assignment.ts';
 import { seededScene } from './names.ts';
 
 export const SEEDS_TRIED = 20;
@@ -15,28 +20,34 @@ const IDLE_TRIED = 2;
 
 const SOME_NAMES = Array.from({ length: SEEDS_TRIED }, (_, i) => `student ${i + 1}`);
 
-/** `roster`: the names whose seeds are tried, if they are known. */
-export async function checkTask(
+export async function checkSceneTask(
   assignment: Pick<Assignment, 'id'>,
-  task: Task,
-  roster: readonly string[] = [],
+  task: ChallengeTask | LessonTask,
+  roster: readonly string[],
 ): Promise<Finding[]> {
-  if (task.kind === 'rule') return [{ ok: true, says: 'a built-in rule exercise' }];
   const wrong = task.isOwn ? (await checkScene(task.scene)).filter(({ ok }) => !ok) : [];
   if (wrong.length > 0) return wrong;
   if (task.kind === 'lesson')
     return [{ ok: true, says: plural(questionCount(task.scene), 'question') }];
   if (task.seed === 'fixed') return [{ ok: true, says: 'every student gets the same seed' }];
+  if (task.needsFixedSeed === true && roster.length === 0)
+    return needsFixedSeed('some seeds its solution fails');
   const names = roster.length > 0 ? roster : SOME_NAMES;
   for (const [i, name] of names.entries()) {
     const problem = await seedProblem(seededScene(assignment, task, name), i < IDLE_TRIED);
     if (problem === null) continue;
     const whose = roster.length > 0 ? `the seed of ${name}` : 'another seed';
-    const says = `this challenge needs a fixed seed, because with ${whose} ${problem}. Add \`seed: fixed\` to the task`;
-    return [{ ok: false, says }];
+    return needsFixedSeed(`${whose} ${problem}`);
   }
   return [{ ok: true, says: `solved with each of ${plural(names.length, 'seed')}` }];
 }
+
+const needsFixedSeed = (why: string): Finding[] => [
+  {
+    ok: false,
+    says: `this challenge needs a fixed seed, because with ${why}. Add \`seed: fixed\` to the task`,
+  },
+];
 
 async function seedProblem(scene: Scene, triesIdle: boolean): Promise<string | null> {
   const played = await playScene(scene);

@@ -14,6 +14,7 @@ import {
   type Assignment,
   type ChallengeTask,
   type Library,
+  type RuleTask,
   type Task,
 } from './assignment.ts';
 import { seededScene } from './names.ts';
@@ -60,7 +61,7 @@ export interface RuleJudgment {
 /** The slow parts of marking, which the page gives to workers. */
 export interface Judges {
   run(scene: Scene, handIn: HandIn): Promise<Grade>;
-  rule(id: string, text: string): Promise<RuleJudgment>;
+  rule(task: RuleTask, text: string): Promise<RuleJudgment>;
   questions(scene: Scene): Promise<readonly Question[]>;
 }
 
@@ -143,7 +144,7 @@ export class Marker {
 
   async #markTask(task: Task, work: TaskWork, by: string): Promise<Mark> {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
-    if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task.id, work);
+    if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
     if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task.scene, work);
     return unreadable('damaged', work.kind === 'damaged' ? work.reason : 'This is another task.');
   }
@@ -179,12 +180,12 @@ export class Marker {
   }
 
   /** Right rules look alike, so each text is judged once. */
-  async #rule(id: string, { text, tries }: RuleWork): Promise<Mark> {
-    const key = `${id} ${text
+  async #rule(task: RuleTask, { text, tries }: RuleWork): Promise<Mark> {
+    const key = `${task.id} ${text
       .replaceAll(/\s+/g, ' ')
       .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
       .trim()}`;
-    const judging = this.#rules.get(key) ?? this.#judges.rule(id, text);
+    const judging = this.#rules.get(key) ?? this.#judges.rule(task, text);
     this.#rules.set(key, judging);
     const { isRight, words, note } = await judging;
     return isRight

@@ -2,17 +2,19 @@
 
 import { create } from 'zustand';
 import { findExercise, EXERCISES } from '../../exercises/catalog.ts';
+import type { ExerciseFile } from '../../exercises/exercise-file.ts';
 import { readExerciseText } from '../../exercises/exercise-text.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
+import { ownFile } from '../../exercises/own-rule.ts';
 import { readBody, writeBody } from '../../lab/recording/link-body.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import type { RuleTask } from '../../scenes/course/assignment.ts';
 import { forget, itemsOf, NO_ROOM, watchOtherTabs, writeText } from '../session/memory.ts';
 import { addressOf } from '../session/page-link.ts';
 import { showNote } from '../session/page-notes.ts';
 import { fetchBeside } from './read-body.ts';
 
-export interface OwnExercise {
-  readonly exercise: Exercise;
+export interface OwnExercise extends ExerciseFile {
   readonly text: string;
 }
 
@@ -25,15 +27,28 @@ const MARK = '#x=';
 const readAll = (): { own: readonly OwnExercise[] } => ({
   own: itemsOf(KIND).flatMap(({ text }) => {
     const read = readExerciseText(text);
-    return read.ok ? [{ exercise: read.exercise, text }] : [];
+    return read.ok ? [{ ...read, text }] : [];
   }),
 });
 
 export const useOwnExercises = create(readAll);
 watchOtherTabs(`${KIND}.`, () => useOwnExercises.setState(readAll()));
 
+/** The exercises of an assignment. They are not stored, or a teacher who tries the link would lose the answer. */
+const lent = new Map<string, OwnExercise>();
+
+/** The name under which the task's exercise opens, and under which the student's rule is kept. */
+export function lendExercise({ id, own }: RuleTask): string {
+  if (own === null) return id;
+  const { forStudents, workName: name } = own;
+  const read = ownFile(forStudents);
+  const exercise = { ...read.exercise, name };
+  lent.set(name, { ...read, exercise, text: JSON.stringify(forStudents) });
+  return name;
+}
+
 const ownNamed = (name: string): OwnExercise | undefined =>
-  useOwnExercises.getState().own.find(({ exercise }) => exercise.name === name);
+  lent.get(name) ?? useOwnExercises.getState().own.find(({ exercise }) => exercise.name === name);
 
 const othersThan = (name: string): OwnExercise[] =>
   useOwnExercises.getState().own.filter(({ exercise }) => exercise.name !== name);
@@ -44,7 +59,7 @@ export function keepExercise(text: string): Found {
   if (!read.ok) return read;
   const { exercise } = read;
   const old = ownNamed(exercise.name);
-  useOwnExercises.setState({ own: [{ exercise, text }, ...othersThan(exercise.name)] });
+  useOwnExercises.setState({ own: [{ ...read, text }, ...othersThan(exercise.name)] });
   if (!writeText('localStorage', `${KIND}.${exercise.name}`, text))
     showNote({ topic: 'lesson', text: `This exercise is not stored. ${NO_ROOM}` });
   else if (old !== undefined && old.text !== text)

@@ -16,7 +16,6 @@ import {
   type Assignment,
   type AssignmentRead,
 } from '../../../scenes/course/assignment.ts';
-import { readSceneText } from '../../../scenes/scene-text.ts';
 import {
   forget,
   itemsOf,
@@ -83,7 +82,7 @@ export function removeAssignment(assignment: Assignment): void {
 export const saveAssignment = (assignment: Assignment): void =>
   offerFile(writeAssignmentText(assignment), `${fileNameOf(assignment)}.yaml`, 'application/yaml');
 
-/** An assignment's file, chosen together with the files of the scenes that it names. */
+/** An assignment's file, chosen together with the files of the scenes and exercises that it names. */
 export async function openAssignmentFiles(files: readonly File[]): Promise<AssignmentRead> {
   const texts = new Map<string, string>();
   for (const file of files) {
@@ -92,10 +91,11 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
     texts.set(file.name, decodeText(new Uint8Array(await file.arrayBuffer())).text);
   }
   const [name, text] = [...texts].find(([, each]) => isAssignmentText(each)) ?? [...texts][0] ?? [];
-  const read = readAssignmentText(text ?? '', LIBRARY, (path) => {
-    const scene = texts.get(path.replace(/^.*[/\\]/, ''));
-    return scene === undefined ? null : readSceneText(scene);
-  });
+  const read = readAssignmentText(
+    text ?? '',
+    LIBRARY,
+    (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null,
+  );
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
   if (isStudentsCopy(read.assignment)) return refuse(`${name}: ${STUDENTS_COPY}`);
   const old = assignmentNamed(read.assignment.id);

@@ -1,11 +1,13 @@
 // Assignments: a teacher picks tasks, and gets one link for the class, a file to keep, and a SCORM package.
 
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
+import { ruleTask } from '../../../exercises/own-rule.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { capital, withStop } from '../../../projections/state/format.ts';
 import { writeAssignmentLink } from '../../../scenes/course/assignment-link.ts';
 import {
+  builtInTask,
   fileNameOf,
   keyOf,
   questionCount,
@@ -20,6 +22,7 @@ import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
+import { useOwnExercises } from '../../player/own-exercises.ts';
 import { useOwnScenes } from '../../player/own-scenes.ts';
 import { copy } from '../../session/copy.ts';
 import { addressOf } from '../../session/page-link.ts';
@@ -180,7 +183,9 @@ function useFindings(draft: Assignment): Findings {
 }
 
 const needsCheck = (task: Task): boolean =>
-  task.kind !== 'rule' && (task.isOwn || (task.kind === 'challenge' && task.seed === 'name'));
+  task.kind === 'rule'
+    ? task.own !== null
+    : task.isOwn || (task.kind === 'challenge' && task.seed === 'name');
 
 async function fetchOwn(path: string): Promise<Uint8Array> {
   const response = await fetch(
@@ -273,14 +278,21 @@ interface PickerProps {
 
 function Picker({ tasks, findings, change }: PickerProps) {
   const own = useOwnScenes(({ scenes }) => scenes);
+  const exercises = useOwnExercises((state) => state.own);
+  const rules = useMemo(
+    () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
+    [exercises],
+  );
   const offered: Task[] = [
     ...own
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
       .map((scene) => sceneTask(scene, true)),
     ...LIBRARY.sceneIds
       .flatMap((id) => LIBRARY.revisions(id).slice(-1))
-      .map((scene) => sceneTask(scene, false)),
-    ...LIBRARY.rules.map((rule) => ({ kind: 'rule' as const, ...rule })),
+      .map((scene) => builtInTask(scene, LIBRARY))
+      .map((task) => ('needsFixedSeed' in task ? { ...task, seed: 'fixed' as const } : task)),
+    ...rules,
+    ...LIBRARY.rules,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
   const choices = [...new Map([...offered, ...tasks].map((task) => [keyOf(task), task])).values()];
   const put = (task: Task, next: Task | null) =>

@@ -15,6 +15,7 @@ import {
 import type { Question } from '../../../scenes/course/marks.ts';
 import { seededScene } from '../../../scenes/course/names.ts';
 import { rightAnswers } from '../../../scenes/course/sheet.ts';
+import { lendExercise } from '../../player/own-exercises.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
 import { closeScene, openScene } from '../../player/scene-player.ts';
@@ -31,8 +32,9 @@ export async function openTask(task: Task): Promise<void> {
   stopWatching();
   await closeScene();
   if (task.kind === 'rule') {
-    stopWatching = watchRule(task);
-    return setViewer({ rule: task.id, courseOpen: false });
+    const name = lendExercise(task);
+    stopWatching = watchRule(task, name);
+    return setViewer({ rule: name, courseOpen: false });
   }
   const scene = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, sheet.work.by);
   stopWatching = task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene);
@@ -81,8 +83,8 @@ function settle(task: LessonTask): void {
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
 }
 
-function keepRule(task: RuleTask): void {
-  const { solved, tested, tries } = workOn(task.id);
+function keepRule(task: RuleTask, name: string): void {
+  const { solved, tested, tries } = workOn(name);
   const text = solved ?? tested?.text;
   const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
   // The editor's store changes with every key press, and tests after the right one are not tries.
@@ -91,10 +93,10 @@ function keepRule(task: RuleTask): void {
     keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
 }
 
-function watchRule(task: RuleTask): () => void {
-  keepRule(task);
+function watchRule(task: RuleTask, name: string): () => void {
+  keepRule(task, name);
   return useRuleWork.subscribe((works, before) => {
-    if (works[task.id] !== before[task.id]) keepRule(task);
+    if (works[name] !== before[name]) keepRule(task, name);
   });
 }
 

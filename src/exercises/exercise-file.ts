@@ -1,0 +1,238 @@
+// The fields of a teacher's exercise. Every expression in it is checked, and each error has its path.
+
+import * as v from 'valibot';
+import { closestWord } from '../base/closest-word.ts';
+import { type FactType, type FactValue } from '../base/flat-rule.ts';
+import {
+  clusterShapeProblem,
+  issueWords,
+  refuse,
+  type Read,
+} from '../lab/recording/recording-format.ts';
+import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
+import { rightAnswers, smallCases } from './cases.ts';
+import { EXERCISES, findExercise } from './catalog.ts';
+import { checkAnswer, type Exercise, type Fact } from './exercise.ts';
+import { kinds } from './fact-kinds.ts';
+
+const FORMAT = 'loom-rule/1';
+const CASES_MAX = 20_000;
+
+const words = (most: number) =>
+  v.pipe(v.string('must be text'), v.maxLength(most, `must have at most ${most} characters`));
+const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  v.pipe(v.array(item, 'must be a list'), v.maxLength(most, `must have at most ${most} items`));
+/** YAML reads a bare `true` as a value. */
+const expression = v.pipe(
+  v.union([v.string(), v.boolean()], 'must be an expression'),
+  v.transform(String),
+);
+const value = v.nullable(v.union([v.number(), v.boolean(), words(60)], 'must be a plain value'));
+const labels = v.pipe(
+  v.record(words(40), expression, 'must give each label its condition'),
+  v.check((all) => Object.keys(all).length <= 6, 'must have at most 6 labels'),
+);
+
+const OUTCOMES = 'is for Loom to write. Give the exercise an `answer` instead';
+
+const FILE = v.strictObject({
+  format: v.literal(FORMAT, `must be ${FORMAT}`),
+  name: v.pipe(
+    words(40),
+    v.regex(/^[a-z][a-z0-9-]*$/, 'must be lowercase letters, digits and hyphens'),
+  ),
+  title: words(100),
+  intro: v.optional(words(400), ''),
+  prompt: v.optional(words(100), 'Say yes if'),
+  rule: words(60),
+  facts: v.optional(
+    v.record(
+      v.string(),
+      v.union(
+        [words(100), v.strictObject({ about: words(100), values: list(value, 20) })],
+        'must be a description, or have the fields about and values',
+      ),
+      'must give each fact its description',
+    ),
+  ),
+  possible: v.optional(expression),
+  answer: v.optional(expression),
+  outcomes: v.optional(
+    v.strictObject({
+      answers: v.pipe(v.string(OUTCOMES), v.regex(/^[yn-]*$/, OUTCOMES)),
+      mistakes: v.exactOptional(v.pipe(v.string(OUTCOMES), v.regex(/^[\d-]*$/, OUTCOMES))),
+    }),
+  ),
+  hints: v.optional(list(words(300), 5), []),
+  table: v.optional(v.strictObject({ rows: labels, columns: labels })),
+  mistakes: v.optional(
+    list(
+      v.strictObject({
+        ...{ when: v.exactOptional(expression), cost: words(300), think: words(300) },
+        unsafe: v.exactOptional(v.literal(true, 'must be true, or left out')),
+      }),
+      10,
+    ),
+  ),
+  scenes: v.optional(
+    list(
+      v.strictObject({
+        ...{ title: words(60), script: words(5000) },
+        stores: v.optional(v.picklist([3, 5], 'must be 3 or 5'), 3),
+        config: v.optional(v.record(v.string(), v.union([v.number(), v.boolean()])), {}),
+      }),
+      10,
+    ),
+    [],
+  ),
+  right: v.optional(list(expression, 10), []),
+  wrong: v.optional(list(expression, 20), []),
+});
+
+type File = v.InferOutput<typeof FILE>;
+
+export interface ExerciseFile {
+  readonly exercise: Exercise;
+  /** Answers that `loom check` tries. */
+  readonly right: readonly string[];
+  readonly wrong: readonly string[];
+  /** Its fields, which read again as the same exercise. */
+  readonly file: File;
+}
+
+/** Leaves the reader; it never leaves this file. */
+class Refused extends Error {
+  readonly path: readonly (string | number)[];
+
+  constructor(path: readonly (string | number)[], message: string) {
+    super(path.length === 0 ? message : `${path.join('.')}: ${message}`);
+    this.path = path;
+  }
+}
+
+export type ExerciseRead = Read<ExerciseFile> & { readonly path?: Refused['path'] };
+
+/** Never throws for what it is given. */
+export function readExercise(data: unknown): ExerciseRead {
+  try {
+    const file = fileOf(data);
+    return { ok: true, exercise: exerciseOf(file), right: file.right, wrong: file.wrong, file };
+  } catch (thrown) {
+    if (!(thrown instanceof Refused)) throw thrown;
+    return { ...refuse(thrown.message), path: thrown.path };
+  }
+}
+
+function fileOf(data: unknown): File {
+  const parsed = v.safeParse(FILE, data);
+  if (parsed.success) return parsed.output;
+  // A misspelled field is also a missing one, and its spelling is the cause.
+  const issue = parsed.issues.find(({ expected }) => expected === 'never') ?? parsed.issues[0];
+  const path = (issue.path ?? []).map(({ key }) => key as string | number);
+  if (path.length === 0) throw new Refused([], `An exercise begins with \`format: ${FORMAT}\`.`);
+  throw new Refused(path, `${issueWords(issue)}.`);
+}
+
+function oneOf(word: string, known: readonly string[]): string {
+  const near = closestWord(word, known);
+  return near === null ? `Use one of: ${known.join(', ')}.` : `Did you mean \`${near}\`?`;
+}
+
+const USUAL_VALUES: Readonly<Record<FactType, readonly FactValue[]>> = {
+  number: [0, 1, 2, 3, 4],
+  'number or null': [null, 1, 2, 3, 4],
+  boolean: [false, true],
+  text: [],
+};
+
+const fits = (type: FactType, given: FactValue): boolean =>
+  given === null
+    ? type === 'number or null'
+    : type.startsWith((typeof given).replace('string', 'text'));
+
+function factsOf(file: File, model: Exercise | undefined): readonly Fact[] {
+  const types = WRITABLE_RULES.get(file.rule);
+  if (types === undefined) {
+    const meant = oneOf(file.rule, [...WRITABLE_RULES.keys()]);
+    throw new Refused(['rule'], `\`${file.rule}\` is not a rule that can be written. ${meant}`);
+  }
+  const names = Object.keys(types);
+  const given = Object.entries(file.facts ?? {});
+  if (given.length === 0 && model !== undefined) return model.facts;
+  if (given.length === 0) throw new Refused(['facts'], `describe some of: ${names.join(', ')}.`);
+  return given.map(([name, fact]) => {
+    const type = Object.hasOwn(types, name) ? types[name] : undefined;
+    if (type === undefined)
+      throw new Refused(['facts', name], `this rule has no such fact. ${oneOf(name, names)}`);
+    const usual = model?.facts.find((each) => each.name === name)?.values ?? USUAL_VALUES[type];
+    const { about, values } = typeof fact === 'string' ? { about: fact, values: usual } : fact;
+    if (values.length === 0 || !values.every((each) => fits(type, each)))
+      throw new Refused(['facts', name], `give it \`about\`, and \`values\` of the type ${type}.`);
+    return { name, type, about, values };
+  });
+}
+
+function exerciseOf(file: File): Exercise {
+  const { name, title, intro, prompt, rule, answer = '', outcomes, hints } = file;
+  if (findExercise(name) !== null)
+    throw new Refused(['name'], `\`${name}\` is a built-in exercise. Choose another name.`);
+  const model = EXERCISES.find((each) => each.rule === rule);
+  const facts = factsOf(file, model);
+  const count = facts.reduce((product, { values }) => product * values.length, 1);
+  if (count > CASES_MAX)
+    throw new Refused(['facts'], `their values make more than ${CASES_MAX} cases. List fewer.`);
+  if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
+    throw new Refused(['outcomes'], `${OUTCOMES}.`);
+  // What a built-in exercise knows about its rule applies only if all its facts are there.
+  const base = model?.facts.length === facts.length ? model : undefined;
+  checkExpressions(file, facts);
+  const draft: Exercise = {
+    ...{ name, number: null, title, intro, prompt, rule, facts, answer, hints },
+    ...(outcomes && { outcomes }),
+    source: model?.source ?? (rule.startsWith('raft/') ? 'Raft' : 'TiKV'),
+    possible: file.possible ?? base?.possible ?? 'true',
+    picture: base?.picture ?? 'facts',
+    example: base?.example ?? {},
+    table: tableOf(file) ?? base?.table ?? PLAIN_TABLE,
+    mistakes: file.mistakes?.map((each) => ({ when: 'false', ...each })) ?? base?.mistakes ?? [],
+    scenes: file.scenes.map(({ title, stores, script, config }, i) => {
+      const problem = clusterShapeProblem({ stores, clients: 3, settings: config });
+      if (problem !== null) throw new Refused(['scenes', i, 'config'], problem);
+      return { title, stores, script, settings: config };
+    }),
+  };
+  const cases = smallCases(draft);
+  const right = rightAnswers(draft);
+  const [example] = cases;
+  if (example === undefined) throw new Refused(['possible'], 'no case makes it true.');
+  if (cases.every((each) => right(each) === right(example)))
+    throw new Refused(['answer'], 'it says the same to every case. Give the facts other values.');
+  return { ...draft, example };
+}
+
+const CAPTION = 'What your rule says to each kind of case.';
+const PLAIN_TABLE = {
+  caption: CAPTION,
+  rows: kinds({ cases: 'true' }),
+  columns: kinds({ all: 'true' }),
+};
+
+const tableOf = ({ table }: File): Exercise['table'] | undefined =>
+  table && { caption: CAPTION, rows: kinds(table.rows), columns: kinds(table.columns) };
+
+function checkExpressions(file: File, facts: readonly Fact[]): void {
+  const check = (text: string | undefined, ...path: (string | number)[]): void => {
+    if (text === undefined && file.outcomes !== undefined) return;
+    if (text === undefined) throw new Refused(path, 'is missing.');
+    const checked = checkAnswer({ facts }, text);
+    if (!checked.ok) throw new Refused(path, checked.problem.message);
+  };
+  check(file.answer, 'answer');
+  check(file.possible ?? 'true', 'possible');
+  for (const field of ['right', 'wrong'] as const)
+    for (const [i, text] of file[field].entries()) check(text, field, i);
+  for (const [i, { when }] of (file.mistakes ?? []).entries()) check(when, 'mistakes', i, 'when');
+  for (const side of ['rows', 'columns'] as const)
+    for (const [label, when] of Object.entries(file.table?.[side] ?? {}))
+      check(when, 'table', side, label);
+}

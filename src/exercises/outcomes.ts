@@ -1,0 +1,53 @@
+// What students get in place of an exercise's answer: the outcome of each small case, without the expression behind it.
+//
+// Students' links depend on the order of the cases, so it may never change.
+
+import type { Facts } from '../base/flat-rule.ts';
+import type { Fact, Outcomes } from './exercise.ts';
+
+/** Every combination of the facts' values, possible or not. The last fact changes fastest. */
+export function everyCase(facts: readonly Fact[]): Facts[] {
+  let cases: Facts[] = [{}];
+  for (const { name, values } of facts)
+    cases = cases.flatMap((known) => values.map((value) => ({ ...known, [name]: value })));
+  return cases;
+}
+
+/** The place of a case in `everyCase`, or null if one of its values is not listed. */
+export function placeOf(facts: readonly Fact[], given: Facts): number | null {
+  let place = 0;
+  for (const { name, values } of facts) {
+    const at = values.indexOf(given[name] ?? null);
+    if (at < 0) return null;
+    place = place * values.length + at;
+  }
+  return place;
+}
+
+/** The case with each number replaced by its rank among the others. */
+function shapeOf(facts: readonly Fact[], given: Facts): string {
+  const values = facts.map(({ name }) => given[name] ?? null);
+  const numbers = values.filter((value) => typeof value === 'number');
+  const rank = (number: number) => numbers.filter((other) => other < number).length;
+  return JSON.stringify(values.map((value) => (typeof value === 'number' ? rank(value) : value)));
+}
+
+const shapes = new WeakMap<Outcomes, Map<string, string>>();
+
+/** A run has larger numbers than the small cases. It gets the mistake of those in the same order, if they all have one. */
+export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Facts): number | null {
+  const { mistakes = '' } = outcomes;
+  let byShape = shapes.get(outcomes);
+  if (byShape === undefined) {
+    shapes.set(outcomes, (byShape = new Map()));
+    for (const [i, each] of everyCase(facts).entries()) {
+      const [shape, mark] = [shapeOf(facts, each), mistakes.charAt(i)];
+      // A case that cannot occur has no say.
+      if (outcomes.answers[i] === '-') continue;
+      byShape.set(shape, (byShape.get(shape) ?? mark) === mark ? mark : '-');
+    }
+  }
+  const place = placeOf(facts, given);
+  const mark = place === null ? byShape.get(shapeOf(facts, given)) : mistakes[place];
+  return mark === undefined || mark === '-' ? null : Number(mark);
+}

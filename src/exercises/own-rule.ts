@@ -1,0 +1,66 @@
+// A teacher's exercise as a task of an assignment, with the copy of it that students get.
+
+import { must } from '../base/assert.ts';
+import { digestOf } from '../base/hash.ts';
+import { ruleSays } from '../base/flat-rule.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { RuleTask } from '../scenes/course/assignment.ts';
+import type { YamlRead } from '../scenes/yaml-text.ts';
+import { ownRule } from './cases.ts';
+import { findExercise } from './catalog.ts';
+import { readExercise, type ExerciseFile } from './exercise-file.ts';
+import { readExerciseText } from './exercise-text.ts';
+import type { Exercise, Outcomes } from './exercise.ts';
+import { everyCase } from './outcomes.ts';
+
+/** `given`: the text of a file, or what was read from one. */
+export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
+  const read: YamlRead<ExerciseFile> =
+    typeof given === 'string' ? readExerciseText(given) : readExercise(given);
+  const [cut] = read.cuts ?? [];
+  if (cut !== undefined) return refuse(`Line ${cut.line}: ${cut.message}`);
+  return read.ok ? { ok: true, task: ruleTask(read) } : read;
+}
+
+export function ruleTask({ exercise, file }: ExerciseFile): RuleTask {
+  const { name: id, title, rule, facts, possible } = exercise;
+  const outcomes = exercise.outcomes ?? outcomesOf(exercise, file.mistakes !== undefined);
+  const { answer: _answer, right: _right, wrong: _wrong, ...shown } = file;
+  // The outcomes follow the order of the values, so the copy spells out what a later Loom might fill in differently.
+  const values = facts.map(({ name, about, values }) => [name, { about, values }] as const);
+  const forStudents = {
+    ...{ ...shown, facts: Object.fromEntries(values), possible, outcomes },
+    ...(file.mistakes && { mistakes: file.mistakes.map(({ when: _when, ...words }) => words) }),
+  };
+  const asked = [rule, facts.map(({ name }) => name), outcomes.answers];
+  const workName = `${id}-${digestOf(asked).slice(0, 8)}`;
+  const own = { file: exercise.outcomes ? null : file, forStudents, workName };
+  return { kind: 'rule', id, title, own };
+}
+
+/** The conditions of a teacher's mistakes would spell out the answer, so they become outcomes too. */
+function outcomesOf(exercise: Exercise, hasMistakes: boolean): Outcomes {
+  const cases = everyCase(exercise.facts);
+  const right = ownRule(exercise, exercise.answer);
+  const possible = ownRule(exercise, exercise.possible);
+  const answers = cases
+    .map((facts) => (ruleSays(possible, facts) ? (ruleSays(right, facts) ? 'y' : 'n') : '-'))
+    .join('');
+  if (!hasMistakes) return { answers };
+  const conditions = exercise.mistakes.map(({ when }) => ownRule(exercise, when));
+  const mistakes = cases
+    .map((facts) => conditions.findIndex((when) => ruleSays(when, facts)))
+    .map((index) => (index < 0 ? '-' : index));
+  return { answers, mistakes: mistakes.join('') };
+}
+
+/** What was read once already, as part of an assignment. */
+export function ownFile(data: unknown): ExerciseFile {
+  const read = readExercise(data);
+  if (!read.ok) throw new Error(read.reason);
+  return read;
+}
+
+/** The gradebook judges by the students' copy too, so that it never disagrees with what a student saw. */
+export const exerciseOfTask = ({ id, own }: RuleTask): Exercise =>
+  own === null ? must(findExercise(id), 'an exercise') : ownFile(own.forStudents).exercise;

@@ -1,0 +1,163 @@
+// What all YAML that teachers write has in common: the repair of a word processor's changes, and errors with a line and a
+// remedy.
+
+import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
+import { plainLines } from '../lab/files/decode.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { ScenePath } from '../lab/scene-format.ts';
+import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
+import { cutsIn } from './cut-text.ts';
+
+export type YamlRead<T> = Read<T> & {
+  /** For an error with a position: its line, and the message without the position. */
+  readonly mistake?: Mistake;
+  /** For a text that was read: the texts that YAML has cut. It can be used all the same. */
+  readonly cuts?: readonly Mistake[];
+  /** The error is one of YAML, not of what it says. */
+  readonly isSyntax?: boolean;
+};
+
+export interface Mistake {
+  readonly line: number;
+  readonly message: string;
+}
+
+/** `what`: such as `An exercise`. `read` takes the data, and gives the path of what it refuses. Never throws for the text. */
+export function readYaml<T>(
+  saved: string,
+  what: string,
+  read: (data: unknown) => Read<T> & { readonly path?: ScenePath },
+  maxAliasCount = 0,
+): YamlRead<T> {
+  const tooDeep = refuse(`${what} cannot be nested this deeply, or use YAML aliases in this way.`);
+  const readDocument = (text: string): YamlRead<T> => {
+    const lines = new LineCounter();
+    const options = { lineCounter: lines, prettyErrors: false, logLevel: 'silent' } as const;
+    const document = parseDocument(text, options);
+    const [error] = document.errors;
+    if (/call stack/i.test(error?.message ?? '')) return tooDeep;
+    if (error !== undefined) return refuseSyntax(error, text, lines, what);
+    const found = read(document.toJS({ maxAliasCount }));
+    const lineAt = (offset: number) => lines.linePos(offset).line;
+    const cuts = cutsIn(document, text);
+    if (found.ok)
+      return { ...found, cuts: cuts.map(({ at, message }) => ({ line: lineAt(at), message })) };
+    const place = found.path === undefined ? null : offsetOf(document, found.path);
+    if (place === null) return found;
+    const cut = cuts.find(({ at }) => lineAt(at) === lineAt(place));
+    return refuseAt(lines.linePos(cut?.at ?? place), cut?.message ?? found.reason);
+  };
+  try {
+    return readRepaired(plainLines(saved), readDocument);
+  } catch (error) {
+    if (!(error instanceof RangeError || error instanceof ReferenceError)) throw error;
+    return tooDeep;
+  }
+}
+
+export const withPlainSpaces = (text: string): string =>
+  text.replace(/[\u00A0\u2007\u202F\u3000]/g, ' ').replace(/[\u200B\uFEFF]/g, '');
+
+const CURLY_QUOTES = 'YAML does not take curly quotes for quotes. Write straight ones: " or \'.';
+/** Lines whose quotes are straightened one by one. Each costs a reading of the whole text. */
+const REPAIRS_MAX = 12;
+
+/**
+ * A text that reads as it is keeps its meaning. One that does not may have been through a word processor, so it is tried
+ * with ordinary spaces, and with straight quotes: everywhere if it has none at all, else in each line that is refused.
+ */
+export function readRepaired<T>(
+  saved: string,
+  readDocument: (text: string) => YamlRead<T>,
+): YamlRead<T> {
+  let read = readDocument(saved);
+  let text = saved;
+  const spaced = withPlainSpaces(saved);
+  if (!read.ok && spaced !== saved) read = readDocument((text = spaced));
+  if (!read.ok && CURLY.test(text) && !/["']/.test(text)) {
+    const whole = readDocument(straightened(text));
+    if (whole.ok) return whole;
+  }
+  for (let round = 0; !read.ok && read.mistake !== undefined; round++) {
+    const lines = text.split('\n');
+    const { line } = read.mistake;
+    const typed = lines[line - 1] ?? '';
+    const straight = straightened(typed);
+    const column = typed.search(/(?<=[:,[{-]\s*)[‘‚“„]/) + 1;
+    if (straight === typed) break;
+    // Among straight quotes, curly ones around a sentence may be meant to be shown.
+    const isUnclear =
+      read.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
+    if (column > 0 && (isUnclear || round >= REPAIRS_MAX))
+      return refuseAt({ line, col: column }, CURLY_QUOTES);
+    if (isUnclear || round >= REPAIRS_MAX) break;
+    text = lines.with(line - 1, straight).join('\n');
+    const again = readDocument(text);
+    if (!again.ok && again.mistake?.line === line) break;
+    read = again;
+  }
+  return read;
+}
+
+/** What authors often get wrong: the parser's code, what it says, and what helps. */
+const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: string])[] = [
+  [
+    'BLOCK_AS_IMPLICIT_KEY',
+    /./,
+    'Text with a colon must be in quotes, such as "Now: an election".',
+  ],
+  ['MULTIPLE_TAGS', /./, 'Text that starts with ! must be in quotes.'],
+  ['NON_STRING_KEY', /./, 'Text that starts with { or [ must be in quotes.'],
+  ['MULTILINE_IMPLICIT_KEY', /./, 'A field needs a colon and a value, such as say: Hello.'],
+  ['TAB_AS_INDENT', /./, 'Indent with spaces, not with tabs.'],
+  ['DUPLICATE_KEY', /./, 'This field is here twice. Remove one of them.'],
+  ['BAD_SCALAR_START', /./, 'Text that starts with this sign must be in quotes.'],
+  [
+    'UNEXPECTED_TOKEN',
+    /scalar at node end/,
+    'Text that starts with a quoted word must be in quotes as a whole, such as \'"Two" leaders\'.',
+  ],
+  [
+    'MISSING_CHAR',
+    /Missing , or :/,
+    'Between [ and ], text with quotes in it must be in quotes as a whole. Or write each text on a line of its own, after a hyphen.',
+  ],
+];
+
+export function refuseSyntax(
+  error: YAMLError,
+  text: string,
+  lines: LineCounter,
+  what: string,
+): YamlRead<never> {
+  const [first = ''] = error.message.slice(0, 200).split('\n');
+  const parsers = first.replace(/ at line \d+, column \d+:?\s*$/, '').replace(/[.:]$/, '');
+  const known = MISTAKES.find(([code, says]) => code === error.code && says.test(first));
+  const dash = /(?<=^ *)[–—•] /m.exec(text);
+  const refused =
+    dash !== null && dash.index <= error.pos[0]
+      ? refuseAt(lines.linePos(dash.index), 'Begin each item of a list with a plain hyphen: -.')
+      : refuseAt(
+          lines.linePos(error.pos[0]),
+          known?.[2] ?? `${parsers}. ${what} must be valid YAML or JSON.`,
+        );
+  return { ...refused, isSyntax: true };
+}
+
+/** The offset of the node at this path, or of its nearest ancestor if it is missing. */
+export function offsetOf(document: Document.Parsed, path: ScenePath): number | null {
+  for (let length = path.length; length >= 0; length--) {
+    const found: unknown =
+      length === 0 ? document.contents : document.getIn(path.slice(0, length), true);
+    if (isNode(found) && found.range) return found.range[0];
+  }
+  return null;
+}
+
+export function refuseAt(
+  { line, col }: { line: number; col: number },
+  message: string,
+  withPath = message,
+): YamlRead<never> {
+  return { ...refuse(`Line ${line}, column ${col}: ${withPath}`), mistake: { line, message } };
+}
