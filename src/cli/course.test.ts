@@ -165,7 +165,8 @@ test('a challenge that is won before the solution’s last line counts as solved
 
 test('a built-in challenge that fails with some seeds needs a fixed one, whatever the sample says', async () => {
   const unlucky = { 'lose-a-write': 'student 5', 'read-old': 'student 3' };
-  expect(LIBRARY.needFixedSeed).toEqual(Object.keys(unlucky));
+  // The last one fails with the seed of `student 56`, which takes seconds to show.
+  expect(LIBRARY.needFixedSeed).toEqual([...Object.keys(unlucky), 'full-disk']);
   for (const [challenge, name] of Object.entries(unlucky)) {
     const task = challengeOf(assignmentWith([{ challenge }]));
     const says = async (...roster: string[]) =>

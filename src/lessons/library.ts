@@ -22,7 +22,7 @@ export const LIBRARY: Library = {
     if (revisions.length > 0) read.set(id, revisions);
     return revisions;
   },
-  needFixedSeed: ['lose-a-write', 'read-old'],
+  needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
   rules: EXERCISES.map(({ name, title }) => ({ kind: 'rule', id: name, title, own: null })),
   ownRule: readOwnRule,
 };
