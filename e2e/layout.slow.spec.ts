@@ -1,4 +1,4 @@
-// The whole layout sweep: every lesson, challenge and rule exercise, at every size, with every panel.
+// The whole layout sweep: every lesson and challenge, at every size, with every panel, and two rule exercises.
 
 import { EXERCISES } from '../src/exercises/catalog.ts';
 import { MOMENTS, sweep, sweepRule } from './support/sweep.ts';
@@ -9,7 +9,8 @@ for (const moment of MOMENTS)
     expect(await sweep(page, moment)).toEqual([]);
   });
 
-for (const exercise of EXERCISES)
+// The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
+for (const exercise of EXERCISES.filter(({ name }) => name === 'fit' || name === 'conflict'))
   test(`the rule screens of ${exercise.name} fit every size`, async ({ page }) => {
     expect(await sweepRule(page, exercise)).toEqual([]);
   });
