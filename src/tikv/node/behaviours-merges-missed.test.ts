@@ -201,3 +201,39 @@ test.each(['s1', 's3'])(
     expect(cuts).toBeGreaterThanOrEqual(4);
   },
 );
+
+test.each([true, false])(
+  'a store that has lost its target cannot roll a committed merge back alone, rule on: %s',
+  async (isOn) => {
+    const c = await MergeCluster.start({ broken: isOn ? [] : ['raftstore/merge-rollback-quorum'] });
+    const { w } = c;
+    const untilNext = async (type: 'raftstore/persisted' | 'raftstore/applied') => {
+      const count = () => w.eventsOf('s3', type).filter(({ region }) => region === SOURCE).length;
+      const before = count();
+      await w.until(() => count() > before);
+    };
+    await c.hand(SOURCE, 2);
+    w.lose = (_from, to, message) => to === 's2' && isOf(TARGET, message);
+    await c.order(SOURCE, TARGET, 's2');
+    // S3 is slow to apply PrepareMerge. Meanwhile it holds CommitMerge back, and acknowledges entries of both Regions.
+    await untilNext('raftstore/persisted');
+    await w.fault('s3', { type: 'slow', by: 4_000_000 });
+    await untilNext('raftstore/applied');
+    await w.fault('s3', { type: 'none' });
+    await w.until(() => w.eventsOf('s1', 'raftstore/merge-prepared').length > 0);
+    w.lose = (from, to) => from === 's1' && to === 's2';
+    await c.merged(['s1']);
+    await w.admin('s1', removal(2));
+    await w.run(200);
+    // S2 leads the source. It hears that the target has removed it, but not that the merge came first.
+    w.lose = (from, to, message) => from === 's1' && to === 's2' && isOf(SOURCE, message);
+    await w.until(() => w.eventsOf('s2', 'raftstore/merge-doubted').length > 0);
+    await w.run(300);
+    expect(c.state('s2', SOURCE)?.state).toBe(isOn ? 'Merging' : 'Normal');
+    expect(c.violated.includes('merge-handover')).toBe(!isOn);
+    if (!isOn) return;
+    c.heal();
+    await c.merged();
+    expect(c.violated).toEqual([]);
+  },
+);
