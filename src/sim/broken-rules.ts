@@ -34,8 +34,6 @@ export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
 export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
   'client/options-in-transactions': 'The leader gives the same answer as a follower.',
   'client/release-unanswered-locks': 'A lock that is left behind expires.',
-  'pd/delete-by-revision':
-    'A leader that loses its key steps down. It would take a hung disk and a pause as well to hide that from it.',
   'raft/append-commit-bound':
     'Appends begin where two logs part, so they leave nothing wrong behind.',
   'raft/conf-change-joint': 'The store refuses such a change before Raft sees it.',
@@ -44,8 +42,6 @@ export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
   'raft/snapshot-newer': 'Snapshots arrive in the order in which they were sent.',
   'raft/transfer-caught-up': 'A peer that lacks entries loses the election.',
   'raft/vote-priority': 'All peers have the same priority.',
-  'raftstore/merge-rollback-quorum':
-    'A majority has learned of CommitMerge before the target can change again, and then no longer answers for the source.',
   'raftstore/read-own-term': 'Raft checks the same before it answers.',
 };
 

@@ -10,7 +10,15 @@ import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
-import { drawMix, mergeMix, type Mix, pdGroupMix, recoveryMix } from './swarm-mix.ts';
+import {
+  drawMix,
+  mergeMix,
+  mergeUnderCommitsMix,
+  type Mix,
+  pdComebackMix,
+  pdGroupMix,
+  recoveryMix,
+} from './swarm-mix.ts';
 import { runSwarmOnce, swarmBreach } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
@@ -47,12 +55,16 @@ const TWINS: ReadonlyMap<string, string> = new Map(
 /** Decoys change how something is done, and break no rule. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
-/** Their harm needs one exact order of events, which a true story plays. */
-const SHOWN_BY_STORIES = ['raftstore/tombstone-keeps-id', 'txn/max-ts-synced'];
+/** Their harm needs one exact order of events, which a true story or a test plays. */
+const SHOWN_BY_SCRIPTS = [
+  'raftstore/merge-rollback-quorum',
+  'raftstore/tombstone-keeps-id',
+  'txn/max-ts-synced',
+];
 
 /** Those of the rules that are worth a storm of their own. */
 export const rulesToTry = (rules: readonly string[]): string[] =>
-  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule) && !SHOWN_BY_STORIES.includes(rule));
+  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule) && !SHOWN_BY_SCRIPTS.includes(rule));
 
 /** Why no storm can do harm with only this rule off; null if one may. */
 export const whyHarmless = (rule: string): string | null =>
@@ -61,6 +73,8 @@ export const whyHarmless = (rule: string): string | null =>
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [CORRECTIONS, drawMix],
+  [['raftstore/merge-syncs-max-ts'], mergeUnderCommitsMix],
+  [['pd/delete-by-revision'], pdComebackMix],
   [MERGE_RULES, mergeMix],
   [RECOVERY_RULES, recoveryMix],
   [PD_GROUP_RULES, pdGroupMix],

@@ -1,5 +1,5 @@
-// The administrator of a mixed storm that drew `merges`. It splits and merges Regions all the time, because a fault shows
-// something only in the fraction of a second that a merge takes.
+// The administrator of a mixed storm that drew `merges` or `merges-under-commits`. It splits and merges Regions all the
+// time, because a fault shows something only in the fraction of a second that a merge takes.
 
 import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
@@ -19,6 +19,8 @@ export const MERGE_STEPS: readonly Step[] = [
   'raftstore/region-merged',
 ];
 
+const READS = ['kv-get', 'kv-batch-get', 'kv-scan'];
+
 export class Merges {
   readonly #rng: Rng;
   #nextAt: Micros = 0;
@@ -26,6 +28,8 @@ export class Merges {
   #begun: { readonly target: RegionId; readonly node: NodeId } | null = null;
   /** What ends a stall, with the next split or merge. */
   #ending: Command[] = [];
+  /** A merge that waits until prewrites have piled up. */
+  #delayed: Command[] = [];
 
   constructor(seed: number) {
     this.#rng = newRng(seed, 'merges');
@@ -50,10 +54,40 @@ export class Merges {
     }
     if (now < this.#nextAt) return [];
     this.#nextAt = now + between(rng, 200_000, 900_000);
+    if (this.#delayed.length > 0) return this.#delayed.splice(0);
     const scene = { ...sceneOf(), rng };
-    const isFew = Object.keys(scene.world.regions).length <= between(rng, 1, 3);
-    return [...this.#ending.splice(0), ...BLOWS[isFew ? 'splits' : 'merges'](scene)[0]];
+    if (scene.has('merges-under-commits')) return this.#underCommits(now, scene);
+    return [...this.#ending.splice(0), ...splitOrMerge(scene)];
   }
+
+  /**
+   * Prewrites wait from before a merge until after it, and so do reads at the target's leader. The prewrites then go on
+   * one by one, and meet a store that has not seen the source's last reads.
+   */
+  #underCommits(now: Micros, scene: Scene): readonly Command[] {
+    const { world, rng } = scene;
+    this.#nextAt = now + between(rng, 150_000, 300_000);
+    if (this.#ending.length > 0) return this.#ending.splice(0, 1);
+    const commands = splitOrMerge(scene);
+    const [order] = commands;
+    if (order?.type !== 'pd' || order.request.type !== 'merge-region') return commands;
+    const { region, target } = order.request;
+    const to = leaderOf(world, target)?.store;
+    if (to === undefined || to === leaderOf(world, region)?.store)
+      return BLOWS.transfers({ ...scene, region: target })[0];
+    const held = [
+      ...Object.keys(world.clients).map((from) => ({ kind: 'kv-prewrite', from, to: null })),
+      ...READS.map((kind) => ({ kind, from: null, to })),
+    ];
+    this.#delayed = [order];
+    this.#ending = held.map((each) => ({ type: 'release-kind', ...each }));
+    return held.map((each) => ({ type: 'hold-kind', ...each }));
+  }
+}
+
+function splitOrMerge(scene: Scene): readonly Command[] {
+  const isFew = Object.keys(scene.world.regions).length <= between(scene.rng, 1, 3);
+  return BLOWS[isFew ? 'splits' : 'merges'](scene)[0];
 }
 
 /** Splits the target behind PD's back, which races with CommitMerge. */

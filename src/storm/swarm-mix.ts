@@ -88,6 +88,8 @@ const ACTIONS = {
 const TACTICS = {
   'lost-majority': { in: [], percent: 15, late: true },
   'hounded-retries': { in: [T] },
+  'merges-under-commits': { in: [], percent: 7, late: true },
+  'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
   // Its Regions are often without a leader, which leaves little time for anything else.
   'shrinking-regions': { in: [], percent: 12 },
 } as const satisfies Record<string, Ingredient>;
@@ -213,6 +215,18 @@ export const mergeMix = (seed: number): Mix => ({
     seed % 2 === 0
       ? ['async', '1pc', 'merges', 'transfers', 'late-pd', 'cut-off-pd', 'no-balancing']
       : ['raw', 'lease-reads', 'merges', 'transfers', 'cut-links', 'no-balancing'],
+});
+
+/** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
+export const mergeUnderCommitsMix = (): Mix => ({
+  ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
+  drawn: ['async', '1pc', 'merges-under-commits', 'no-balancing'],
+});
+
+/** PD's deposed leaders come back, under a lease that outlasts an election. */
+export const pdComebackMix = (): Mix => ({
+  ...{ chapter: T, stores: 3, clients: 2, seconds: 30, pace: 1_200_000 },
+  drawn: ['2pc', 'pd-group', 'pd-comebacks', 'coarse-timestamps', 'no-balancing'],
 });
 
 /** A storm about nothing but a lost majority. With five replicas, two survive and can disagree. */

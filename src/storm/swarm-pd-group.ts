@@ -1,13 +1,13 @@
 // What a mixed storm does to a PD of several members.
 
-import { between, luck, pick } from '../base/rng.ts';
+import { between, luck, newRng, pick } from '../base/rng.ts';
 import { isPdGroup, pdMembers, pdNode } from '../projections/facts/pd-group.ts';
 import { storesOf } from '../projections/facts/questions.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Rng } from '../base/rng.ts';
 import { PPM_MAX } from '../sim/clock.ts';
 import type { Command } from '../sim/command.ts';
-import { PD_NODE, type NodeId } from '../tikv/ids.ts';
+import { PD_NODE, type Micros, type NodeId } from '../tikv/ids.ts';
 
 interface Aim {
   readonly world: World;
@@ -58,4 +58,35 @@ export function skewPd({ world, rng }: Aim): Fault {
   const node = pick(rng, pdMembers(world));
   const offset = between(rng, -5, 5) * 1_000_000;
   return [[{ type: 'skew', node, offset, ppm: pick(rng, [-PPM_MAX, 0, PPM_MAX]) }]];
+}
+
+/**
+ * Cuts PD's leader off until another member has taken over. When it comes back, it acts on what it knew before, and at
+ * about that moment the new leader is cut off in turn.
+ */
+export class Comebacks {
+  readonly #rng: Rng;
+  #away: NodeId | null = null;
+  #nextAt: Micros = 0;
+
+  constructor(seed: number) {
+    this.#rng = newRng(seed, 'comebacks');
+  }
+
+  /** What to give now. */
+  due(now: Micros, world: World): readonly Command[] {
+    const [leader, away] = [pdNode(world), this.#away];
+    if (leader === away) this.#nextAt = now + between(this.#rng, 100_000, 800_000);
+    if (now < this.#nextAt) return [];
+    this.#away = away === null ? leader : null;
+    this.#nextAt = now + between(this.#rng, 0, 400_000);
+    const member = away ?? leader;
+    const type = away === null ? 'cut' : 'mend';
+    return pdMembers(world)
+      .filter((other) => other !== member)
+      .flatMap((other) => [
+        { type, from: member, to: other },
+        { type, from: other, to: member },
+      ]);
+  }
 }

@@ -33,6 +33,7 @@ import {
   type Mix,
 } from './swarm-mix.ts';
 import { MERGE_STEPS, Merges } from './swarm-merges.ts';
+import { Comebacks } from './swarm-pd-group.ts';
 import { Disaster } from './swarm-recovery.ts';
 import { Shrinks } from './swarm-shrinks.ts';
 
@@ -113,8 +114,10 @@ class SwarmStorm implements StormKind {
   readonly #tellers: Tellers | null;
   /** Null unless the storm drew `shrinking-regions`. */
   readonly #shrinks: Shrinks | null;
-  /** Null unless the storm drew `merges`. */
+  /** Null unless the storm drew `merges` or `merges-under-commits`. */
   readonly #merges: Merges | null;
+  /** Null unless the storm drew `pd-comebacks`. */
+  readonly #comebacks: Comebacks | null;
   /** Null unless the storm drew `lost-majority`. */
   readonly #disaster: Disaster | null;
   readonly #raw: Nemesis;
@@ -139,7 +142,9 @@ class SwarmStorm implements StormKind {
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
-    this.#merges = this.#has('merges') ? new Merges(seed) : null;
+    this.#merges =
+      this.#has('merges') || this.#has('merges-under-commits') ? new Merges(seed) : null;
+    this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
@@ -191,6 +196,8 @@ class SwarmStorm implements StormKind {
     await this.#disaster?.act(storm);
     if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
+      await conductor.give(command);
+    for (const command of this.#comebacks?.due(conductor.now, world) ?? [])
       await conductor.give(command);
     if (!(await this.#hound(storm, reached))) await this.#strikeIfDue(storm, reached);
     for (const { id: node, status } of Object.values(world.nodes))
