@@ -1,9 +1,11 @@
 // The same recording gives the same journal: in Node, with all nodes in one worker, with a worker for each node over
 // IndexedDB, and where nodes move from one to the other; stepped, at a human pace, and as fast as it goes. Where the pace
-// changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps.
+// changes is the seed's choice. LOOM_SEEDS says how many seeds, LOOM_STEPS how many single steps, and LOOM_STORMS
+// which mixed storms.
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
+import { runSwarmOnce } from '../src/storm/swarm-storm.ts';
 import { openLoom, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {
   countOf,
@@ -99,3 +101,31 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
         if (query !== '') expect(own).toEqual(host === 'workers' ? up : []);
       }
     });
+
+const [MERGED, FAILED_OVER, RECOVERED] = [
+  'raftstore/region-merged',
+  'pd/lease-awaited',
+  'pd/recovery-stage',
+];
+
+/** The seeds of mixed storms, each with the records for which it was chosen. */
+const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = process.env[
+  'LOOM_STORMS'
+]
+  ?.split(',')
+  .map((seed) => [Number(seed), []]) ?? [
+  [125, [MERGED]],
+  [154, [MERGED, FAILED_OVER]],
+  [184, [RECOVERED]],
+];
+
+for (const [seed, holds] of STORMS)
+  test(`mixed storm ${seed} has Node’s hash on workers and IndexedDB @slow`, async ({ page }) => {
+    const errors: string[] = [];
+    page.on('pageerror', ({ message }) => errors.push(message));
+    const recorded = await eventful(await runSwarmOnce(seed, []), holds);
+    const { host, storage } = await openLoom(page, '?host=workers');
+    expect([host, storage.kind]).toEqual(['workers', 'indexeddb']);
+    expect(await followed(page, recorded, newRng(seed, 'paces'))).toBe(recorded.hash);
+    expect(errors).toEqual([]);
+  });
