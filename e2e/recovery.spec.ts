@@ -1,7 +1,7 @@
 // Unsafe recovery: the page names the cost, asks, and follows PD's stages.
 
 import { expect, test } from './support/test.ts';
-import { type } from './support/gestures.ts';
+import { card, chooseByKey, type } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
@@ -36,6 +36,13 @@ test('the page asks before it loses writes @slow', async ({ page }) => {
   expect(await axeFindings(page, view)).toEqual([]);
   await shoot(page, 'recovery');
 
+  // A paused survivor holds the recovery up, however fast time runs.
+  await run(page, 'pause s1');
+  await button('Recover and lose two writes').click();
+  await button('Abort the recovery').press('Enter');
+  await expect(view).toContainText('because you aborted it');
+  await run(page, 'resume s1');
+  await expect(view).toHaveAccessibleName('The cluster has not recovered.');
   await button('Recover and lose two writes').click();
   await expect(view).toContainText('PD asks the surviving stores');
   await run(page, 'wait 3s');
@@ -45,4 +52,27 @@ test('the page asks before it loses writes @slow', async ({ page }) => {
     .poll(() => page.evaluate(async () => 's5' in (await window.lab.state()).nodes))
     .toBe(true);
   expect(await page.evaluate(() => window.lab.status().violations)).toEqual([]);
+});
+
+test.describe('by touch', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test('a recovery that a script began is shown, and aborted @slow', async ({ page }) => {
+    await openStopped(page, '?seed=2&host=one&storage=memory');
+    // A paused survivor never reports, so the recovery stays at its first stage.
+    const lines =
+      'wait 3s; destroy s2; destroy s3; wait 5s; pause s1; unsafe remove-failed-stores 2,3; wait 100ms';
+    for (const line of lines.split('; ')) await run(page, line);
+    const view = page.getByRole('dialog');
+    await page.getByRole('button', { name: 'Show the recovery' }).tap();
+    await expect(view).toContainText('PD asks the surviving stores');
+    expect(await axeFindings(page, view)).toEqual([]);
+    await shoot(page, 'recovery-stages');
+    await view.getByRole('button', { name: 'Abort the recovery' }).tap();
+    await expect(view).toContainText('because you aborted it');
+    await view.getByRole('button', { name: 'Close' }).tap();
+    for (const line of ['resume s1', 'wait 3s']) await run(page, line);
+    await chooseByKey(page, card(page, 's1'), 'Show the recovery');
+    await expect(view).toHaveAccessibleName('The last unsafe recovery');
+    await expect(view).toContainText('Unsafe recovery failed');
+  });
 });

@@ -92,6 +92,9 @@ export function planActions({
   ];
 }
 
+export const FORGOTTEN =
+  'PD restarted or changed its leader, and has forgotten this recovery. Give the command again.';
+
 /** The answer to `unsafe remove-failed-stores show`. */
 export function recoveryText({ recovery: { run } }: World): string {
   if (run === null) return 'No unsafe recovery has been started.';
@@ -101,7 +104,5 @@ export function recoveryText({ recovery: { run } }: World): string {
       planActions(plan).map((action) => `  ${nodeName(storeNode(plan.store))} ${action}.`),
     ),
   ]);
-  const forgotten =
-    'PD restarted or changed its leader, and has forgotten this recovery. Give the command again.';
-  return [...lines, ...(run.isForgotten ? [forgotten] : [])].join('\n');
+  return [...lines, ...(run.isForgotten ? [FORGOTTEN] : [])].join('\n');
 }

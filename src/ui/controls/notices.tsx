@@ -85,6 +85,7 @@ export function Notices() {
       <Suspense>{Object.keys(written).length > 0 && <WrittenRules written={written} />}</Suspense>
       {violations.length > 0 && <EarlierEdition key={cluster?.id} edition={edition} />}
       <LostMajority />
+      <Recovering />
       <Suspense>{playground !== null && <PlaygroundNotices playground={playground} />}</Suspense>
       {storage.kind === 'memory' && playground === null && <MemoryOnly reason={storage.reason} />}
       {notices.map((notice) => (
@@ -110,6 +111,21 @@ function LostMajority() {
     >
       <Button look="small" onClick={() => setViewer({ recovery })}>
         Recover…
+      </Button>
+    </Box>
+  );
+}
+
+const isRecoveringIn = (world: World): boolean => isRecovering(world.recovery);
+
+/** It stays until the end, because PD schedules nothing meanwhile. */
+function Recovering() {
+  const [isRunning, isInScene] = [useModel(isRecoveringIn), useInScene()];
+  if (!isRunning || isInScene) return null;
+  return (
+    <Box head="PD is recovering the cluster." text="Meanwhile it moves and splits no Region.">
+      <Button look="small" onClick={() => setViewer({ recoveryStagesOpen: true })}>
+        Show the recovery
       </Button>
     </Box>
   );

@@ -124,6 +124,8 @@ export interface ViewerState {
   readonly lessonTools: boolean;
   /** The list of lessons is in place of the cluster. */
   readonly courseOpen: boolean;
+  /** The list of lessons is to open at the operator's track. */
+  readonly opensAtOperations: boolean;
   /** The rule exercise that is in place of the cluster, by its id. */
   readonly rule: string | null;
   /** A page for teachers is in place of the cluster. */
@@ -146,6 +148,7 @@ export interface ViewerState {
   readonly whatIf: WhatIfSubject | null;
   /** The unsafe recovery that the page asks about. Null while that screen is closed. */
   readonly recovery: Extract<PdCommand, { type: 'remove-failed-stores' }> | null;
+  readonly recoveryStagesOpen: boolean;
   /** The place in the manual at which Help opens, such as `views.md#keyboard`. Null: where it was closed. */
   readonly helpAt: string | null;
   readonly consoleOpen: boolean;
@@ -168,6 +171,7 @@ export const useViewer = create<ViewerState>()(() => ({
   allTools: recall('localStorage', 'tools')?.['all'] === true,
   lessonTools: false,
   courseOpen: false,
+  opensAtOperations: false,
   rule: null,
   teaching: null,
   homework: false,
@@ -194,6 +198,7 @@ export const useViewer = create<ViewerState>()(() => ({
   helpOpen: false,
   whatIf: null,
   recovery: null,
+  recoveryStagesOpen: false,
   helpAt: null,
   consoleOpen: false,
   sheet: 'stage',

@@ -37,6 +37,10 @@ const TargetMenu = later(() => import('../controls/faults/target-menu.tsx'), 'Ta
 const LinkEditor = later(() => import('../controls/faults/link-editor.tsx'), 'LinkEditor');
 const CallKeeper = later(() => import('../views/program/program-store.ts'), 'CallKeeper');
 const RecoveryView = later(() => import('../views/recovery/recovery-view.tsx'), 'RecoveryView');
+const RecoveryStages = later(
+  () => import('../views/recovery/recovery-stages.tsx'),
+  'RecoveryStages',
+);
 const WhatIfView = later(() => import('../views/what-if/what-if-view.tsx'), 'WhatIfView');
 
 export function Screen() {
@@ -44,6 +48,7 @@ export function Screen() {
   const kind = useScreenKind();
   const { phone } = kind;
   const recovery = useViewer((viewer) => viewer.recovery);
+  const stagesOpen = useViewer((viewer) => viewer.recoveryStagesOpen);
   const whatIf = useViewer((viewer) => viewer.whatIf);
   const isProgram = useLiveModel(hasProgram);
   useEffect(() => listenToKeys(live), [live]);
@@ -67,6 +72,7 @@ export function Screen() {
       </Suspense>
       <Suspense>{isProgram && <CallKeeper />}</Suspense>
       <Suspense>{recovery !== null && <RecoveryView request={recovery} />}</Suspense>
+      <Suspense>{stagesOpen && <RecoveryStages />}</Suspense>
       <Suspense>{whatIf !== null && <WhatIfView subject={whatIf} />}</Suspense>
     </Tooltip.Provider>
   );

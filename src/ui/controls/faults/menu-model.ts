@@ -14,7 +14,7 @@ import { kindOf, sameHold, type Hold } from '../../../sim/network.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { IconName } from '../../kit/icon.tsx';
 import type { MenuEntry, MenuModel } from '../../session/menu-entry.ts';
-import { raftEntries } from '../raft/raft-entries.ts';
+import { raftEntries, recoveryEntries } from '../raft/raft-entries.ts';
 import { isCut, isIsolated } from '../../session/readings.ts';
 import type { Target, Tool } from '../../session/viewer-store.ts';
 import {
@@ -110,6 +110,7 @@ function nodeMenu(
         ]),
         under('Clock', 'clock', clockEntries(node, clock)),
       ],
+      ...(down || kind === 'client' ? [] : recoveryEntries(world)),
       ...(down ? [] : raftEntries(world, region, node)),
       peers.flatMap((other) => (other === node ? [] : linkEntry(world, node, other))),
       [

@@ -1,12 +1,15 @@
-// Finds the stores without which Regions have no majority, for the controls that offer an unsafe recovery.
+// Finds the stores without which Regions have no majority, for the controls that offer or abort an unsafe recovery.
 
 import type { World } from '../../../projections/state/world.ts';
+import type { Command } from '../../../sim/command.ts';
 import type { StoreId } from '../../../tikv/ids.ts';
 import { RECOVERY_TIMEOUT } from '../../../tikv/pd/recovery-plan.ts';
 import { canElect } from '../../../tikv/raftstore/recovery.ts';
 import type { ViewerState } from '../../session/viewer-store.ts';
 
 export type RecoveryRequest = NonNullable<ViewerState['recovery']>;
+
+export const ABORT_RECOVERY: Command = { type: 'pd', request: { type: 'abort-recovery' } };
 
 /** The request that gives up all stores in these states. Null if every Region has a majority without them. */
 export function recoveryWithout(world: World, statuses: readonly string[]): RecoveryRequest | null {

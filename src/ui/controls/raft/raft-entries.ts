@@ -3,6 +3,7 @@
 import { isJoint, votersIn } from '../../../projections/state/membership.ts';
 import { leaderOf, membersIn } from '../../../projections/facts/questions.ts';
 import { nodeName } from '../../../projections/state/format.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import { parseNodeId, type NodeId, type RegionId } from '../../../tikv/ids.ts';
@@ -52,9 +53,6 @@ export function raftEntries(world: World, region: RegionId, node: NodeId): MenuE
     icon: 'check',
     commands: ask(node, { type: 'consistency-check' }),
   };
-  const recovery =
-    recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']);
-  const recover: MenuEntry = { word: 'Recover…', icon: 'heal', commands: [], shows: { recovery } };
   const peer = world.regions[region]?.region.peers.find(({ storeId }) => storeId === store.number);
   const leads = 'A leader cannot demote itself. Transfer its leadership first';
   const membership =
@@ -76,8 +74,25 @@ export function raftEntries(world: World, region: RegionId, node: NodeId): MenuE
     why: nobody,
   };
   return [
-    ...(recovery === null ? [] : [[recover]]),
     ...(replica === undefined ? [] : [node === leader ? [compact, check] : leadership]),
     [...membership, ...(isJoint(members) ? [leave] : [])],
   ];
+}
+
+/** One group for unsafe recovery; none where there is nothing to recover or to show. */
+export function recoveryEntries(world: World): MenuEntry[][] {
+  const recovery = isRecovering(world.recovery)
+    ? null
+    : (recoveryWithout(world, ['destroyed']) ?? recoveryWithout(world, ['destroyed', 'down']));
+  const entries: MenuEntry[] = [];
+  if (recovery !== null)
+    entries.push({ word: 'Recover…', icon: 'heal', commands: [], shows: { recovery } });
+  if (world.recovery.run !== null)
+    entries.push({
+      word: 'Show the recovery',
+      icon: 'list',
+      commands: [],
+      shows: { recoveryStagesOpen: true },
+    });
+  return entries.length === 0 ? [] : [entries];
 }

@@ -72,7 +72,10 @@ function Regions({
         missing.
       </p>
       <div className="recovery-row recovery-stores">
-        <Who name={survivors.length === 0 ? 'Nobody' : nodeNames(survivors)} state="left" />
+        <Who
+          name={survivors.length === 0 ? 'Nobody' : nodeNames(survivors)}
+          state={survivors.length > 1 ? 'survive' : 'survives'}
+        />
         {columns.map(({ keys, kept, left }) => (
           <div key={keys} className="recovery-replica">
             <Kept kept={kept} />
@@ -147,6 +150,9 @@ const Kept = ({ kept }: Pick<Column, 'kept'>) =>
     </span>
   ));
 
+/** The part of a lane that the name of a write may take. (recovery.css) */
+const NAME_SHARE = 0.075;
+
 export function RecoveryLanes({
   model: { lanes, from, now, forecast },
 }: Pick<PictureProps, 'model'>) {
@@ -154,6 +160,10 @@ export function RecoveryLanes({
   if (behind === undefined) return null;
   const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, now - from)}%`;
   const lost = forecast.regions.flatMap((region) => region.lost);
+  // A name needs room. Writes that stand closer keep their tooltips.
+  const isNamed = (at: Micros): boolean =>
+    lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (now - from))
+      .length === 1;
   return (
     <section className="recovery-lanes" aria-label={`Why ${nodeName(behind.node)} is behind`}>
       <p className="recovery-caption">
@@ -161,13 +171,15 @@ export function RecoveryLanes({
         without it.
       </p>
       <span>Lost writes</span>
-      <div className="recovery-lane">
+      <div className="recovery-lane recovery-writes">
         {lost.map(({ key, value, confirmedAt }) => (
           <i
             key={`${key} ${confirmedAt}`}
             style={{ left: share(confirmedAt) }}
             title={`${writeWords(key, value)}, at ${clock(confirmedAt)} s`}
-          />
+          >
+            {isNamed(confirmedAt) && <b>{writeWords(key, value)}</b>}
+          </i>
         ))}
       </div>
       {lanes.map(({ node, bands }) => [

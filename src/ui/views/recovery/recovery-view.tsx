@@ -12,6 +12,7 @@ import {
   nodeNames,
   shown,
 } from '../../../projections/state/format.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
   forecastHeadline,
@@ -21,6 +22,7 @@ import {
 import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
+import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
 import { Icon, type IconName } from '../../kit/icon.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../session/live.ts';
@@ -91,7 +93,9 @@ export function RecoveryView({ request }: { readonly request: Request }) {
           ? questionOf(model)
           : progress.isFinished
             ? resultOf(model)
-            : 'PD is recovering the cluster.'
+            : problem === null
+              ? 'PD is recovering the cluster.'
+              : 'The cluster has not recovered.'
       }
       onOpenAutoFocus={(event) => {
         event.preventDefault();
@@ -132,6 +136,11 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         {progress?.isFinished === true && progress.joins.length > 0 && (
           <Big isPrimary onClick={() => give(progress.joins)}>
             Add {some(progress.joins.length, 'store')}
+          </Big>
+        )}
+        {progress?.isRunning === true && (
+          <Big isPrimary={false} onClick={() => void session.give(ABORT_RECOVERY)}>
+            Abort the recovery
           </Big>
         )}
         <button ref={notNow} type="button" className="big-button" onClick={close}>
@@ -182,6 +191,7 @@ function progressOf(world: World, startedAt: Micros | null) {
   }
   return {
     stages: run?.stages.map(stageWords) ?? [],
+    isRunning: run !== null && isRecovering(recovery),
     isFinished: last?.stage === 'Finished',
     problem: isStopped
       ? 'The recovery did not finish. Make sure that PD and the other stores are running, and try again.'

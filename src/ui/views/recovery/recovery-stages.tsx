@@ -1,0 +1,57 @@
+// How far the newest unsafe recovery has come, whoever started it, and the way to abort it.
+
+import { clock, nodeName } from '../../../projections/state/format.ts';
+import { isRecovering } from '../../../projections/state/recovery.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { FORGOTTEN, planActions, stageWords } from '../../../projections/words/recovery-words.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import { Button } from '../../kit/button.tsx';
+import { Window } from '../../kit/window.tsx';
+import { useLive, useLiveModel } from '../../session/live.ts';
+import { act } from '../../session/tools.ts';
+import { setViewer } from '../../session/viewer-store.ts';
+import { ABORT_RECOVERY } from '../../controls/raft/lost-majority.ts';
+
+const close = (): void => setViewer({ recoveryStagesOpen: false });
+
+const stagesOf = ({ recovery }: World) => ({
+  isRunning: isRecovering(recovery),
+  isForgotten: recovery.run?.isForgotten === true,
+  stages: (recovery.run?.stages ?? []).map((mark) => ({
+    when: `${clock(mark.at)} s · ${mark.stage}`,
+    words: stageWords(mark),
+    plans: mark.plans.flatMap((plan) =>
+      planActions(plan).map((action) => `${nodeName(storeNode(plan.store))} ${action}.`),
+    ),
+  })),
+});
+
+export function RecoveryStages() {
+  const { session } = useLive();
+  const { isRunning, isForgotten, stages } = useLiveModel(stagesOf);
+  return (
+    <Window
+      open
+      onClose={close}
+      className="recovery-shown"
+      title={isRunning ? 'PD is recovering the cluster' : 'The last unsafe recovery'}
+    >
+      <ol className="recovery-stages" aria-label="Stages" aria-live="polite" tabIndex={0}>
+        {stages.map(({ when, words, plans }, i) => (
+          <li key={i}>
+            <strong>{words}.</strong> {plans.join(' ')}
+            <small>{when}</small>
+          </li>
+        ))}
+      </ol>
+      {isForgotten && <p className="recovery-problem">{FORGOTTEN}</p>}
+      {isRunning && <p>If you abort it, what is already lost stays lost.</p>}
+      <div className="dialog-actions">
+        {isRunning && (
+          <Button onClick={() => void act(session, ABORT_RECOVERY)}>Abort the recovery</Button>
+        )}
+        <Button onClick={close}>Close</Button>
+      </div>
+    </Window>
+  );
+}
