@@ -88,3 +88,29 @@ test('with a worker and a database for each member, the hash is Node’s, also a
   expect(read).toMatchObject({ met: true });
   await same();
 });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  test('a finger opens a member’s menu, and uses a tool on it @slow', async ({ page }) => {
+    await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
+    await run(page, "wait until {leader('r1')}");
+    const box = await member(page, 'pd2').boundingBox();
+    if (box === null) throw new Error('PD2 is not drawn.');
+    expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(24);
+    const finger = await page.context().newCDPSession(page);
+    const touchPoints = [{ x: box.x + box.width / 2, y: box.y + box.height / 2 }];
+    await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
+    const lead = page.getByRole('menuitem', { name: 'Make it PD’s leader' });
+    await expect(lead).toBeVisible();
+    await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await shootThemes(page, 'pd-phone-menu');
+    await lead.tap();
+    await run(page, 'wait 2s');
+    await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, leader');
+
+    await page.getByRole('button', { name: 'Faults' }).tap();
+    await page.getByRole('button', { name: 'Kill', exact: true }).tap();
+    await member(page, 'pd2').tap();
+    await expect(member(page, 'pd2')).toHaveAccessibleName('Placement driver PD2, down');
+  });
+});

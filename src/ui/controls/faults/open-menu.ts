@@ -97,6 +97,11 @@ function listenToLongPresses(live: Live, signal: AbortSignal): void {
     event.preventDefault();
     event.stopPropagation();
   };
+  // Nor does it focus what is under it, which would close the menu.
+  const onMouseDown = (event: MouseEvent) => {
+    if (opened) event.preventDefault();
+  };
+  document.addEventListener('mousedown', onMouseDown, { signal, capture: true });
   document.addEventListener('pointerdown', onDown, { signal });
   document.addEventListener('pointermove', onMove, { signal });
   document.addEventListener('pointerup', cancel, { signal });
