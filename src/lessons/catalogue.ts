@@ -126,12 +126,14 @@ export interface Track {
   readonly scenes: readonly SceneSource[];
 }
 
+export const OPERATORS_TRACK: Track = {
+  title: 'Operations',
+  about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
+  scenes: [...OPERATIONS, losePdLeader, twoBecomeOne],
+};
+
 export const TRACKS: readonly Track[] = [
-  {
-    title: 'Operations',
-    about: 'Rehearse what you will be paged for, with pd-ctl’s own commands.',
-    scenes: [...OPERATIONS, losePdLeader, twoBecomeOne],
-  },
+  OPERATORS_TRACK,
   {
     title: 'True stories',
     about: 'Real bugs from TiKV’s history. You are the detective.',

@@ -1,15 +1,22 @@
 // All lessons in their groups, and the challenges. Each lesson is the question that one can answer after it.
 
+import { useEffect } from 'react';
 import { EXERCISES } from '../../exercises/catalog.ts';
 import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
-import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
+import {
+  CHALLENGES,
+  COURSE,
+  OPERATORS_TRACK,
+  TRACKS,
+  type Group,
+} from '../../lessons/catalogue.ts';
 import { goToBank } from '../views/bank/open-bank.ts';
 import { Icon } from '../kit/icon.tsx';
 import { useOwnExercises } from '../player/own-exercises.ts';
 import { useRuleWork, workOn } from '../player/rule-work.ts';
 import { closeScene, openSceneNamed } from '../player/scene-player.ts';
 import { useLive } from '../session/live.ts';
-import { setViewer } from '../session/viewer-store.ts';
+import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { YourAssignments } from './homework/your-assignments.tsx';
 import { OwnLessons } from './teach/own-lessons.tsx';
 import { Teachers } from './teach/teachers.tsx';
@@ -47,6 +54,10 @@ export function Course() {
   const done = LESSONS.filter((lesson) => isDone(progress, lesson)).length;
   const next = nextOf(progress);
   const sections = [useRuleSection(), ...trackSections(progress)];
+  useEffect(() => {
+    if (useViewer.getState().opensAtOperations) goToOperations();
+    setViewer({ opensAtOperations: false });
+  }, []);
   return (
     <div className="course-page">
       <LearnBar
@@ -62,20 +73,28 @@ export function Course() {
           <h1>{headline(done)}</h1>
           <Shortcuts sections={sections} />
         </div>
-        {next !== null && (
-          <button type="button" className="course-next" onClick={() => open(next.lesson.id)}>
-            <span>
-              <small>
-                Next · {next.group.title}
-                {next.lesson.minutes === undefined ? '' : ` · ${minutes(next.lesson.minutes)}`}
-              </small>
-              <strong>{inLanguage(next.lesson.title)}</strong>
-            </span>
-            <span className="course-start">
-              <Icon name="play" /> Start
-            </span>
+        <div className="course-ways">
+          {next !== null && (
+            <button type="button" className="course-next" onClick={() => open(next.lesson.id)}>
+              <span>
+                <small>
+                  Next · {next.group.title}
+                  {next.lesson.minutes === undefined ? '' : ` · ${minutes(next.lesson.minutes)}`}
+                </small>
+                <strong>{inLanguage(next.lesson.title)}</strong>
+              </span>
+              <span className="course-start">
+                <Icon name="play" /> Start
+              </span>
+            </button>
+          )}
+          <button type="button" className="course-operations" onClick={goToOperations}>
+            <small>
+              {OPERATORS_TRACK.title} · {OPERATORS_TRACK.scenes.length} drills
+            </small>
+            <strong>Will you run TiKV?</strong>
           </button>
-        )}
+        </div>
         <div className="course-groups">
           {COURSE.map((group) => (
             <GroupColumn
@@ -187,28 +206,33 @@ function useRuleSection(): Section {
   };
 }
 
-const sectionId = (i: number): string => `course-section-${i}`;
+const sectionId = (title: string): string => `course-${title.toLowerCase().replaceAll(' ', '-')}`;
 
-/** The course fills the window, so these say what lies below it. */
+function goTo(title: string): void {
+  const section = document.getElementById(sectionId(title));
+  section?.scrollIntoView();
+  section?.querySelector('button')?.focus({ preventScroll: true });
+}
+
+const goToOperations = (): void => goTo(OPERATORS_TRACK.title);
+
+/** The course fills the window, so these say what lies below it. The operator's track has a card of its own. */
 function Shortcuts({ sections }: { sections: readonly Section[] }) {
-  const goTo = (i: number): void => {
-    const section = document.getElementById(sectionId(i));
-    section?.scrollIntoView();
-    section?.querySelector('button')?.focus({ preventScroll: true });
-  };
-  return sections.map(({ title }, i) => (
-    <button key={title} type="button" className="lesson-link" onClick={() => goTo(i)}>
-      {title}
-    </button>
-  ));
+  return sections
+    .filter(({ title }) => title !== OPERATORS_TRACK.title)
+    .map(({ title }) => (
+      <button key={title} type="button" className="lesson-link" onClick={() => goTo(title)}>
+        {title}
+      </button>
+    ));
 }
 
 /** What there is to do beside the course. */
 function Sections({ sections }: { sections: readonly Section[] }) {
-  return sections.map(({ title, about, cards }, i) => (
+  return sections.map(({ title, about, cards }) => (
     <section
       key={title}
-      id={sectionId(i)}
+      id={sectionId(title)}
       className="course-group course-section"
       aria-label={title}
     >

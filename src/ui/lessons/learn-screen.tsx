@@ -185,6 +185,15 @@ function PlainBar() {
       <Button look="plain" icon="book" onClick={() => setViewer({ courseOpen: true })}>
         Lessons
       </Button>
+      {!phone && (
+        <Button
+          look="plain"
+          icon="disk"
+          onClick={() => setViewer({ courseOpen: true, opensAtOperations: true })}
+        >
+          Operations
+        </Button>
+      )}
     </LearnBar>
   );
 }
