@@ -2,7 +2,7 @@
 
 import type { JSHandle, Page } from 'playwright/test';
 import type { Exercise } from '../../src/exercises/exercise.ts';
-import { CHALLENGES, SCENES } from '../../src/lessons/catalogue.ts';
+import { BUILT_IN } from '../../src/lessons/catalogue.ts';
 import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
 import { layoutInspector, type Fault } from './layout-faults.ts';
 
@@ -22,7 +22,7 @@ export interface Moment {
 }
 
 /** Each lesson at its middle question and at its last step, and each challenge once it is open. */
-export const MOMENTS: readonly Moment[] = [...SCENES, ...CHALLENGES].flatMap((scene) => {
+export const MOMENTS: readonly Moment[] = BUILT_IN.flatMap((scene) => {
   const { id, script, challenge } = scene;
   const questions = script.filter(({ ask }) => ask !== undefined).length;
   const places = [

@@ -70,7 +70,7 @@ export function MergeLanes({ brief }: { readonly brief: boolean }) {
       ))}
       <p className="merge-times" aria-hidden="true">
         {[0, 0.5, 1].map((part) => (
-          <span key={part}>{clock(model.from + part * (model.to - model.from))}</span>
+          <span key={part}>{clock(model.from + part * (model.to - model.from))} s</span>
         ))}
       </p>
     </section>

@@ -86,7 +86,16 @@ export function layoutCluster(nodes: ClusterNodes, area: Box): ClusterLayout {
   const tiny = placeAll(nodes, area, 'tiny');
   // Where it is too low for clients one below the other, they stand side by side.
   const flat = { ...tiny, ...rowOf(nodes, { ...area, y: area.y - LIFT }) };
-  return routed(!hasRoom(tiny, area, 0) && hasRoom(flat, area, 0) ? flat : tiny, 'tiny', area);
+  const fitting = [tiny, flat, inBothCorners(tiny, area)].find((each) => hasRoom(each, area, 0));
+  return routed(fitting ?? tiny, 'tiny', area);
+}
+
+/** The second client takes PD's corner, which is free when its members stand below the ring. */
+function inBothCorners(placed: Placed, area: Box): Placed {
+  const [first, second, ...others] = placed.clients;
+  if (first === undefined || second === undefined) return placed;
+  const box = { ...first.box, x: area.x + area.width - first.box.width };
+  return { ...placed, clients: [first, { node: second.node, box }, ...others] };
 }
 
 type Card = readonly [width: number, height: number];

@@ -97,6 +97,7 @@ export const WeavePhone = memo(function WeavePhone({
             height={height - HEAD - below}
             scrolled={scrolled}
             layout={layout}
+            isTroubled={shape.flags.length > 0 || shape.torn !== null}
           />
           <PhoneLanes threads={threads} regions={shape.regions.map(({ id }) => id)} />
           {inSight.map((head, i) => (
@@ -195,9 +196,11 @@ interface PhoneCanvasProps {
   readonly height: number;
   readonly scrolled: number;
   readonly layout: PhoneLayout;
+  /** Something is wrong, which matters more than a merge. */
+  readonly isTroubled: boolean;
 }
 
-function PhoneCanvas({ width, height, scrolled, layout }: PhoneCanvasProps) {
+function PhoneCanvas({ width, height, scrolled, layout, isTroubled }: PhoneCanvasProps) {
   const { source } = useLive();
   const { heartbeats, messages } = useTempo();
   const ink = useInk();
@@ -216,6 +219,7 @@ function PhoneCanvas({ width, height, scrolled, layout }: PhoneCanvasProps) {
       chosen,
       heartbeats,
       hidden: !messages,
+      isTroubled,
     });
     pen.ctx.restore();
   };
@@ -236,17 +240,22 @@ interface RowsInput {
   readonly chosen: RegionId | null;
   readonly heartbeats: boolean;
   readonly hidden: boolean;
+  readonly isTroubled: boolean;
 }
 
 function paintRows(pen: Pen, world: World, now: number, input: RowsInput): void {
   const { layout, width } = input;
   const places = new Map<NodeId, number>(layout.columns.map(({ store, x }) => [store, x]));
+  const merges = mergesInSight(world);
+  const only = merges.length === 1 && !input.isTroubled ? merges[0] : undefined;
   for (const [i, region] of regionsInSight(world).slice(layout.first, layout.end).entries()) {
     const index = layout.first + i;
     const sight = sightOf(world, region);
     pen.ctx.fillStyle = pen.ink.line;
     pen.ctx.fillRect(12, (index + 1) * ROW - 1, width - 24, 1);
-    const merge = mergesInSight(world).find(({ target }) => target.id === region.id);
+    const merge = merges.find(({ target }) => target.id === region.id);
+    const stepsBack = only !== undefined && ![only.source.id, only.target.id].includes(region.id);
+    pen.ctx.globalAlpha = stepsBack ? 0.4 : 1;
     for (const { store, x } of layout.columns) {
       const cell = cellModel(world, sight, store, 0);
       const box = phoneCell(layout, index, x);
@@ -254,8 +263,11 @@ function paintRows(pen: Pen, world: World, now: number, input: RowsInput): void 
       const isJoined = merge !== undefined && mergedOn(world, merge).includes(store);
       const y = isJoined && merge.source.startKey < merge.target.startKey ? box.y - ROW : box.y;
       const height = box.height + (isJoined ? ROW : 0);
-      if (cell !== null) paintCell(pen, { ...box, y, height }, cell, 0);
+      if (cell === null) continue;
+      // The note that a wide cell has does not fit here.
+      paintCell(pen, { ...box, y, height }, isJoined ? { ...cell, note: 'merged' } : cell, 0);
     }
+    pen.ctx.globalAlpha = 1;
     const lane = laneModel({
       world,
       now,
