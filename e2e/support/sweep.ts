@@ -2,7 +2,7 @@
 
 import type { JSHandle, Page } from 'playwright/test';
 import type { Exercise } from '../../src/exercises/exercise.ts';
-import { BUILT_IN } from '../../src/lessons/catalogue.ts';
+import { CHALLENGES, SCENES, SCRIPTED } from '../../src/lessons/catalogue.ts';
 import { RULE_ANSWERS } from '../../src/testing/fixtures/rule-answers.ts';
 import { layoutInspector, type Fault } from './layout-faults.ts';
 
@@ -21,12 +21,13 @@ export interface Moment {
   readonly isChallenge: boolean;
 }
 
-/** Each lesson at its middle question and at its last step, and each challenge once it is open. */
-export const MOMENTS: readonly Moment[] = BUILT_IN.flatMap((scene) => {
+/** Each lesson at its last step, and those of the course also at their middle question. Each challenge once it is open. */
+export const MOMENTS: readonly Moment[] = [...SCRIPTED, ...CHALLENGES].flatMap((scene) => {
   const { id, script, challenge } = scene;
   const questions = script.filter(({ ask }) => ask !== undefined).length;
+  const isOfTrack = !SCENES.includes(scene) && !CHALLENGES.includes(scene);
   const places = [
-    ...(questions > 0 ? [`question=${Math.ceil(questions / 2)}`] : []),
+    ...(questions > 0 && !isOfTrack ? [`question=${Math.ceil(questions / 2)}`] : []),
     `step=${script.length}`,
   ];
   return places.map((place) => ({
