@@ -1,7 +1,7 @@
-// The administrator of a mixed storm that drew `merges` or `merges-under-commits`. It splits and merges Regions all the
-// time, because a fault shows something only in the fraction of a second that a merge takes.
+// The administrator of a mixed storm that drew `merges`. It splits and merges Regions all the time, because a fault shows
+// something only in the fraction of a second that a merge takes.
 
-import { between, luck, newRng, pick, type Rng } from '../base/rng.ts';
+import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { leaderOf } from '../projections/facts/questions.ts';
 import type { Command } from '../sim/command.ts';
 import type { JournalRecord } from '../sim/record.ts';
@@ -18,8 +18,6 @@ export const MERGE_STEPS: readonly Step[] = [
   'raftstore/merge-catching-up',
   'raftstore/region-merged',
 ];
-
-const READS = ['kv-get', 'kv-batch-get', 'kv-scan'];
 
 export class Merges {
   readonly #rng: Rng;
@@ -56,32 +54,31 @@ export class Merges {
     this.#nextAt = now + between(rng, 200_000, 900_000);
     if (this.#delayed.length > 0) return this.#delayed.splice(0);
     const scene = { ...sceneOf(), rng };
-    if (scene.has('merges-under-commits')) return this.#underCommits(now, scene);
+    if (scene.has('merges-under-commits')) return this.#underCommits(scene);
     return [...this.#ending.splice(0), ...splitOrMerge(scene)];
   }
 
   /**
-   * Prewrites wait from before a merge until after it, and so do reads at the target's leader. The prewrites then go on
-   * one by one, and meet a store that has not seen the source's last reads.
+   * Prewrites are held from before a merge until after it, so their timestamps are older than the source's last reads.
+   * They then go on client by client. The target's leader changes first, so that another store has served those reads.
    */
-  #underCommits(now: Micros, scene: Scene): readonly Command[] {
+  #underCommits(scene: Scene): readonly Command[] {
     const { world, rng } = scene;
-    this.#nextAt = now + between(rng, 150_000, 300_000);
-    if (this.#ending.length > 0) return this.#ending.splice(0, 1);
+    if (this.#ending.length > 0) return this.#ending.splice(below(rng, this.#ending.length), 1);
     const commands = splitOrMerge(scene);
-    const [order] = commands;
-    if (order?.type !== 'pd' || order.request.type !== 'merge-region') return commands;
-    const { region, target } = order.request;
-    const to = leaderOf(world, target)?.store;
-    if (to === undefined || to === leaderOf(world, region)?.store)
+    const [first] = commands;
+    if (first?.type !== 'pd' || first.request.type !== 'merge-region') return commands;
+    const { region, target } = first.request;
+    if (leaderOf(world, region)?.store === leaderOf(world, target)?.store)
       return BLOWS.transfers({ ...scene, region: target })[0];
-    const held = [
-      ...Object.keys(world.clients).map((from) => ({ kind: 'kv-prewrite', from, to: null })),
-      ...READS.map((kind) => ({ kind, from: null, to })),
-    ];
-    this.#delayed = [order];
-    this.#ending = held.map((each) => ({ type: 'release-kind', ...each }));
-    return held.map((each) => ({ type: 'hold-kind', ...each }));
+    const prewrites = Object.keys(world.clients).map((from) => ({
+      kind: 'kv-prewrite',
+      from,
+      to: null,
+    }));
+    this.#delayed = [first];
+    this.#ending = prewrites.map((each) => ({ type: 'release-kind', ...each }));
+    return prewrites.map((each) => ({ type: 'hold-kind', ...each }));
   }
 }
 

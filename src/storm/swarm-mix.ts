@@ -17,8 +17,8 @@ interface Ingredient {
   readonly settings?: SettingChanges;
   /** It was added after tests had pinned their seeds, so only later seeds draw it. */
   readonly late?: true;
-  /** It makes sense only in a storm that has drawn a PD group. */
-  readonly needsPdGroup?: true;
+  /** It makes sense only in a storm that has drawn this one. */
+  readonly needs?: 'pd-group' | 'merges';
 }
 
 /** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
@@ -26,7 +26,7 @@ const LAST_PINNED_SEED = 100;
 
 const [T, G, P, R] = CHAPTERS;
 
-const OF_PD_GROUP = { in: [], percent: 60, late: true, needsPdGroup: true } as const;
+const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
 
 /** What clients do. */
 const WORK = {
@@ -88,7 +88,7 @@ const ACTIONS = {
 const TACTICS = {
   'lost-majority': { in: [], percent: 15, late: true },
   'hounded-retries': { in: [T] },
-  'merges-under-commits': { in: [], percent: 7, late: true },
+  'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
   // Its Regions are often without a leader, which leaves little time for anything else.
   'shrinking-regions': { in: [], percent: 12 },
@@ -158,9 +158,9 @@ export function drawMix(seed: number): Mix {
   const chapter = pick(rng, [T, T, T, G, P, P, P, R, R]);
   // Each ingredient has its own stream, so that a new one does not change what known seeds draw.
   const isDrawn = (name: IngredientName): boolean => {
-    const { in: chapters, percent, late, needsPdGroup } = INGREDIENTS[name];
+    const { in: chapters, percent, late, needs } = INGREDIENTS[name];
     if (late === true && seed <= LAST_PINNED_SEED) return false;
-    if (needsPdGroup === true && !isDrawn('pd-group')) return false;
+    if (needs !== undefined && !isDrawn(needs)) return false;
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
@@ -220,7 +220,7 @@ export const mergeMix = (seed: number): Mix => ({
 /** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
 export const mergeUnderCommitsMix = (): Mix => ({
   ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
-  drawn: ['async', '1pc', 'merges-under-commits', 'no-balancing'],
+  drawn: ['async', '1pc', 'merges', 'merges-under-commits', 'no-balancing'],
 });
 
 /** PD's deposed leaders come back, under a lease that outlasts an election. */

@@ -114,7 +114,7 @@ class SwarmStorm implements StormKind {
   readonly #tellers: Tellers | null;
   /** Null unless the storm drew `shrinking-regions`. */
   readonly #shrinks: Shrinks | null;
-  /** Null unless the storm drew `merges` or `merges-under-commits`. */
+  /** Null unless the storm drew `merges`. */
   readonly #merges: Merges | null;
   /** Null unless the storm drew `pd-comebacks`. */
   readonly #comebacks: Comebacks | null;
@@ -142,8 +142,7 @@ class SwarmStorm implements StormKind {
     this.#rng = newRng(seed, 'swarm storm');
     this.recordsMax = recordsMax(mix);
     this.#shrinks = this.#has('shrinking-regions') ? new Shrinks(seed) : null;
-    this.#merges =
-      this.#has('merges') || this.#has('merges-under-commits') ? new Merges(seed) : null;
+    this.#merges = this.#has('merges') ? new Merges(seed) : null;
     this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
     // The profile `elections` is the one whose reads go to replicas too.
