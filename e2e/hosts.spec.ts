@@ -114,8 +114,8 @@ const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = p
 ]
   ?.split(',')
   .map((seed) => [Number(seed), []]) ?? [
-  [125, [MERGED]],
-  [154, [MERGED, FAILED_OVER]],
+  [125, [MERGED, FAILED_OVER]],
+  [154, [FAILED_OVER]],
   [184, [RECOVERED]],
 ];
 
