@@ -31,6 +31,8 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   [2784, ['lost-majority'], null],
   // A read is under way while a recovery loses entries.
   [2536, ['lost-majority'], null],
+  // The survivor's log holds a commit that the lost majority had dropped.
+  [5122, ['lost-majority', '1pc'], null],
 ])(
   'storm %i with %j breaks nothing and replays to its hash; counted apart: %s',
   async (seed, names, cause) => {

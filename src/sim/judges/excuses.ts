@@ -13,7 +13,10 @@ export function forgetVersions(past: TxnsPast, loss: Loss): void {
       if (n > loss.since) past.torn.add(startTs);
     known.writes = known.writes.filter(({ n }) => n <= loss.since);
     if (known.lock !== null && known.lock.n > loss.since) known.lock = null;
-    known.reads = known.reads.filter(({ startTs }) => startTs !== null && !past.torn.has(startTs));
+    // The survivor's log may hold a commit that the lost majority never had, and that its reads therefore missed.
+    known.reads = known.reads.filter(
+      ({ n, startTs }) => n <= loss.since && startTs !== null && !past.torn.has(startTs),
+    );
   }
 }
 

@@ -43,6 +43,8 @@ export interface ReadPast {
   readonly readTs: Ts;
   readonly startTs: Ts | null;
   readonly by: RecordId;
+  /** The place of that record in the journal. */
+  readonly n: number;
 }
 
 export interface KeyPast {
@@ -168,7 +170,7 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
       for (const key of past.keys.keys()) if (isInRange(key, event)) past.keys.delete(key);
       return;
     case 'mvcc/key-read':
-      return keyRead(past, event, by);
+      return keyRead(past, event, by, n);
     case 'txn/rolled-back': {
       const txn = past.txns.get(tsOf(event.startTs));
       for (const key of event.keys) txn?.over.set(key, by);
@@ -270,15 +272,15 @@ function put(writes: WritePast[], write: WritePast): void {
   if (writes.length > WRITES_MAX) writes.splice(writes[0] === write ? 1 : 0, 1);
 }
 
-function keyRead(past: TxnsPast, { key, ...read }: Told<'mvcc/key-read'>, by: RecordId): void {
-  const { readTs } = read;
+function keyRead(past: TxnsPast, read: Told<'mvcc/key-read'>, by: RecordId, n: number): void {
+  const { key, readTs } = read;
   if (readTs === 'max' || past.madeUp.has(readTs)) return;
   const known = keyPast(past, key);
   const startTs = read.startTs === null ? null : tsOf(read.startTs);
   const before = known.reads.find((other) => other.startTs === startTs);
   if (before !== undefined && before.readTs >= readTs) return;
   const others = known.reads.filter((other) => other !== before);
-  known.reads = [...others.slice(1 - READS_MAX), { readTs, startTs, by }];
+  known.reads = [...others.slice(1 - READS_MAX), { readTs, startTs, by, n }];
 }
 
 /** The newest data that is committed at or before `ts`: a put or a delete. */
