@@ -47,6 +47,8 @@ test('the page asks before it loses writes @slow', async ({ page }) => {
   await expect(view).toContainText('PD asks the surviving stores');
   await run(page, 'wait 3s');
   await expect(view).toHaveAccessibleName('S1 is serving again. Two confirmed writes are lost.');
+  await expect(view).toContainText('Three Regions have a majority again.');
+  await expect(view).not.toContainText('no leader');
   await button('Add two stores').click();
   await expect
     .poll(() => page.evaluate(async () => 's5' in (await window.lab.state()).nodes))

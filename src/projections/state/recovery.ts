@@ -60,6 +60,10 @@ export const isRecovering = ({ run }: RecoveryState): boolean =>
   !run.isForgotten &&
   !['Finished', 'Failed'].includes(run.stages.at(-1)?.stage ?? '');
 
+/** Whether the newest recovery has taken back an entry that changed data. */
+export const hasLostEntries = ({ run }: RecoveryState): boolean =>
+  run?.lost.some(({ content }) => content.type !== 'empty' && content.type !== 'admin') === true;
+
 /** What a surviving replica has. Null stands for keys of which no replica is left. */
 export type SurvivingLog = {
   readonly region: Region;

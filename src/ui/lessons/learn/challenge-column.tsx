@@ -220,9 +220,13 @@ function Result({ scene, challenge }: Props) {
   const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
   const next = ALL_CHALLENGES[ALL_CHALLENGES.findIndex(({ id }) => id === scene.id) + 1];
   // An operator goes on to the next challenge; a student hands in first.
-  const onward = next !== undefined && !homework && (
-    <button type="button" className="lesson-link" onClick={() => void openSceneNamed(next.id)}>
-      Next challenge: {inLanguage(next.title)}
+  const goOn = () =>
+    next === undefined ? setViewer({ courseOpen: true }) : void openSceneNamed(next.id);
+  const onward = !homework && (
+    <button type="button" className="lesson-link" onClick={goOn}>
+      {next === undefined
+        ? 'This is the last challenge. Choose another'
+        : `Next challenge: ${inLanguage(next.title)}`}
     </button>
   );
   return (

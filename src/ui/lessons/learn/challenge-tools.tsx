@@ -5,6 +5,7 @@ import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Challenge } from '../../../lab/scene-format.ts';
 import { recentWrites } from '../../../projections/facts/writes.ts';
 import { brokenWords } from '../../../projections/words/broken-words.ts';
+import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -260,12 +261,20 @@ export function RefereeChip() {
   const [first] = broken;
   const failed = useAttempt((state) => (state.attempt?.failed ?? null) !== null);
   const isWell = first === undefined && !failed;
-  const verdict = failed ? 'this attempt failed' : 'no promise is broken';
+  // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
+  const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
+  const well = hasLost ? 'the recovery caused the loss, not Loom' : 'no promise is broken';
+  const verdict = failed ? 'this attempt failed' : well;
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
   return (
-    <p className="referee" data-broken={!isWell || undefined} role="status">
-      <Icon name={isWell ? 'check' : 'close'} />
+    <p
+      className="referee"
+      data-broken={!isWell || undefined}
+      data-excused={(isWell && hasLost) || undefined}
+      role="status"
+    >
+      {!(isWell && hasLost) && <Icon name={isWell ? 'check' : 'close'} />}
       Referee: {first === undefined ? verdict : brokenWords(first)}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>

@@ -44,15 +44,18 @@ export interface RecoveryModel {
   readonly restartable: readonly NodeId[];
   /** The survivor that lacks most, and the failed stores. Empty if nothing is lost. */
   readonly lanes: readonly { readonly node: NodeId; readonly bands: readonly Band[] }[];
+  /** The lanes show only the stretch in which the writes and the stores were lost. */
   readonly from: Micros;
+  readonly to: Micros;
   readonly now: Micros;
 }
 
 export const COLUMNS_SHOWN = 3;
 /** Keys that a replica's card has room for. */
 export const CELLS = 2;
-/** The lanes begin this long before the first lost write. */
-const LEAD_IN: Micros = 6_000_000;
+/** The lanes have a margin at each end: this share of what happened, and at least a millisecond. */
+const MARGIN_SHARE = 0.25;
+const MARGIN_MIN: Micros = 1000;
 
 export function recoveryModel(
   world: World,
@@ -65,9 +68,10 @@ export function recoveryModel(
   const regions = worstFirst.length > COLUMNS_SHOWN ? worstFirst : forecast.regions;
   const failed = stores.map(storeNode);
   const times = regions.flatMap(({ lost }) => lost.map(({ confirmedAt }) => confirmedAt));
-  const from = Math.max(0, Math.min(now, ...times) - LEAD_IN);
   const behind = worstFirst[0]?.survivor ?? null;
   const inLanes = behind === null || times.length === 0 ? [] : [behind, ...failed];
+  const whole = inLanes.map((node) => bandsOf(world, node, 0, now));
+  const { from, to } = stretchOf(whole, times, now);
   return {
     forecast,
     columns: regions.map((each) => columnOf(world, each, stores)),
@@ -77,10 +81,22 @@ export function recoveryModel(
         world.nodes[node]?.status === 'down' &&
         world.pd.stores[world.nodes[node].number]?.state !== 'Tombstone',
     ),
-    lanes: inLanes.map((node) => ({ node, bands: bandsOf(world, node, from, now) })),
+    lanes: inLanes.map((node) => ({ node, bands: bandsOf(world, node, from, to) })),
     from,
+    to,
     now,
   };
+}
+
+/** From the fault that kept the first lost write from the survivor, whose lane is first, until the last store failed. */
+function stretchOf(lanes: readonly Band[][], writes: readonly Micros[], now: Micros) {
+  const [behind = [], ...failed] = lanes;
+  const firstWrite = Math.min(now, ...writes);
+  const during = behind.findLast(({ from }) => from < firstWrite);
+  const first = during === undefined || during.word === 'running' ? firstWrite : during.from;
+  const last = Math.max(firstWrite, ...writes, ...failed.map((bands) => bands.at(-1)?.from ?? 0));
+  const margin = Math.max(MARGIN_MIN, Math.round((last - first) * MARGIN_SHARE));
+  return { from: Math.max(0, first - margin), to: Math.min(now, last + margin) };
 }
 
 function columnOf(world: World, forecast: RegionForecast, failed: readonly StoreId[]): Column {
@@ -184,7 +200,7 @@ const STATES: Readonly<Partial<Record<Command['type'], string>>> = {
   resume: 'running',
 };
 
-function bandsOf({ timeline }: World, node: NodeId, from: Micros, now: Micros): Band[] {
+function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
   const changes = [{ at: 0, word: 'running' }];
   for (const { at, command } of timeline.faults) {
     const [word, before] = [stateAfter(command, node), changes.at(-1)?.word ?? ''];
@@ -194,6 +210,10 @@ function bandsOf({ timeline }: World, node: NodeId, from: Micros, now: Micros): 
     if (word !== null && word !== before && (isAboutNode || !isStopped)) changes.push({ at, word });
   }
   return changes
-    .map(({ at, word }, i) => ({ from: Math.max(at, from), to: changes[i + 1]?.at ?? now, word }))
+    .map(({ at, word }, i) => ({
+      from: Math.max(at, from),
+      to: Math.min(to, changes[i + 1]?.at ?? to),
+      word,
+    }))
     .filter((band) => band.to > band.from);
 }

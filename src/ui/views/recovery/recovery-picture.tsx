@@ -17,11 +17,13 @@ import { CELLS, COLUMNS_SHOWN, type Column, type RecoveryModel } from './recover
 
 interface PictureProps {
   readonly model: RecoveryModel;
+  /** The recovery has finished, so an admin no longer sees what the model says. */
+  readonly isRecovered: boolean;
   /** Shows the moment at which a write was confirmed. */
   readonly onShow: (write: LostWrite) => void;
 }
 
-export function RecoveryPicture({ model, onShow }: PictureProps) {
+export function RecoveryPicture({ model, isRecovered, onShow }: PictureProps) {
   const [showsAll, setShowsAll] = useState(false);
   const { columns } = model;
   const rows = Math.ceil((showsAll ? columns.length : 1) / COLUMNS_SHOWN);
@@ -37,6 +39,7 @@ export function RecoveryPicture({ model, onShow }: PictureProps) {
         <Regions
           key={row}
           model={model}
+          isRecovered={isRecovered}
           onShow={onShow}
           columns={columns.slice(row * COLUMNS_SHOWN, (row + 1) * COLUMNS_SHOWN)}
         />
@@ -51,12 +54,15 @@ export function RecoveryPicture({ model, onShow }: PictureProps) {
 function Regions({
   model,
   columns,
+  isRecovered,
   onShow,
 }: PictureProps & { readonly columns: readonly Column[] }) {
   const { survivors, forecast, restartable } = model;
   const all = model.columns.length;
-  const lost =
-    all === 1 ? 'This Region has lost its' : `${capital(counted(all))} Regions have lost their`;
+  const have = all === 1 ? 'This Region has' : `${capital(counted(all))} Regions have`;
+  const majority = isRecovered
+    ? 'a majority again'
+    : `lost ${all === 1 ? 'its' : 'their'} majority`;
   return (
     <section className="recovery-regions" style={{ '--columns': columns.length } as CSSProperties}>
       <div className="recovery-row recovery-heads">
@@ -68,7 +74,7 @@ function Regions({
         ))}
       </div>
       <p className="recovery-caption">
-        <strong>What a real admin can see.</strong> {lost} majority. Nothing shows that a write is
+        <strong>What a real admin can see.</strong> {have} {majority}. Nothing shows that a write is
         missing.
       </p>
       <div className="recovery-row recovery-stores">
@@ -79,10 +85,14 @@ function Regions({
         {columns.map(({ keys, kept, left }) => (
           <div key={keys} className="recovery-replica">
             <Kept kept={kept} />
-            <p>
-              <strong>no leader</strong>
-              {left}
-            </p>
+            {isRecovered ? (
+              <p>recovered</p>
+            ) : (
+              <p>
+                <strong>no leader</strong>
+                {left}
+              </p>
+            )}
           </div>
         ))}
       </div>
@@ -154,15 +164,15 @@ const Kept = ({ kept }: Pick<Column, 'kept'>) =>
 const NAME_SHARE = 0.075;
 
 export function RecoveryLanes({
-  model: { lanes, from, now, forecast },
+  model: { lanes, from, to, now, forecast },
 }: Pick<PictureProps, 'model'>) {
   const [behind] = lanes;
   if (behind === undefined) return null;
-  const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, now - from)}%`;
+  const share = (at: Micros): string => `${(100 * (at - from)) / Math.max(1, to - from)}%`;
   const lost = forecast.regions.flatMap((region) => region.lost);
   // A name needs room. Writes that stand closer keep their tooltips.
   const isNamed = (at: Micros): boolean =>
-    lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (now - from))
+    lost.filter(({ confirmedAt }) => Math.abs(confirmedAt - at) < NAME_SHARE * (to - from))
       .length === 1;
   return (
     <section className="recovery-lanes" aria-label={`Why ${nodeName(behind.node)} is behind`}>
@@ -199,7 +209,10 @@ export function RecoveryLanes({
       <span />
       <div className="recovery-axis">
         <span>{clock(from)} s</span>
-        <span>now, {clock(now)} s</span>
+        <span>
+          {to === now && 'now, '}
+          {clock(to)} s
+        </span>
       </div>
     </section>
   );

@@ -118,7 +118,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
           </p>
         )}
       </div>
-      <RecoveryPicture model={model} onShow={show} />
+      <RecoveryPicture model={model} isRecovered={progress?.isFinished === true} onShow={show} />
       <div className="recovery-buttons">
         {isAsking && restartable !== undefined && progress === null && (
           <Big
