@@ -176,7 +176,13 @@ test('a short run opens from its link, and a long one from its file, with no pla
   };
   await openLoom(other, link);
   await shows(short);
+  const ending = other.getByText('The recording ends here.');
+  await expect(ending).toBeVisible();
+  // A file stops time, too.
+  await other.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(ending).toBeHidden();
   await chooseWith(other, other.getByRole('button', { name: 'Open a recording' }), file);
+  await expect(ending).toBeVisible();
   await shows(long);
   await allTools.click();
   await other.goto(`/${link}`);

@@ -13,12 +13,13 @@ function logOf(records: readonly JournalRecord[]): CallLog {
   return log;
 }
 
-function lastStory({ records, lab }: OutsideProgram): string {
+function lastStory({ records, lab }: OutsideProgram, isRecorded = false): string {
   const log = logOf(records);
   const { head, say } = storyOf(
     lab.world,
     log,
     log.items.findLast(({ type }) => type === 'call') as Call,
+    isRecorded,
   );
   return `${head} ${say}`.replaceAll('\u00a0', ' ');
 }
@@ -71,6 +72,13 @@ test('a transfer that meets a new leader', async () => {
       keys: [{ end: 'committed' }, { end: 'committed' }],
     },
   ]);
+});
+
+test('a run that was saved in the middle of a commit does not blame the program', async () => {
+  const program = await OutsideProgram.start();
+  await program.ask('s1', prewriteOf(await program.tso(), { ann: '70' }));
+  expect(lastStory(program)).toContain('the client has not sent the commit');
+  expect(lastStory(program, true)).toContain('The recording ends before this commit does');
 });
 
 test('a put that meets a dead leader', async () => {

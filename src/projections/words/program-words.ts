@@ -90,7 +90,8 @@ export interface CallStory {
   readonly stamp: string | null;
 }
 
-export function storyOf(world: World, log: CallLog, call: Call): CallStory {
+/** `isRecorded` means that the calls come from a saved run, so no more will come. */
+export function storyOf(world: World, log: CallLog, call: Call, isRecorded = false): CallStory {
   const count = call.requests.length + call.dropped;
   const head = `One ${call.name}, ${counted(count)} ${count === 1 ? 'request' : 'requests'}.`;
   const origin = world.cluster.program?.origin;
@@ -100,7 +101,9 @@ export function storyOf(world: World, log: CallLog, call: Call): CallStory {
       : `${BigInt(call.startTs) + BigInt(origin) * BigInt(composeTs(1, 0))}`;
   const sentences = hasTrouble(call)
     ? troubleWords(world, log, call)
-    : plainWords(world, log, call);
+    : isRecorded && fateOfCall(call) === 'open'
+      ? [`The recording ends before this ${call.name} does, so the outcome is unknown.`]
+      : plainWords(world, log, call);
   return { head, say: sentences.filter((each) => each !== '').join(' '), stamp };
 }
 

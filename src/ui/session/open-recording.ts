@@ -4,7 +4,7 @@ import type { Done } from '../../browser/protocol/session-types.ts';
 import { readChosen } from './file-text.ts';
 import type { Live } from './live.ts';
 import { showNote } from './page-notes.ts';
-import { showCallsIfAny } from './program-run.ts';
+import { isPlaygroundRun, showCallsIfAny } from './program-run.ts';
 import { say } from './say-done.ts';
 import { setViewer, showStatus } from './viewer-store.ts';
 
@@ -20,9 +20,19 @@ export async function openRecording(live: Live, file: File): Promise<void> {
 async function opened({ session }: Live, file: File): Promise<Done> {
   const read = await readChosen(file);
   if (!read.ok) return read;
+  if (isPlaygroundRun(read.text)) return openedAtItsEnd(session, read.text);
   if (/^\s*\{/.test(read.text)) return session.importRecording(read.text);
   const script = await played(file.name, read.text);
   return script.ok ? session.importRecording(script.recording) : script;
+}
+
+/** The program is not in the file. If time went on, it would seem to have died in the middle of a call. */
+async function openedAtItsEnd(session: Live['session'], text: string): Promise<Done> {
+  const { playing } = session.state();
+  session.stop();
+  const done = await session.importRecording(text);
+  if (!done.ok && playing) session.play();
+  return done;
 }
 
 /** A script is run to its end in a thread of its own. */

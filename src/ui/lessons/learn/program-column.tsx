@@ -1,6 +1,6 @@
 // The words beside a program's calls: whether it is connected, the story of one call, and a first program to copy.
 
-import { useState } from 'react';
+import { memo, useState } from 'react';
 import type { Following } from '../../../browser/protocol/session-types.ts';
 import type { Call } from '../../../projections/facts/call.ts';
 import type { CallLog } from '../../../projections/facts/program-calls.ts';
@@ -159,8 +159,8 @@ const Primary = ({
   </button>
 );
 
-/** What the chosen call did, or the most notable one. */
-export function ProgramStory() {
+/** What the chosen call did, or the most notable one. Like the list, it renders only at the pace of `useCallLog`. */
+export const ProgramStory = memo(function ProgramStory() {
   const live = useLive();
   const log = useCallLog();
   const { chosen } = useChosen();
@@ -190,12 +190,13 @@ export function ProgramStory() {
       <Primary icon="slow" words="Show the slowest call" onClick={showSlowest} />
     </div>
   );
-}
+});
 
 function CallStory({ log, call, onSlowest }: { log: CallLog; call: Call; onSlowest: () => void }) {
   const live = useLive();
   const request = useChosen(({ chosen }) => chosen?.request ?? null);
-  const { head, say, stamp } = storyOf(live.source.live, log, call);
+  const isRecorded = live.session.state().playground?.link !== 'following';
+  const { head, say, stamp } = storyOf(live.source.live, log, call, isRecorded);
   return (
     <div className="lesson-words">
       <h1 className="lesson-head">{head.replace(', ', ',\n')}</h1>

@@ -7,7 +7,7 @@ import { duration, plural } from '../../../projections/state/format.ts';
 import { callsMatching, type CallFilter } from '../../../projections/words/program-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
-import { useFrameAndLayout, useLive } from '../../session/live.ts';
+import { useFrameAndLayout, useLive, useSessionState } from '../../session/live.ts';
 import { axisAround, otherRows, placeOn, rowsOf, type Axis, type Row } from './call-rows.ts';
 import { choose, isBusyAt, notableCall, useCallLog, useChosen } from './program-store.ts';
 
@@ -59,9 +59,7 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
         )}
       </header>
       {rows.length === 0 ? (
-        <p className="calls-empty">
-          {log.calls === 0 ? 'Waiting for a program…' : 'No call matches.'}
-        </p>
+        <NoRows log={log} isFiltered={log.calls > 0} />
       ) : (
         <Tree
           rows={rows}
@@ -91,6 +89,13 @@ export const CallList = memo(function CallList({ bars }: { readonly bars: boolea
     </section>
   );
 });
+
+function NoRows({ log, isFiltered }: { readonly log: CallLog; readonly isFiltered: boolean }) {
+  // The log may have calls that the list has not drawn yet.
+  const isLoading = useSessionState().phase.name === 'rerunning' || log.calls > 0;
+  const words = isLoading ? 'Loading the calls…' : 'Waiting for a program…';
+  return <p className="calls-empty">{isFiltered ? 'No call matches.' : words}</p>;
+}
 
 function windowOf(
   items: readonly CallItem[],
@@ -202,6 +207,20 @@ function Tree({ rows, axis, onToggle, onPoint }: TreeProps) {
   );
 }
 
+/** A note this many rows above a call may be its cause. */
+const CAUSE_WITHIN = 4;
+
+/** Scrolls to a row and to its likely cause. A row that you chose in the list stays under your pointer. */
+function reveal(row: Element | null): void {
+  if (row === null) return;
+  const rows = [...(row.parentElement?.children ?? [])];
+  const above = rows.slice(0, rows.indexOf(row)).slice(-CAUSE_WITHIN);
+  const cause = row.matches(':focus')
+    ? undefined
+    : above.find((each) => each.matches('.calls-note'));
+  for (const each of [cause, row]) each?.scrollIntoView({ block: 'nearest' });
+}
+
 /** Keeps the newest row in sight until you scroll away or choose one. */
 function useScrolling(chosen: string | null) {
   const box = useRef<HTMLDivElement>(null);
@@ -211,7 +230,7 @@ function useScrolling(chosen: string | null) {
   });
   useLayoutEffect(() => {
     if (chosen === null) sticks.current = true;
-    else box.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest' });
+    else reveal(box.current?.querySelector('[aria-selected="true"]') ?? null);
   }, [chosen]);
   const onScroll = () => {
     const { scrollTop = 0, clientHeight = 0, scrollHeight = 0 } = box.current ?? {};

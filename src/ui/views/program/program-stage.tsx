@@ -6,8 +6,15 @@ import { clock } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { Window } from '../../kit/window.tsx';
-import { useFrameAndLayout, useIsPast, useLive, useSessionState } from '../../session/live.ts';
+import {
+  useFrameAndLayout,
+  useIsPast,
+  useLive,
+  useModel,
+  useSessionState,
+} from '../../session/live.ts';
 import { isTimeRunning, toggleTime } from '../../session/playground.ts';
+import { useRunEnd } from '../../session/program-run.ts';
 import { useInScene } from '../../session/scene-store.ts';
 import { CallList } from './call-list.tsx';
 import { ProgramPicture } from './program-picture.tsx';
@@ -80,13 +87,16 @@ function Moment(props: { isPast: boolean; isChosen: boolean; onBack: () => void 
     ? 'Catching up at'
     : `${isLive ? 'Live' : 'Running'} at`;
   const goesOn = isLive ? !state.playground.paused && !state.playground.isClosed : runs;
+  const { at: endsAt } = useRunEnd();
+  const isAtEnd = useModel((_world, now) => now === endsAt, [endsAt]);
+  const present = state.phase.name === 'rerunning' ? 'Replaying at' : runs ? running : 'Paused at';
   return (
     <p className="program-moment">
       <strong>
-        {isPast ? 'You’re viewing' : runs ? running : 'Paused at'}{' '}
-        <span ref={time} data-testid="shown-at" />.
+        {isPast ? 'You’re viewing' : present} <span ref={time} data-testid="shown-at" />.
       </strong>
       {isPast && goesOn && <span className="program-aside">The cluster keeps running.</span>}
+      {isAtEnd && !inScene && <span className="program-aside">The recording ends here.</span>}
       {isPast || isChosen ? (
         <Button look="text" onClick={onBack}>
           {isLive ? 'Back to live' : 'Back to now'}

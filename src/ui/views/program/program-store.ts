@@ -1,6 +1,6 @@
 // The calls of outside programs on this page, and which of them you have chosen.
 
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import { create } from 'zustand';
 import {
   hasTrouble,
@@ -63,23 +63,39 @@ const REFRESH_MS = 250;
 /** Drawing all rows again costs more than replaying their calls, so a tab that is catching up does it seldom. */
 const CATCHING_UP_MS = 4000;
 
+const useSeen = create<{ readonly seen: string }>()(() => ({ seen: '' }));
+/** All readers of the log share one timer, so that the story and the list show the same moment. */
+const watch = { readers: 0, stop: (): void => undefined };
+
+function watchLog(live: Live): () => void {
+  const { session, source } = live;
+  let lookedMs = performance.now();
+  const look = (): void => {
+    const rushes = session.rushes() && source.looking === null;
+    if (rushes && performance.now() - lookedMs < CATCHING_UP_MS) return;
+    lookedMs = performance.now();
+    const waits = (source.live.program?.open.length ?? 0) > 0;
+    const isBusy = isBusyAt(logOf(live), source.liveAt());
+    const seen = `${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`;
+    if (seen !== useSeen.getState().seen) useSeen.setState({ seen });
+  };
+  const timer = setInterval(look, REFRESH_MS);
+  return () => clearInterval(timer);
+}
+
 /** Renders again when the log has changed, and while a request waits for its answer. */
 export function useCallLog(): CallLog {
   const live = useLive();
-  const [, setSeen] = useState('');
+  useSeen();
   useEffect(() => {
-    const { session, source } = live;
-    let lookedMs = performance.now();
-    const look = (): void => {
-      const rushes = session.rushes() && source.looking === null;
-      if (rushes && performance.now() - lookedMs < CATCHING_UP_MS) return;
-      lookedMs = performance.now();
-      const waits = (source.live.program?.open.length ?? 0) > 0;
-      const isBusy = isBusyAt(logOf(live), source.liveAt());
-      setSeen(`${source.history} ${logOf(live).version} ${isBusy} ${waits && source.liveAt()}`);
+    // The newest reader decides which cluster is watched, because a lesson has one of its own.
+    watch.stop();
+    watch.stop = watchLog(live);
+    watch.readers += 1;
+    return () => {
+      watch.readers -= 1;
+      if (watch.readers === 0) watch.stop();
     };
-    const timer = setInterval(look, REFRESH_MS);
-    return () => clearInterval(timer);
   }, [live]);
   return logOf(live);
 }
