@@ -212,6 +212,10 @@ const within = (at: Inside, place: string): Inside => ({
   place: at.place === '' ? place : `${at.place}, ${place}`,
 });
 
+const isAssignment = ({ fragment }: FoundLink): boolean => fragment.startsWith('#a=');
+const isHandIn = ({ query, fragment }: FoundLink): boolean =>
+  /\b(?:by|hints)=/.test(query) || /^#[^sa]/.test(fragment);
+
 function* ofLinks(
   at: Inside,
   found: readonly FoundLink[],
@@ -220,11 +224,10 @@ function* ofLinks(
 ): Generator<Submission> {
   // Beside a run, the link that set the task is no second submission.
   const hasRun = found.some(({ fragment }) => fragment !== '' && !fragment.startsWith('#s='));
+  const hasHandIn = found.some(isHandIn);
   const all = found
     .filter(({ isEcho }) => !isEcho)
-    .filter(
-      ({ query, fragment }) => !hasRun || /\b(?:by|hints)=/.test(query) || /^#[^s]/.test(fragment),
-    )
+    .filter((link) => !hasRun || isHandIn(link) || (isAssignment(link) && !hasHandIn))
     .map(addressOf);
   const links = keepsEqual ? all : [...new Set(all)];
   if (links.length === 0) yield none(at, `There is no link to a run in this ${what}. ${ASK}`);
@@ -245,7 +248,7 @@ async function* ofMailbox(box: Inside, text: string): AsyncGenerator<Submission>
     const at = { ...place, owner: box.owner?.saidBy === 'platform' ? box.owner : sender };
     const [plain = [], html = []] = mail.texts.map(findLinks);
     const links = html.some(({ fragment }) => fragment !== '') ? html : plain;
-    const hasRun = links.some(({ fragment }) => fragment !== '');
+    const hasRun = links.some((link) => link.fragment !== '' && !isAssignment(link));
     // A signature's logo is no submission.
     const files = mail.attachments.filter(({ bytes }) => binaryKind(bytes) !== 'a picture');
     const [body = ''] = mail.texts;

@@ -22,6 +22,7 @@ export const PROBLEMS = {
   damaged: ['damaged', '’s hand-in is damaged'],
   picture: ['a picture', ' sent a picture'],
   nothing: ['no link', ' sent no link'],
+  assignment: ['the assignment', ' sent the assignment itself'],
   other: ['other homework', ' handed in something else'],
 } as const;
 
@@ -30,6 +31,10 @@ export interface Entry {
   readonly source: string;
   /** Who handed it in, as a platform, a form or a mail says, or a link that disagrees with its work. */
   readonly owner: Owner | null;
+  /** Whom a changed `?by=` names. That decides if the sender of a mail only passed the link on. */
+  readonly relabeledBy?: Owner | null;
+  /** The sender of a mail who only passed it on. */
+  readonly forwarder?: Owner;
   /** The name on the hand-in; empty if there is none. */
   readonly by: string;
   readonly problem: Problem | null;
@@ -44,8 +49,9 @@ export function entryOf(
   const read = payload.kind === 'none' ? refuse(payload.reason) : workIn(text, assignment);
   if (read.ok) {
     const { work } = read;
-    const sender = owner ?? (payload.kind === 'link' ? ownerOfLink(text, work) : null);
-    return { entry: { source, owner: sender, by: work.by, problem: null }, work };
+    const relabeledBy = payload.kind === 'link' ? ownerOfLink(text, work) : null;
+    const entry = { source, owner: owner ?? relabeledBy, relabeledBy, by: work.by, problem: null };
+    return { entry, work };
   }
   const id = payload.kind === 'link' ? fieldOf(text, 'challenge') : '';
   const problem: Problem = {
@@ -65,7 +71,11 @@ function ownerOfLink(link: string, { by }: Work): Owner | null {
     : { name, email: '', id: '', saidBy: 'link' };
 }
 
+const NO_HAND_IN =
+  'This is an assignment, not a hand-in. Ask the student to press “Save a file to hand in”.';
+
 function kindOf(payload: Submission['payload']['kind'], reason: string): Problem['kind'] {
+  if (reason === NO_HAND_IN) return 'assignment';
   if (payload === 'link') return reason.startsWith('The end of') ? 'cut' : 'damaged';
   if (reason.includes('a picture')) return 'picture';
   return payload === 'none' && !/cannot be|damaged/.test(reason) ? 'nothing' : 'damaged';
@@ -75,8 +85,7 @@ const other = (reason: string) => ({ ...refuse(reason), isOther: true });
 
 function workIn(text: string, assignment: Assignment): Read<{ readonly work: Work }> {
   const isFile = !/^[?#]/.test(text);
-  if (isFile ? isAssignmentText(text) : text.includes(ASSIGNMENT_MARK))
-    return other('This is an assignment, not a hand-in. Ask for what “Hand in” gives.');
+  if (isFile ? isAssignmentText(text) : text.includes(ASSIGNMENT_MARK)) return refuse(NO_HAND_IN);
   if (!isFile && !text.includes('#'))
     return refuse('The end of this link is missing. Ask for the hand-in as a file.');
   if (!text.includes(isFile ? '"loom-work/' : WORK_MARK)) return runIn(text, assignment);

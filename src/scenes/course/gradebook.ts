@@ -7,7 +7,7 @@ import { keyOf, type Assignment, type Task } from './assignment.ts';
 import { PROBLEMS, type Entry, type Problem } from './entry.ts';
 import { unreadable, type Mark, type MarkState } from './marks.ts';
 import { nameKey, seedFor } from './names.ts';
-import { gatherRoster, Roster, stemOf } from './roster.ts';
+import { gatherRoster, Roster, settleMail, stemOf } from './roster.ts';
 import { percentOf } from './sheet.ts';
 
 export interface Marked extends Entry {
@@ -63,10 +63,11 @@ export const scoreIn = ({ cells }: Row): number =>
 /** `decisions`: for the key of an unknown name, the student whom the teacher chose. */
 export function gradebookOf(
   assignment: Assignment,
-  entries: readonly Marked[],
+  received: readonly Marked[],
   people: readonly Person[],
   decisions: ReadonlyMap<string, string> = new Map(),
 ): Gradebook {
+  const entries = settleMail(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
   const newRow = (name: string, unknown: Row['unknown']): Row => {
     const cells = assignment.tasks.map((task) => ({ task, best: null, same: [], look: null }));
@@ -155,6 +156,7 @@ class Checker {
     for (const entry of row.entries)
       if (entry.problem === null) this.#takeWork(row, entry, hasRoster);
       else this.#takeProblem(row, entry, entry.problem, hasWork);
+    for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return;
     const isShared = this.#roster.names.find(row.name).length > 1;
     const title = isShared ? `Which “${row.name}” is this?` : `Who is “${row.name}”?`;
@@ -183,10 +185,22 @@ class Checker {
       this.#looks.push({ kind, number: 0, title, text, rows: [row], cells });
   }
 
+  #noteForwarder(row: Row, { forwarder, source }: Marked): void {
+    if (forwarder === undefined) return;
+    const senders = this.#roster.studentsLike(forwarder);
+    if (senders.includes(row.name)) return;
+    row.notes.push(`${source} was sent by ${forwarder.name || forwarder.email}.`);
+    const sender = senders.length === 1 ? this.#rowNamed.get(senders[0] ?? '') : undefined;
+    if (sender === undefined) return;
+    const signer = this.short(row.name);
+    const title = `${this.short(sender.name)} mailed ${signer}’s work`;
+    this.#raise(sender, 'copied', [], [title, `It is in the row of ${signer}.`]);
+  }
+
   #takeProblem(row: Row, entry: Marked, { kind, reason, task }: Problem, hasWork: boolean): void {
     const [words, says] = PROBLEMS[kind];
-    // A screenshot or an empty text beside a hand-in is worth a note, but nobody's time.
-    if (hasWork && (kind === 'picture' || kind === 'nothing'))
+    // A screenshot, an empty text or the assignment beside a hand-in is worth a note, but nobody's time.
+    if (hasWork && (kind === 'picture' || kind === 'nothing' || kind === 'assignment'))
       return void row.notes.push(`${entry.source}: ${reason}`);
     const cells = row.cells.filter((cell) =>
       task === null ? !hasWork : keyOf(cell.task) === task,

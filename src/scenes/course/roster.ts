@@ -70,6 +70,30 @@ export function gatherRoster(entries: readonly Entry[]): Person[] {
   );
 }
 
+/** Takes signed hand-ins away from a mail's sender who is no student, or who sent those of several people. */
+export function settleMail<Each extends Entry>(
+  entries: readonly Each[],
+  people: readonly Person[],
+): readonly Each[] {
+  const addressOf = ({ email, name }: Person) => (email || name).toLowerCase();
+  const signers = new Map<string, Set<string>>();
+  for (const { owner, by } of entries)
+    if (owner?.saidBy === 'mail' && by !== '') {
+      const address = addressOf(owner);
+      signers.set(address, (signers.get(address) ?? new Set<string>()).add(nameKey(by)));
+    }
+  if (signers.size === 0) return entries;
+  const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
+  return entries.map((entry) => {
+    const { owner, by, relabeledBy = null } = entry;
+    if (owner?.saidBy !== 'mail' || by === '') return entry;
+    const sender = roster.studentsLike(owner);
+    const isOwn = roster.names.find(by).some((student) => sender.includes(student));
+    const isOnly = sender.length > 0 && signers.get(addressOf(owner))?.size === 1;
+    return isOwn || isOnly ? entry : { ...entry, owner: relabeledBy, forwarder: owner };
+  });
+}
+
 export class Roster {
   /** Students who share a name are told apart: `Ann Lee`, `Ann Lee (2)`. */
   readonly students = new Map<string, Person>();
@@ -88,10 +112,17 @@ export class Roster {
     }
   }
 
+  /** By mail address, or else by name, which students may share. */
+  studentsLike({ name, email }: Person): string[] {
+    const student = this.#byEmail.get(email.toLowerCase());
+    return student === undefined ? this.names.find(name) : [student];
+  }
+
   /** Null if it is nobody's for certain. */
-  whose({ owner, by, source }: Entry): string | null {
+  whose({ owner, by, source, forwarder }: Entry): string | null {
     const signed = only(this.names.find(by));
     if (owner === null) {
+      if (forwarder !== undefined) return signed;
       if (by === '') return only(this.names.find(stemOf(source)));
       // A file with several hand-ins is a collection, and its name is not that of their sender.
       const isOneFile = signed !== null && /\.\w+$/.test(source);
