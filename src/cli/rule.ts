@@ -4,12 +4,13 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
+import { hasKinds } from '../exercises/cases.ts';
 import { EXERCISES, findExercise } from '../exercises/catalog.ts';
 import type { ExerciseFile } from '../exercises/exercise-file.ts';
 import { isExerciseText, readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise } from '../exercises/exercise.ts';
 import { judgeRule } from '../exercises/referee.ts';
-import type { Outcome, RefereeProgress, RuleVerdict } from '../exercises/verdict.ts';
+import { tally, type RefereeProgress, type RuleVerdict } from '../exercises/verdict.ts';
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
@@ -102,12 +103,6 @@ function underlined(text: string, { from, to, message }: ExpressionProblem): str
   return `  ${shown}\n  ${' '.repeat(from - start)}${marks}\nCharacter ${from + 1}: ${message}`;
 }
 
-function tally(outcomes: readonly Outcome[]): string {
-  const count = (outcome: Outcome) => outcomes.filter((each) => each === outcome).length;
-  if (count('failed') > 0) return `${count('failed')} of ${outcomes.length} failed`;
-  return count('skipped') > 0 ? 'skipped' : `${count('passed')} of ${outcomes.length} passed`;
-}
-
 function progressWords({ stage, scenes, storms }: RefereeProgress): string {
   if (stage === 'shrinking') return 'Shortening the story';
   if (stage === 'storms') return `Storms: ${tally(storms)}`;
@@ -117,7 +112,8 @@ function progressWords({ stage, scenes, storms }: RefereeProgress): string {
 function printEvidence(exercise: Exercise, { progress, story, text, think }: RuleVerdict): void {
   const { cases, scenes, storms } = progress;
   say(`${exercise.title}\n`);
-  say(`Cases   ${cases.differing} of ${cases.total} kinds differ from ${exercise.source}`);
+  const unit = hasKinds(exercise) ? 'kinds' : 'cases';
+  say(`Cases   ${cases.differing} of ${cases.total} ${unit} differ from ${exercise.source}`);
   say(`Scenes  ${tally(scenes.map(({ outcome }) => outcome))}`);
   say(`Storms  ${tally(storms)}\n`);
   if (story !== null) {

@@ -68,6 +68,10 @@ function sortedCases(exercise: Exercise): Sorted {
 
 export const smallCases = (exercise: Exercise): readonly Facts[] => sortedCases(exercise).all;
 
+/** A teacher may leave the table out, and all cases are then of one kind. */
+export const hasKinds = ({ table }: Exercise): boolean =>
+  table.rows.length * table.columns.length > 1;
+
 export interface Cell {
   readonly says: 'yes' | 'no' | 'depends';
   /** A case of this kind, to load into the picture. */
@@ -155,7 +159,9 @@ export function compareOnCases(exercise: Exercise, rule: FlatRule): Compared {
   const right = rightAnswers(exercise);
   const differs = (facts: Facts): boolean => right(facts) === !ruleSays(rule, facts);
   const { all, cells } = sortedCases(exercise);
-  const kinds = cells.flat().filter((cases) => cases.length > 0);
+  const kinds = hasKinds(exercise)
+    ? cells.flat().filter((cases) => cases.length > 0)
+    : all.map((each) => [each]);
   const facts =
     all.find(differs) ??
     casesAtThresholds(exercise, rule).find(differs) ??

@@ -12,6 +12,7 @@ import { playScene } from './play-scene.ts';
 import { judgeRule, referee } from './referee.ts';
 import { scenesOf } from './scenes.ts';
 import { stuck } from './verdict-words.ts';
+import { tally } from './verdict.ts';
 
 const named = (name: string) => must(findExercise(name), name);
 const vote = named('vote');
@@ -185,4 +186,25 @@ describe('an exercise in YAML', () => {
       reason: expect.stringMatching(reason),
     });
   });
+});
+
+test('an exercise without a table counts its cases', () => {
+  const read = readExerciseText(
+    [
+      'format: loom-rule/1\nname: beat\ntitle: Beat\nrule: raft/heartbeat-commit-bound',
+      'facts: { committed: yours, matched: theirs }\nanswer: committed <= matched',
+    ].join('\n'),
+  );
+  if (!read.ok) throw new Error('It was refused.');
+  const compared = (text: string) => compareOnCases(read.exercise, ownRule(read.exercise, text));
+  expect(compared('committed >= matched')).toMatchObject({ differing: 20, total: 25 });
+  expect(compared('matched >= committed')).toMatchObject({ differing: 0, total: 25 });
+});
+
+test('a tally counts only the runs that took place', () => {
+  expect(tally(['failed', 'skipped', 'skipped'])).toBe('1 failed, 2 not run');
+  expect(tally(['passed', 'failed', 'skipped'])).toBe('1 passed, 1 failed, 1 not run');
+  expect(tally(['passed', 'failed', 'passed'])).toBe('1 of 3 failed');
+  expect(tally(['passed', 'waiting'])).toBe('1 of 2 passed');
+  expect(tally(['skipped', 'skipped'])).toBe('skipped');
 });

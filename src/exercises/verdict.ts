@@ -9,9 +9,18 @@ export type VerdictKind = 'unsafe' | 'stuck' | 'differs' | 'right';
 
 export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 
+/** How the scenes or the storms went. The storms stop at the first that fails. */
+export function tally(outcomes: readonly Outcome[]): string {
+  const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
+  const [passed, failed, all] = [count('passed'), count('failed'), outcomes.length];
+  if (failed === 0) return count('skipped') > 0 ? 'skipped' : `${passed} of ${all} passed`;
+  if (passed + failed === all) return `${failed} of ${all} failed`;
+  return `${passed > 0 ? `${passed} passed, ` : ''}${failed} failed, ${all - passed - failed} not run`;
+}
+
 export interface RefereeProgress {
   readonly stage: 'cases' | 'scenes' | 'storms' | 'shrinking' | 'done';
-  /** Cells of the exercise's table, and in how many of them the rule differs from the right one. */
+  /** Cells of the exercise's table, or its cases if it has none, and in how many of them the rule differs from the right one. */
   readonly cases: { readonly total: number; readonly differing: number };
   readonly scenes: readonly { readonly title: string; readonly outcome: Outcome }[];
   readonly storms: readonly Outcome[];

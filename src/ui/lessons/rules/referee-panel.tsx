@@ -1,9 +1,10 @@
 // The referee's three stages: what the rule says to each kind of case, the prepared scenes, and the storms.
 
 import { useMemo, useState } from 'react';
-import { caseTable, cellOf } from '../../../exercises/cases.ts';
+import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/cases.ts';
 import { scenesOf, STORMS } from '../../../exercises/scenes.ts';
-import type { Outcome, RefereeProgress } from '../../../exercises/verdict.ts';
+import { tally, type Outcome, type RefereeProgress } from '../../../exercises/verdict.ts';
+import { plural } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import type { Attempt, Test } from './use-attempt.ts';
@@ -77,8 +78,18 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
         <div className="rule-stages">
           <div>
             <h3 data-number="1">Cases</h3>
-            <p>{exercise.table.caption}</p>
-            <Cases attempt={attempt} />
+            {hasKinds(exercise) ? (
+              <>
+                <p>{exercise.table.caption}</p>
+                <Cases attempt={attempt} />
+              </>
+            ) : (
+              <p>
+                {progress === null
+                  ? `Your rule is tried on ${plural(smallCases(exercise).length, 'small case')}.`
+                  : `Your rule differs from ${exercise.source} in ${progress.cases.differing} of ${plural(progress.cases.total, 'small case')}.`}
+              </p>
+            )}
           </div>
           <div>
             <h3 data-number="2">Scenes</h3>
@@ -111,7 +122,9 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
               ))}
             </div>
             <p>
-              {passed === 0 ? `${storms.length} runs.` : `${passed} of ${storms.length} passed.`}
+              {passed > 0 || storms.includes('failed')
+                ? `${tally(storms)}.`
+                : `${storms.length} runs.`}
               <br />
               You can replay any run that fails.
             </p>

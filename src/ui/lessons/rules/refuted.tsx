@@ -5,7 +5,12 @@ import type { Facts } from '../../../base/flat-rule.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { StepPicture } from '../../../exercises/story-pictures.ts';
 import type { Row } from '../../../exercises/story-rows.ts';
-import type { Decision, Outcome, RefereeProgress } from '../../../exercises/verdict.ts';
+import {
+  tally,
+  type Decision,
+  type Outcome,
+  type RefereeProgress,
+} from '../../../exercises/verdict.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
@@ -114,9 +119,9 @@ export function Refuted({
   );
 }
 
-function tally(outcomes: readonly Outcome[]) {
+function summary(outcomes: readonly Outcome[]) {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
-  if (count('failed') > 0) return <em>{`${count('failed')} of ${outcomes.length} failed`}</em>;
+  if (count('failed') > 0) return <em>{tally(outcomes)}</em>;
   return count('passed') === 0 ? 'skipped' : `${count('passed')} passed`;
 }
 
@@ -127,10 +132,10 @@ const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereePr
       {exercise.source}
     </span>
     <span>
-      <strong>Scenes</strong> {tally(progress.scenes.map(({ outcome }) => outcome))}
+      <strong>Scenes</strong> {summary(progress.scenes.map(({ outcome }) => outcome))}
     </span>
     <span>
-      <strong>Storms</strong> {tally(progress.storms)}
+      <strong>Storms</strong> {summary(progress.storms)}
     </span>
   </p>
 );
