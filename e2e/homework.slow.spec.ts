@@ -158,6 +158,7 @@ test('a teacher’s own rule exercise is assigned without its answer, solved and
   await button(page, /^Assignments/).click();
   await page.getByRole('checkbox', { name: 'Whom do I follow?' }).check();
   await expect(page.getByText('Your answer passes the referee.')).toBeVisible(LONG);
+  await expect(page.getByText(/^A determined student can work out/)).toBeVisible();
   await look(page, 'own-rule');
   const link = await page.getByLabel('The link, without solutions').inputValue();
   const kept = await download(page, 'Save your file');

@@ -248,6 +248,11 @@ function HandOut({ assignment, findings }: { assignment: Assignment; findings: F
         <Icon name="link" />
         <strong>Copy the link for the class</strong>
       </button>
+      {assignment.tasks.some((task) => task.kind === 'rule' && task.own !== null) && (
+        <p className="desk-note">
+          A determined student can work out your own exercise’s rule from the link.
+        </p>
+      )}
       {made.ok && <LinkAdvice link={address} />}
       <div className="teach-line">
         <Button icon="download" onClick={() => saveAssignment(assignment)}>
