@@ -77,7 +77,11 @@ function KeyTicks({ shape, layout }: MarksProps) {
 
 function RegionHeads({ shape, layout, focus, y }: MarksProps & { y: number }) {
   // Over threads, names are enough.
-  const epochFits = layout.keysY === null && layout.columns.every(({ width }) => width >= 92);
+  const widest = Math.max(
+    ...shape.regions.map(({ id, epoch }) => textWidth(`R${id}  ${epoch}`, 13, true)),
+  );
+  const epochFits =
+    layout.keysY === null && layout.columns.every(({ width }) => width >= widest + NAME_GAP);
   const named = namedColumns(layout.columns, focus);
   return (
     <g>
