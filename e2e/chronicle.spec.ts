@@ -33,7 +33,8 @@ test('one line reads every key at one timestamp', async ({ page }) => {
 
   // Pulled far to the left, it stops at the safe point and says why.
   const box = await line.boundingBox();
-  const [x, y] = [(box?.x ?? 0) + 10, (box?.y ?? 0) + 10];
+  const x = (box?.x ?? 0) + 10;
+  const y = (box?.y ?? 0) + 10;
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.move(x - 120, y, { steps: 4 });

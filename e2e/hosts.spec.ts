@@ -102,11 +102,9 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
       }
     });
 
-const [MERGED, FAILED_OVER, RECOVERED] = [
-  'raftstore/region-merged',
-  'pd/lease-awaited',
-  'pd/recovery-stage',
-];
+const MERGED = 'raftstore/region-merged';
+const FAILED_OVER = 'pd/lease-awaited';
+const RECOVERED = 'pd/recovery-stage';
 
 /** The seeds of mixed storms, each with the records for which it was chosen. */
 const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = process.env[

@@ -140,7 +140,9 @@ test('a short run opens from its link, and a long one from its file, with no pla
     return { hash, calls: await callsOn(page) };
   };
   const share = page.getByRole('button', { name: 'Copy a link to this moment' });
-  let [link, short, long] = ['', { hash: '', calls: [''] }, { hash: '', calls: [''] }];
+  let link = '';
+  let short = { hash: '', calls: [''] };
+  let long = { hash: '', calls: [''] };
   try {
     await context.addInitScript(drawFewerFrames);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -208,7 +210,8 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
   const rolledOver = (tab: Page) => tab.getByText('so a new history began');
   try {
     await context.addInitScript(drawFewerFrames);
-    const [past, late] = [await context.newPage(), await context.newPage()];
+    const past = await context.newPage();
+    const late = await context.newPage();
     for (const tab of [page, past]) await tab.goto(server.address);
     await put('before');
     await expect(rowOf(page, 'before')).toBeVisible();

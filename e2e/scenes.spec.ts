@@ -230,13 +230,11 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
 /** A scene of a stranger with one step. */
 const evil = (step: object): string =>
   JSON.stringify({
-    ...{
-      format: 'loom/1',
-      id: 'evil',
-      title: 'A scene of a stranger',
-      seed: 1,
-      cluster: { stores: 3 },
-    },
+    format: 'loom/1',
+    id: 'evil',
+    title: 'A scene of a stranger',
+    seed: 1,
+    cluster: { stores: 3 },
     script: [{ id: 'one', say: 'Nothing.', ...step }],
   });
 

@@ -40,7 +40,11 @@ test('two tabs that each store a lesson and finish it keep both', async ({ page,
   }
   for (const [id, tab] of tabs) {
     const lesson = {
-      ...{ format: 'loom/1', id, title: `From the ${id} tab`, seed: 1, cluster: { stores: 1 } },
+      format: 'loom/1',
+      id,
+      title: `From the ${id} tab`,
+      seed: 1,
+      cluster: { stores: 1 },
       script: [{ id: 'one', say: 'Hello.' }],
     };
     const chooser = tab.waitForEvent('filechooser');
@@ -103,7 +107,8 @@ test('the bank fits 1024 by 730', async ({ page }) => {
   const menu = page.locator('.bank-head button');
   const drawer = page.getByRole('button', { name: 'Events and legend' });
   // A trial click would scroll until it hits, so the boxes are measured.
-  const [left, right] = [await menu.boundingBox(), await drawer.boundingBox()];
+  const left = await menu.boundingBox();
+  const right = await drawer.boundingBox();
   expect.soft(left && left.x + left.width).toBeLessThanOrEqual(right?.x ?? 0);
   await expect(page.getByTestId('clock')).toBeInViewport({ ratio: 0.99 });
 });

@@ -35,7 +35,8 @@ test('the first split unrolls the Weave, and a drag moves a leader', async ({ pa
   const leader = grid.getByRole('gridcell', { name: /leader of Region 1,/ });
   const from = (await leader.getAttribute('data-cell')) ?? '';
   const to = from.startsWith('s1') ? 's2' : 's1';
-  const [start, end] = [await centre(page, from), await centre(page, `${to} 1`)];
+  const start = await centre(page, from);
+  const end = await centre(page, `${to} 1`);
   await page.mouse.move(start.x, start.y);
   await page.mouse.down();
   await page.mouse.move(end.x, end.y, { steps: 6 });

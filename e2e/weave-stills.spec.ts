@@ -154,7 +154,10 @@ test('transactions run across the Weave: by pointer, by keyboard, and by time @s
   await threads.getByRole('button', { name: /^Transaction C/ }).click({ button: 'right' });
   const menu = page.getByRole('menu', { name: 'Transaction C of c3' });
   await expect(menu.getByRole('menuitem')).toHaveText([
-    ...[/Kill its client, c3/, 'Roll back', 'Show in Chronicle', 'Inspect'],
+    /Kill its client, c3/,
+    'Roll back',
+    'Show in Chronicle',
+    'Inspect',
   ]);
   await page.keyboard.press('Escape');
   await inspector.getByRole('button', { name: 'Close inspector' }).click();

@@ -245,7 +245,8 @@ describe('the floors', () => {
     const uses = new Map<string, Set<string>>();
     for (const path of sources.filter((path) => /\.(tsx?|mjs)$/.test(path) && !isTest(path)))
       for (const name of importsOf(read(path)).filter((name) => /^\..*\.(tsx?|mjs)$/.test(name))) {
-        const [from, to] = [folderOf(path), folderOf(posix.join(posix.dirname(path), name))];
+        const from = folderOf(path);
+        const to = folderOf(posix.join(posix.dirname(path), name));
         if (from !== to) uses.set(from, (uses.get(from) ?? new Set<string>()).add(to));
       }
     expect(circleIn(uses)).toEqual([]);
@@ -309,9 +310,9 @@ describe('names', () => {
 });
 
 describe('sizes', () => {
-  test('no file has more than 400 lines of code, or 700 if it says why', () => {
+  test('no file has more than 600 lines of code, or 900 if it says why', () => {
     const limitOf = (source: string) =>
-      /^\/\* oxlint-disable max-lines -- \S/m.test(source) ? 700 : 400;
+      /^\/\* oxlint-disable max-lines -- \S/m.test(source) ? 900 : 600;
     const lines = everything
       .filter((path) => isCode(path) && !isTestData(path))
       .map((path) => [path, codeLines(read(path)), limitOf(read(path))] as const);

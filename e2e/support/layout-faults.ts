@@ -88,7 +88,8 @@ export function layoutInspector(): () => Fault[] {
       } else if (x !== 'visible' && (left < edge.left - 1.5 || right > edge.right + 1.5)) return by;
       if (scrolls(y)) {
         if (height(edge) < Math.min(bottom - top, 40) - 1.5) return by;
-        [top, bottom] = [edge.top, edge.bottom];
+        top = edge.top;
+        bottom = edge.bottom;
       } else if (y !== 'visible' && (top < edge.top - 1.5 || bottom > edge.bottom + 1.5)) return by;
     }
     return undefined;
@@ -190,7 +191,8 @@ export function layoutInspector(): () => Fault[] {
     const panels = clipsOf(element.parentElement).filter(({ x, y }) => scrolls(x) || scrolls(y));
     const before = panels.map(({ by }) => ({ by, left: by.scrollLeft, top: by.scrollTop }));
     for (const { by, x, y } of panels) {
-      const [box, edge] = [boxOf(element), boxOf(by)];
+      const box = boxOf(element);
+      const edge = boxOf(by);
       if (scrolls(x)) by.scrollLeft += (box.left + box.right - edge.left - edge.right) / 2;
       if (scrolls(y)) by.scrollTop += (box.top + box.bottom - edge.top - edge.bottom) / 2;
     }
@@ -208,7 +210,8 @@ export function layoutInspector(): () => Fault[] {
       // A link between two cards is a line without an area, and a term in a sentence may span two lines.
       if (width(box) < 2 || height(box) < 2 || control.getClientRects().length > 1) return [];
       // A drawn control counts by its card or, failing that, by its middle: the area that takes clicks is larger than what shows.
-      const [x, y] = [(box.left + box.right) / 2, (box.top + box.bottom) / 2];
+      const x = (box.left + box.right) / 2;
+      const y = (box.top + box.bottom) / 2;
       const isLoose = control instanceof SVGElement || control.matches('[role=slider]');
       const core = isLoose ? { left: x, right: x, top: y, bottom: y } : box;
       const by = cutBy(core, control.parentElement);

@@ -63,7 +63,9 @@ export async function growingRecording(seed: number): Promise<Recorded> {
 
 function troubles(rng: Rng): Command[][] {
   const node = () => pick(rng, STORES);
-  const [first, second, third] = [node(), node(), node()];
+  const first = node();
+  const second = node();
+  const third = node();
   return [
     [{ type: 'loss', a: 's1', b: 's2', perMillion: 200_000 }],
     [{ type: 'kill', node: first }],
@@ -134,7 +136,8 @@ const ofAll = (request: AdminRequest): Command[] =>
 const change = (...changes: WantedChange[]): Command[] => ofAll({ type: 'change-peer', changes });
 
 function members(rng: Rng): Command[][] {
-  const [away, to] = [pick(rng, ['s1', 's2', 's3']), between(rng, 1, 4)];
+  const away = pick(rng, ['s1', 's2', 's3']);
+  const to = between(rng, 1, 4);
   const skewed = pick(rng, FOUR);
   const cut = ofAll({ type: 'compact-log', index: null });
   return [

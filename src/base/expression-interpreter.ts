@@ -321,7 +321,8 @@ function sorted(list: readonly Value[], key: (item: Value) => Value): Value[] {
   keyed.sort((a, b) => {
     const ranks = rank(a.key) - rank(b.key);
     if (ranks !== 0 || rank(a.key) === 2) return ranks;
-    const [x, y] = [a.key as number | string, b.key as number | string];
+    const x = a.key as number | string;
+    const y = b.key as number | string;
     return x < y ? -1 : x > y ? 1 : 0;
   });
   return keyed.map(({ item }) => item);

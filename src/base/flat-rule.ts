@@ -164,7 +164,8 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
   switch (operator) {
     case '&&':
     case '||': {
-      const [a, b] = [typeOf(left, types), typeOf(right, types)];
+      const a = typeOf(left, types);
+      const b = typeOf(right, types);
       // As in JavaScript, `term - myTerm || index - myIndex` is the first difference that is not 0.
       if (isNumeric(a) && isNumeric(b)) return commonType(node, a, b);
       checkSide(left, a, operator);

@@ -93,15 +93,16 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
   const { solution, because } = must(scene.challenge, 'a challenge');
   const ask = must(caseLostWrite.script.at(-1), 'a step');
   const secrets = [
-    ...['"solution"', '"wrong"', ...solution.flat(), ...because.map(({ text }) => text)],
-    ...[
-      ask.ask?.answer,
-      ask.ask?.rule,
-      ask.title,
-      ask.say,
-      ask.expect?.[0],
-      ask.ask?.options[0]?.why,
-    ],
+    '"solution"',
+    '"wrong"',
+    ...solution.flat(),
+    ...because.map(({ text }) => text),
+    ask.ask?.answer,
+    ask.ask?.rule,
+    ask.title,
+    ask.say,
+    ask.expect?.[0],
+    ask.ask?.options[0]?.why,
   ].map((secret) => must(secret as string, 'a secret'));
   const links = [writeAssignmentLink(own), writeSceneLink(scene)].map((made) =>
     made.ok ? made.fragment : '',
@@ -332,7 +333,8 @@ test('equal rules are judged once, and answers are counted for each question', a
   );
   const linkWith = (by: string, text: string, who: string | null) =>
     linkOf({
-      ...{ assignment: mixed.id, by },
+      assignment: mixed.id,
+      by,
       tasks: {
         [`rule:${mixed.tasks[0]?.id}`]: { kind: 'rule', text, tries: 1 },
         'lesson:case-lost-write': { kind: 'lesson', answers: { who } },

@@ -60,10 +60,8 @@ export class Exports {
 
   /** Completes the files, also after a run that failed. */
   end(): void {
-    const [from, to] = [
-      Math.min(this.#range.from, this.#reached),
-      Math.min(this.#range.to, this.#reached),
-    ];
+    const from = Math.min(this.#range.from, this.#reached);
+    const to = Math.min(this.#range.to, this.#reached);
     if (this.#mermaid !== null)
       writeFileSync(this.#mermaid.file, mermaidOf(this.#mermaid.diagram, { from, to }));
     this.#perfetto?.trace.end(this.#reached);

@@ -28,7 +28,10 @@ async function runOf(lines: readonly string[]): Promise<Moment> {
 }
 
 const handIn = (by: string, moment: Moment, more: Partial<HandIn> = {}): HandIn => ({
-  ...{ challenge: 'two-leaders', by, hints: 1, moment },
+  challenge: 'two-leaders',
+  by,
+  hints: 1,
+  moment,
   ...more,
 });
 const addressOf = (from: HandIn): string => {

@@ -83,14 +83,16 @@ test('a run is exported for Mermaid and Perfetto', async () => {
 });
 
 test('shrink keeps a condition or a violation, and says when there is nothing to keep', async () => {
-  const [script, short] = [file('long.loom'), file('short.json')];
+  const script = file('long.loom');
+  const short = file('short.json');
   const kept = ['--expect', "key('ann').value == '43'"];
   writeFileSync(script, SCRIPT);
   expect(await lab('shrink', script, ...kept, '--save', short)).toBe(0);
   expect(out).toMatch(/^3 stores, 1 client, seed 7\n +[\d.]+ {2}put ann 43\n.* is true\n/);
   const { hash } = JSON.parse(readFileSync(short, 'utf8')) as { hash: string };
   const again = (...args: string[]) => {
-    [out, err] = ['', ''];
+    out = '';
+    err = '';
     vi.resetModules();
     return lab(...args);
   };
@@ -237,7 +239,8 @@ test('whoever reads only the first lines ends it quietly', async () => {
   const entry = ['src/scripts/run-entry.mjs', 'src/cli/loom.ts', 'run', file('p.loom')];
   const root = new URL('../..', import.meta.url);
   const child = spawn(process.execPath, entry, { cwd: root });
-  let [stdout, stderr] = ['', ''];
+  let stdout = '';
+  let stderr = '';
   child.stderr.on('data', (data) => (stderr += String(data)));
   child.stdout.once('data', (data) => {
     stdout = String(data);

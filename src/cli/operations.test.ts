@@ -8,7 +8,9 @@ test('lists more operations than the world keeps', async () => {
   const lab = new Lab({ loom: '', build: '' });
   const log = new OperationLog();
   const conductor = await Conductor.start({
-    ...{ seed: 1, cluster: { stores: 1, clients: 1, settings: {} }, hosts: memoryHosts() },
+    seed: 1,
+    cluster: { stores: 1, clients: 1, settings: {} },
+    hosts: memoryHosts(),
     onRecords(records) {
       for (const record of records) {
         lab.take([record]);

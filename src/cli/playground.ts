@@ -24,7 +24,13 @@ const OPTIONS = {
   host: { type: 'string', default: '127.0.0.1' },
   'gc-life-time': { type: 'string', default: `${GC_LIFE_TIME_MS}ms` },
   'no-page': { type: 'boolean' },
-  ...{ stores: text, pds: text, seed: text, script: text, save: text, set: texts, break: texts },
+  stores: text,
+  pds: text,
+  seed: text,
+  script: text,
+  save: text,
+  set: texts,
+  break: texts,
 } as const;
 
 const PORT_MAX = 65_535;

@@ -62,17 +62,17 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
 const text = { type: 'string' } as const;
 const texts = { type: 'string', multiple: true } as const;
 const OPTIONS = {
-  ...{
-    expect: texts,
-    break: texts,
-    set: texts,
-    history: text,
-    trace: text,
-    save: text,
-    seed: text,
-    without: text,
-  },
-  ...{ mermaid: text, range: text, perfetto: text },
+  expect: texts,
+  break: texts,
+  set: texts,
+  history: text,
+  trace: text,
+  save: text,
+  seed: text,
+  without: text,
+  mermaid: text,
+  range: text,
+  perfetto: text,
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;

@@ -53,7 +53,8 @@ function copyFolder(from: string, to: string): number {
   let count = 0;
   for (const name of readdirSync(from).toSorted()) {
     if (NOT_HOSTED.test(name)) continue;
-    const [source, target] = [join(from, name), join(to, name)];
+    const source = join(from, name);
+    const target = join(to, name);
     if (statSync(source).isDirectory()) count += copyFolder(source, target);
     else {
       copyFileSync(source, target);

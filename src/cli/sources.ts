@@ -36,7 +36,8 @@ function inFolder(folder: string, prefix: string, seen: Set<string>): Source[] {
   const names = readdirSync(folder).filter((name) => !isHidden(name));
   if (names.length === 0 && prefix !== '') return [{ path: prefix, text: '' }];
   return names.toSorted().flatMap((name): Source[] => {
-    const [file, path] = [join(folder, name), `${prefix}${name}`];
+    const file = join(folder, name);
+    const path = `${prefix}${name}`;
     try {
       const stats = statSync(file);
       if (stats.isDirectory()) return inFolder(file, `${path}/`, seen);

@@ -47,7 +47,8 @@ export async function* inOrder<K extends Kind>(
   const all = Array.from({ length: size }, () => new Worker(program, { workerData: STORM_THREAD }));
   const idle = [...all];
   const results = new Map<number, Promise<Result<K>>>();
-  let [started, next] = [0, 0];
+  let started = 0;
+  let next = 0;
   const ask = async (worker: Worker, job: Job<K>): Promise<Result<K>> => {
     worker.postMessage([kind, job]);
     const [result] = (await once(worker, 'message')) as [Result<K>];

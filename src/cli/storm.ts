@@ -110,7 +110,8 @@ export async function runStorms(args: string[]): Promise<number> {
       'no-shrink': { type: 'boolean', default: false },
     },
   });
-  const [seeds, from] = [wholeNumber('seeds', options.seeds), wholeNumber('from', options.from)];
+  const seeds = wholeNumber('seeds', options.seeds);
+  const from = wholeNumber('from', options.from);
   const given: { seconds?: number; stores?: number; clients?: number } = {};
   for (const name of ['seconds', 'stores', 'clients'] as const) {
     const text = options[name];
@@ -122,7 +123,8 @@ export async function runStorms(args: string[]): Promise<number> {
       2,
       `Unknown profile \`${options.profile}\`. Use one of: ${KINDS.join(', ')}.`,
     );
-  const [threads, shrinks] = [wholeNumber('jobs', options.jobs, 1), !options['no-shrink']];
+  const threads = wholeNumber('jobs', options.jobs, 1);
+  const shrinks = !options['no-shrink'];
   const way = { threads, shrinks, folder: options.save };
   const search = { from, seeds, seconds: given.seconds ?? 60 };
   if (options.break.includes('all')) return breakEach(RULE_NAMES, search, way);

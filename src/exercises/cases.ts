@@ -48,7 +48,8 @@ function sortedCases(exercise: Exercise): Sorted {
   if (known !== undefined) return known;
   const distance = (facts: Facts): number =>
     exercise.facts.reduce((sum, { name }) => {
-      const [a, b] = [facts[name], exercise.example[name]];
+      const a = facts[name];
+      const b = exercise.example[name];
       return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
     }, 0);
   const all = combinations(exercise, exercise.facts)

@@ -68,7 +68,9 @@ const FILE = v.strictObject({
   mistakes: v.optional(
     list(
       v.strictObject({
-        ...{ when: v.exactOptional(expression), cost: words(300), think: words(300) },
+        when: v.exactOptional(expression),
+        cost: words(300),
+        think: words(300),
         unsafe: v.exactOptional(v.literal(true, 'must be true, or left out')),
       }),
       10,
@@ -77,7 +79,8 @@ const FILE = v.strictObject({
   scenes: v.optional(
     list(
       v.strictObject({
-        ...{ title: words(60), script: words(5000) },
+        title: words(60),
+        script: words(5000),
         stores: v.optional(v.picklist([3, 5], 'must be 3 or 5'), 3),
         config: v.optional(v.record(v.string(), v.union([v.number(), v.boolean()])), {}),
       }),
@@ -187,7 +190,15 @@ function exerciseOf(file: File): Exercise {
   const base = model?.facts.length === facts.length ? model : undefined;
   checkExpressions(file, facts);
   const draft: Exercise = {
-    ...{ name, number: null, title, intro, prompt, rule, facts, answer, hints },
+    name,
+    number: null,
+    title,
+    intro,
+    prompt,
+    rule,
+    facts,
+    answer,
+    hints,
     ...(outcomes && { outcomes }),
     source: model?.source ?? (rule.startsWith('raft/') ? 'Raft' : 'TiKV'),
     possible: file.possible ?? base?.possible ?? 'true',

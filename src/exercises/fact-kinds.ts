@@ -5,17 +5,23 @@ import type { Fact, Kind } from './exercise.ts';
 export const upTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
 
 export const count = (name: string, about: string, values: readonly number[]): Fact => ({
-  ...{ name, about, values },
+  name,
+  about,
+  values,
   type: 'number',
 });
 
 export const countOrNull = (name: string, about: string, values: readonly number[]): Fact => ({
-  ...{ name, about, values: [null, ...values] },
+  name,
+  about,
+  values: [null, ...values],
   type: 'number or null',
 });
 
 export const flag = (name: string, about: string): Fact => ({
-  ...{ name, about, values: [false, true] },
+  name,
+  about,
+  values: [false, true],
   type: 'boolean',
 });
 

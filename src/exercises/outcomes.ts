@@ -41,7 +41,8 @@ export function mistakeIn(facts: readonly Fact[], outcomes: Outcomes, given: Fac
   if (byShape === undefined) {
     shapes.set(outcomes, (byShape = new Map()));
     for (const [i, each] of everyCase(facts).entries()) {
-      const [shape, mark] = [shapeOf(facts, each), mistakes.charAt(i)];
+      const shape = shapeOf(facts, each);
+      const mark = mistakes.charAt(i);
       // A case that cannot occur has no say.
       if (outcomes.answers[i] === '-') continue;
       byShape.set(shape, (byShape.get(shape) ?? mark) === mark ? mark : '-');

@@ -29,7 +29,10 @@ export function ruleTask({ exercise, file }: ExerciseFile): RuleTask {
   // The outcomes follow the order of the values, so the copy spells out what a later Loom might fill in differently.
   const values = facts.map(({ name, about, values }) => [name, { about, values }] as const);
   const forStudents = {
-    ...{ ...shown, facts: Object.fromEntries(values), possible, outcomes },
+    ...shown,
+    facts: Object.fromEntries(values),
+    possible,
+    outcomes,
     ...(file.mistakes && { mistakes: file.mistakes.map(({ when: _when, ...words }) => words) }),
   };
   const asked = [rule, facts.map(({ name }) => name), outcomes.answers];

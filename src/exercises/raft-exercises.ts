@@ -7,7 +7,11 @@ const INDEXES = [...upTo(7), 20];
 const TERMS = upTo(4);
 
 const VOTE: Exercise = {
-  ...{ name: 'vote', number: 1, rule: 'vote', source: 'Raft', picture: 'two-logs' },
+  name: 'vote',
+  number: 1,
+  rule: 'vote',
+  source: 'Raft',
+  picture: 'two-logs',
   title: 'Who gets a vote?',
   intro:
     'The winner’s log overwrites the others, so it must hold every confirmed write. You know only how each log ends.',
@@ -62,7 +66,11 @@ const VOTE: Exercise = {
 };
 
 const VOTE_AGAIN: Exercise = {
-  ...{ name: 'vote-again', number: 2, rule: 'vote-again', source: 'Raft', picture: 'ballot' },
+  name: 'vote-again',
+  number: 2,
+  rule: 'vote-again',
+  source: 'Raft',
+  picture: 'ballot',
   title: 'Can I vote again this term?',
   intro:
     'A term must have at most one leader. Requests and answers can be lost or arrive twice. Loom still checks that the candidate’s log is new enough.',
@@ -109,7 +117,11 @@ const VOTE_AGAIN: Exercise = {
 };
 
 const ACCEPT: Exercise = {
-  ...{ name: 'accept', number: 3, rule: 'accept', source: 'Raft', picture: 'terms' },
+  name: 'accept',
+  number: 3,
+  rule: 'accept',
+  source: 'Raft',
+  picture: 'terms',
   title: 'Whose entries do I accept?',
   intro:
     'A leader that was cut off does not know that it has been replaced, and keeps sending entries. Each message carries its sender’s term.',
@@ -155,7 +167,11 @@ const ACCEPT: Exercise = {
 };
 
 const FIT: Exercise = {
-  ...{ name: 'fit', number: 4, rule: 'fit', source: 'Raft', picture: 'append' },
+  name: 'fit',
+  number: 4,
+  rule: 'fit',
+  source: 'Raft',
+  picture: 'append',
   title: 'Do these entries fit my log?',
   intro:
     'The leader sends new entries, and names the entry just before them. If you refuse, it tries again from an earlier one.',
@@ -218,7 +234,11 @@ const shares = (name: string): Record<string, string> => ({
 const VOTERS = count('voters', 'how many replicas vote; / does not round', upTo(7));
 
 const COMMIT: Exercise = {
-  ...{ name: 'commit', number: 5, rule: 'commit', source: 'Raft', picture: 'copies' },
+  name: 'commit',
+  number: 5,
+  rule: 'commit',
+  source: 'Raft',
+  picture: 'copies',
   title: 'When is it committed?',
   intro:
     'You are the leader. Once you commit an entry, it and all entries before it must survive every later election.',
@@ -268,7 +288,11 @@ const COMMIT: Exercise = {
 };
 
 const TRUNCATE: Exercise = {
-  ...{ name: 'truncate', number: 6, rule: 'truncate', source: 'Raft', picture: 'tail' },
+  name: 'truncate',
+  number: 6,
+  rule: 'truncate',
+  source: 'Raft',
+  picture: 'tail',
   title: 'When do I delete my log’s tail?',
   intro:
     'The leader’s entries fit your log. Say yes, and your log ends with them. Say no, and you keep what you have and add only what is new. Messages can arrive late.',
@@ -316,7 +340,11 @@ const TRUNCATE: Exercise = {
 };
 
 const READ: Exercise = {
-  ...{ name: 'read', number: 7, rule: 'read', source: 'Raft', picture: 'acks' },
+  name: 'read',
+  number: 7,
+  rule: 'read',
+  source: 'Raft',
+  picture: 'acks',
   title: 'Can the leader answer this read?',
   intro:
     'You think that you are the leader, and a read must see every confirmed write. You send heartbeats, and the rule is asked again as the answers arrive.',

@@ -73,7 +73,10 @@ ${leads('s2')}
 cut s2 s3`;
 
 const scene = (title: string, script: string, stores = 3, settings = STAGED): RuleScene => ({
-  ...{ title, stores, settings, script },
+  title,
+  stores,
+  settings,
+  script,
 });
 
 /** The referee's own check of progress follows every scene, and here it is all that matters. */
@@ -122,7 +125,8 @@ ${read('c2', 'joe')}`,
 /** The old leader runs in a term that S2 has already won. */
 export function twoCandidates(title: string, old: string, isLonger: boolean): RuleScene {
   const voter = old === 's1' ? 's3' : 's1';
-  const [OLD, VOTER] = [named([old]), named([voter])];
+  const OLD = named([old]);
+  const VOTER = named([voter]);
   return scene(
     title,
     `${start(old)}
@@ -239,7 +243,8 @@ ${read('c2', 'joe')}`,
   );
 
 function split(stores: number, few: number): { script: string; last: string } {
-  const [these, others] = [range(1, few), range(few + 1, stores)];
+  const these = range(1, few);
+  const others = range(few + 1, stores);
   const script = `${start()}
 # ${named(these)} ${few === 1 ? 'is' : 'are'} cut off from the other stores.
 partition ${these.join(',')},c1|${others.join(',')},c2,c3,pd`;
@@ -281,7 +286,8 @@ wait until {client('c1').last.ended} within 300ms`,
 
 /** Figure 8 of the Raft paper: `copies` stores get an entry of an earlier term, and the last store overwrites it. */
 export function figure8(title: string, stores: number, copies: number): RuleScene {
-  const [rival, holders] = [`s${stores}`, range(2, copies)];
+  const rival = `s${stores}`;
+  const holders = range(2, copies);
   const RIVAL = named([rival]);
   const spared = range(copies + 1, stores - 1).map((store) => `hold MsgAppend from s1 to ${store}`);
   return scene(

@@ -66,7 +66,8 @@ class Trial {
     const { wrongCase, ...cases } = compareOnCases(exercise, this.#rule);
     this.#wrongCase = wrongCase;
     this.#progress = {
-      ...{ stage: 'cases', cases },
+      stage: 'cases',
+      cases,
       scenes: scenesOf(exercise).map(({ title }) => ({ title, outcome: 'waiting' })),
       storms: Array.from({ length: STORMS }, () => 'waiting'),
     };
@@ -80,7 +81,8 @@ class Trial {
   }
 
   async #find(): Promise<Finding> {
-    const [exercise, rule] = [this.#exercise, this.#rule];
+    const exercise = this.#exercise;
+    const rule = this.#rule;
     await this.#report({ stage: 'scenes' });
     const scenes = await this.#playScenes();
     const harmed = scenes.find(({ harms }) => harms.length > 0) ?? (await this.#playStorms());

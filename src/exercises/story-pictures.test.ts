@@ -30,12 +30,15 @@ test('a wrong vote is shown between the candidate’s log and the voter’s', as
   const [candidate, voter, other] = rows;
   expect(candidate).toMatchObject({ role: 'candidate', head: 'Without joe' });
   expect(candidate?.cells.at(-1)).toMatchObject({
-    ...{ index: facts['index'], when: `term ${facts['term']}` },
+    index: facts['index'],
+    when: `term ${facts['term']}`,
     look: 'open',
   });
   expect(voter?.cells.at(-1)).toMatchObject({
-    ...{ index: facts['myIndex'], when: `term ${facts['myTerm']}` },
-    ...{ what: 'joe = 30', look: 'confirmed' },
+    index: facts['myIndex'],
+    when: `term ${facts['myTerm']}`,
+    what: 'joe = 30',
+    look: 'confirmed',
   });
   expect(other?.role).toBe('down');
 });

@@ -96,7 +96,10 @@ export async function storyPictures(exercise: Exercise, story: RuleStory): Promi
     ? worlds.map(keyRows)
     : logRows(worlds, region ?? 1, first);
   return steps.map((step, i) => ({
-    ...{ ...step, rows: rows[i] ?? [], decision: null, refusal: null },
+    ...step,
+    rows: rows[i] ?? [],
+    decision: null,
+    refusal: null,
     judged: step.kind === 'decision' ? (judged.get(step.records) ?? null) : null,
     ...(step.kind === 'decision' && asked.get(step.records)),
   }));

@@ -152,7 +152,10 @@ export function logRows(
         .map((entry) => ({ ...entryCell(world, region, entry, past), column: entry.index - from }));
       const above = replicas[i - 1];
       return {
-        ...{ id: store, name: nodeName(store), role: roleOf(world, replica), cells },
+        id: store,
+        name: nodeName(store),
+        role: roleOf(world, replica),
+        cells,
         isCut: above !== undefined && !canTalk(world, above.store, store),
         ...logWords(world, replica, cells, past),
       };
@@ -195,7 +198,10 @@ const inColumns = (cells: readonly Loose[]): Cell[] =>
 function transactionRow(world: World, txn: Transaction): Row {
   const { name, client, startTs, reads, buffer, commitTs, phase } = txn;
   const did = (what: string, when: string, look: Cell['look'] = 'committed'): Loose => ({
-    ...{ what, when, look, short: '' },
+    what,
+    when,
+    look,
+    short: '',
   });
   const isCommitted = phase === 'committed';
   const cells = [
@@ -210,8 +216,14 @@ function transactionRow(world: World, txn: Transaction): Row {
     ...(isCommitted && commitTs !== null ? [did('commits', `at ${tsWord(world, commitTs)}`)] : []),
   ];
   return {
-    ...{ id: `txn ${startTs}`, name, role: `on ${client}`, isCut: false, isClient: true },
-    ...{ cells: inColumns(cells), head: '', note: `${capital(txnStateWords(world, txn))}.` },
+    id: `txn ${startTs}`,
+    name,
+    role: `on ${client}`,
+    isCut: false,
+    isClient: true,
+    cells: inColumns(cells),
+    head: '',
+    note: `${capital(txnStateWords(world, txn))}.`,
   };
 }
 

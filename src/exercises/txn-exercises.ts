@@ -6,7 +6,11 @@ import { count, countOrNull, flag, kinds, upTo } from './fact-kinds.ts';
 const TIMESTAMPS = [...upTo(9), 40];
 
 const CONFLICT: Exercise = {
-  ...{ name: 'conflict', number: 8, rule: 'conflict', source: 'TiKV', picture: 'transactions' },
+  name: 'conflict',
+  number: 8,
+  rule: 'conflict',
+  source: 'TiKV',
+  picture: 'transactions',
   title: 'Is this a write conflict?',
   intro:
     'Your transaction read a snapshot as of its start, and now wants to write a key. Another transaction has committed the newest version of that key.',
@@ -48,7 +52,11 @@ const CONFLICT: Exercise = {
 };
 
 const LOCK: Exercise = {
-  ...{ name: 'lock', number: 9, rule: 'lock', source: 'TiKV', picture: 'lock' },
+  name: 'lock',
+  number: 9,
+  rule: 'lock',
+  source: 'TiKV',
+  picture: 'lock',
   title: 'Must a reader stop at this lock?',
   intro:
     'A lock marks a write whose outcome this key does not know yet. A reader that stops asks the transaction’s primary key. One that passes reads the older version.',
@@ -95,7 +103,11 @@ const LOCK: Exercise = {
 };
 
 const COMMIT_KEY: Exercise = {
-  ...{ name: 'commit-key', number: 10, rule: 'commit-key', source: 'TiKV', picture: 'own-lock' },
+  name: 'commit-key',
+  number: 10,
+  rule: 'commit-key',
+  source: 'TiKV',
+  picture: 'own-lock',
   title: 'Can I commit this key?',
   intro:
     'Your transaction locked this key, and now its commit arrives. If you were slow, another client may have rolled you back in the meantime.',

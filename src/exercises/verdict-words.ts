@@ -149,8 +149,10 @@ export function unsafe(exercise: Exercise, rule: FlatRule, played: Played): Find
   const before = witness.wrong.filter(({ seq }) => seq <= (harms[0]?.seq ?? Infinity));
   const decisions = suspects(exercise, before, true).slice(-1);
   const ends = harms.map((harm): RuleStoryStep => ({
-    ...{ at: harm.at, records: harm.seq + 1 },
-    ...{ text: harmText(harm), kind: 'harm' },
+    at: harm.at,
+    records: harm.seq + 1,
+    text: harmText(harm),
+    kind: 'harm',
   }));
   const shown = decisions.map((decision) => readable(exercise, rule, decision));
   const [headline, label] = harmWords(harms);
@@ -196,5 +198,7 @@ export const right = ({ scenes, storms }: RefereeProgress): Finding => ({
   headline: 'Your rule holds.',
   label: 'Solved',
   text: `It passed ${plural(scenes.length, 'scene')} and ${plural(storms.length, 'storm')}.`,
-  ...{ think: null, wrongCase: null, story: null },
+  think: null,
+  wrongCase: null,
+  story: null,
 });

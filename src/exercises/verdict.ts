@@ -12,7 +12,9 @@ export type Outcome = 'waiting' | 'passed' | 'failed' | 'skipped';
 /** How the scenes or the storms went. The storms stop at the first that fails. */
 export function tally(outcomes: readonly Outcome[]): string {
   const count = (wanted: Outcome): number => outcomes.filter((each) => each === wanted).length;
-  const [passed, failed, all] = [count('passed'), count('failed'), outcomes.length];
+  const passed = count('passed');
+  const failed = count('failed');
+  const all = outcomes.length;
   if (failed === 0) return count('skipped') > 0 ? 'skipped' : `${passed} of ${all} passed`;
   if (passed + failed === all) return `${failed} of ${all} failed`;
   return `${passed > 0 ? `${passed} passed, ` : ''}${failed} failed, ${all - passed - failed} not run`;

@@ -30,8 +30,13 @@ export interface RuleHarm {
  * and still lose nothing, as one does that commits an old entry which every voter has.
  */
 const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
-  ...['current-term-commit', 'quorum-durability', 'durable-ack', 'term-monotonic'],
-  ...['persist-before-reply', 'read-index', 'lease-exclusivity'],
+  'current-term-commit',
+  'quorum-durability',
+  'durable-ack',
+  'term-monotonic',
+  'persist-before-reply',
+  'read-index',
+  'lease-exclusivity',
 ]);
 
 export class Witness {

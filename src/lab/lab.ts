@@ -215,7 +215,10 @@ export class Lab {
         return { ok: true, kind: 'nothing', at };
       case 'help':
         return {
-          ...{ ok: true, kind: 'text', text: helpText(action.word, this.world), at },
+          ok: true,
+          kind: 'text',
+          text: helpText(action.word, this.world),
+          at,
           look: { type: 'help', word: action.word },
         };
       case 'look': {
@@ -359,7 +362,8 @@ export class Lab {
 
   /** Lets so much virtual time pass. */
   async pass(micros: Micros): Promise<void> {
-    const [end, cancelled] = [this.conductor.now + micros, this.#cancelled];
+    const end = this.conductor.now + micros;
+    const cancelled = this.#cancelled;
     if (!this.upstream) await this.serve(() => this.conductor.advance(this.conductor.now + micros));
     while (this.upstream && this.conductor.now < end && this.#cancelled === cancelled)
       await this.upstream.more();

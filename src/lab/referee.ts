@@ -81,7 +81,10 @@ export function refereeFunctions(
 
 /** What one tool does has one name: whoever may cut may mend. */
 const SAME: Readonly<Record<string, string>> = {
-  ...{ mend: 'cut', partition: 'cut', isolate: 'cut', heal: 'cut' },
+  mend: 'cut',
+  partition: 'cut',
+  isolate: 'cut',
+  heal: 'cut',
   resume: 'pause',
 };
 

@@ -274,8 +274,10 @@ const FAULTS = [
 ];
 
 async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
-  const [from, to] = [below(rng, 4), below(rng, 3)];
-  const [a, b] = [ACCOUNTS[from], ACCOUNTS.filter((_, i) => i !== from)[to]];
+  const from = below(rng, 4);
+  const to = below(rng, 3);
+  const a = ACCOUNTS[from];
+  const b = ACCOUNTS.filter((_, i) => i !== from)[to];
   const begun = await lab.run(`${client}: begin`);
   if (!begun.ok) return;
   const of = async (name: string | undefined) => {
@@ -284,7 +286,8 @@ async function transfer(lab: Lab, rng: Rng, client: string): Promise<void> {
       ? Number(outcome.result.value)
       : null;
   };
-  const [here, there] = [await of(a), await of(b)];
+  const here = await of(a);
+  const there = await of(b);
   const amount = between(rng, 1, 30);
   if (here === null || there === null) await lab.run(`${client}: rollback`);
   else

@@ -146,7 +146,8 @@ test('an answer names the fault that made the difference, and never a harmless c
     const wasQuiet = since(without.lab, 'raft/became-leader', without.from).length === 0;
     for (const { n } of since(lab, 'raft/became-leader', from))
       ask(wasQuiet ? 'elections' : 'others', { type: 'event', n });
-    const [failed, anyway] = [failures(lab, from), failures(without.lab, without.from)];
+    const failed = failures(lab, from);
+    const anyway = failures(without.lab, without.from);
     for (const { event } of since(lab, 'client/op-ended', from))
       ask(failed.includes(event.op) && !anyway.includes(event.op) ? 'failures' : 'others', {
         type: 'operation',

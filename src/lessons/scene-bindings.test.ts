@@ -6,7 +6,12 @@ import type { Scene } from '../lab/scene-format.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
 
 const source = (...binds: Record<string, string>[]) => ({
-  ...{ format: 'loom/1', id: 'a', title: 'A', seed: 1, cluster: { stores: 1 }, start: 'empty' },
+  format: 'loom/1',
+  id: 'a',
+  title: 'A',
+  seed: 1,
+  cluster: { stores: 1 },
+  start: 'empty',
   script: binds.map((bind, i) => ({ id: `s${i}`, bind, say: 'Done.' })),
 });
 

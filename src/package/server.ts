@@ -49,7 +49,10 @@ export async function serveFolder(
   const bound = server.address() as AddressInfo;
   const { local, network } = addressesOf(host, bound);
   return {
-    ...{ local, network, port: bound.port, address: local[0] ?? network[0] ?? '' },
+    local,
+    network,
+    port: bound.port,
+    address: local[0] ?? network[0] ?? '',
     close: () => server.close().closeAllConnections(),
   };
 }

@@ -10,7 +10,12 @@ import type { Scene } from '../lab/scene-format.ts';
 export function revisionOf({ seed, cluster, start, steer, script, challenge }: Scene): string {
   const { goals, never, allow, rules, budget } = must(challenge, 'a challenge');
   const decisive = {
-    ...{ seed, cluster, start, steer, allow, budget },
+    seed,
+    cluster,
+    start,
+    steer,
+    allow,
+    budget,
     script: script.map((step) => [step.do, step.until, step.bind]),
     goals: goals.map(({ when, end }) => [when, end === true]),
     never: never.map(({ when }) => when),

@@ -21,7 +21,8 @@ const shown = (text: string): string => `"${text.length > 70 ? `…${text.slice(
 export function cutsIn(document: Document.Parsed, text: string): Cut[] {
   const cuts: Cut[] = [];
   const comma = (before: Scalar, after: Scalar) => {
-    const [at = 0, end = 0] = [before.range?.[0], after.range?.[1]];
+    const at = before.range?.[0] ?? 0;
+    const end = after.range?.[1] ?? 0;
     const message = `A comma ends this text after \`${wordsOf(before).slice(-40)}\`. Text with a comma needs quotes: ${shown(text.slice(at, end))}.`;
     cuts.push({ at, message });
   };
@@ -39,7 +40,8 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
     if (isSeq(node) && node.flow === true) {
       const at = (i: number): unknown => node.items[i];
       for (let i = 1; i < node.items.length; i++) {
-        const [before, after] = [at(i - 1), at(i)];
+        const before = at(i - 1);
+        const after = at(i);
         const later = node.items
           .slice(i, i + 8)
           .filter(isPlain)

@@ -26,7 +26,9 @@ function withoutAnswer(step: Step): Step {
   return {
     ...step,
     ask: { ...step.ask, options, answer: WITHHELD, rule: null, tag: null },
-    ...{ expect: [], highlight: [], title: null },
+    expect: [],
+    highlight: [],
+    title: null,
     say: 'The picture shows what the cluster did. Your teacher has the answer.',
   };
 }

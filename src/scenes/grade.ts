@@ -150,7 +150,10 @@ export class Grader {
     const { by, hints, moment } = handIn;
     const own = moment.recording.commands.slice(start.commands.length);
     const judged = {
-      ...{ by, hints, actions: attempt.actions, challenge: this.#scene.id },
+      by,
+      hints,
+      actions: attempt.actions,
+      challenge: this.#scene.id,
       goals: attempt.goals.map((at) => at !== null),
       rule: challenge.rules.find(({ rule }) => ruleIdOf(rule) === attempt.rule)?.text ?? null,
       run: own.length === 0 ? null : canonicalJson(own),

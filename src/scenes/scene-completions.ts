@@ -8,8 +8,16 @@ import { HIGHLIGHTS } from './scene-refs.ts';
 /** The part of the format that is nested under each field. The empty name is the top of the file. */
 const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   '': 'scene',
-  ...{ cluster: 'cluster', script: 'step', ask: 'ask', options: 'option', world: 'world' },
-  ...{ challenge: 'challenge', goals: 'goal', never: 'goal', because: 'reason', rules: 'rule' },
+  cluster: 'cluster',
+  script: 'step',
+  ask: 'ask',
+  options: 'option',
+  world: 'world',
+  challenge: 'challenge',
+  goals: 'goal',
+  never: 'goal',
+  because: 'reason',
+  rules: 'rule',
 };
 
 const LINES: readonly string[] = ['do', 'solution', 'wrong'];

@@ -106,6 +106,14 @@ const rule: Says<RuleSource> = {
 
 /** Grouped by the part of the file, in the order in which an author meets them. */
 export const SCENE_FIELDS = {
-  ...{ scene, cluster, step, ask, option, world },
-  ...{ challenge, goal, reason, rule },
+  scene,
+  cluster,
+  step,
+  ask,
+  option,
+  world,
+  challenge,
+  goal,
+  reason,
+  rule,
 } as const;

@@ -59,10 +59,17 @@ export async function sceneFromRun(
     }),
   ];
   const source: SceneSource = {
-    ...{ format: SCENE_FORMAT, id, title, seed, start: 'empty' },
+    format: SCENE_FORMAT,
+    id,
+    title,
+    seed,
+    start: 'empty',
     cluster: {
-      ...{ stores, clients, config: settings },
-      ...{ mutations: broken, accounts: accounts.map(textOf) },
+      stores,
+      clients,
+      config: settings,
+      mutations: broken,
+      accounts: accounts.map(textOf),
     },
     ...(isPlain(recording) ? { picture: 'cards' } : {}),
     script,

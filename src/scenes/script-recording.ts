@@ -18,7 +18,8 @@ export async function recordingOfScript(
   if (lines.length === 0) return refuse('This is neither a recording nor a script with commands.');
   let isLong = false;
   const lab = await startInMemory({
-    ...{ seed, cluster },
+    seed,
+    cluster,
     onRecords: (records) => {
       isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
       if (isLong) throw new RangeError('the script runs too long');

@@ -53,7 +53,8 @@ export function nameFor(
   if (typed === '')
     return { by: said || owner?.email || owner?.id || nameOfPlace(submission), remark: null };
   if (said === '') return { by: typed, remark: null };
-  const [ours, theirs] = [nameWords(typed), nameWords(said)];
+  const ours = nameWords(typed);
+  const theirs = nameWords(said);
   // Canvas writes Ann Lee as `leeann`.
   const letters = (words: readonly string[]) => words.join('').split('').toSorted().join('');
   const isSpelling =

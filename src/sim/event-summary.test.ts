@@ -9,18 +9,28 @@ import { ofEvent, ofId } from './event-summary.ts';
 test('fields added up by name give what a walk over all fields gives', async () => {
   const cluster = { stores: 5, settings: { 'raftstore.hibernate-regions': true } };
   const records = await recorded(7, cluster, [
-    ...[
-      4,
-      'load hot 20/s',
-      'kill s2',
-      'cut s3 s4',
-      12,
-      'restart s2',
-      'heal',
-      'disk s5 almost-full',
-    ],
-    ...[16, 'isolate s1', 20, 'heal', 'config set max-replicas 3', 28, 'load stop', 36],
-    ...['config set client.lease-reads true', 'get a', 'begin', 'put b 1', 'commit', 38],
+    4,
+    'load hot 20/s',
+    'kill s2',
+    'cut s3 s4',
+    12,
+    'restart s2',
+    'heal',
+    'disk s5 almost-full',
+    16,
+    'isolate s1',
+    20,
+    'heal',
+    'config set max-replicas 3',
+    28,
+    'load stop',
+    36,
+    'config set client.lease-reads true',
+    'get a',
+    'begin',
+    'put b 1',
+    'commit',
+    38,
   ]);
   const all = JSON.stringify(records);
   for (const rare of [

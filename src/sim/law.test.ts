@@ -65,7 +65,8 @@ function growth(rng: Rng): Command {
     case 6:
     case 7:
     case 8: {
-      const [policy, space] = ['usekey', 'raw'] as const;
+      const policy = 'usekey';
+      const space = 'raw';
       const keys = [pick(rng, ['b', 'c'])];
       return { type: 'pd', request: { type: 'split-region', region: 1, policy, keys, space } };
     }

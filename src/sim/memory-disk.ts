@@ -75,7 +75,8 @@ class Table {
   deleteRange(from: DiskKey, to: DiskKey | null): void {
     if (typeof from === 'object' && typeof to === 'object' && from[0] === to?.[0])
       return this.#groups.get(from[0])?.deleteRange(from[1], to[1]);
-    const [low, high] = [orderOf(from), to === null ? null : orderOf(to)];
+    const low = orderOf(from);
+    const high = to === null ? null : orderOf(to);
     for (const { order, row } of this.#unsorted())
       if (order >= low && (high === null || order < high)) this.delete(row[0]);
   }

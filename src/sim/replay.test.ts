@@ -58,7 +58,8 @@ describe('a recording is run again up to a past moment', async () => {
       const then = await replayTo(recording, { at, records: count }, { hosts: hosts() });
       expect(then.records, `${count}`).toBeGreaterThanOrEqual(count);
       expect(then.hash(), `${count}`).toBe(hashAfter(records, then.records));
-      const [last, next] = [records[then.records - 1], records[then.records]];
+      const last = records[then.records - 1];
+      const next = records[then.records];
       expect(then.now).toBe(at);
       expect(last?.at).toBe(at);
       // Nothing more than the input that the record is of.

@@ -27,7 +27,8 @@ export async function standingFaults({
   commands,
 }: Pick<Recording, 'seed' | 'cluster' | 'commands'>): Promise<Command[]> {
   const start = { seed, cluster: { ...cluster, begins: 0 }, hosts: memoryHosts() };
-  const [sim, sound] = [new Simulation<Command>(start), new Simulation<Command>(start)];
+  const sim = new Simulation<Command>(start);
+  const sound = new Simulation<Command>(start);
   for (const node of sim.nodes.values()) await bootNode(sim, node, sim.nextWorldRecord());
   for (const { command } of commands) {
     if (!LASTING.has(command.type)) continue;

@@ -90,7 +90,9 @@ export class BankStorm implements StormKind {
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    const [rng, tellers, strikes] = [this.#rng, this.#tellers, this.#strikes];
+    const rng = this.#rng;
+    const tellers = this.#tellers;
+    const strikes = this.#strikes;
     if (tellers.clients.length === 0) await tellers.open(storm);
     await tellers.work(storm);
     const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));

@@ -183,11 +183,9 @@ export class Tellers {
         return;
       case 'mvcc/write-written':
         if (event.writeType === 'Put') {
-          const [key, commitTs, amount] = [
-            event.key,
-            tsOf(event.commitTs),
-            Number(event.shortValue),
-          ];
+          const key = event.key;
+          const commitTs = tsOf(event.commitTs);
+          const amount = Number(event.shortValue);
           this.#written.set(`${key} ${event.startTs}`, { key, commitTs, amount });
         }
         return;
@@ -199,7 +197,8 @@ export class Tellers {
   }
 
   #goOn(client: NodeId, at: Micros): void {
-    const [work, ended] = [this.#counters.get(client), this.#ended.get(client)];
+    const work = this.#counters.get(client);
+    const ended = this.#ended.get(client);
     if (work === undefined || ended === undefined || ended.op !== this.#waiting.get(client)) return;
     this.#waiting.delete(client);
     this.#plan(client, work.next(ended.outcome).value, at);

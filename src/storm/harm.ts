@@ -38,7 +38,9 @@ interface Watch {
 export type Target = (recording: Recording) => Watch;
 
 const harmOf = (id: string, name: string, text: string): Harm => ({
-  ...{ id, name, text },
+  id,
+  name,
+  text,
   knownCause: null,
 });
 
@@ -66,7 +68,8 @@ export const violation =
 /** Answers to raw reads and writes that no order of them explains. */
 export const impossibleHistory: Target = ({ base }) => {
   const history = new ClientHistory();
-  let [ended, due] = [0, 1];
+  let ended = 0;
+  let due = 1;
   return {
     take(records) {
       history.observe(records);

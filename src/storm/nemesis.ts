@@ -244,7 +244,8 @@ function unfaithful(rng: Rng, stores: readonly NodeId[]): Command {
   const latency = between(rng, 2, luck(rng, 300_000) ? 2000 : 80) * 1000;
   const duplicatePerMillion = between(rng, 0, 1_000_000);
   const qualities = { latency, jitter: 1000, duplicatePerMillion, lossPerMillion: 0 };
-  const [from, to] = [pick(rng, stores), pick(rng, stores)];
+  const from = pick(rng, stores);
+  const to = pick(rng, stores);
   return { type: 'link', from, to, ...qualities, reorderPerMillion: 100_000 };
 }
 
@@ -252,7 +253,8 @@ function link({ rng, profile }: Nemesis, world: World): Command {
   if (profile === 'routes') return slowToPd(rng, pick(rng, storesOf(world)));
   if (profile === 'elections') return unfaithful(rng, storesOf(world));
   const nodes = Object.keys(world.nodes);
-  const [from, to] = [pick(rng, nodes), pick(rng, nodes)];
+  const from = pick(rng, nodes);
+  const to = pick(rng, nodes);
   const latency = between(rng, 2, 80) * 1000;
   const jitter = between(rng, 0, Math.floor(latency / 1000) - 1) * 1000;
   const share = () => (luck(rng, 500_000) ? 0 : between(rng, 0, 300_000));

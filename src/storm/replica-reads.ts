@@ -22,10 +22,8 @@ export class ReplicaReads {
     )
       this.#wanted.set(`${node} ${event.op}`, event.request.read.store);
     if (event.type !== 'client/routed') return null;
-    const [store, region] = [
-      this.#wanted.get(`${node} ${event.op}`),
-      this.#cached.get(`${node} ${event.regionId}`),
-    ];
+    const store = this.#wanted.get(`${node} ${event.op}`);
+    const region = this.#cached.get(`${node} ${event.regionId}`);
     this.#wanted.delete(`${node} ${event.op}`);
     if (store === undefined || region === undefined || peerOn(region, store) === undefined)
       return null;

@@ -17,7 +17,11 @@ const recordsOf = (events: readonly LoomEvent[]): JournalRecord[] =>
 
 const sent = (message: Sent['message']): Sent => ({
   type: 'network/sent',
-  ...{ from: 's1', to: 's2', message, arrivesAt: 5, lostAt: null },
+  from: 's1',
+  to: 's2',
+  message,
+  arrivesAt: 5,
+  lostAt: null,
 });
 
 const peer = { id: 1, storeId: 1, role: 'Voter' } as const;
@@ -37,18 +41,18 @@ test('the shortcuts keep each optional field, even when it is the only one', () 
     { context: 'b' },
   );
   const messages = variants<Message>(append, {
-    ...{
-      commitTerm: 0,
-      reject: false,
-      rejectHint: 0,
-      requestSnapshot: 0,
-      context: '',
-      priority: 0,
-    },
+    commitTerm: 0,
+    reject: false,
+    rejectHint: 0,
+    requestSnapshot: 0,
+    context: '',
+    priority: 0,
     snapshot: { data: '', metadata: { confState: EMPTY_CONF_STATE, index: 5, term: 5 } },
   });
   const envelopes = variants<RaftMessage>(envelope, {
-    ...{ startKey: '', endKey: '', checkPeers: [] },
+    startKey: '',
+    endKey: '',
+    checkPeers: [],
     diskUsage: 'AlmostFull',
     extra: 'wake-up',
     isTombstone: true,

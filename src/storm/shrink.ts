@@ -91,7 +91,8 @@ class Shrinker {
   }
 
   get #isSpent(): boolean {
-    const [done, limit] = [this.#done, this.#limit];
+    const done = this.#done;
+    const limit = this.#limit;
     return this.#isStopped || done.runs >= limit.runs || done.records >= limit.records;
   }
 
@@ -213,8 +214,10 @@ class Shrinker {
       const timed = this.#now.commands[index];
       if (timed === undefined) return;
       const command = plainer(timed.command)[tried];
-      if (command === undefined) [index, tried] = [index + 1, 0];
-      else if (!(await this.#try(replaced(this.#now, index, command)))) tried += 1;
+      if (command === undefined) {
+        index = index + 1;
+        tried = 0;
+      } else if (!(await this.#try(replaced(this.#now, index, command)))) tried += 1;
     }
   }
 

@@ -87,7 +87,9 @@ function nemesis(plan: StormPlan, profile: Profile): StormKind {
 }
 
 /** Writers: one appends on its own, one puts and deletes at random. The third client reads. */
-const [APPENDER, WRITER, READER] = ['c1', 'c2', 'c3'] as const;
+const APPENDER = 'c1';
+const WRITER = 'c2';
+const READER = 'c3';
 
 /** Under these faults a writer and a reader are busy; in the end everything is read at once. */
 function remembered(

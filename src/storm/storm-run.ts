@@ -282,8 +282,13 @@ export class Storm {
 export const usualLink = (from: string, to: string) =>
   ({
     type: 'link',
-    ...{ from, to, latency: 30_000, jitter: 10_000 },
-    ...{ lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 },
+    from,
+    to,
+    latency: 30_000,
+    jitter: 10_000,
+    lossPerMillion: 0,
+    duplicatePerMillion: 0,
+    reorderPerMillion: 0,
   }) as const;
 
 /** Every replica on a store that lives has applied the leader's whole log. */

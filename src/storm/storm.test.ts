@@ -56,7 +56,8 @@ test('a disk that lies is found out', async () => {
 
 test('the same seed is the same storm', async () => {
   const plan = { seed: 77, stores: 3, clients: 2, profile: 'mixed', seconds: 10 } as const;
-  const [one, two] = [await runStorm(plan), await runStorm(plan)];
+  const one = await runStorm(plan);
+  const two = await runStorm(plan);
   expect(two.hash).toBe(one.hash);
   expect(two.recording).toEqual(one.recording);
 });

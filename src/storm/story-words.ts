@@ -19,7 +19,9 @@ import { endOf } from './story-edits.ts';
 export function clusterWords({ seed, cluster }: Recording): string {
   const { stores, clients, settings, broken = [] } = cluster;
   return [
-    ...[plural(stores, 'store'), plural(clients, 'client'), `seed ${seed}`],
+    plural(stores, 'store'),
+    plural(clients, 'client'),
+    `seed ${seed}`,
     ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`),
     ...broken.map((rule) => `${brokenName(rule)} broken`),
   ].join(', ');

@@ -73,7 +73,8 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   partitions: (scene) => [[borrowed(scene, 'network', 'cut')], [{ type: 'heal', node: null }]],
   'cut-links'(scene) {
-    const [a, b] = [leaderIn(scene), storeNode(memberOf(scene))];
+    const a = leaderIn(scene);
+    const b = storeNode(memberOf(scene));
     return cut(
       pick(scene.rng, [
         [[a, b]],
@@ -91,7 +92,8 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   // Half of the time the leader is only deaf, and the others still hear it.
   'cut-off-leaders'(scene) {
-    const [leader, stores] = [leaderIn(scene), storesOf(scene.world)];
+    const leader = leaderIn(scene);
+    const stores = storesOf(scene.world);
     const inward = stores.map((store) => [store, leader] as const);
     const outward = stores.map((store) => [leader, store] as const);
     return cut(luck(scene.rng, 500_000) ? inward : [...inward, ...outward]);
@@ -152,7 +154,8 @@ export const BLOWS: Readonly<Record<Action, (scene: Scene) => Blow>> = {
   },
   splits({ world, rng, keys, spaces }) {
     if (Object.keys(world.regions).length >= REGIONS_MAX) return NOTHING;
-    const [key, space] = [pick(rng, keys), pick(rng, spaces)];
+    const key = pick(rng, keys);
+    const space = pick(rng, spaces);
     return pd({ type: 'split-region', region: null, policy: 'usekey', keys: [key], space });
   },
   merges(scene) {
@@ -199,27 +202,26 @@ const MORE_CALLS = [
   'kv-scan-lock',
 ];
 const RAFT_KINDS = [
-  ...[
-    'MsgTimeoutNow',
-    'MsgTimeoutNow',
-    'MsgTransferLeader',
-    'MsgRequestVote',
-    'MsgRequestVoteResponse',
-  ],
-  ...[
-    'MsgAppend',
-    'MsgAppendResponse',
-    'MsgHeartbeatResponse',
-    'MsgReadIndexResp',
-    'snapshot-chunk',
-  ],
+  'MsgTimeoutNow',
+  'MsgTimeoutNow',
+  'MsgTransferLeader',
+  'MsgRequestVote',
+  'MsgRequestVoteResponse',
+  'MsgAppend',
+  'MsgAppendResponse',
+  'MsgHeartbeatResponse',
+  'MsgReadIndexResp',
+  'snapshot-chunk',
 ];
 const PD_KINDS = ['pd-order', 'pd-order', 'region-heartbeat', 'store-heartbeat', 'pd-response'];
 
 /** The profiles' faults draw from the mixed storm's stream. */
 const nemesisOf = ({ rng, keys }: Scene, profile: Profile): Nemesis => ({
-  ...{ rng, profile, keys },
-  ...{ writes: 0, destroyed: 0 },
+  rng,
+  profile,
+  keys,
+  writes: 0,
+  destroyed: 0,
 });
 
 const borrowed = (scene: Scene, profile: Profile, kind: FaultKind): Command =>
@@ -301,7 +303,8 @@ function freeStore(scene: Scene): StoreId {
 function operator(scene: Scene): PdCommand {
   const { world, rng, region } = scene;
   const members = membersOf(scene);
-  const [member, other] = [memberOf(scene), freeStore(scene)];
+  const member = memberOf(scene);
+  const other = freeStore(scene);
   switch (below(rng, 10)) {
     case 0:
       return { type: 'transfer-leader', region, store: member };
@@ -361,7 +364,8 @@ function placementRules({ rng, keys, spaces }: Scene): Blow {
     [rule('leader', 1, zone('in')), rule('follower', 2)],
   ]);
   // Only two bounds, because each one makes a Region.
-  const [low = '', high = ''] = [keys[1], keys[3]];
+  const low = keys[1] ?? '';
+  const high = keys[3] ?? '';
   const [from, to] = pick(rng, [
     [null, null],
     [low, null],

@@ -90,10 +90,14 @@ const canPlaceAll = (world: World): boolean =>
 /** Waits until the cluster is at rest. Returns what is stuck if it never is. */
 export async function comeToRest(storm: Storm, calmSince: Micros): Promise<readonly Breach[]> {
   const { conductor, world } = storm;
-  let [left, leftAt] = [[] as string[], conductor.now];
+  let left = [] as string[];
+  let leftAt = conductor.now;
   const isDecided = (): boolean => {
     const now = unfinished(world);
-    if (now.length > 0) [left, leftAt] = [now, conductor.now];
+    if (now.length > 0) {
+      left = now;
+      leftAt = conductor.now;
+    }
     return stalledOperators(world, calmSince).length > 0 || conductor.now - leftAt >= REST;
   };
   const late = await storm.settle('', isDecided);

@@ -40,7 +40,8 @@ export class Merges {
 
   /** What to give now. */
   due(now: Micros, sceneOf: () => Scene): readonly Command[] {
-    const [rng, begun] = [this.#rng, this.#begun];
+    const rng = this.#rng;
+    const begun = this.#begun;
     this.#begun = null;
     if (begun !== null && luck(rng, 250_000)) return changeOf({ ...sceneOf(), rng }, begun.target);
     // The others finish the merge, while the source's leader cannot apply even its first step.

@@ -140,7 +140,8 @@ const INGREDIENTS = { ...WORK, ...ACTIONS, ...TACTICS, ...SETTINGS } as Record<
 export const INGREDIENT_NAMES = Object.keys(INGREDIENTS) as readonly IngredientName[];
 
 /** Percent of storms that draw an ingredient of their own chapter, and one of another chapter. */
-const [OWN, OTHER] = [60, 14];
+const OWN = 60;
+const OTHER = 14;
 
 export interface Mix {
   readonly chapter: Chapter;
@@ -194,7 +195,11 @@ export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
 
 /** A storm about nothing but PD's leadership. Odd seeds have a lease that outlasts an election. */
 export const pdGroupMix = (seed: number): Mix => ({
-  ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
+  chapter: T,
+  stores: 3,
+  clients: 4,
+  seconds: 20,
+  pace: 1_200_000,
   drawn: [
     ...([
       '2pc',
@@ -210,7 +215,11 @@ export const pdGroupMix = (seed: number): Mix => ({
 
 /** A storm about nothing but merges. Odd seeds have raw keys and lease reads, and even ones have transactions. */
 export const mergeMix = (seed: number): Mix => ({
-  ...{ chapter: R, stores: 3, clients: 4, seconds: 12, pace: 600_000 },
+  chapter: R,
+  stores: 3,
+  clients: 4,
+  seconds: 12,
+  pace: 600_000,
   drawn:
     seed % 2 === 0
       ? ['async', '1pc', 'merges', 'transfers', 'late-pd', 'cut-off-pd', 'no-balancing']
@@ -219,18 +228,30 @@ export const mergeMix = (seed: number): Mix => ({
 
 /** Commits wait for merges, and little else happens: every new leader gets a fresh timestamp, which would hide an old one. */
 export const mergeUnderCommitsMix = (): Mix => ({
-  ...{ chapter: T, stores: 3, clients: 4, seconds: 20, pace: 1_200_000 },
+  chapter: T,
+  stores: 3,
+  clients: 4,
+  seconds: 20,
+  pace: 1_200_000,
   drawn: ['async', '1pc', 'merges', 'merges-under-commits', 'no-balancing'],
 });
 
 /** PD's deposed leaders come back, under a lease that outlasts an election. */
 export const pdComebackMix = (): Mix => ({
-  ...{ chapter: T, stores: 3, clients: 2, seconds: 30, pace: 1_200_000 },
+  chapter: T,
+  stores: 3,
+  clients: 2,
+  seconds: 30,
+  pace: 1_200_000,
   drawn: ['2pc', 'pd-group', 'pd-comebacks', 'coarse-timestamps', 'no-balancing'],
 });
 
 /** A storm about nothing but a lost majority. With five replicas, two survive and can disagree. */
 export const recoveryMix = (): Mix => ({
-  ...{ chapter: R, stores: 5, clients: 3, seconds: 16, pace: 600_000 },
+  chapter: R,
+  stores: 5,
+  clients: 3,
+  seconds: 16,
+  pace: 600_000,
   drawn: ['raw', 'lost-majority', 'five-replicas', 'cut-links', 'partitions', 'members'],
 });

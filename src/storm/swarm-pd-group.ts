@@ -75,7 +75,8 @@ export class Comebacks {
 
   /** What to give now. */
   due(now: Micros, world: World): readonly Command[] {
-    const [leader, away] = [pdNode(world), this.#away];
+    const leader = pdNode(world);
+    const away = this.#away;
     if (leader === away) this.#nextAt = now + between(this.#rng, 100_000, 800_000);
     if (now < this.#nextAt) return [];
     this.#away = away === null ? leader : null;

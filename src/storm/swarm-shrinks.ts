@@ -66,7 +66,8 @@ export class Shrinks {
       .toSorted((a, b) => a.followers.length - b.followers.length);
     if (smallest === undefined) return null;
     const { region, leader, followers } = smallest;
-    const [node, after] = [leader.store, leader.log.lastIndex];
+    const node = leader.store;
+    const after = leader.log.lastIndex;
     const change = {
       do: luck(rng, 700_000) ? 'remove-peer' : 'demote',
       store: pick(rng, followers).storeId,

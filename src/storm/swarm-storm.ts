@@ -155,7 +155,9 @@ class SwarmStorm implements StormKind {
     this.#tellers = habits && new Tellers({ seed, accounts: KEYS, habits, clients: tellers });
     this.#rawClients = Array.from({ length: clients - tellers }, (_, i) => `c${tellers + i + 1}`);
     this.cluster = {
-      ...{ stores, clients, settings: settingsOf(mix) },
+      stores,
+      clients,
+      settings: settingsOf(mix),
       ...(habits === null ? {} : { accounts: KEYS }),
       ...(broken.length === 0 ? {} : { broken }),
     };
@@ -181,7 +183,9 @@ class SwarmStorm implements StormKind {
 
   async act(storm: Storm): Promise<void> {
     const { conductor, world } = storm;
-    const [rng, strikes, shrinks] = [this.#rng, this.#strikes, this.#shrinks];
+    const rng = this.#rng;
+    const strikes = this.#strikes;
+    const shrinks = this.#shrinks;
     if (this.#endsAt === null) await this.#begin(storm);
     await this.#tellers?.work(storm);
     if (this.#rawClients.length > 0 && luck(rng, 80_000) && openOperations(world).length < OPEN_MAX)
@@ -210,7 +214,8 @@ class SwarmStorm implements StormKind {
 
   async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
     const { conductor, world } = storm;
-    const [rng, strikes] = [this.#rng, this.#strikes];
+    const rng = this.#rng;
+    const strikes = this.#strikes;
     // A strike that is due waits a while for a step, and comes anyway if none is taken.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#sceneAt(world, reached));
@@ -296,7 +301,8 @@ class SwarmStorm implements StormKind {
   /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
   #sceneAt(world: World, step: JournalRecord | null): Scene {
     const rng = this.#rng;
-    const [stores, node] = [storesOf(world), step?.id.node ?? ''];
+    const stores = storesOf(world);
+    const node = step?.id.node ?? '';
     const open = openOperations(world);
     const waiting = open.filter(({ client, to }) => client === node || to === node);
     const committing = waiting.filter(
@@ -306,7 +312,11 @@ class SwarmStorm implements StormKind {
     const operation = operations.length === 0 ? null : pick(rng, operations);
     const regions = Object.values(world.regions).map(({ region }) => region.id);
     return {
-      ...{ world, rng, has: this.#has, keys: KEYS, lost: this.#lost },
+      world,
+      rng,
+      has: this.#has,
+      keys: KEYS,
+      lost: this.#lost,
       spaces: [
         ...(this.#tellers === null ? [] : (['txn'] as const)),
         ...(this.#rawClients.length === 0 ? [] : (['raw'] as const)),
@@ -359,7 +369,10 @@ function habitsOf({ drawn, stores }: Mix): Habits | null {
   const modes = [...optimistic, ...(has('pessimistic') ? locking : [])];
   if (modes.length === 0) return null;
   return {
-    ...{ modes, adds: 8, shops: 0, notes: has('unlocked-keys') },
+    modes,
+    adds: 8,
+    shops: 0,
+    notes: has('unlocked-keys'),
     collects: has('gc') ? 12 : 0,
     looksBack: has('old-reads') ? 15 : 0,
     thinks: has('long-transactions') ? 25 : 0,

@@ -34,7 +34,8 @@ async function inPage(address: string, code: string): Promise<string> {
   const browser = await chromium.launch(executablePath === null ? {} : { executablePath });
   try {
     const page = await browser.newPage();
-    const [logged, problems]: [string[], string[]] = [[], []];
+    const logged: string[] = [];
+    const problems: string[] = [];
     page.on('console', (message) => logged.push(message.text()));
     page.on('pageerror', (error) => problems.push(error.message));
     page.on('response', (response) => response.status() >= 400 && problems.push(response.url()));
@@ -119,7 +120,8 @@ function checkContents(): void {
   const installed = readdirSync(inFolder('node_modules')).filter((name) => !name.startsWith('.'));
   assert.deepEqual(installed, ['tikv-loom']);
   assert.match(read('node_modules/tikv-loom/dist/license.txt'), /Apache License\s+Version 2\.0/);
-  const [page, node] = [packagesIn('dist/licenses.txt'), packagesIn('lib/licenses.txt')];
+  const page = packagesIn('dist/licenses.txt');
+  const node = packagesIn('lib/licenses.txt');
   // One of each kind: the page's own script, a worker's, and a font.
   for (const name of ['react', 'sorted-btree', '@fontsource/ibm-plex-mono'])
     assert(page.includes(name), `The page's licenses lack ${name}.`);

@@ -23,7 +23,8 @@ const loom = [process.execPath, join(root, 'src/scripts/run-entry.mjs'), 'src/cl
 
 try {
   await check('every field number agrees with kvproto and etcd', () => {
-    const [kvproto, etcd] = [folderOf(KVPROTO), folderOf(ETCD)];
+    const kvproto = folderOf(KVPROTO);
+    const etcd = folderOf(ETCD);
     const folders = [join(kvproto, 'proto'), join(etcd, 'etcdserverpb'), join(etcd, 'mvccpb')];
     const { fields, problems } = compareFields(readProtos(folders));
     console.log(`compared ${fields} fields`);

@@ -120,7 +120,8 @@ function lesson(id: string, title = id): Scene {
 
 const titles = ({ page }: Tab) => page.useOwnScenes.getState().scenes.map(({ title }) => title);
 const notes = ({ page }: Tab) => page.usePageNotes.getState().notes;
-const [a, b] = [new Tab(), new Tab()];
+const a = new Tab();
+const b = new Tab();
 
 beforeAll(async () => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }));

@@ -18,7 +18,14 @@ export function newPageLab(
   const { list, create, open, rename, remove, undoRemove, forgetDeleted } = call;
   const { startOver, undoStartOver, history, removeHistory, dump } = call;
   return {
-    ...{ version, until, now, step, state, events, hash, export: call.export },
+    version,
+    until,
+    now,
+    step,
+    state,
+    events,
+    hash,
+    export: call.export,
     run: session.run,
     client: new Client(call.ask),
     async idle() {
@@ -32,8 +39,18 @@ export function newPageLab(
     status: session.state,
     dismiss: session.dismiss,
     clusters: {
-      ...{ list, create, open, rename, remove, undoRemove, forgetDeleted },
-      ...{ startOver, undoStartOver, history, removeHistory, dump },
+      list,
+      create,
+      open,
+      rename,
+      remove,
+      undoRemove,
+      forgetDeleted,
+      startOver,
+      undoStartOver,
+      history,
+      removeHistory,
+      dump,
       async freshStart(): Promise<Done> {
         const { phase, cluster } = session.state();
         if (phase.name !== 'failed' && phase.name !== 'newer')

@@ -60,7 +60,8 @@ test('when the other end is gone, calls under way and later ones fail', async ()
 
 test('where the other end is replaced, calls under way get their answers, and later ones wait for the next end', async () => {
   const caller = setUp();
-  const [unknown, failing] = [caller.call.never(), caller.call.later('a')];
+  const unknown = caller.call.never();
+  const failing = caller.call.later('a');
   caller.disconnect({ never: undefined }, new Error('gone'));
   await expect(unknown).resolves.toBeUndefined();
   await expect(failing).rejects.toThrow('gone');

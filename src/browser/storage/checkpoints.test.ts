@@ -13,8 +13,16 @@ import { startNew } from '../worker/live-cluster.ts';
 import { SessionDb } from './session-db.ts';
 
 const entry: ClusterEntry = {
-  ...{ id: 'long', name: 'Long', created: 0, seed: 4, stores: 3, clients: 1, settings: {} },
-  ...{ generation: 1, last: 1, aside: null },
+  id: 'long',
+  name: 'Long',
+  created: 0,
+  seed: 4,
+  stores: 3,
+  clients: 1,
+  settings: {},
+  generation: 1,
+  last: 1,
+  aside: null,
 };
 
 /** Far fewer than the history has. */

@@ -231,8 +231,16 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   const before =
     recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
   return {
-    ...{ id, name, created: 0, seed: recording?.seed ?? 0, stores, clients, settings },
-    ...{ generation, last: Math.max(...generations, ...heads.keys()), aside: before ?? null },
+    id,
+    name,
+    created: 0,
+    seed: recording?.seed ?? 0,
+    stores,
+    clients,
+    settings,
+    generation,
+    last: Math.max(...generations, ...heads.keys()),
+    aside: before ?? null,
   };
 }
 

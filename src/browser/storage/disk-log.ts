@@ -145,7 +145,8 @@ export class DiskLog {
   async #write(): Promise<void> {
     const writes = [...this.#filling].map(([disk, each]) => [disk, each.ops()] as const);
     this.#filling = new Map();
-    const [n, clock] = [(this.#last?.n ?? 0) + 1, this.#options.stand()];
+    const n = (this.#last?.n ?? 0) + 1;
+    const clock = this.#options.stand();
     const put = (rows: IDBObjectStore): void => {
       // What an earlier run has left is on the disks.
       if (n === 1) rows.clear();

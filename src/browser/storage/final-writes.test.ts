@@ -26,7 +26,8 @@ test('many writes as one lead to the same disk, also where they are done a secon
   const rng = newRng(1, 'writes');
   for (let round = 0; round < 400; round++) {
     const ops = Array.from({ length: below(rng, 30) }, () => randomOp(rng));
-    const [disk, again] = [new MemoryDisk(), new MemoryDisk()];
+    const disk = new MemoryDisk();
+    const again = new MemoryDisk();
     disk.commit(ops);
     const writes = new FinalWrites();
     // As groups are put together: some of it is joined already.

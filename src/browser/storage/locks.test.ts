@@ -63,7 +63,8 @@ test('without locks, an owner that answers still is one', async () => {
 
 test('without locks, a frozen owner whose connections the browser closes hears that it lost the cluster', async () => {
   const newTab = fakeBrowser({ webLocks: false });
-  const [frozen, second] = [newTab(), newTab()];
+  const frozen = newTab();
+  const second = newTab();
   const open = vi.spyOn(indexedDB, 'open');
   const lost = vi.fn<() => void>();
   const release = await frozen.run(() => claim(frozen.locks, 'c', lost));

@@ -67,7 +67,9 @@ test('what time is moved towards stops it directly after the input that meets it
     const lab = new Lab({ loom: 'test', build: '' });
     const underWay = new Activity();
     const conductor = await Conductor.start({
-      ...{ seed: 3, cluster, hosts: memoryHosts() },
+      seed: 3,
+      cluster,
+      hosts: memoryHosts(),
       onRecords: (records) => {
         lab.take(records);
         for (const record of records) underWay.add(record);

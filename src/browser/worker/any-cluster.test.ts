@@ -34,17 +34,68 @@ import type { Want } from '../../lab/syntax/line-wants.ts';
 // as soon as the console has it. Names and numbers are drawn from existing ones, bounds, and values just past a bound.
 
 const KEYS = [
-  ...['a', 'm', 'ann', 'key0500', "''", "' '", 'ü', '😀', "'\\x00'", "'\\xff\\xff'", 'r1', '7'],
-  ...['constructor', '__proto__', '<b>', 'to', "'it\\'s'", 'x'.repeat(70), 'y'.repeat(5000)],
+  'a',
+  'm',
+  'ann',
+  'key0500',
+  "''",
+  "' '",
+  'ü',
+  '😀',
+  "'\\x00'",
+  "'\\xff\\xff'",
+  'r1',
+  '7',
+  'constructor',
+  '__proto__',
+  '<b>',
+  'to',
+  "'it\\'s'",
+  'x'.repeat(70),
+  'y'.repeat(5000),
 ];
 const DURATIONS = [
-  ...['0ms', '1us', '999us', '1ms', '40ms', '1500ms', '10s', '60s', '60000001us', '600s', '601s'],
-  ...['3600s', '3601s', '1440m', '1441m', '432000m', '432001m', '150119987m', '-1s', '-3601s'],
+  '0ms',
+  '1us',
+  '999us',
+  '1ms',
+  '40ms',
+  '1500ms',
+  '10s',
+  '60s',
+  '60000001us',
+  '600s',
+  '601s',
+  '3600s',
+  '3601s',
+  '1440m',
+  '1441m',
+  '432000m',
+  '432001m',
+  '150119987m',
+  '-1s',
+  '-3601s',
 ];
 const SHARES = ['0%', '0.0001%', '10%', '100%', '100.0001%', '101%'];
 const NUMBERS = [
-  ...['-100001', '-100000', '-1', '0', '1', '1.5', '8', '100', '200', '201', '10000', '10001'],
-  ...['100000', '100001', '999999999', '9007199254740991', '9007199254740992', '1e9'],
+  '-100001',
+  '-100000',
+  '-1',
+  '0',
+  '1',
+  '1.5',
+  '8',
+  '100',
+  '200',
+  '201',
+  '10000',
+  '10001',
+  '100000',
+  '100001',
+  '999999999',
+  '9007199254740991',
+  '9007199254740992',
+  '1e9',
 ];
 const WORDS = ['t1', 'b'.repeat(31), 'c'.repeat(32), 'constructor', 's4', 's10', 's99', 's100'];
 
@@ -227,8 +278,16 @@ async function expectRuns({ running }: RunningCluster, commands: number): Promis
 async function expectReopens(recording: Recording, id: string): Promise<void> {
   const { seed, cluster, commands } = recording;
   const entry: ClusterEntry = {
-    ...{ id, name: id, created: 0, seed, generation: 1, last: 1, aside: null },
-    ...{ stores: cluster.stores, clients: cluster.clients, settings: cluster.settings },
+    id,
+    name: id,
+    created: 0,
+    seed,
+    generation: 1,
+    last: 1,
+    aside: null,
+    stores: cluster.stores,
+    clients: cluster.clients,
+    settings: cluster.settings,
   };
   const home: Home = { entry, session: await SessionDb.open(id) };
   const first = roomOf().room;

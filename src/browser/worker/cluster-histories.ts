@@ -198,7 +198,8 @@ class Moves {
     // The answer goes out before the disks take the thread.
     await new Promise((later) => setTimeout(later));
     await cluster.stop(old);
-    const [entry, session] = [this.#keeping.entry(), this.#keeping.session()];
+    const entry = this.#keeping.entry();
+    const session = this.#keeping.session();
     if (session === null) return this.#keeping.keep(nextOf(entry));
     const home = { entry: nextOf(entry), session };
     await dropGeneration(home);

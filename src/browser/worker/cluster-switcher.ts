@@ -204,8 +204,13 @@ export class ClusterSwitcher {
       id: newId(),
       name: name === '' ? ((await this.#list?.freeName()) ?? 'Cluster 1') : name,
       created: Date.now(),
-      ...{ seed, stores, clients, settings },
-      ...{ generation: 1, last: 1, aside: null },
+      seed,
+      stores,
+      clients,
+      settings,
+      generation: 1,
+      last: 1,
+      aside: null,
     };
   }
 

@@ -37,8 +37,14 @@ const HELD_RECORDS = 20_000;
 const BUDGET_MS = 200;
 
 const FIRST: Following = {
-  ...{ link: 'connecting', pd: '127.0.0.1:2379', programs: 0, paused: false },
-  ...{ isClosed: false, mayCommand: false, behind: 0, rolledOver: null },
+  link: 'connecting',
+  pd: '127.0.0.1:2379',
+  programs: 0,
+  paused: false,
+  isClosed: false,
+  mayCommand: false,
+  behind: 0,
+  rolledOver: null,
 };
 
 type Answered = Extract<FromPlayground, { type: 'answer' }>;
@@ -154,7 +160,8 @@ export class Follower implements Upstream {
     const until = performance.now() + BUDGET_MS;
     await cluster.outbox.room();
     while (this.follows && performance.now() < until) {
-      const [next, copy] = [this.#queue[0], this.#copy];
+      const next = this.#queue[0];
+      const copy = this.#copy;
       if (next === undefined && this.#socket === null) this.leave('ended');
       if (next === undefined || copy === null) return;
       const { conductor } = copy.lab;

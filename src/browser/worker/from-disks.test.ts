@@ -15,8 +15,16 @@ let clusters = 0;
 /** A stored cluster, closed and opened again, with or without its history. */
 class Stored {
   entry: ClusterEntry = {
-    ...{ id: `disks${clusters++}`, name: 'Disks', created: 0, seed: 21, stores: 3, clients: 1 },
-    ...{ settings: {}, generation: 1, last: 1, aside: null },
+    id: `disks${clusters++}`,
+    name: 'Disks',
+    created: 0,
+    seed: 21,
+    stores: 3,
+    clients: 1,
+    settings: {},
+    generation: 1,
+    last: 1,
+    aside: null,
   };
   #room: RunningCluster | null = null;
   #home: Home | null = null;

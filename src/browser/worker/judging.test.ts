@@ -26,7 +26,9 @@ async function setUp(): Promise<Pumped & { readonly world: World }> {
   const judging = new Judging();
   const kept: JournalRecord[] = [];
   const conductor = await Conductor.start({
-    ...{ seed: 1, cluster, hosts: memoryHosts() },
+    seed: 1,
+    cluster,
+    hosts: memoryHosts(),
     onRecords: (records) => {
       kept.push(...records);
       for (const record of records) foldRecord(world, record);

@@ -25,7 +25,8 @@ export const storedShelf =
     const database = await openWithFormat(`loom/${cluster}/kept`, STORES, mode === 'write');
     if (database === null) return memoryShelf()(mode, work);
     const change = database.transaction(STORES, mode === 'write' ? 'readwrite' : 'readonly');
-    const [rows, texts] = [change.objectStore('histories'), change.objectStore('texts')];
+    const rows = change.objectStore('histories');
+    const texts = change.objectStore('texts');
     const shelf: Shelf = {
       rows: () => rows.getAll() as Promise<KeptHistory[]>,
       async text(key) {

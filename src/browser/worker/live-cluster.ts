@@ -103,7 +103,10 @@ function checkpointsOf(
   { log, last }: { readonly log: DiskLog; readonly last: number },
 ): Checkpoints {
   return new Checkpoints(home, followers, {
-    ...{ last, every, wallMs, engine },
+    last,
+    every,
+    wallMs,
+    engine,
     fillDisks: () => log.fillDisks(),
     onTaken: (at, checkpoint) => savepoints.add(at, checkpoint),
   });

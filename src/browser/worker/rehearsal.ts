@@ -125,7 +125,8 @@ export async function rehearse(
   lab.attach(conductor);
   const handOver: Rehearsal['handOver'] = (next) => {
     const unseen = stretches;
-    [onRecords, stretches] = [next, []];
+    onRecords = next;
+    stretches = [];
     const begin = unseen[0]?.begin ?? lab.world;
     return { begin, records: unseen.flatMap(({ records }) => records) };
   };

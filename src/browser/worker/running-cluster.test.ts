@@ -7,8 +7,16 @@ import { SessionDb } from '../storage/session-db.ts';
 import { databasesUnder } from '../storage/stored-rows.ts';
 
 const entry: ClusterEntry = {
-  ...{ id: 'room', name: 'Room', created: 0, seed: 1, stores: 3, clients: 1, settings: {} },
-  ...{ generation: 1, last: 1, aside: null },
+  id: 'room',
+  name: 'Room',
+  created: 0,
+  seed: 1,
+  stores: 3,
+  clients: 1,
+  settings: {},
+  generation: 1,
+  last: 1,
+  aside: null,
 };
 
 const disksUnder = async (prefix: string): Promise<string[]> =>

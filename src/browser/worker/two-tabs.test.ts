@@ -185,7 +185,8 @@ describe.each([
 
   test('an owner that is too busy to answer keeps its cluster', async () => {
     const browser = new Browser(webLocks);
-    const [owner, second] = [new Page(browser), new Page(browser)];
+    const owner = new Page(browser);
+    const second = new Page(browser);
     await owner.load();
     owner.tab.stall();
     await second.load();
@@ -198,7 +199,8 @@ describe.each([
 
   test('a tab that was refused does not undo what the owner has done since', async () => {
     const browser = new Browser(webLocks);
-    const [owner, second] = [new Page(browser), new Page(browser)];
+    const owner = new Page(browser);
+    const second = new Page(browser);
     await owner.load();
     await second.load();
     await owner.does(() => owner.startOver());

@@ -78,7 +78,8 @@ test('raw and transactional clients share a port, and each sees only its own key
   const { regionError } = await client.store(stale, 'Get', { key: 'k', version });
   expect(regionError.epochNotMatch.currentRegions, regionError.message).toHaveLength(2);
 
-  const [z, a] = [encodeBytes('z'), encodeBytes('a')];
+  const z = encodeBytes('z');
+  const a = encodeBytes('a');
   const previous = await client.pd('GetRegion', { regionKey: z }, 'GetPrevRegion');
   expect(previous.region).toMatchObject({ startKey: '', endKey: encodeBytes('f') });
   const query = await client.pd('QueryRegion', { keys: [a], prevKeys: [z, a] });
@@ -267,7 +268,10 @@ test('a fair lock that has to give up says so in its result', async () => {
   const startVersion = await client.timestamp();
   const { results, errors } = await client.store(route, 'PessimisticLock', {
     mutations: [{ op: 'PessimisticLock', key: 'k' }],
-    ...{ primaryLock: 'k', startVersion, forUpdateTs: startVersion, waitTimeout: -1 },
+    primaryLock: 'k',
+    startVersion,
+    forUpdateTs: startVersion,
+    waitTimeout: -1,
     wakeUpMode: 'WakeUpModeForceLock',
   });
   expect([results[0]?.type, errors[0]?.locked.key]).toEqual(['LockResultFailed', 'k']);

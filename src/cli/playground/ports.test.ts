@@ -6,7 +6,8 @@ import type { Services } from './call.ts';
 import { Ports } from './ports.ts';
 
 test('a connection that took no timestamp, such as a health probe, closes unnoticed', async () => {
-  const [say, onHangUp] = [vi.fn(), vi.fn()];
+  const say = vi.fn();
+  const onHangUp = vi.fn();
   const options = { host: '127.0.0.1', port: 0, say, onRefusal: say, onHangUp };
   const ports = new Ports(options, {} as Services);
   onTestFinished(() => ports.close());

@@ -65,7 +65,8 @@ const DEPTH = 3;
 function objectShape(variants: readonly Variant[], depth: number): Shape {
   const shapes = new Map<string, Shape>();
   for (const { name, type } of variants.flatMap(({ fields }) => fields)) {
-    const [shape, known] = [shapeOf(type, depth - 1), shapes.get(name)];
+    const shape = shapeOf(type, depth - 1);
+    const known = shapes.get(name);
     shapes.set(
       name,
       known === undefined || JSON.stringify(known) === JSON.stringify(shape) ? shape : null,

@@ -115,7 +115,8 @@ test('TxnKV: an async commit, and a conflict that begins again', async () => {
     await got(txn.set('count', `${count + 1}`));
   };
   const begin = async () => got(client.begin({ asyncCommit: true }));
-  const [one, two] = [await begin(), await begin()];
+  const one = await begin();
+  const two = await begin();
   await add(one);
   await add(two);
   expect(await got(one.commit())).toMatchObject({ path: 'async' });

@@ -32,7 +32,10 @@ const isPair = (value: unknown): boolean =>
 
 const TEXT = { fits: isText, expected: 'a string' };
 const PARAMETERS = {
-  ...{ key: TEXT, value: TEXT, from: TEXT, to: TEXT },
+  key: TEXT,
+  value: TEXT,
+  from: TEXT,
+  to: TEXT,
   previous: {
     fits: (value: unknown) => value === null || isText(value),
     expected: 'a string or null',

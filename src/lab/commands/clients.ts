@@ -379,7 +379,8 @@ export const TXN_VERBS: readonly Verb[] = [
     read: asks((args) => ({ type: 'rollback', name: nameOf(args) })),
   },
   inTxn('put KEY VALUE', 'put ann 43', (args) => ({
-    ...{ type: 'txn-put', key: key(args) },
+    type: 'txn-put',
+    key: key(args),
     value: args.bytes('a value'),
   })),
   inTxn(`get KEY ${PATH_USAGE}`, 'get ann', (args) => ({

@@ -133,7 +133,8 @@ export const NETWORK_VERBS: readonly Verb[] = [
     what: 'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
     example: 'latency s1 s2 40ms jitter 5ms',
     read: (args) => {
-      const [a, b] = [anyNode(args), anyNode(args)];
+      const a = anyNode(args);
+      const b = anyNode(args);
       const latency = args.duration();
       return does({
         type: 'latency',
@@ -200,7 +201,8 @@ function pieces(token: Token): Token[] {
 
 function link(args: Args): Action {
   if (args.done) return { type: 'link', at: null };
-  const [from, to] = [anyNode(args), anyNode(args)];
+  const from = anyNode(args);
+  const to = anyNode(args);
   const latency = args.duration();
   const set = { jitter: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   while (!args.done) {

@@ -68,7 +68,8 @@ class Walk {
         of(node.operand);
         return 0;
       case 'binary': {
-        const [left, right] = [of(node.left), of(node.right)];
+        const left = of(node.left);
+        const right = of(node.right);
         return ['&&', '||', '??'].includes(node.operator) ? either(left, right) : 0;
       }
       case 'choice':

@@ -63,7 +63,8 @@ export function completions(line: string, cursor: number, world: World): Complet
 
 /** Whether the text or one of its parts begins with what was typed: `balance` finds `client.…-balance`. */
 function fits(text: string, typed: string): boolean {
-  const [all, part] = [text.toLowerCase(), typed.toLowerCase()];
+  const all = text.toLowerCase();
+  const part = typed.toLowerCase();
   return all.startsWith(part) || (part.length > 1 && all.split(/[./-]/).some(startsWith(part)));
 }
 
@@ -337,7 +338,9 @@ const plainKeys: Of = (world) => keyOptions(world).filter(({ text }) => !text.st
 /** The quoted argument that a function takes, unless it is an event's name. */
 const QUOTED: Readonly<Record<string, Of>> = {
   txn: (world) => world.transactions.list.map(txnOption).toReversed(),
-  ...{ key: plainKeys, lock: plainKeys, versions: plainKeys },
+  key: plainKeys,
+  lock: plainKeys,
+  versions: plainKeys,
 };
 
 /** Inside an expression: functions, the fields of what they return, and names in quotes. */

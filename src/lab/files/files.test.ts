@@ -195,15 +195,11 @@ describe('a document', () => {
       .join('');
     const late = `<w:p>${run(html)}</w:p>`;
     expect(await people(file('a.docx', word(`${late}${table}${late}`)))).toEqual([
-      ...[
-        ['Ann', true],
-        ['Bo', true],
-        ['Cy', expect.stringContaining('no link')],
-      ],
-      ...[
-        [undefined, true],
-        [undefined, true],
-      ],
+      ['Ann', true],
+      ['Bo', true],
+      ['Cy', expect.stringContaining('no link')],
+      [undefined, true],
+      [undefined, true],
     ]);
   });
 });

@@ -47,7 +47,10 @@ export function headerOf(rows: readonly Row[]): Row | null {
   for (const row of rows.slice(0, TITLES_MAX + 1)) {
     if (hasAddress(row)) break;
     const count = Object.values(HEADS).filter((head) => columnsOf(row, head).length > 0).length;
-    if (count > most) [best, most] = [row, count];
+    if (count > most) {
+      best = row;
+      most = count;
+    }
   }
   return best;
 }

@@ -3,7 +3,8 @@ import { labOf, runAll } from '../../storm/lab-of.ts';
 import { HISTORIES_MAX } from '../recording/limits.ts';
 
 test('a lab that goes back knows nothing of the history that it left', async () => {
-  const [lab, direct] = [await labOf(), await labOf()];
+  const lab = await labOf();
+  const direct = await labOf();
   await runAll(lab, ['wait 3s', 'kill s1', 'wait 2s', 'back to 2s', 'put ann 1', 'wait 1s']);
   await runAll(direct, ['wait 2s', 'put ann 1', 'wait 1s']);
   expect([lab.hash(), lab.world, lab.events()]).toEqual([

@@ -102,7 +102,10 @@ export class Histories<D extends Draft = Draft> {
     const { commands, now: until } = host.conductor();
     const { hash: _outdated, ...row } = rows.find((each) => each.generation === generation) ?? {
       key: `root-${generation}-${nextNumber(rows)}`,
-      ...{ kept: host.date(), number: nextNumber(rows), generation, hash: '' },
+      kept: host.date(),
+      number: nextNumber(rows),
+      generation,
+      hash: '',
     };
     return { ...row, kind: 'earlier', commands: commands.length, until };
   }
@@ -151,7 +154,9 @@ export class Histories<D extends Draft = Draft> {
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
     const entered = {
-      ...{ key: `branch-${host.generations().next}-${number}`, kept: host.date(), number },
+      key: `branch-${host.generations().next}-${number}`,
+      kept: host.date(),
+      number,
       ...({ kind: 'earlier', commands: 0, until: 0, ...facts } as const),
       ...(commands !== null && { parent: { key: live.key, commands } }),
     };

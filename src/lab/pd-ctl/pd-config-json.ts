@@ -11,7 +11,8 @@ import { hex, print } from './pd-json.ts';
 /** `500ms`, `1.5s`, `30m0s`: as Go writes durations. */
 function goDuration(ms: number): string {
   if (ms < 1000) return `${ms}ms`;
-  const [minutes, rest] = [Math.floor(ms / 60_000), (ms % 60_000) / 1000];
+  const minutes = Math.floor(ms / 60_000);
+  const rest = (ms % 60_000) / 1000;
   return minutes === 0 ? `${rest}s` : `${minutes}m${rest}s`;
 }
 

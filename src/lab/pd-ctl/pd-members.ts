@@ -25,7 +25,8 @@ function etcdLeader(world: World): NodeId | null {
 }
 
 export function membersJson(world: World): string {
-  const [leader, etcd] = [pdLeader(world), etcdLeader(world)];
+  const leader = pdLeader(world);
+  const etcd = etcdLeader(world);
   return json({
     header: { cluster_id: CLUSTER_ID },
     members: pdMembers(world).map(memberJson),

@@ -86,7 +86,8 @@ function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
   const space = args.flag('txn') ? 'txn' : 'raw';
   const key = (name: string): Bytes | null => args.option(name, { type: 'key' })?.bytes ?? null;
   const place = args.place();
-  const [from, to] = [key('from'), key('to')];
+  const from = key('from');
+  const to = key('to');
   if (from !== null && to !== null && from >= to)
     throw new LineProblem('--from must name a key before the one of --to.', place);
   if (space === 'txn' && from === null && to === null)

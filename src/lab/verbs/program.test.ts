@@ -142,8 +142,14 @@ test('a read resolves the lock of a program that died', async () => {
   const now = await program.tso();
   await program.ask('s1', getAt('a', now));
   await program.ask('s1', {
-    ...{ type: 'check-txn-status', primary: 'a', lockTs, callerStartTs: now, currentTs: now },
-    ...{ rollbackIfNotExist: true, forceSyncCommit: false, resolvingPessimisticLock: false },
+    type: 'check-txn-status',
+    primary: 'a',
+    lockTs,
+    callerStartTs: now,
+    currentTs: now,
+    rollbackIfNotExist: true,
+    forceSyncCommit: false,
+    resolvingPessimisticLock: false,
     verifyIsPrimary: true,
   });
   await program.ask('s1', getAt('a', now));

@@ -10,7 +10,8 @@ export const CALLS: Verb = {
   what: 'Lists the newest calls of your own programs, and the requests behind them. It can keep to keys that contain KEY, to slow calls, and to calls with an error or a retry.',
   example: 'calls --slow',
   read(args) {
-    const [slow, errors] = [args.flag('slow'), args.flag('errors')];
+    const slow = args.flag('slow');
+    const errors = args.flag('errors');
     const filter = { key: args.done ? '' : textOf(key(args)), slow, errors };
     return {
       type: 'look',

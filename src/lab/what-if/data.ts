@@ -42,7 +42,8 @@ export const isPartial = (...worlds: readonly World[]): boolean =>
 
 /** Every key that can be compared, in order. */
 export function keyPairs(yourWorld: World, otherWorld: World): KeyPair[] {
-  const [yours, other] = [dataOf(yourWorld), dataOf(otherWorld)];
+  const yours = dataOf(yourWorld);
+  const other = dataOf(otherWorld);
   const partial = isPartial(yourWorld, otherWorld);
   return [...new Map([...yours, ...other])]
     .filter(([id, { space }]) => !partial || space === 'raw' || (yours.has(id) && other.has(id)))

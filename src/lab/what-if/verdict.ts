@@ -145,11 +145,13 @@ const LONGEST_ANSWER = 60;
 
 function answerClause([yours, other]: Twins): string[] {
   const subject = `${yours.client}’s request to ${requestWords(yours.request)}`;
-  const [was, would] = [endingOf(yours), endingOf(other)];
+  const was = endingOf(yours);
+  const would = endingOf(other);
   if (would === 'refused') return [`${subject} ${ENDINGS.refused[0]}`];
   if (was !== would) return [`${subject} ${ENDINGS[would][0]} instead of ${ENDINGS[was][1]}`];
   if (found(yours, JSON.stringify) === found(other, JSON.stringify)) return [];
-  const [before, after] = [found(yours, shown), found(other, shown)];
+  const before = found(yours, shown);
+  const after = found(other, shown);
   const isShort = before !== after && `${before}${after}`.length <= 2 * LONGEST_ANSWER;
   return [
     `${subject} would have found ${isShort ? `${after} instead of ${before}` : 'other data'}`,
@@ -165,7 +167,8 @@ function waitsOf(twins: readonly Twins[]) {
     .flatMap(([yours, other]) => {
       if (other === null || yours.endedAt === null || other.endedAt === null) return [];
       if (endingOf(yours) !== endingOf(other) || yours.outcome === 'abandoned') return [];
-      const [was, would] = [yours.endedAt - yours.startedAt, other.endedAt - other.startedAt];
+      const was = yours.endedAt - yours.startedAt;
+      const would = other.endedAt - other.startedAt;
       return [{ asked: yours, was, would, by: Math.abs(would - was) }];
     })
     .toSorted((a, b) => b.by - a.by);
@@ -199,7 +202,8 @@ function loadClauses({ load: yours }: Outcome, { load: other }: Outcome): string
 
 function electionClauses(yours: Outcome, other: Outcome): string[] {
   const clauses: string[] = [];
-  const [was, would] = [yours.elections, other.elections];
+  const was = yours.elections;
+  const would = other.elections;
   const leaders = `${counted(would)} ${would > 1 ? 'leaders' : 'leader'}`;
   if (was !== would)
     clauses.push(

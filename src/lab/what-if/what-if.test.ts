@@ -72,8 +72,15 @@ test('operations are matched by their commands, although their numbers shift', a
 
 test('a client that dies one step earlier leaves the money where it was', async () => {
   const lab = await after(
-    ...['begin', 'wait 500ms', 'put ann 100', 'put joe 30', 'commit', 'wait 1s'],
-    ...['kill c1 at before-answer', 'move 10 ann joe', 'wait 2s'],
+    'begin',
+    'wait 500ms',
+    'put ann 100',
+    'put joe 30',
+    'commit',
+    'wait 1s',
+    'kill c1 at before-answer',
+    'move 10 ann joe',
+    'wait 2s',
   );
   const text = await ask(lab, 'what-if 6 at before-primary-commit');
   expect(text).toContain('ann would be 100 instead of 90 and joe would be 30 instead of 40.');
@@ -84,8 +91,16 @@ test('a client that dies one step earlier leaves the money where it was', async 
 
 test('a broken rule comes first, and no claim is made about data that replicas disagree on', async () => {
   const lab = await after(
-    ...['mutate M01 on', 'cut s1 s3', 'put joe 30', 'wait 400ms', 'kill s1', 'wait 1050ms'],
-    ...['campaign s3', 'wait 1s', 'get joe', 'wait 2s'],
+    'mutate M01 on',
+    'cut s1 s3',
+    'put joe 30',
+    'wait 400ms',
+    'kill s1',
+    'wait 1050ms',
+    'campaign s3',
+    'wait 1s',
+    'get joe',
+    'wait 2s',
   );
   const text = await ask(lab, 'what-if without 2');
   expect(text).toMatch(

@@ -80,7 +80,11 @@ export async function whatIf(
   const yours = await run('yours', recording, null);
   const other = await run('other', ...edited(recording, change));
   return {
-    ...{ change, fork, end, yours, other },
+    change,
+    fork,
+    end,
+    yours,
+    other,
     ...changeWords(recording, change),
     ...verdictOf(yours, other, change.type === 'remove' ? changedId : null),
     dropped: droppedWords(other.rebased.dropped.map(withoutRemedy)),

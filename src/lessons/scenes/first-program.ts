@@ -31,21 +31,40 @@ const TSO = toPd('Tso', { type: 'tso', count: 1 });
 const ENCODED_ANN = 'xann\0\0\0\0\xfb';
 
 const READ_BOTH = toStore(1, 'KvBatchGet', {
-  ...{ type: 'batch-get', keys: ['ann', 'bob'], version: START_TS, isolation: 'SI' },
-  ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
+  type: 'batch-get',
+  keys: ['ann', 'bob'],
+  version: START_TS,
+  isolation: 'SI',
+  resolvedLocks: [],
+  committedLocks: [],
+  isReplicaRead: false,
 });
 
 const put = (key: string, value: string): object => ({
-  ...{ op: 'Put', key, value, assertion: 'None' },
-  ...{ pessimisticAction: 'SkipPessimisticCheck', expectedForUpdateTs: null },
+  op: 'Put',
+  key,
+  value,
+  assertion: 'None',
+  pessimisticAction: 'SkipPessimisticCheck',
+  expectedForUpdateTs: null,
 });
 
 const prewrite = (store: number): string =>
   toStore(store, 'KvPrewrite', {
-    ...{ type: 'prewrite', mutations: [put('ann', '70'), put('bob', '130')], primary: 'ann' },
-    ...{ startTs: START_TS, lockTtl: 3000, forUpdateTs: 0, minCommitTs: 0, maxCommitTs: 0 },
-    ...{ txnSize: 2, useAsyncCommit: false, secondaries: [], tryOnePc: false },
-    ...{ isRetryRequest: false, assertionLevel: 'Off' },
+    type: 'prewrite',
+    mutations: [put('ann', '70'), put('bob', '130')],
+    primary: 'ann',
+    startTs: START_TS,
+    lockTtl: 3000,
+    forUpdateTs: 0,
+    minCommitTs: 0,
+    maxCommitTs: 0,
+    txnSize: 2,
+    useAsyncCommit: false,
+    secondaries: [],
+    tryOnePc: false,
+    isRetryRequest: false,
+    assertionLevel: 'Off',
   });
 
 const answered = (count: number): string => `count('client/outside-answered') == ${count}`;
@@ -149,8 +168,10 @@ export const firstProgram = defineScene({
       id: 'commits',
       do: [
         toStore(2, 'KvCommit', {
-          ...{ type: 'commit', keys: ['ann', 'bob'] },
-          ...{ startTs: START_TS, commitTs: COMMIT_TS },
+          type: 'commit',
+          keys: ['ann', 'bob'],
+          startTs: START_TS,
+          commitTs: COMMIT_TS,
         }),
       ],
       until: answered(7),

@@ -17,6 +17,15 @@ export const FOUR_REGIONS: Omit<StepSource, 'say'> = {
 export const PUT_JOE = 'put joe 30';
 
 export const PUT_THE_OTHERS: readonly string[] = [
-  ...['put tom 80', 'put ann 100', 'put eve 55', 'put zoe 15', 'put bob 70', 'put max 90'],
-  ...['put gus 20', 'put pam 60', 'put dan 45', 'put kim 25', 'put ivy 10'],
+  'put tom 80',
+  'put ann 100',
+  'put eve 55',
+  'put zoe 15',
+  'put bob 70',
+  'put max 90',
+  'put gus 20',
+  'put pam 60',
+  'put dan 45',
+  'put kim 25',
+  'put ivy 10',
 ];

@@ -36,7 +36,11 @@ export const txnAsyncRecovery = defineScene({
       id: 'two-locks',
       do: [
         'link c1 {$slow} 500ms',
-        ...['begin async as A', 'put ann 80', 'put bob 110', 'put eve 110', 'commit'],
+        'begin async as A',
+        'put ann 80',
+        'put bob 110',
+        'put eve 110',
+        'commit',
       ],
       until: 'locks().length == 2',
       within: '5s',
@@ -117,8 +121,13 @@ export const txnAsyncRecovery = defineScene({
     {
       id: 'one-missing',
       do: [
-        ...['restart c1', 'hold kv-prewrite from c1 to {$slow}'],
-        ...['begin async as B', 'put ann 60', 'put bob 120', 'put eve 120', 'commit'],
+        'restart c1',
+        'hold kv-prewrite from c1 to {$slow}',
+        'begin async as B',
+        'put ann 60',
+        'put bob 120',
+        'put eve 120',
+        'commit',
       ],
       until: 'locks().length == 2',
       within: '5s',

@@ -61,7 +61,8 @@ describe('what a command caused first', () => {
     const second = await lab.run('put ann 43');
     if (!first.ok || first.kind !== 'command' || !second.ok || second.kind !== 'command')
       throw new Error('commands');
-    const [kill, put] = [new Consequences(first.record), new Consequences(second.record)];
+    const kill = new Consequences(first.record);
+    const put = new Consequences(second.record);
     await runAll(lab, ['wait 11s']);
     expect([kill.look(told()), put.look(told())]).toEqual([true, true]);
     expect([kill.lines, kill.done]).toEqual([[], true]);

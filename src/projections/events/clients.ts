@@ -27,7 +27,8 @@ function outsideEnd(event: Ending, { world, node, at }: Scene): EventLine | null
   const asked = world.program?.open.find(({ op }) => op === event.op);
   if (asked === undefined) return null;
   const ended = endedBy(asked, event, at);
-  const [to, words] = [nodeName(asked.to), answerWords(world, ended)];
+  const to = nodeName(asked.to);
+  const words = answerWords(world, ended);
   const text =
     ended.answer === null
       ? `Your program’s ${asked.rpc} to ${to} failed: ${words}`

@@ -173,7 +173,8 @@ function inPairs(links: readonly LinkState[]): LinkState[][] {
 /** `S1 to S2`, or `S1–S2` for both ways. */
 function wayWords(world: World, [link, back]: readonly LinkState[]): string {
   if (link === undefined) return '';
-  const [from, to] = [nameIn(world, link.from), nameIn(world, link.to)];
+  const from = nameIn(world, link.from);
+  const to = nameIn(world, link.to);
   return back === undefined ? `${from} to ${to}` : `${from}–${to}`;
 }
 

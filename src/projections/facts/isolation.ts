@@ -33,7 +33,8 @@ export function writeSkews(list: readonly Transaction[]): (readonly [SkewHalf, S
   });
   return done.flatMap((txn, i) =>
     done.slice(i + 1).flatMap((other) => {
-      const [one, two] = [halfOf(txn, other), halfOf(other, txn)];
+      const one = halfOf(txn, other);
+      const two = halfOf(other, txn);
       return one === null || two === null ? [] : [[one, two] as const];
     }),
   );

@@ -47,7 +47,13 @@ function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSq
     ...busy,
   ];
   return {
-    ...{ from, to, state, slow, lossy, rate, latency: link.latency },
+    from,
+    to,
+    state,
+    slow,
+    lossy,
+    rate,
+    latency: link.latency,
     name: state === 'self' ? `${nodeName(from)} itself` : `${way}, ${marks.join(', ')}`,
     words: `${way}: ${[state === 'cut' ? 'cut' : linkWords(link), ...busy].join(', ')}`,
   };

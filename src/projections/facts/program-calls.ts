@@ -151,10 +151,15 @@ export class CallLog {
     if (NO_CALLS.test(type)) return null;
     const name = NAMES[type] ?? type.replace('raw-', '');
     const commit = this.#last.get(`${startTs} commit`);
-    let [call, part]: [Call | undefined, CallRequest['part']] = [undefined, 'call'];
-    if (ON_OTHER_LOCKS.test(type)) [call, part] = [this.#blocked.get(startTs ?? 0), 'other-lock'];
-    else if (name === 'rollback' && commit !== undefined) [call, part] = [commit, 'cleanup'];
-    else call = this.#callFor(name, startTs, exchange);
+    let call: Call | undefined;
+    let part: CallRequest['part'] = 'call';
+    if (ON_OTHER_LOCKS.test(type)) {
+      call = this.#blocked.get(startTs ?? 0);
+      part = 'other-lock';
+    } else if (name === 'rollback' && commit !== undefined) {
+      call = commit;
+      part = 'cleanup';
+    } else call = this.#callFor(name, startTs, exchange);
     if (call === undefined) return null;
     const repeated = call.requests.findLast((other) => isRepeatedBy(other, exchange));
     if (repeated !== undefined) repeated.isRetried = true;
@@ -305,8 +310,10 @@ export class CallLog {
 }
 
 const newRequest = (exchange: Exchange, part: CallRequest['part']): CallRequest => ({
-  ...{ exchange, part },
-  ...{ isRetried: false, isRetry: false },
+  exchange,
+  part,
+  isRetried: false,
+  isRetry: false,
 });
 
 /** Whether a request of the same shape still belongs to this call. */

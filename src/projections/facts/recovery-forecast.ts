@@ -77,7 +77,8 @@ function rescues(world: World, failed: readonly StoreId[]): Rescue[] {
     .flatMap(({ id, number: store }) =>
       Object.values(world.replicas[id] ?? {}).flatMap(
         ({ described: region, term, log, disk, applied }): Survivor[] => {
-          const [lastTerm, { lastIndex }] = [log.entries.at(-1)?.term ?? disk.lastTerm, log];
+          const lastTerm = log.entries.at(-1)?.term ?? disk.lastTerm;
+          const { lastIndex } = log;
           const state = {
             store,
             term,

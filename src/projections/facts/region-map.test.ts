@@ -23,7 +23,9 @@ import { membersIn } from './questions.ts';
 import { own, ownEntry } from '../state/copy-on-write.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
 
-const [weave, torn, split] = [await weaveStory(), await partitionStory(), await splitStory()];
+const weave = await weaveStory();
+const torn = await partitionStory();
+const split = await splitStory();
 
 const alarmsIn = (story: HandJournal) => {
   const world = worldOf(story);
@@ -186,7 +188,8 @@ test('in a joint configuration the Weave asks both sets of voters, as the ring d
 });
 
 test('two worlds keep their own maps', () => {
-  const [one, other] = [worldOf(weave), worldOf(split)];
+  const one = worldOf(weave);
+  const other = worldOf(split);
   const map = mapRegions(one);
   expect(mapRegions(other)).not.toEqual(map);
   expect(mapRegions(one)).toBe(map);

@@ -10,8 +10,14 @@ const SETTINGS = { 'network.jitter': 0, 'disk.fsync-jitter': 0 } as const;
 async function bank() {
   const lab = await labOf(3, { settings: SETTINGS });
   await runAll(lab, [
-    ...['wait 4s', 'begin as open', 'put ann 100', 'put bob 100', 'commit open', 'wait 1s'],
-    ...['split bob --txn', 'wait 2s'],
+    'wait 4s',
+    'begin as open',
+    'put ann 100',
+    'put bob 100',
+    'commit open',
+    'wait 1s',
+    'split bob --txn',
+    'wait 2s',
   ]);
   return lab;
 }

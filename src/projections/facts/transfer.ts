@@ -113,7 +113,11 @@ function stepsBehind(txn: Transaction): TransferStep[] {
   const { waits, conflict } = txn;
   const met = waits ?? conflict;
   const step = (kind: StepKind, at: Micros | null, state: TransferStep['state']): TransferStep => ({
-    ...{ kind, at, state, entry: null, decides: false },
+    kind,
+    at,
+    state,
+    entry: null,
+    decides: false,
     keys: met === null || kind === 'read' ? txn.buffer.map(([key]) => key) : [met.key],
   });
   return [

@@ -42,7 +42,10 @@ export function txnSpans(txn: Transaction): TxnSpan[] {
 type Stretch = readonly [from: Micros, to: Micros | null];
 
 const span = (does: TxnSpan['does'], [from, to]: Stretch, keys: readonly Bytes[]): TxnSpan => ({
-  ...{ does, from, to, keys },
+  does,
+  from,
+  to,
+  keys,
   lockTs: null,
 });
 

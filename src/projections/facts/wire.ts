@@ -14,8 +14,14 @@ type Sent = Extract<OutsideEvent, { type: 'client/outside-sent' }>;
 export type Ending = Exclude<OutsideEvent, Sent>;
 
 export const exchangeOf = ({ op, to, rpc, message }: Sent, at: Micros): Exchange => ({
-  ...{ op, to, rpc, message },
-  ...{ sentAt: at, endedAt: null, answer: null, silence: null },
+  op,
+  to,
+  rpc,
+  message,
+  sentAt: at,
+  endedAt: null,
+  answer: null,
+  silence: null,
 });
 
 export const endedBy = (exchange: Exchange, event: Ending, at: Micros): Exchange =>

@@ -118,7 +118,8 @@ export function noteSplit(
     .flatMap((each) => mapped(each).from ?? []);
   const isOrdered = operatorOn(world.pd, region)?.plan.kinds.includes('split') === true;
   const bySize = !isOrdered && earlier?.bySize !== false;
-  const [before, after] = [earlier?.before ?? count, count + regions.length - 1];
+  const before = earlier?.before ?? count;
+  const after = count + regions.length - 1;
   put(world, at, { type: 'splits', before, after, region, keys, bySize }, earlier);
 }
 

@@ -171,7 +171,8 @@ interface Held {
 /** Of two replicas that hold a key: who has applied a later split, or more of the same Region. */
 function isAhead(world: World, a: Held, b: Held): boolean {
   const replicaOf = ({ rows, store }: Held) => world.replicas[store]?.[rows.region];
-  const [one, other] = [replicaOf(a), replicaOf(b)];
+  const one = replicaOf(a);
+  const other = replicaOf(b);
   const later = (one?.described?.epoch.version ?? 0) - (other?.described?.epoch.version ?? 0);
   return later === 0 ? (one?.applied ?? 0) > (other?.applied ?? 0) : later > 0;
 }

@@ -155,7 +155,8 @@ function hold(world: World, at: Micros, sent: RecordId): void {
 function reschedule(world: World, at: Micros, event: Moved): void {
   const flight = nextToMove(world, at, event.sent);
   if (flight === undefined) return;
-  const [before, after] = [flight.arrivesAt ?? flight.lostAt, event.arrivesAt ?? event.lostAt];
+  const before = flight.arrivesAt ?? flight.lostAt;
+  const after = event.arrivesAt ?? event.lostAt;
   const later = (after ?? 0) >= (before ?? 0);
   // Delivering it by hand saves it from its link.
   const saved = event.lostAt === null && flight.doomed?.reason !== 'receiver-down';

@@ -123,7 +123,8 @@ const SETTLED = {
 /** What it would have reported when it got this answer. */
 function stepsAnswered(world: World, exchange: Exchange): ClientEvent[] {
   const { op, message } = exchange;
-  const [startTs, answer] = [startTsAsked(message), txnAnswerIn(exchange)];
+  const startTs = startTsAsked(message);
+  const answer = txnAnswerIn(exchange);
   if (startTs === null || answer === null) return [];
   const steps = keyErrorsIn(exchange).flatMap((error): ClientEvent[] => {
     if (error.kind !== 'KeyIsLocked') return [];

@@ -40,8 +40,19 @@ function vectorClocks(records: readonly JournalRecord[]) {
 
 test.for([1, 2, 3])('happens-before agrees with vector clocks, seed %i', async (seed) => {
   const records = await recorded(seed, {}, [
-    ...[2.5, 'link s3 s2 30ms loss 30% duplicate 30%', 'put a 1', 'pause s2', 3, 'resume s2'],
-    ...['kill s1', 'c2: put b 2', 4, 'restart s1', 'cut s2 s3', 'put c 3', 6],
+    2.5,
+    'link s3 s2 30ms loss 30% duplicate 30%',
+    'put a 1',
+    'pause s2',
+    3,
+    'resume s2',
+    'kill s1',
+    'c2: put b 2',
+    4,
+    'restart s1',
+    'cut s2 s3',
+    'put c 3',
+    6,
   ]);
   const stamped = vectorClocks(records);
   let concurrent = 0;

@@ -234,7 +234,8 @@ export const timestampAt = ({ given }: Transactions, position: number): number |
 
 /** The same, but for a position outside those that are known, a timestamp as near as can be. */
 export function timestampNear({ given }: Transactions, n: number): number {
-  const [first, last] = [given[0], given.at(-1)];
+  const first = given[0];
+  const last = given.at(-1);
   if (first === undefined || last === undefined) return n;
   if (n < first.n) return first.timestamp - (first.n - n);
   if (n > last.n) return last.timestamp + (n - last.n);

@@ -15,7 +15,10 @@ const blank = <T extends object>(parts: Readonly<Record<string, T>>, fields: obj
 /** All that `untilChange` lets its callers read. */
 const readable = (world: World) => ({
   ...world,
-  ...{ at: 0, records: 0, flights: 0, heartbeats: 0 },
+  at: 0,
+  records: 0,
+  flights: 0,
+  heartbeats: 0,
   links: blank(world.links, { sent: 0, delivered: 0, rateSecond: 0, rateNow: 0, rateBefore: 0 }),
   nodes: blank(world.nodes, { waiting: 0 }),
   clients: blank(world.clients, { open: 0 }),

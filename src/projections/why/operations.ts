@@ -94,7 +94,8 @@ function visitsOf(routes: readonly Routed[], whole: Span): Visit[] {
 function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedOff[]): Cause[] {
   const client = first.id.node;
   const member = { store: first.event.to, region: first.event.regionId };
-  const [me, store] = [nodeName(client), nodeName(member.store)];
+  const me = nodeName(client);
+  const store = nodeName(member.store);
   const span = { from: first.at, to: spans.at(-1)?.to ?? first.at };
   const unanswered = waits.filter(
     ({ event: { error } }) => 'node' in error && error.node === member.store,
@@ -160,7 +161,8 @@ export function refusal(
   asked: Asked,
   refusals: readonly RecordOf<'raftstore/request-refused'>[],
 ): Cause {
-  const [first, final] = [refusals[0]!, refusals.at(-1)!];
+  const first = refusals[0]!;
+  const final = refusals.at(-1)!;
   const { error, region } = first.event;
   const store = first.id.node;
   const words =

@@ -32,7 +32,8 @@ export function mergeSentence({ source, target, frozenAt, mergedAt, endedAt }: M
 
 export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
   const { at, linedUpAt, frozenAt, mergedAt, endedAt, moves } = mark;
-  const [source, target] = [`R${mark.source.id}`, `R${mark.target.id}`];
+  const source = `R${mark.source.id}`;
+  const target = `R${mark.target.id}`;
   const phase = (from: Micros | null, to: Micros | null, progress: string) => {
     const end = from === null ? null : (to ?? endedAt);
     const state = from === null ? 'later' : end === null ? 'now' : 'done';

@@ -281,8 +281,19 @@ const ALSO: Readonly<Record<string, string>> = {
 
 /** In a sentence these are everyday words. */
 const EVERYDAY: readonly string[] = [
-  ...['next', 'match', 'undo', 'lag', 'lags', 'probe', 'conf', 'replicate'],
-  ...['joint', 'unknown', 'follow', 'push', 'trim'],
+  'next',
+  'match',
+  'undo',
+  'lag',
+  'lags',
+  'probe',
+  'conf',
+  'replicate',
+  'joint',
+  'unknown',
+  'follow',
+  'push',
+  'trim',
 ];
 
 /** The longest first: `commit index` before `commit`. */

@@ -91,8 +91,11 @@ export function gradebookOf(
   const checker = new Checker(assignment, roster, all);
   for (const row of all) checker.fill(row, people.length > 0);
   return {
-    ...{ assignment, rows: [...rows.values()], waiting: [...waiting.values()] },
-    ...{ looks: checker.finish(), short: checker.short },
+    assignment,
+    rows: [...rows.values()],
+    waiting: [...waiting.values()],
+    looks: checker.finish(),
+    short: checker.short,
   };
 }
 
@@ -324,7 +327,10 @@ class Checker {
         rows.length - 1,
       );
     this.#looks.push({
-      ...{ kind: 'same-run', number: 0, rows, cells },
+      kind: 'same-run',
+      number: 0,
+      rows,
+      cells,
       title: `${listed(someOf(first.map(this.short), rows.length))} have the same run`,
       text: `Same actions at the same instants in ${titlesOf(cells.slice(0, 1))}. Loom can’t tell who made it.`,
     });

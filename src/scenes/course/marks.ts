@@ -72,7 +72,8 @@ export async function questionsOf(scene: Scene): Promise<Question[]> {
   const { steps } = await playScene(scene);
   return scene.script.flatMap(({ id, ask }, i) => {
     if (ask === null) return [];
-    const [before, step] = [steps[i - 1], steps[i]];
+    const before = steps[i - 1];
+    const step = steps[i];
     const say = (text: string) => sayText(text, before?.ok ? before.bound : {});
     const options = ask.options.map((option) => ({ id: option.id, text: say(option.text) }));
     return [{ id, text: say(ask.question), options, right: step?.ok ? step.answer : null }];

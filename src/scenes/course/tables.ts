@@ -33,7 +33,9 @@ const notesOf = ({ notes, unknown }: Row): string =>
 export function gradebookCsv({ assignment, rows, waiting }: Gradebook): string {
   const heads = assignment.tasks.flatMap(({ title }) => [`${title} (%)`, title]);
   const lines = [...rows, ...waiting].map((row) => [
-    ...[row.name, `${solvedIn(row)}`, `${scoreIn(row)}`],
+    row.name,
+    `${solvedIn(row)}`,
+    `${scoreIn(row)}`,
     ...row.cells.flatMap((cell) => [
       `${Math.round(100 * (cell.best?.mark.credit ?? 0))}`,
       cellWords(cell),
@@ -57,10 +59,16 @@ function lineOf(row: Row, cell: Cell): string[] {
   const grade = mark?.grade;
   const goals = grade ? goalWords(grade) : (/^\d+ of \d+/.exec(mark?.words ?? '')?.[0] ?? '');
   return [
-    ...[row.name, resultOf(cell), goals, grade?.rule ?? '', `${grade?.actions ?? 0}`],
-    ...[`${grade?.hints ?? ''}`, listed(cell.same)],
+    row.name,
+    resultOf(cell),
+    goals,
+    grade?.rule ?? '',
+    `${grade?.actions ?? 0}`,
+    `${grade?.hints ?? ''}`,
+    listed(cell.same),
     [row.unknown === null ? '' : 'Not on the roster.', mark?.note ?? ''].join(' ').trim(),
-    ...[entry?.source ?? '', keyOf(cell.task)],
+    entry?.source ?? '',
+    keyOf(cell.task),
   ];
 }
 

@@ -266,7 +266,8 @@ const around = (node: WorldNode, request: RunRequest): Promise<RunResult | null>
 /** A store hears that its disk lacks room, or has it again. Null: nothing has changed in that. */
 async function tellRoom(sim: Simulation, node: WorldNode, usage: Usage): Promise<RunResult | null> {
   if (node.host === null || usage === usageOn(node.diskFault)) return null;
-  const [key, cause] = [commandKey(sim, node), sim.nextWorldRecord()];
+  const key = commandKey(sim, node);
+  const cause = sim.nextWorldRecord();
   const command: NodeCommand = { type: 'disk-usage', usage };
   const result = await ask(node, { type: 'command', key, command, cause });
   node.commands += 1;

@@ -67,7 +67,8 @@ export function sameTotal(): Judge {
       if (event.type === 'mvcc/write-written') {
         if (event.writeType === 'Rollback' || isRewrite(event, past.txns.keys.get(event.key)))
           return null;
-        const [startTs, commitTs] = [tsOf(event.startTs), tsOf(event.commitTs)];
+        const startTs = tsOf(event.startTs);
+        const commitTs = tsOf(event.commitTs);
         if (past.txns.torn.has(startTs)) memory.total = null;
         if (!past.txns.txns.get(startTs)?.commit) takeLocks(past, startTs);
         take(event.key, event.writeType, event.shortValue);

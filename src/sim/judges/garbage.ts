@@ -147,7 +147,8 @@ function leftLock(
     const before = new Map(memory.locks.map((old) => [old.key, old]));
     memory.locks = [...keys].flatMap(([key, { lock }]) => {
       if (lock === null || lock.type === 'Pessimistic' || lock.startTs > txnSafePoint) return [];
-      const [old, { startTs }] = [before.get(key), lock];
+      const old = before.get(key);
+      const { startTs } = lock;
       return old?.startTs === startTs ? old : { key, startTs, round: txnSafePoint };
     });
   }

@@ -165,7 +165,8 @@ function entriesOf(
     case 'cas': {
       const { key, value, previous: expected } = request;
       const answer = result?.type === 'cas' ? result : null;
-      const [succeeded, found] = [answer?.succeeded ?? null, answer?.previous ?? null];
+      const succeeded = answer?.succeeded ?? null;
+      const found = answer?.previous ?? null;
       return [{ ...common, operation: 'cas', key, value, expected, succeeded, found }];
     }
     case 'scan': {

@@ -42,7 +42,8 @@ export function noteTransfer(
     return;
   }
   const key = replicaKey(event.region, id.node);
-  const [transfer, term] = [transfers.get(key), past.peer(event.region, id.node)?.term ?? 0];
+  const transfer = transfers.get(key);
+  const term = past.peer(event.region, id.node)?.term ?? 0;
   if (event.type === 'raft/transfer-aborted') {
     if (transfer?.term === term) transfer.abandoned ??= id;
   } else if (transfer?.term !== term) transfers.set(key, { term, abandoned: null, obeyed: null });

@@ -79,7 +79,12 @@ describe('M13 no orphan lock', () => {
     const settle = () =>
       journal.tell('c2', {
         type: 'client/lock-settled',
-        ...{ op: 1, startTs: 20, key: 'a', lockTs: 10, status: 'rolled-back', commitTs: null },
+        op: 1,
+        startTs: 20,
+        key: 'a',
+        lockTs: 10,
+        status: 'rolled-back',
+        commitTs: null,
       });
     for (let i = 0; i < 3; i++) settle();
     expect(judged(noOrphanLock(), journal)).toBeNull();

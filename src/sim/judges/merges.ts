@@ -15,7 +15,8 @@ export function mergeHandover(): Judge {
   const rolledBack = new Map<RegionId, { commit: number; by: RecordId }>();
 
   const bothEnds = (region: RegionId): Finding | null => {
-    const [one, other] = [merged.get(region), rolledBack.get(region)];
+    const one = merged.get(region);
+    const other = rolledBack.get(region);
     if (one === undefined || one.commit !== other?.commit) return null;
     return {
       text: `${called(one.by.node)} merged Region ${region} into Region ${one.target}, but ${called(other.by.node)} rolled the same merge back.`,

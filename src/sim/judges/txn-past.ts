@@ -231,7 +231,8 @@ function lockWritten(
   n: number,
 ): void {
   const { key, primary, lockType: type, useAsyncCommit: isAsync, shortValue: value } = event;
-  const [startTs, forUpdateTs] = [tsOf(event.startTs), tsOf(event.forUpdateTs)];
+  const startTs = tsOf(event.startTs);
+  const forUpdateTs = tsOf(event.forUpdateTs);
   keyPast(past, key).lock = { startTs, type, primary, forUpdateTs, isAsync, value, by, n };
   const txn = txnPast(past, startTs);
   txn.forUpdateTs = Math.max(txn.forUpdateTs, forUpdateTs);
@@ -249,7 +250,8 @@ function writeWritten(
   n: number,
 ): void {
   const { key, writeType: type, protected: isProtected, overlappedRollback: hasRollback } = event;
-  const [ts, startTs] = [tsOf(event.commitTs), tsOf(event.startTs)];
+  const ts = tsOf(event.commitTs);
+  const startTs = tsOf(event.startTs);
   const known = keyPast(past, key);
   if (hasRollback) txnPast(past, ts).rollback ??= { key, by };
   put(known.writes, { ts, startTs, type, isProtected, hasRollback, by, n });

@@ -40,9 +40,11 @@ export const judgeOfWrites = (
     find({ event, id }, past) {
       if (!past.isFirst(event.region, id.node)) return null;
       const { key, writeType: type, overlappedRollback: hasRollback } = event;
-      const [ts, startTs] = [tsOf(event.commitTs), tsOf(event.startTs)];
+      const ts = tsOf(event.commitTs);
+      const startTs = tsOf(event.startTs);
       const { keys, txns } = past.txns;
-      const [on, txn] = [keys.get(key), txns.get(startTs)];
+      const on = keys.get(key);
+      const txn = txns.get(startTs);
       if (parts.judgesRollbacks !== true && isRewrite(event, on)) return null;
       return parts.find({ key, ts, startTs, type, hasRollback, by: id, on, txn }, past);
     },
@@ -110,7 +112,8 @@ export function primaryDecides(): Judge {
       const { key, writeType, region } = event;
       if (writeType === 'Rollback' || memory.early !== null) return null;
       const startTs = tsOf(event.startTs);
-      const [txn, lock] = [txns.get(startTs), keys.get(key)?.lock];
+      const txn = txns.get(startTs);
+      const lock = keys.get(key)?.lock;
       if (lock?.startTs !== startTs || lock.type === 'Pessimistic') return null;
       if (txn === undefined || txn.primary === null || key === txn.primary) return null;
       if (txn.decided !== null || !txn.hasPlainLock || !past.isFirst(region, id.node)) return null;

@@ -21,7 +21,10 @@ export const versionStays = (): Judge =>
       return {
         text: `${txnWords(past, startTs)} overwrites the version of ${textOf(key)} at ${ts}, which ${txnWords(past, stood.startTs)} wrote.`,
         facts: {
-          ...{ key, commitTs: ts, startTs, stood: stood.startTs },
+          key,
+          commitTs: ts,
+          startTs,
+          stood: stood.startTs,
           ...(txn?.unlocked.has(key) === true && { missingLock: true }),
         },
         witnesses: [stood.by],
@@ -190,7 +193,8 @@ export function seesAcknowledged(): Judge {
       // A program can make up a timestamp in the future, for which the cluster promises nothing.
       if (event.type === 'client/outside-answered' && confirmedIn(event) <= issued + 1)
         acknowledge(confirmedIn(event), id);
-      const [before, startTs] = [begins.get(begin), startIn(event)];
+      const before = begins.get(begin);
+      const startTs = startIn(event);
       begins.delete(begin);
       if (before === undefined || startTs === null || before.ts <= startTs) return null;
       const name = 'name' in event ? `transaction ${event.name}` : 'next transaction';

@@ -54,7 +54,8 @@ test('only one compare-and-swap can replace a value', () => {
   const { call } = wire();
   call(put('a', '1'))();
   const swap = (value: string) => call({ type: 'raw-cas', key: 'a', previous: '1', value });
-  const [first, second] = [swap('2'), swap('3')];
+  const first = swap('2');
+  const second = swap('3');
   expect(first({ succeeded: true, previous: '1' })).toBeNull();
   expect(second({ succeeded: true, previous: '1' })).not.toBeNull();
 });
@@ -79,9 +80,14 @@ test.each(Array.from({ length: Number(process.env['LOOM_SEEDS'] ?? 1) }, (_, i) 
     const faults = ['kill L', 'restart L', 'isolate L', 'heal', 'pause L', 'resume L'];
     let victim = 's1';
     for (let i = 0; i < 300; i++) {
-      const [key, value] = [`k${below(3)}`, `${below(6)}`];
+      const key = `k${below(3)}`;
+      const value = `${below(6)}`;
       const requests: RawRequest[] = [
-        ...[put(key, value), put(key, `${i}`), get(key), get(key), get(key)],
+        put(key, value),
+        put(key, `${i}`),
+        get(key),
+        get(key),
+        get(key),
         { type: 'raw-cas', key, previous: `${below(6)}`, value },
         {
           type: 'raw-batch-put',
@@ -136,7 +142,8 @@ test.each([
   [['mvcc/lock-blocks-read'], ['commit-after-reads']],
 ])('transactions of a program, with %j switched off', async (broken, found) => {
   const program = await OutsideProgram.start({ broken });
-  const [first, second] = [await program.tso(), await program.tso()];
+  const first = await program.tso();
+  const second = await program.tso();
   await program.ask('s1', prewriteOf(first, { a: '1' }));
   const commitTs = await program.tso();
   await program.ask('s1', getAt('a', await program.tso()));

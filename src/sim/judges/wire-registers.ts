@@ -74,8 +74,13 @@ const newWrite = (
   begun: number,
   ended = Infinity,
 ): Write => ({
-  ...{ call, value, begun, ended },
-  ...{ gone: Infinity, goneBy: null, swappedBy: null },
+  call,
+  value,
+  begun,
+  ended,
+  gone: Infinity,
+  goneBy: null,
+  swappedBy: null,
 });
 
 const isWithin = (key: Bytes, { from, to }: { from: Bytes; to: Bytes }): boolean =>
@@ -118,7 +123,8 @@ function writesOf(request: RawRequest): ReadonlyMap<Bytes, Value> {
 
 export function noteCall(registers: Registers, { n, id }: JournalRecord, message: KvRequest): void {
   const { calls, ranges, keys } = registers;
-  const [call, { request }] = [`${id.node} ${message.id}`, message];
+  const call = `${id.node} ${message.id}`;
+  const { request } = message;
   calls.set(call, { request, begun: n, by: id });
   // The writes of a forgotten call stay open, which is right for a call without an answer.
   if (calls.size > CALLS_MAX) calls.delete(calls.keys().next().value ?? '');

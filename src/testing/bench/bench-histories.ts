@@ -88,7 +88,8 @@ export async function measureHistories(rounds: number): Promise<Figure[]> {
 async function actInPage(plan: { looks: boolean; moments: Micros[]; act: typeof ACT }) {
   const { lab } = window;
   await lab.histories.open(1);
-  const [shown, stored]: [number[], number[]] = [[], []];
+  const shown: number[] = [];
+  const stored: number[] = [];
   for (const at of plan.moments) {
     if (plan.looks) await lab.histories.prepare({ at, records: null });
     const began = performance.now();

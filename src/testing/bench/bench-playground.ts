@@ -51,7 +51,8 @@ async function outsidePuts(): Promise<{ rate: number; idle: number }> {
   const { codec } = client;
   const { address, context } = await client.route('raw', keyOf(0));
   const stream = client.batches(address);
-  let [given, ended] = [0, 0];
+  let given = 0;
+  let ended = 0;
   const send = (count: number): void => {
     const requestIds = Array.from({ length: Math.min(count, PUTS - given) }, () => BigInt(given++));
     const requests = requestIds.map((id) =>
@@ -83,7 +84,8 @@ async function outsidePuts(): Promise<{ rate: number; idle: number }> {
 
 export const measurePlayground = (rounds: number): Promise<Figure[]> =>
   medians(rounds, async () => {
-    const [own, { rate, idle }] = [await ownPuts(), await outsidePuts()];
+    const own = await ownPuts();
+    const { rate, idle } = await outsidePuts();
     const unit = 'puts/processor s';
     return [
       { name: 'Loom’s own client in memory, 32 callers', value: own, unit },
@@ -144,7 +146,10 @@ export async function soakPlayground(): Promise<Figure[]> {
   const histories = new PlaygroundHistories(undefined);
   const count = { rounds: 0, failed: 0, refused: 0, histories: 1 };
   const started = await Playground.start({
-    ...{ seed: 1, host: '127.0.0.1', port: 0, gcLifeTime: 1000 * GC_LIFE_TIME_MS },
+    seed: 1,
+    host: '127.0.0.1',
+    port: 0,
+    gcLifeTime: 1000 * GC_LIFE_TIME_MS,
     cluster: { stores: 3, clients: 2, settings: PLAYGROUND_SETTINGS },
     say: (text) => {
       if (!text.startsWith('A program disconnected')) count.refused += 1;

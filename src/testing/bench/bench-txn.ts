@@ -33,8 +33,11 @@ const WAYS: readonly Way[] = [
 ];
 
 const SETTINGS = {
-  ...{ ...QUIET_PD, ...NO_SPLITS, 'client.lease-reads': true },
-  ...{ 'network.jitter': 0, 'disk.fsync-jitter': 0 },
+  ...QUIET_PD,
+  ...NO_SPLITS,
+  'client.lease-reads': true,
+  'network.jitter': 0,
+  'disk.fsync-jitter': 0,
 } as const;
 const PATIENCE: Micros = 60_000_000;
 /** Transfers per protocol in one round. */

@@ -19,7 +19,7 @@ export async function medians(
   rounds: number,
   round: (n: number) => Promise<readonly Figure[]>,
 ): Promise<Figure[]> {
-  const [warming] = [await round(0)];
+  const warming = await round(0);
   const runs: (readonly Figure[])[] = [];
   for (let n = 1; n <= rounds; n++) runs.push(await round(n));
   return warming.map((figure, i) => {

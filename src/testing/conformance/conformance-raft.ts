@@ -124,7 +124,8 @@ function addNode({
     compact: (upTo: number) => store.compact(upTo + 1),
     state() {
       const { hs, ss, applied, confState } = raw.status();
-      const [first, last] = [store.firstIndex(), store.lastIndex()];
+      const first = store.firstIndex();
+      const last = store.lastIndex();
       return {
         id,
         state: `State${ss.raftState}`,

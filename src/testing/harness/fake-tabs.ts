@@ -68,7 +68,8 @@ export class FakeTab {
 
 function databasesOfTabs(): IDBFactory {
   const factory = new IDBFactory();
-  const [open, remove] = [factory.open.bind(factory), factory.deleteDatabase.bind(factory)];
+  const open = factory.open.bind(factory);
+  const remove = factory.deleteDatabase.bind(factory);
   // A closed tab's requests are never answered.
   factory.deleteDatabase = (name) =>
     current.getStore()?.closed === true ? new IDBOpenDBRequest() : remove(name);

@@ -14,7 +14,8 @@ import { ledCluster } from './led-cluster.ts';
 import type { ClusterOptions, TestCluster } from './test-cluster.ts';
 
 /** The source holds the keys below `m`, and the target the rest. */
-export const [SOURCE, TARGET] = [1001, 1];
+export const SOURCE = 1001;
+export const TARGET = 1;
 
 export const splitAt = (key: string, space: 'raw' | 'txn' = 'raw'): AdminRequest => ({
   type: 'split',
@@ -40,7 +41,8 @@ export class MergeCluster {
     options: ClusterOptions = {},
     space: 'raw' | 'txn' = 'raw',
   ): Promise<MergeCluster> {
-    const [monitor, violated] = [new InvariantMonitor(), [] as string[]];
+    const monitor = new InvariantMonitor();
+    const violated = [] as string[];
     const settings = { 'raftstore.raft-log-gc-tick-interval': 3_600_000, ...options.settings };
     const onRecords: ClusterOptions['onRecords'] = (records) =>
       void violated.push(...monitor.observe(records).map(({ name }) => name));

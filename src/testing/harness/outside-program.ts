@@ -105,19 +105,36 @@ export class OutsideProgram {
 }
 
 export const getAt = (key: string, version: number): TxnRequest => ({
-  ...{ type: 'get', key, version, isolation: 'SI' },
-  ...{ resolvedLocks: [], committedLocks: [], isReplicaRead: false },
+  type: 'get',
+  key,
+  version,
+  isolation: 'SI',
+  resolvedLocks: [],
+  committedLocks: [],
+  isReplicaRead: false,
 });
 
 /** The first key is the primary. */
 export const prewriteOf = (startTs: number, pairs: Record<string, string>): PrewriteRequest => ({
   type: 'prewrite',
   mutations: Object.entries(pairs).map(([key, value]) => ({
-    ...{ op: 'Put', key, value, assertion: 'None' },
-    ...{ pessimisticAction: 'SkipPessimisticCheck', expectedForUpdateTs: null },
+    op: 'Put',
+    key,
+    value,
+    assertion: 'None',
+    pessimisticAction: 'SkipPessimisticCheck',
+    expectedForUpdateTs: null,
   })),
   primary: Object.keys(pairs)[0] ?? '',
-  ...{ startTs, lockTtl: 3000, forUpdateTs: 0, minCommitTs: 0, maxCommitTs: 0, txnSize: 1 },
-  ...{ useAsyncCommit: false, secondaries: [], tryOnePc: false, isRetryRequest: false },
+  startTs,
+  lockTtl: 3000,
+  forUpdateTs: 0,
+  minCommitTs: 0,
+  maxCommitTs: 0,
+  txnSize: 1,
+  useAsyncCommit: false,
+  secondaries: [],
+  tryOnePc: false,
+  isRetryRequest: false,
   assertionLevel: 'Off',
 });

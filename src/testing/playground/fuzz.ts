@@ -138,7 +138,8 @@ export async function fuzz(seed: number, requests: number): Promise<Fuzzed> {
   const running = await testPlayground({ seed, settings, historySize: 300_000 });
   const { client, playground, histories } = running;
   const invent = new Inventor(seed, client);
-  const [ofStores, ofPd] = [targetsOf(STORE_SERVICES), targetsOf(PD_SERVICES)];
+  const ofStores = targetsOf(STORE_SERVICES);
+  const ofPd = targetsOf(PD_SERVICES);
   const problems: string[] = [];
   const note = (error: Error): void =>
     void (/bug in Loom/.test(error.message) && problems.push(error.message));

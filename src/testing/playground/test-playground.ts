@@ -45,7 +45,11 @@ export async function testPlayground(
     judged = new Judged();
   };
   const started = await Playground.start({
-    ...{ seed: 1, host: '127.0.0.1', port: 0, gcLifeTime: 600_000_000, ...rest },
+    seed: 1,
+    host: '127.0.0.1',
+    port: 0,
+    gcLifeTime: 600_000_000,
+    ...rest,
     cluster: {
       stores: 3,
       clients: 2,

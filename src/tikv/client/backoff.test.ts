@@ -20,7 +20,8 @@ test.each(kinds)('%s doubles from its base up to its cap', (kind) => {
 
 test('every wait draws once, so that kinds do not shift each other', () => {
   for (const kind of kinds) {
-    const [one, other] = [newRng(1, 'c'), newRng(1, 'c')];
+    const one = newRng(1, 'c');
+    const other = newRng(1, 'c');
     waitMs(kind, 3, one);
     waitMs('tikvRPC', 0, other);
     expect(one).toEqual(other);

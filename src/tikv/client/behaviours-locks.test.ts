@@ -212,9 +212,18 @@ describe('a reader', () => {
           expectedForUpdateTs: null,
         },
       ],
-      ...{ primary: 'a', startTs: 1000 * 262_144, lockTtl: 3000, forUpdateTs: 0, minCommitTs: 0 },
-      ...{ maxCommitTs: 0, txnSize: 1, useAsyncCommit: false, secondaries: [], tryOnePc: false },
-      ...{ isRetryRequest: false, assertionLevel: 'Off' },
+      primary: 'a',
+      startTs: 1000 * 262_144,
+      lockTtl: 3000,
+      forUpdateTs: 0,
+      minCommitTs: 0,
+      maxCommitTs: 0,
+      txnSize: 1,
+      useAsyncCommit: false,
+      secondaries: [],
+      tryOnePc: false,
+      isRetryRequest: false,
+      assertionLevel: 'Off',
     });
     const from = bench.now;
     expect(bench.do(2, begin(), get('a'))).toEqual(read(null));

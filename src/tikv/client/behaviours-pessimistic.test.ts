@@ -18,7 +18,9 @@ const OK = { status: 'ok' };
 const PESSIMISTIC = begin({ pessimistic: true });
 const limited = (wait: number, ...keys: string[]): ClientRequest => ({ type: 'lock', keys, wait });
 const ifExists = (...keys: string[]): ClientRequest => ({
-  ...{ type: 'lock', keys, wait: null },
+  type: 'lock',
+  keys,
+  wait: null,
   onlyIfExists: true,
 });
 const values = (...pairs: (readonly [string, string | null])[]) => ({

@@ -129,7 +129,14 @@ function* prepare(
   // below that.
   const safeTtl = physicalOf(maxCommitTs) - physicalOf(startTs) + 1;
   return {
-    ...{ startTs, isPessimistic, forUpdateTs, primary, mutations, maxCommitTs, path, mayBeAsync },
+    startTs,
+    isPessimistic,
+    forUpdateTs,
+    primary,
+    mutations,
+    maxCommitTs,
+    path,
+    mayBeAsync,
     lockTtl: mayBeAsync && isPessimistic ? Math.max(lockTtl, safeTtl) : lockTtl,
     txnSizes: new Map(),
     minCommitTs,

@@ -149,7 +149,8 @@ function* over(fate: Fate, keys: readonly Bytes[]): Part<Status> {
 /** Asks until the primary is known, or rolled back because it does not come. */
 function* checkTxnStatus(calls: Calls, lock: MetLock, asking: Asking): Part<Checked | Status> {
   const { by, now, forceSyncCommit = false } = asking;
-  const [lockTs, ttl] = [lock.lockVersion as number, lock.lockTtl as number];
+  const lockTs = lock.lockVersion as number;
+  const ttl = lock.lockTtl as number;
   const isPessimistic = lock.lockType === 'PessimisticLock';
   let currentTs = now;
   for (let rollbackIfNotExist = false; ;) {

@@ -15,7 +15,8 @@ test('the examples of TiKV', () => {
 test('order is kept, nothing is lost, and no encoding begins another', () => {
   fc.assert(
     fc.property(bytes, bytes, (a, b) => {
-      const [x, y] = [encodeBytes(a), encodeBytes(b)];
+      const x = encodeBytes(a);
+      const y = encodeBytes(b);
       expect(decodeBytes(x)).toBe(a);
       expect(x < y).toBe(a < b);
       if (a !== b) expect(x.startsWith(y)).toBe(false);

@@ -50,7 +50,8 @@ describe('the disk of the leader', () => {
     const elected = () =>
       world.eventsOf(null, 'raft/became-leader').filter(({ region }) => region === 1).length;
     const applied = () => world.eventsOf('s1', 'raftstore/applied').length;
-    const [before, so] = [elected(), applied()];
+    const before = elected();
+    const so = applied();
     await world.admin('s1', splitAt('m'));
     await world.until(() => applied() > so);
     await world.hold('s1');

@@ -214,7 +214,8 @@ async function splitOnTheWay(w: TestCluster) {
   const say = (region: Region, term: number, words: Partial<Message>) => {
     const peerOn = (store: NodeId) =>
       region.peers.find(({ storeId }) => `s${storeId}` === store) as Peer;
-    const [fromPeer, toPeer] = [peerOn(leader), peerOn('s4')];
+    const fromPeer = peerOn(leader);
+    const toPeer = peerOn('s4');
     const heartbeat = { ...newMessage('MsgHeartbeat', toPeer.id), from: fromPeer.id, term };
     const envelope = { type: 'raft', regionId: region.id, regionEpoch: region.epoch } as const;
     const message = { ...envelope, fromPeer, toPeer, message: { ...heartbeat, ...words } };

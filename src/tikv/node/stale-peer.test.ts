@@ -127,7 +127,8 @@ test('a member that asks wakes a Region that sleeps', async () => {
   const [other] = ['s1', 's2', 's3'].filter((id) => id !== leader) as [NodeId];
   const peers = w.eventsOf(leader, 'raftstore/peer-started')[0]?.region.peers ?? [];
   const at = (store: NodeId) => peers.find(({ storeId }) => `s${storeId}` === store);
-  const [fromPeer, toPeer] = [at(other), at(leader)];
+  const fromPeer = at(other);
+  const toPeer = at(leader);
   if (fromPeer === undefined || toPeer === undefined) return expect.fail('no peers');
   await w.inject(leader, {
     type: 'message',

@@ -140,10 +140,13 @@ export class StoreNode implements Node {
 
   #storeOptions() {
     const { settings, incarnation, rng } = this.#options;
-    const [sink, engines, storeId] = [this.#out, this.#engines, this.#storeId];
+    const sink = this.#out;
+    const engines = this.#engines;
+    const storeId = this.#storeId;
     const checkLocks = (region: number, check: string) => this.#txn.checkLocks(region, check);
     const observer = { ...txnObserver((event) => sink.emit(event)), checkLocks };
-    const [broken, disk] = [this.#broken, this.#usage];
+    const broken = this.#broken;
+    const disk = this.#usage;
     return { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk };
   }
 
@@ -153,7 +156,8 @@ export class StoreNode implements Node {
     const nextCall = () => this.#progress.nextCall++;
     const askTimestamp = (id: number) => this.#pdClient.send(id, { type: 'tso', count: 1 });
     const askFirstRegion = (id: number) => this.#pdClient.send(id, { type: 'get-region', key: '' });
-    const [sink, store] = [this.#out, this.#store];
+    const sink = this.#out;
+    const store = this.#store;
     const broken = this.#broken;
     const calls = { nextCall, askTimestamp, askFirstRegion };
     return new TxnStorage({ sink, store, pdRetry, broken, ...calls }, saved);
@@ -161,7 +165,9 @@ export class StoreNode implements Node {
 
   #newStorePd(saved?: SavedStorePd): StorePd {
     const { settings } = this.#options;
-    const [out, store, storeId] = [this.#out, this.#store, this.#storeId];
+    const out = this.#out;
+    const store = this.#store;
+    const storeId = this.#storeId;
     const nextCall = () => this.#progress.nextCall++;
     const parts = { watch: this.#watch, client: this.#pdClient, slowness: this.#slowness };
     return new StorePd({ out, store, storeId, settings, nextCall, ...parts }, saved);

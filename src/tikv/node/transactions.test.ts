@@ -19,7 +19,8 @@ async function quarrel(seed: number): Promise<TestCluster> {
   const rng = newRng(seed, 'quarrel');
   const ops: number[] = [];
   const lines = async (client: string) => {
-    const [a, b] = [`k${below(rng, 4)}`, `k${below(rng, 4)}`];
+    const a = `k${below(rng, 4)}`;
+    const b = `k${below(rng, 4)}`;
     for (const request of [begin, get(a), put(a, `${client} ${ops.length}`), put(b, '1'), commit])
       ops.push(await world.request(request, client));
   };

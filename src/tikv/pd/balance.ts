@@ -36,7 +36,8 @@ function transferOut(view: ClusterView, known: KnownRegion, from: StoreId): Prop
   if (known.region.peers.every(({ storeId }) => view.leaderScore(storeId) >= most)) return null;
   const [to] = leaderTargets(view, known, from);
   if (to === undefined) return null;
-  const [fromCount, toCount] = [view.leaderScore(from), view.leaderScore(to)];
+  const fromCount = view.leaderScore(from);
+  const toCount = view.leaderScore(to);
   if (fromCount - toCount <= tolerance) return null;
   return transferLeader(view, known, [to], {
     desc: 'balance-leader-scheduler',
@@ -110,7 +111,8 @@ function moveOut(view: ClusterView, known: KnownRegion, source: KnownStore): Pro
   const from = source.id;
   const to = targetOf(view, known, source)?.id;
   if (to === undefined) return null;
-  const [fromSize, toSize] = [view.regionScore(from), view.regionScore(to)];
+  const fromSize = view.regionScore(from);
+  const toSize = view.regionScore(to);
   const tolerance = Math.max(view.sizeOf(known), view.averageSize);
   if (fromSize - toSize <= tolerance) return null;
   const made = propose(

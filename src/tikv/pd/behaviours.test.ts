@@ -198,7 +198,8 @@ describe('operators', () => {
     pd.broken.rules = ['pd/step-makes-progress'];
     pd.obeys = false;
     const lasts = (command: Parameters<PdHarness['ask']>[0]): number => {
-      const [from, ended] = [pd.now, pd.ended.length];
+      const from = pd.now;
+      const ended = pd.ended.length;
       expect(pd.ask(command)).toBeNull();
       while (pd.ended.length === ended) pd.pass(1000);
       expect(pd.ended.at(-1)).toMatch(/: TIMEOUT$/);

@@ -63,7 +63,8 @@ function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
     region.peers
       .filter((peer) => peer.role === role)
       .map(({ storeId, id: peerId }) => ({ storeId, peerId }));
-  const [promote, demote] = [at('IncomingVoter'), at('DemotingVoter')];
+  const promote = at('IncomingVoter');
+  const demote = at('DemotingVoter');
   const leave: OperatorStep = { type: 'ChangePeerV2Leave', promote, demote };
   const steps: OperatorStep[] = [leave];
   if (leader?.role === 'DemotingVoter') {

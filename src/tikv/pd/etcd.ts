@@ -78,8 +78,12 @@ export class Etcd {
     // The switches for a Region's Raft are for stores: PD's Raft always follows every rule.
     const config = {
       ...raftConfigOf(settings, rng, []),
-      ...{ id: numberOf(id), applied: this.#storage.applied, trace: false },
-      ...{ preVote: true, checkQuorum: true, skipBcastCommit: false },
+      id: numberOf(id),
+      applied: this.#storage.applied,
+      trace: false,
+      preVote: true,
+      checkQuorum: true,
+      skipBcastCommit: false,
       // The rounds that renew the lease are the heartbeats.
       heartbeatTick: settings['raftstore.raft-election-timeout-ticks'] - 1,
     };
@@ -243,7 +247,8 @@ export class Etcd {
 
   save() {
     const { electedAt, confirmedAt } = this;
-    const [disk, node] = [this.#storage.image(), this.#node.save()];
+    const disk = this.#storage.image();
+    const node = this.#node.save();
     return { disk, node, unsynced: this.#unsynced, electedAt, confirmedAt };
   }
 }

@@ -34,7 +34,8 @@ export class GcState {
   }
 
   get answer(): Extract<PdAnswer, { type: 'gc-state' }> {
-    const [txnSafePoint, gcSafePoint] = [this.#txnSafePoint, this.#gcSafePoint];
+    const txnSafePoint = this.#txnSafePoint;
+    const gcSafePoint = this.#gcSafePoint;
     return { type: 'gc-state', txnSafePoint, gcSafePoint };
   }
 

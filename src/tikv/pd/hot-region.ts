@@ -42,7 +42,8 @@ function moveLeader(view: ClusterView, kind: FlowKind): Proposal | null {
   for (const known of hottest(view, view.ledBy(from), kind)) {
     const [to] = leaderTargets(view, known, from, load);
     if (to === undefined) continue;
-    const [rate, toRate] = [rateOf(known, kind), load(to)];
+    const rate = rateOf(known, kind);
+    const toRate = load(to);
     if (toRate + rate >= fromRate) continue;
     const reason = { type: 'flow', flow: kind, rate, from, to, fromRate, toRate } as const;
     const desc = `transfer-hot-${kind}-leader`;
@@ -63,7 +64,9 @@ function movePeer(view: ClusterView): Proposal | null {
     if (!view.isReplicated(known)) continue;
     const target = targetOf(view, known, source, load);
     if (target === null) continue;
-    const [to, rate, toRate] = [target.id, rateOf(known, 'write'), load(target.id)];
+    const to = target.id;
+    const rate = rateOf(known, 'write');
+    const toRate = load(target.id);
     if (toRate + rate >= fromRate) continue;
     const reason = { type: 'flow', flow: 'write', rate, from, to, fromRate, toRate } as const;
     const peers = movedPeers(known.region, from, to);

@@ -14,7 +14,8 @@ const valueOf = ({ labels }: KnownStore, key: string): string =>
 /** 0 if both are in the same place. A store without the label counts as being in the same place. */
 function distance(a: KnownStore, b: KnownStore, labels: readonly string[]): number {
   const level = labels.findIndex((key) => {
-    const [mine, its] = [valueOf(a, key), valueOf(b, key)];
+    const mine = valueOf(a, key);
+    const its = valueOf(b, key);
     return mine !== '' && its !== '' && mine !== its;
   });
   return level < 0 ? 0 : LEVEL ** (labels.length - level - 1);

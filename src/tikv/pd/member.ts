@@ -185,7 +185,8 @@ export class Member {
   }
 
   #decide(): void {
-    const [etcd, office] = [this.#etcd, this.#office];
+    const etcd = this.#etcd;
+    const office = this.#office;
     if (office !== null && (!etcd.isLeader || etcd.term !== office.term))
       this.#stepDown('lost-raft');
     else if (office !== null && etcd.key.revision !== office.revision)

@@ -104,7 +104,8 @@ function mergeProposal(
   target: KnownRegion,
   { desc, reason }: Pick<Proposal, 'desc' | 'reason'>,
 ): Proposal | string {
-  const [from, to] = [source.region, target.region];
+  const from = source.region;
+  const to = target.region;
   const isAsked = reason.type === 'asked';
   const priority = isAsked ? 'urgent' : 'medium';
   const kinds = isAsked ? (['admin', 'merge'] as const) : (['merge'] as const);

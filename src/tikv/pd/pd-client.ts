@@ -135,7 +135,9 @@ export class PdClient {
   }
 
   save() {
-    const [leader, revision, isWatching] = [this.#leader, this.#revision, this.#isWatching];
+    const leader = this.#leader;
+    const revision = this.#revision;
+    const isWatching = this.#isWatching;
     return { open: [...this.#open], leader, revision, isWatching };
   }
 }

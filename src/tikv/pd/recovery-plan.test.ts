@@ -15,8 +15,15 @@ const part = (id: number, startKey: string, endKey: string, version: number): Re
 });
 
 const survivor = (store: number, more: Partial<Survivor> = {}): Survivor => ({
-  ...{ store, region: WHOLE, term: 6, lastTerm: 6, lastIndex: 9, applied: 9 },
-  ...{ isForced: false, hasCommitMerge: false, ...more },
+  store,
+  region: WHOLE,
+  term: 6,
+  lastTerm: 6,
+  lastIndex: 9,
+  applied: 9,
+  isForced: false,
+  hasCommitMerge: false,
+  ...more,
 });
 
 function plan(survivors: Survivor[], failed = [2, 3], tombstones: Tombstone[] = [], stores = [1]) {
@@ -39,7 +46,9 @@ test('store:U10 the survivor with the newest last term leads, then the one that 
 });
 
 test('store:U11 a Region that a newer one overlaps is buried, and one with a CommitMerge is forced first', () => {
-  const [old, left, right] = [part(1, '', '', 8), part(2, '', 'x', 10), part(3, 'x', '', 6)];
+  const old = part(1, '', '', 8);
+  const left = part(2, '', 'x', 10);
+  const right = part(3, 'x', '', 6);
   const reports = (more: Partial<Survivor>) =>
     [old, left, right].map((region) => survivor(1, { region, ...(region !== old && more) }));
   expect(plan(reports({}))).toEqual({ stage: 'ForceLeader', plans: [{ store: 1, force: [2, 3] }] });

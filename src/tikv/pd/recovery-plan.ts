@@ -177,7 +177,9 @@ function emptyRegions(
 ): Region[] | string {
   const regions: Region[] = [];
   for (const [i, hole] of holes.entries()) {
-    const [id, peerId, storeId] = [newId(), newId(), stores[i % stores.length]];
+    const id = newId();
+    const peerId = newId();
+    const storeId = stores[i % stores.length];
     if (id === null || peerId === null || storeId === undefined)
       return 'PD has no ids left on its disk';
     const peers = [{ id: peerId, storeId, role: 'Voter' } as const];

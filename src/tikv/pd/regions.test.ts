@@ -13,7 +13,8 @@ test('the average of the flows is that of the Regions in the tree, whatever came
   let summed = 0;
   let tree = new RegionTree([]);
   for (let step = 1; step <= 2000; step++) {
-    const [a, b] = [between(rng, 0, 9), between(rng, 0, 9)];
+    const a = between(rng, 0, 9);
+    const b = between(rng, 0, 9);
     const region: Region = {
       id: between(rng, 1, 12),
       startKey: `k${10 + Math.min(a, b)}`,

@@ -187,7 +187,8 @@ class RuleChecker {
 
   /** A rule needs another store and no free one will do, so all replicas are planned together. */
   refit(): Made {
-    const [view, known] = [this.#view, this.#known];
+    const view = this.#view;
+    const known = this.#known;
     if (!refitsReplicas(view.broken)) return null;
     for (const fit of this.#fit.rules) {
       const reason = this.#lack(fit);

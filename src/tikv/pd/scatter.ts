@@ -83,7 +83,8 @@ export class Scatterer {
     { from, taken }: { readonly from: StoreId; readonly taken: ReadonlySet<StoreId> },
   ): StoreId {
     const counts = view.stores.all().map(({ id }) => this.#peersOn(id));
-    const [least, most] = [Math.min(...counts), Math.max(...counts)];
+    const least = Math.min(...counts);
+    const most = Math.max(...counts);
     const [best] = view.stores
       .all()
       .filter((store) => isUp(store) && !taken.has(store.id))

@@ -95,7 +95,8 @@ export class Schedulers {
     const { name, pausedUntil, interval, nextAt } = before;
     const after = { name, pausedUntil, interval, nextAt, ...nextEviction(before, all, now) };
     this.#list = this.#list.map((each) => (each === before ? after : each));
-    const [[was], [is]] = [before.stores, after.stores];
+    const [was] = before.stores;
+    const [is] = after.stores;
     const store = is ?? was;
     return store === undefined || was === is ? null : { store, evicted: is !== undefined };
   }

@@ -21,7 +21,8 @@ const play = (trace: boolean): Bench => {
 };
 
 test('a peer that collects none behaves the same', () => {
-  const [loud, silent] = [play(true), play(false)];
+  const loud = play(true);
+  const silent = play(false);
   expect(silent.delivered).toEqual(loud.delivered);
   expect(silent.node(1).events).toEqual([]);
 });

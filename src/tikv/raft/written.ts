@@ -45,7 +45,8 @@ export function entriesFit(raft: Raft, { index, logTerm }: Message, sound: Verdi
 
 /** After a yes, the log ends with the message's entries. After a no, it keeps what it has and gains what is new. */
 export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
-  const [lastSent, myLastIndex] = [index + entries.length, raft.log.lastIndex()];
+  const lastSent = index + entries.length;
+  const myLastIndex = raft.log.lastIndex();
   const firstOther = raft.log.findConflict(entries);
   const conflict = firstOther !== 0 && firstOther <= myLastIndex;
   const deletes = ask(writtenOf(raft), 'truncate', { conflict, lastSent, myLastIndex }, conflict);

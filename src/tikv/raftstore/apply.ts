@@ -258,7 +258,8 @@ export class Applier {
       const hash = hashOfReplica(region, measure(this.#engines.kv, region).digest);
       this.computed = { index: this.#state.appliedIndex, hash, isNew: true };
     } else if (this.computed?.index === command.index) {
-      const [{ index, hash }, leaderHash] = [this.computed, command.hash];
+      const { index, hash } = this.computed;
+      const leaderHash = command.hash;
       this.#sink.emit({
         type: 'raftstore/hash-verified',
         region: region.id,
@@ -335,7 +336,8 @@ export class Applier {
   }
 
   #merge(epoch: RegionEpoch, command: MergeCommand): ApplyResult {
-    const [engines, regionId] = [this.#engines, this.#regionId];
+    const engines = this.#engines;
+    const regionId = this.#regionId;
     const exec = applyMerge({ engines, regionId, state: this.#state }, epoch, command);
     if (exec === null)
       return { error: { type: 'EpochNotMatch', currentRegions: [engines.region(regionId)] } };

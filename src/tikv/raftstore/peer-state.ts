@@ -451,7 +451,8 @@ export abstract class PeerState {
     if (messages.length === 0) return NONE;
     const { region, me } = this;
     const { usage } = this.options.disk;
-    const [sender, { broken }] = [{ raft: this.raw.raft, region }, this.options];
+    const sender = { raft: this.raw.raft, region };
+    const { broken } = this.options;
     let envelopes: readonly RaftMessage[] = NONE;
     for (let i = 0; i < messages.length; i++) {
       const message = messages[i]!;

@@ -516,7 +516,8 @@ export class PeerFsm extends PeerState {
 
   #endMergeStep({ entry: { index }, before: from }: Changing, exec: MergeExec): void {
     const { merges } = this.options;
-    const [to, { commit }] = [this.region, exec];
+    const to = this.region;
+    const { commit } = exec;
     if (exec.type === 'merge-prepared') {
       this.merge.prepared();
       this.tell({ type: 'raftstore/merge-prepared', index, to, target: exec.target });

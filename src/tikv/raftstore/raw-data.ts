@@ -69,7 +69,8 @@ export function writesOf(request: Exclude<RawRequest, RawRead>): WriteBatch {
       return request.keys.map((key) => rawWrite(key, null));
     case 'raw-delete-range': {
       const space = request.space ?? 'raw';
-      const [from, to] = [boundOf(space, request.startKey), upperBoundOf(space, request.endKey)];
+      const from = boundOf(space, request.startKey);
+      const to = upperBoundOf(space, request.endKey);
       const cfs = space === 'raw' ? (['default'] as const) : CFS;
       return from < to ? cfs.map((cf) => ({ type: 'delete-range', cf, from, to })) : [];
     }

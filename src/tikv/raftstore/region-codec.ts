@@ -26,7 +26,8 @@ export function encodeRegion(region: Region): Bytes {
 export function decodeRegion(bytes: Bytes): Region {
   const reader = new ByteReader(bytes);
   const id = reader.varint();
-  const [startKey, endKey] = [reader.sized(), reader.sized()];
+  const startKey = reader.sized();
+  const endKey = reader.sized();
   const epoch = { confVer: reader.varint(), version: reader.varint() };
   const peers = Array.from({ length: reader.varint() }, () => decodePeer(reader));
   return { id, startKey, endKey, epoch, peers };

@@ -31,7 +31,8 @@ describe('what never happens', () => {
 
   test('lost update: of two that read the same version, one is refused', () => {
     const store = accounts();
-    const [first, second] = [10, 11];
+    const first = 10;
+    const second = 11;
     expect([store.mustGet('x', first), store.mustGet('x', second)]).toEqual(['1', '1']);
     store.must(put('x', '1a', first));
     store.mustCommit('x', first, 12);

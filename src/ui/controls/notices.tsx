@@ -100,7 +100,8 @@ const lostOf = (world: World) =>
 
 /** Nothing else brings such a Region back. A lesson speaks for itself. */
 function LostMajority() {
-  const [recovery, isInScene] = [useModel(lostOf), useInScene()];
+  const recovery = useModel(lostOf);
+  const isInScene = useInScene();
   const [closedFor, setClosedFor] = useState<unknown>(null);
   if (recovery === null || isInScene || closedFor === recovery) return null;
   return (
@@ -120,7 +121,8 @@ const isRecoveringIn = (world: World): boolean => isRecovering(world.recovery);
 
 /** It stays until the end, because PD schedules nothing meanwhile. */
 function Recovering() {
-  const [isRunning, isInScene] = [useModel(isRecoveringIn), useInScene()];
+  const isRunning = useModel(isRecoveringIn);
+  const isInScene = useInScene();
   if (!isRunning || isInScene) return null;
   return (
     <Box head="PD is recovering the cluster." text="Meanwhile it moves and splits no Region.">

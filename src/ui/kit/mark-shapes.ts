@@ -54,7 +54,8 @@ export function markParts(look: MessageLook, r: number): MarkPart[] {
 function headPath(r: number, hollow: boolean): string {
   const [long, wide] = r < SMALL ? [4.5, 3.2] : [8, 5];
   if (hollow) return `M${r + 0.5} ${-wide}l${long} ${wide}l${-long} ${wide}z`;
-  const [x, y] = [r * 0.55, r * 0.83];
+  const x = r * 0.55;
+  const y = r * 0.83;
   return `M${x} ${-y}L${r + 7} 0L${x} ${y}z`;
 }
 
@@ -68,7 +69,8 @@ function bodyPath(body: MessageLook['body'], r: number): string {
 
 /** A box around (0, 0) with round corners. */
 function rounded(x: number, y: number, c: number): string {
-  const [across, down] = [2 * (x - c), 2 * (y - c)];
+  const across = 2 * (x - c);
+  const down = 2 * (y - c);
   const top = `M${c - x} ${-y}h${across}q${c} 0 ${c} ${c}v${down}q0 ${c} ${-c} ${c}`;
   return `${top}h${-across}q${-c} 0 ${-c} ${-c}v${-down}q0 ${-c} ${c} ${-c}z`;
 }

@@ -4,10 +4,27 @@
 const SVG = 'http://www.w3.org/2000/svg';
 
 const INHERITED = [
-  ...['fill', 'fill-opacity', 'fill-rule', 'stroke', 'stroke-width', 'stroke-opacity'],
-  ...['stroke-dasharray', 'stroke-dashoffset', 'stroke-linecap', 'stroke-linejoin', 'paint-order'],
-  ...['font-family', 'font-size', 'font-weight', 'font-style', 'letter-spacing', 'text-anchor'],
-  ...['dominant-baseline', 'visibility', 'marker-start', 'marker-end'],
+  'fill',
+  'fill-opacity',
+  'fill-rule',
+  'stroke',
+  'stroke-width',
+  'stroke-opacity',
+  'stroke-dasharray',
+  'stroke-dashoffset',
+  'stroke-linecap',
+  'stroke-linejoin',
+  'paint-order',
+  'font-family',
+  'font-size',
+  'font-weight',
+  'font-style',
+  'letter-spacing',
+  'text-anchor',
+  'dominant-baseline',
+  'visibility',
+  'marker-start',
+  'marker-end',
 ];
 
 /** Properties that are not inherited, with the values that need not be written. */
@@ -138,10 +155,8 @@ function copyBox(box: DOMRect, parent: Element, style: CSSStyleDeclaration, scal
     bottom: `M${left} ${bottom}H${right}`,
     left: `M${left} ${top}V${bottom}`,
   }).flatMap(([side, d]) => {
-    const [width, color] = [
-      length(`border-${side}-width`),
-      style.getPropertyValue(`border-${side}-color`),
-    ];
+    const width = length(`border-${side}-width`);
+    const color = style.getPropertyValue(`border-${side}-color`);
     const dashes = style.getPropertyValue(`border-${side}-style`) === 'solid' ? 'none' : '4 3';
     const pen = {
       fill: 'none',

@@ -198,7 +198,9 @@ function useRuleSection(): Section {
       const { solved, tries } = workOn(name, works);
       const tried = tries === 0 ? '' : ` · ${tries} ${tries === 1 ? 'try' : 'tries'}`;
       return {
-        ...{ id: name, title, done: solved !== null },
+        id: name,
+        title,
+        done: solved !== null,
         note: `${number === null ? 'Your own' : `Rule ${number}`}${tried}`,
         open: () => void closeScene().then(() => setViewer({ rule: name, courseOpen: false })),
       };

@@ -98,7 +98,10 @@ function useRows(lines: readonly Line[], row: number) {
   const rows = lines.slice(from, to).map((line, i) => {
     const key = lineKey(line);
     return {
-      ...{ key, line, at: from + i, top: (from + i) * view.rowHeight },
+      key,
+      line,
+      at: from + i,
+      top: (from + i) * view.rowHeight,
       link: linkOf(lit, key),
       active: active === key,
       later: looking !== null && line.n >= looking.records,

@@ -35,7 +35,8 @@ function readWork(stored: string): RuleWork {
   const data = parseJson(stored);
   if (!isRecord(data)) return NO_WORK;
   const last = isRecord(data['tested']) ? data['tested'] : {};
-  const [text, verdict] = [textOf(last['text']), textOf(last['verdict'])];
+  const text = textOf(last['text']);
+  const verdict = textOf(last['verdict']);
   return {
     text: textOf(data['text']) ?? '',
     tries: countOf(data['tries']),

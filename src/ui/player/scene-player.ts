@@ -125,8 +125,15 @@ async function leaveHome(): Promise<void> {
   stopHome();
   must(home, 'the visitor’s cluster').session.setVisible(false);
   setViewer({
-    ...{ selection: null, tool: null, panelOpen: false, sheet: 'stage', said: null },
-    ...{ lessonTools: false, courseOpen: false, teaching: null, rule: null },
+    selection: null,
+    tool: null,
+    panelOpen: false,
+    sheet: 'stage',
+    said: null,
+    lessonTools: false,
+    courseOpen: false,
+    teaching: null,
+    rule: null,
   });
   const stopFrames = startFrames(on.session, source);
   playing = {

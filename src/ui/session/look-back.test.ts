@@ -42,7 +42,8 @@ describe('looking back', () => {
   });
 
   test('the events are those that had happened by then', () => {
-    const [list, world] = [newEventList(), newWorld()];
+    const list = newEventList();
+    const world = newWorld();
     for (const record of records) {
       listRecord(list, world, record);
       foldRecord(world, record);

@@ -60,7 +60,8 @@ test('the guard is named only after the answer, and “You” is only the visito
   });
   expect(asked).toEqual(
     expect.arrayContaining([
-      ...['What if the lesson had not killed S3?', 'the lesson kills S3'],
+      'What if the lesson had not killed S3?',
+      'the lesson kills S3',
       'What if the lesson had not broken a rule?',
     ]),
   );

@@ -65,8 +65,11 @@ const memberCount = (world: World): number => pdMembers(world).length;
 
 /** A PD group gets a row under the picture, unless the picture has a place for its members or is about something else. */
 function WithPd(props: ArrangedProps) {
-  const [members, stores] = [useModel(memberCount), useModel(storeCount)];
-  const [view, hasSides, pinned] = [useView(), useSides(), usePinned()];
+  const members = useModel(memberCount);
+  const stores = useModel(storeCount);
+  const view = useView();
+  const hasSides = useSides();
+  const pinned = usePinned();
   const type = typeScale();
   const isApart = view === 'chronicle' || view === 'spacetime' || view === 'compare';
   const isRing = view === 'ring' && !hasSides && pinned.length === 0;

@@ -28,8 +28,15 @@ const QUIET: SessionState = {
   deleted: null,
   storage: { kind: 'indexeddb' },
   host: 'workers',
-  ...{ playing: false, speed: 40_000, autoPace: true, behind: 1 },
-  ...{ notices: [], linking: null, violations: [], edition: NEWEST_EDITION, histories: [] },
+  playing: false,
+  speed: 40_000,
+  autoPace: true,
+  behind: 1,
+  notices: [],
+  linking: null,
+  violations: [],
+  edition: NEWEST_EDITION,
+  histories: [],
   playground: null,
 };
 
@@ -39,7 +46,9 @@ export function staticSession({ records, at, state, runs = false }: StaticPage):
     shown.cluster === null ? [] : [{ ...shown.cluster, bytes: 4200, open: 'no', histories: [] }];
   const answers: Readonly<Record<string, unknown>> = {
     ...answersOfEnded('This is a still picture: nothing moves here.'),
-    ...{ list: { clusters: rows, usage: null, quota: null }, dump: '{}', export: '{}' },
+    list: { clusters: rows, usage: null, quota: null },
+    dump: '{}',
+    export: '{}',
   };
   const listeners: ((event: MessageEvent) => void)[] = [];
   const tell = (data: unknown) => {

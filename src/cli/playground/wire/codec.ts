@@ -176,7 +176,8 @@ export class Codec {
     for (const field of list) message[field.name] = field.isList ? [] : undefined;
     while (reader.pos < reader.len) {
       const tag = reader.uint32();
-      const [number, wireType] = [tag >>> 3, tag & 7];
+      const number = tag >>> 3;
+      const wireType = tag & 7;
       if (number === 0) throw new RangeError('a field has the number 0');
       const field = byNumber.get(number);
       if (field === undefined) {

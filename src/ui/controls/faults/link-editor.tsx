@@ -94,20 +94,32 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
         ))}
       </div>
       <Quality
-        {...{ name: 'Latency', unit: 'ms', most: 1000, least: 1, value: link.latency / 1000 }}
+        name="Latency"
+        unit="ms"
+        most={1000}
+        least={1}
+        value={link.latency / 1000}
         onChange={(ms) =>
           set({ latency: ms * 1000, jitter: Math.min(link.jitter, (ms - 1) * 1000) })
         }
       />
       <Quality
-        {...{ name: 'Jitter, up or down', unit: 'ms', value: link.jitter / 1000, least: 0 }}
+        name="Jitter, up or down"
+        unit="ms"
+        value={link.jitter / 1000}
+        least={0}
         most={link.latency / 1000 - 1}
         onChange={(ms) => set({ jitter: ms * 1000 })}
       />
       {SHARES.map(({ name, of }) => (
         <Quality
           key={of}
-          {...{ name, unit: '%', most: 100, least: 0, parts: 10, value: link[of] / 10_000 }}
+          name={name}
+          unit="%"
+          most={100}
+          least={0}
+          parts={10}
+          value={link[of] / 10_000}
           onChange={(share) => set({ [of]: Math.round(share * 10_000) })}
         />
       ))}

@@ -252,7 +252,8 @@ function onLink(world: World, tool: Tool, target: LinkTarget): readonly Command[
 
 /** Cuts the link, or mends it where it is cut. Both ways: cut where anything is still open. */
 export function cutCommands(world: World, { from, to, both }: LinkTarget): readonly Command[] {
-  const [there, back] = [isCut(world, from, to), isCut(world, to, from)];
+  const there = isCut(world, from, to);
+  const back = isCut(world, to, from);
   if (!both) return [{ type: there ? 'mend' : 'cut', from, to }];
   if (!there || !back) return [{ type: 'partition', groups: [[from], [to]], oneWay: false }];
   return [

@@ -35,7 +35,8 @@ export function RuleBanners() {
 
 function BrokenOnPurpose({ rule }: { rule: string }) {
   const session = useSession();
-  const [isSecret, who] = [useScene(isCaseOpen), useVisitorActs() ? 'You' : 'The lesson'];
+  const isSecret = useScene(isCaseOpen);
+  const who = useVisitorActs() ? 'You' : 'The lesson';
   return (
     <div className="rule-banner rule-banner-purpose" data-mutation={rule}>
       <Icon name="close" />

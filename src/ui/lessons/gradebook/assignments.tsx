@@ -44,7 +44,10 @@ import { GROUPS } from './marks-table.tsx';
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
 const blank = (): Assignment => ({
   id: `homework-${crypto.getRandomValues(new Uint32Array(1))[0]?.toString(36)}`,
-  ...{ title: '', about: null, pass: null, tasks: [] },
+  title: '',
+  about: null,
+  pass: null,
+  tasks: [],
 });
 
 const titled = (draft: Assignment): Assignment => ({

@@ -48,7 +48,10 @@ function stored(): Pick<GradebookState, 'assignment' | 'roster' | 'decisions'> {
 
 export const useGradebook = create<GradebookState>()(() => ({
   ...stored(),
-  ...{ submissions: [], entries: [], progress: null, questions: new Map() },
+  submissions: [],
+  entries: [],
+  progress: null,
+  questions: new Map(),
 }));
 
 function store(change: Partial<GradebookState>): void {
@@ -142,7 +145,10 @@ function check(): void {
     questions: (...args) => pool.judges.questions(...args),
   }));
   const entries: (Graded | undefined)[] = [...before];
-  let [next, done, shownMs, isStopped] = [before.length, before.length, performance.now(), false];
+  let next = before.length;
+  let done = before.length;
+  let shownMs = performance.now();
+  let isStopped = false;
   stopChecking = () => {
     isStopped = true;
     // What it was judging has failed, and must not be remembered.

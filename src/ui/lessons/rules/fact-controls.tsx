@@ -111,8 +111,12 @@ interface HandleProps {
 }
 
 const KEYS: Readonly<Record<string, number>> = {
-  ...{ ArrowLeft: -1, ArrowDown: -1, Home: -Infinity },
-  ...{ ArrowRight: 1, ArrowUp: 1, End: Infinity },
+  ArrowLeft: -1,
+  ArrowDown: -1,
+  Home: -Infinity,
+  ArrowRight: 1,
+  ArrowUp: 1,
+  End: Infinity,
 };
 
 export function Handle({ label, values, at, trails = false, onMove, children }: HandleProps) {

@@ -19,8 +19,14 @@ const VOTERS = ['Try it on a few voters.', 'Click a voter, or change a number.']
 const TIMES = ['Try it on a few timestamps.', 'Drag a marker along the line.'] as const;
 
 const CAPTIONS: Readonly<Record<Picture, readonly [string, string]>> = {
-  ...{ 'two-logs': LOGS, append: LOGS, tail: LOGS, copies: VOTERS, acks: VOTERS },
-  ...{ transactions: TIMES, lock: TIMES, 'own-lock': TIMES },
+  'two-logs': LOGS,
+  append: LOGS,
+  tail: LOGS,
+  copies: VOTERS,
+  acks: VOTERS,
+  transactions: TIMES,
+  lock: TIMES,
+  'own-lock': TIMES,
   ballot: ['Try it on one request.', 'Click who asks, and who has your vote.'],
   terms: ['Try it on two terms.', 'Click a term in each row.'],
   facts: ['Try it on a few facts.', 'Change any of them.'],
@@ -32,7 +38,8 @@ function settled(exercise: Exercise, facts: Facts, changed: Facts): Facts {
   if (canOccur(exercise, wanted)) return wanted;
   const distance = (other: Facts): number =>
     exercise.facts.reduce((sum, { name }) => {
-      const [a, b] = [wanted[name], other[name]];
+      const a = wanted[name];
+      const b = other[name];
       return sum + (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) : +(a !== b));
     }, 0);
   const fitting = smallCases(exercise).filter((other) =>

@@ -33,7 +33,8 @@ function usePlayer(stop: number) {
     return () => clearTimeout(timer);
   }, [at, playing, stop]);
   return {
-    ...{ at, playing },
+    at,
+    playing,
     show: (step: number) => set({ at: step, playing: false }),
     toggle: () => set(playing ? { at, playing: false } : { at: 0, playing: stop > 0 }),
   };
@@ -61,7 +62,9 @@ export function Refuted({
       {shown.map(({ node, facts, said }) => (
         <RuleSays
           key={node}
-          {...{ rule, facts, says: said }}
+          rule={rule}
+          facts={facts}
+          says={said}
           lead={shown.length > 1 ? `On ${nodeName(node)} it said` : 'Your rule said'}
         />
       ))}
@@ -111,10 +114,12 @@ export function Refuted({
           <Score exercise={exercise} progress={verdict.progress} />
         </header>
         {step !== undefined && (
-          <Rows {...{ exercise, step, decision }}>{decision !== undefined && between}</Rows>
+          <Rows exercise={exercise} step={step} decision={decision}>
+            {decision !== undefined && between}
+          </Rows>
         )}
       </section>
-      <StoryStrip {...{ steps, at, show }} />
+      <StoryStrip steps={steps} at={at} show={show} />
     </main>
   );
 }
@@ -171,7 +176,10 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
       {rows.map((row) => (
         <Fragment key={row.id}>
           <StoryRow
-            {...{ row, facts, names: factsOf(row), theirs: row === asker }}
+            row={row}
+            facts={facts}
+            names={factsOf(row)}
+            theirs={row === asker}
             judged={row.id === decision?.node ? judged : null}
             small={row !== asker && row.id !== decision?.node && (hasDecider || rows.length > 3)}
             shows={!hasDecider}

@@ -64,7 +64,9 @@ export function newRuleEditor(
       ]),
     ),
     keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap]),
-    ...[history(), marks(exercise), EditorView.lineWrapping],
+    history(),
+    marks(exercise),
+    EditorView.lineWrapping,
     placeholder('Type a rule, or click a fact'),
     tooltips({ parent: document.body }),
     autocompletion({

@@ -102,13 +102,17 @@ function wordsOf(node: Expression, around = -1): Word[] {
       return [{ sign: node.operator }, ...wordsOf(node.operand, TIGHTNESS.length)];
     case 'binary': {
       const level = TIGHTNESS.findIndex((signs) => signs.includes(node.operator));
-      const [left, right] = [wordsOf(node.left, level), wordsOf(node.right, level + 1)];
+      const left = wordsOf(node.left, level);
+      const right = wordsOf(node.right, level + 1);
       return wrapped(level, [...left, { sign: node.operator }, ...right]);
     }
     case 'choice':
       return wrapped(-1, [
-        ...[...wordsOf(node.condition, 0), { sign: '?' }, ...wordsOf(node.then)],
-        ...[{ sign: ':' }, ...wordsOf(node.otherwise)],
+        ...wordsOf(node.condition, 0),
+        { sign: '?' },
+        ...wordsOf(node.then),
+        { sign: ':' },
+        ...wordsOf(node.otherwise),
       ]);
     default:
       return [];

@@ -26,7 +26,8 @@ export function StoryStrip({ steps, at, show }: Props) {
   const { phone } = useScreenKind();
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
-    const [strip, step] = [list.current, list.current?.children[at]];
+    const strip = list.current;
+    const step = list.current?.children[at];
     if (strip !== null && step instanceof HTMLElement)
       strip.scrollLeft = step.offsetLeft - (strip.clientWidth - step.offsetWidth) / 2;
   }, [at]);

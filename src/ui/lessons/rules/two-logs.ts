@@ -57,14 +57,18 @@ function termsOf(picture: LogPicture, facts: Facts, theirs: number, mine: number
 }
 
 export function logsOf(picture: LogPicture, facts: Facts): Logs {
-  const [a, b] = [Number(facts[ENDS[picture].theirs]), Number(facts[ENDS[picture].mine])];
+  const a = Number(facts[ENDS[picture].theirs]);
+  const b = Number(facts[ENDS[picture].mine]);
   const indexes = indexesAround(Math.min(a, b), Math.max(a, b));
-  const [theirs, mine] = [indexes.indexOf(a), indexes.indexOf(b)];
+  const theirs = indexes.indexOf(a);
+  const mine = indexes.indexOf(b);
   const [theirTerms, myTerms] = termsOf(picture, facts, theirs, mine);
   const terms = [...theirTerms, ...myTerms];
   const lowestTerm = Math.min(...terms, Math.max(1, Math.max(...terms) - 2));
   return {
-    ...{ indexes, lowestTerm, highestTerm: Math.max(...terms, lowestTerm + 3) },
+    indexes,
+    lowestTerm,
+    highestTerm: Math.max(...terms, lowestTerm + 3),
     theirs: { last: theirs, terms: theirTerms },
     mine: { last: mine, terms: myTerms },
   };

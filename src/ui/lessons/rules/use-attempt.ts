@@ -119,7 +119,13 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
   const test: Test = last?.text === text ? last.test : { type: 'none' };
   const isShown = screen === 'story' && test.type === 'done' && compiled.ok;
   return {
-    ...{ exercise, work, compiled, test, load, ...picture, ...useOffer(name, given) },
+    exercise,
+    work,
+    compiled,
+    test,
+    load,
+    ...picture,
+    ...useOffer(name, given),
     refuted:
       isShown && test.pictures !== null
         ? { rule: compiled.rule, verdict: test.verdict, pictures: test.pictures }

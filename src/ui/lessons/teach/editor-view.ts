@@ -79,7 +79,9 @@ const source = (wishes: EditorWishes) => (context: CompletionContext) => {
   const { from, to, options } = sceneCompletions(state.doc.toString(), pos, wishes.world());
   if (options.length === 0 || (from === to && !explicit)) return null;
   return {
-    ...{ from, to, filter: false },
+    from,
+    to,
+    filter: false,
     options: options.map(({ text, means }) => ({ label: text, detail: means })),
   };
 };
@@ -100,7 +102,10 @@ export function newLessonEditor(
       ...defaultKeymap,
       ...historyKeymap,
     ]),
-    ...[history(), lineNumbers(), wrong, EditorView.lineWrapping],
+    history(),
+    lineNumbers(),
+    wrong,
+    EditorView.lineWrapping,
     tooltips({ parent: document.body }),
     autocompletion({
       override: [source(wishes)],

@@ -167,7 +167,8 @@ function Inbox() {
 
 /** A link that was copied from a page may show other words, and have its address only in the HTML. */
 function textIn(data: DataTransfer): string {
-  const [plain, html] = [data.getData('text'), data.getData('text/html')];
+  const plain = data.getData('text');
+  const html = data.getData('text/html');
   return !plain.includes('#m=') && html.includes('#m=') ? html : plain;
 }
 

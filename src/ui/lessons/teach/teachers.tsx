@@ -14,7 +14,9 @@ interface Page {
 const PAGES: readonly Page[] = [
   { icon: 'print', title: 'Handouts', about: 'Print questions or answers', page: 'handouts' },
   {
-    ...{ icon: 'link', title: 'Class links', page: 'class-links' },
+    icon: 'link',
+    title: 'Class links',
+    page: 'class-links',
     about: 'Open a lesson at any question',
   },
   { icon: 'inbox', title: 'Hand-ins', about: 'Check the whole class at once', page: 'hand-ins' },

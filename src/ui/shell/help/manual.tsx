@@ -108,7 +108,8 @@ function showMatch(heading: Element, sought: string, article: HTMLElement): void
     ];
   if (match === undefined || match === heading) return;
   match.classList.add('help-found');
-  const [box, view] = [match.getBoundingClientRect(), article.getBoundingClientRect()];
+  const box = match.getBoundingClientRect();
+  const view = article.getBoundingClientRect();
   if (box.bottom > view.bottom) article.scrollTop += box.top - view.top - view.height / 4;
 }
 

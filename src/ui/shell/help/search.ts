@@ -77,6 +77,7 @@ function excerptOf(text: string, { phrase, anyWord }: Query): string[] {
   const from = first <= BEFORE ? 0 : text.lastIndexOf(' ', first - BEFORE) + 1;
   const space = text.indexOf(' ', from + EXCERPT);
   const to = space < 0 ? text.length : space + 1;
-  const [start, end] = [from > 0 ? '… ' : '', to < text.length ? ' …' : ''];
+  const start = from > 0 ? '… ' : '';
+  const end = to < text.length ? ' …' : '';
   return `${start}${text.slice(from, to).trim()}${end}`.split(anyWord);
 }

@@ -91,7 +91,8 @@ function useDrag(key: string) {
     onPointerMove: (event: PointerEvent<HTMLElement>) => {
       const start = from.current;
       if (start === null) return;
-      const [x, y] = [event.clientX - start.x, event.clientY - start.y];
+      const x = event.clientX - start.x;
+      const y = event.clientY - start.y;
       if (!moved.current && Math.hypot(x, y) < DRAG_PX) return;
       moved.current = true;
       event.currentTarget.dataset['dragged'] = 'true';

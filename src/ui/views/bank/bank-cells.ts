@@ -141,15 +141,13 @@ function entryOf(world: World, replica: Replica, index: number): CellEntry {
 const plain = (): EntryKind => 'plain';
 
 const KINDS: ByType<EntryContent, EntryKind> = {
-  ...{
-    empty: plain,
-    put: plain,
-    delete: plain,
-    cas: plain,
-    batch: plain,
-    'delete-range': plain,
-    admin: plain,
-  },
+  empty: plain,
+  put: plain,
+  delete: plain,
+  cas: plain,
+  batch: plain,
+  'delete-range': plain,
+  admin: plain,
   txn: ({ does }) => {
     if (does === 'prewrite' || does === 'lock') return 'lock';
     if (does === 'commit') return 'commit';

@@ -105,14 +105,18 @@ function inRow(input: BankInput, look: BankLook, sizes: Sizes): BankLayout {
   const step = (room - width) / (input.accounts - 1);
   const accounts = Array.from({ length: input.accounts }, (_, i) => ({
     x: left + i * step,
-    ...{ y: top, width, height },
+    y: top,
+    width,
+    height,
   }));
   const [tellerWidth, tellerHeight, gap] = teller;
   const y = top + height + 44;
   const all = input.tellers * (tellerWidth + gap) - gap;
   const tellers = Array.from({ length: input.tellers }, (_, i) => ({
     x: left + (room - all) / 2 + i * (tellerWidth + gap),
-    ...{ y, width: tellerWidth, height: tellerHeight },
+    y,
+    width: tellerWidth,
+    height: tellerHeight,
   }));
   const below = y + tellerHeight + 4;
   const beside = (room - all) / 2 - 16;

@@ -180,7 +180,8 @@ function inner(way: Lane, isAnswer: boolean): Lane {
 /** How far words of this half width have to move so that they do not run under a card. */
 function keptIn(way: Lane, x: number, half: number): number {
   const ends = [way[0]?.x ?? x, way.at(-1)?.x ?? x];
-  const [left, right] = [Math.min(...ends) + half, Math.max(...ends) - half];
+  const left = Math.min(...ends) + half;
+  const right = Math.max(...ends) - half;
   // A lane that runs up has no width to keep to.
   if (right - left < -half) return 0;
   return left > right ? (left + right) / 2 - x : Math.min(Math.max(x, left), right) - x;

@@ -169,7 +169,8 @@ function Brackets({ region, box, rows, stores }: BracketsProps) {
     const middle = (store: string) => first + names.split(' ').indexOf(store) * pitch + height / 2;
     for (const a of peers.split(' '))
       for (const b of peers.split(' ')) {
-        const [from, to] = [middle(a), middle(b)];
+        const from = middle(a);
+        const to = middle(b);
         const x = right + BRACKET + (from < to ? 0 : 7);
         if (a !== b)
           all.set(`${a}>${b}`, [

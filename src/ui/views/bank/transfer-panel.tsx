@@ -55,7 +55,9 @@ function panelModel(
     client,
     steps,
     places: PLACES.map(({ place, ends, follows, words }) => ({
-      ...{ place, ends, words: words(of, keysWord(accounts.filter((key) => key !== primary))) },
+      place,
+      ends,
+      words: words(of, keysWord(accounts.filter((key) => key !== primary))),
       /** Behind which step; −1: behind the commit point. Null: this transfer has no such place. */
       behind: [-1, ...steps.keys()].find((step) => follows(steps, step)) ?? null,
     })),

@@ -243,7 +243,9 @@ function Asks({ from, to, x, words: hasWords, narrow }: AsksProps) {
       <circle
         ref={arc}
         className="learn-dial"
-        {...{ cx, cy, r }}
+        cx={cx}
+        cy={cy}
+        r={r}
         pathLength={1}
         strokeDasharray="1 1"
         transform={`rotate(-90 ${cx} ${cy})`}

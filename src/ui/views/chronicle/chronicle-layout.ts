@@ -110,7 +110,8 @@ export function namesWithRoom(names: readonly { x: number; width: number }[]): b
 
 /** The part of the range between two places of the axis, at least three timestamps wide. */
 export function zoomed(axis: Axis, from: number, to: number): Range {
-  const [a, b] = [axis.at(Math.min(from, to)), axis.at(Math.max(from, to))];
+  const a = axis.at(Math.min(from, to));
+  const b = axis.at(Math.max(from, to));
   return { from: a, to: Math.max(b, a + 3) };
 }
 

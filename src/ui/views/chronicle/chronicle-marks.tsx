@@ -56,10 +56,16 @@ export function Anomalies({ axis, topOf, line }: AnomalyProps) {
   return (
     <>
       {conflicts.map((mark) => (
-        <Conflict key={mark.startTs} {...{ mark, axis, topOf, line }} />
+        <Conflict key={mark.startTs} mark={mark} axis={axis} topOf={topOf} line={line} />
       ))}
       {skews.map((pair) => (
-        <Skew key={`${pair[0].id} ${pair[1].id}`} {...{ pair, axis, topOf, line }} />
+        <Skew
+          key={`${pair[0].id} ${pair[1].id}`}
+          pair={pair}
+          axis={axis}
+          topOf={topOf}
+          line={line}
+        />
       ))}
     </>
   );
@@ -77,7 +83,8 @@ const CONFLICT = 'write conflict';
 
 function Conflict({ mark, axis, topOf, line }: AnomalyProps & { mark: ConflictMark }) {
   const top = topOf(mark.key);
-  const [from, to] = [axis.x(mark.from), axis.x(mark.to)];
+  const from = axis.x(mark.from);
+  const to = axis.x(mark.to);
   if (top === null || to < axis.left || from > axis.right) return null;
   const width = Math.max(20, to - from - 3);
   const hasName = width > textWidth(mark.name, 13, true) + 30;
@@ -112,9 +119,11 @@ interface SkewProps extends AnomalyProps {
 
 function Skew({ pair, axis, topOf, line }: SkewProps) {
   const arrows = pair.flatMap(({ id, from, to }) => {
-    const [top, end] = [topOf(from.key), topOf(to.key)];
+    const top = topOf(from.key);
+    const end = topOf(to.key);
     if (top === null || end === null) return [];
-    const [x1, x2] = [axis.x(from.at), axis.x(to.at)];
+    const x1 = axis.x(from.at);
+    const x2 = axis.x(to.at);
     if (x2 < axis.left || x1 > axis.right) return [];
     return [{ id, x1, y1: top + axis.bar / 2, x2, y2: end + axis.bar / 2 }];
   });
@@ -131,8 +140,10 @@ function Skew({ pair, axis, topOf, line }: SkewProps) {
       )}
       {arrows.map(({ id, x1, y1, x2, y2 }) => {
         const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-        const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
-        const [ex, ey] = [x2 - dx * 3, y2 - dy * 3];
+        const dx = (x2 - x1) / length;
+        const dy = (y2 - y1) / length;
+        const ex = x2 - dx * 3;
+        const ey = y2 - dy * 3;
         const wing = (side: number) =>
           `L${ex - dx * 9 + dy * 4.5 * side} ${ey - dy * 9 - dx * 4.5 * side}`;
         return (

@@ -34,7 +34,8 @@ const isShown = ({ lock, writes }: KeyVersions): boolean => lock !== null || wri
 export function chronicleShape(world: World): ChronicleShape {
   const { transactions, pd } = world;
   const rows = versionsNow(world).filter(isShown);
-  const [first, last] = [transactions.given[0]?.n ?? 0, transactions.given.at(-1)?.n ?? 0];
+  const first = transactions.given[0]?.n ?? 0;
+  const last = transactions.given.at(-1)?.n ?? 0;
   const begins = rows.map(({ lock, writes }) => {
     const oldest = writes.findLast(isVersion)?.commitTs ?? lock?.startTs ?? 0;
     return placeOf(transactions, oldest) ?? first;

@@ -36,7 +36,8 @@ export const ChronicleRow = memo(function ChronicleRow({ name, y, axis, read }: 
         />
       ))}
       {model.locked.map(({ from, to }) => {
-        const [start, end] = [clamped(axis, axis.x(from)), clamped(axis, axis.x(to))];
+        const start = clamped(axis, axis.x(from));
+        const end = clamped(axis, axis.x(to));
         return end <= start ? null : (
           <path key={to} className="chronicle-locked" d={`M${start} ${axis.bar - 2}H${end}`} />
         );

@@ -78,8 +78,13 @@ function Drawn({ width, height, phone, shape }: ChronicleProps & { shape: Chroni
   const reading = readingOf(shape, chosen);
   const keys = shape.keys.filter(({ key }) => !hidden.includes(key));
   const axis = useAxis({
-    ...{ width, height, phone, range },
-    ...{ keys: keys.length, all: shape.all, read: reading.read },
+    width,
+    height,
+    phone,
+    range,
+    keys: keys.length,
+    all: shape.all,
+    read: reading.read,
   });
   return (
     <div className="chronicle" data-phone={phone || undefined}>
@@ -92,7 +97,11 @@ function Drawn({ width, height, phone, shape }: ChronicleProps & { shape: Chroni
       )}
       <ChronicleAxis axis={axis} reading={reading} width={width} phone={phone} />
       <Rows
-        {...{ axis, reading, keys, width, phone }}
+        axis={axis}
+        reading={reading}
+        keys={keys}
+        width={width}
+        phone={phone}
         safePoint={shape.safePoint}
         all={shape.all}
       />

@@ -22,7 +22,9 @@ beforeAll(async () => {
 });
 
 const scaleOf = (ways: readonly ComparedWay[]): Scale => ({
-  ...{ left: 60, right: 560, pitch: 38 },
+  left: 60,
+  right: 560,
+  pitch: 38,
   end: endOf(ways),
 });
 const layouts = (ways: readonly ComparedWay[]): WayLayout[] =>

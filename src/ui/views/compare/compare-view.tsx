@@ -40,7 +40,9 @@ export function CompareView({ width, height, phone }: CompareProps) {
   const room = Math.max(LEAST, (height - HEAD - (hasFoot ? FOOT : 0)) / ways.length);
   const lanes = width - COUNTS - READER - 2 * EDGE;
   const scale: Scale = {
-    ...{ left: 62, right: lanes - 22, end: endOf(ways) },
+    left: 62,
+    right: lanes - 22,
+    end: endOf(ways),
     pitch: Math.min(38, (room - 42) / 3.07),
   };
   return (

@@ -105,9 +105,11 @@ const Stretches = ({ lane, x, right }: StretchesProps) =>
 
 function Way({ arrow: { what, x1, y1, x2, y2 } }: { arrow: Arrow }) {
   const length = Math.hypot(x2 - x1, y2 - y1) || 1;
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
+  const dx = (x2 - x1) / length;
+  const dy = (y2 - y1) / length;
   // It ends where the mark on its lane begins.
-  const [ex, ey] = [x2 - dx * 3, y2 - dy * 3];
+  const ex = x2 - dx * 3;
+  const ey = y2 - dy * 3;
   const wing = (side: number) => `L${ex - dx * 8 + dy * 4 * side} ${ey - dy * 8 - dx * 4 * side}`;
   return (
     <g className="compare-arrow" data-what={what}>

@@ -91,7 +91,8 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
   const rowOf = new Map(regions.map(({ id }, i) => [id, i]));
   const entryOf = ({ region, leader }: CachedRegion): CacheEntry => {
     const own = rowOf.get(region.id) ?? -1;
-    const [real, { version }] = [regions[own], region.epoch];
+    const real = regions[own];
+    const { version } = region.epoch;
     if (real?.version === version) {
       const state = leader === real.leader ? 'same' : 'wrong leader';
       return { id: real.id, range: real.range, version, leader, state, rows: [own, own] };

@@ -172,26 +172,32 @@ export function ClientMapView(props: PictureProps) {
           {cache
             .filter(({ rows }) => inSight(at.box(...rows)))
             .map((entry) => (
-              <Cached key={`${entry.id} ${entry.version}`} {...{ entry, model, at }} />
+              <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} at={at} />
             ))}
         </ul>
         <ul className="routes-side" aria-label="The true map">
           {visible.map(({ region, row }) => (
             <Real
               key={region.id}
-              {...{ region, row, model, at }}
+              region={region}
+              row={row}
+              model={model}
+              at={at}
               onPick={props.tools ? pick : null}
             />
           ))}
         </ul>
-        {at.wide && <Between {...{ model, at, inSight }} />}
+        {at.wide && <Between model={model} at={at} inSight={inSight} />}
       </ScrollingList>
       {!at.wide && (
         <Calls calls={model.calls.slice(-3)} first={Math.max(0, model.calls.length - 3)} />
       )}
       {props.tools && (
         <Tools
-          {...{ clients, client, choose, pick }}
+          clients={clients}
+          client={client}
+          choose={choose}
+          pick={pick}
           picked={picked ?? regions.flatMap(({ keys }) => keys)[0] ?? { space: 'raw', key: 'ann' }}
         />
       )}

@@ -83,7 +83,14 @@ export function KeyPicture({ name, width, height, scale, wallFrom }: KeyPictureP
           ))}
         </div>
       )}
-      <View {...{ width, question, tools, wall, step }} height={height - above} />
+      <View
+        width={width}
+        question={question}
+        tools={tools}
+        wall={wall}
+        step={step}
+        height={height - above}
+      />
     </div>
   );
 }

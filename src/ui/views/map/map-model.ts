@@ -134,7 +134,8 @@ export function neighborOf({ rows }: MapLayout, of: MapKey, by: number): Row | n
 
 /** The whole walk in a sentence, for screen readers. */
 export function walkWords({ start, visited, next }: Walk): string {
-  const [first, last] = [visited[0], visited.at(-1)];
+  const first = visited[0];
+  const last = visited.at(-1);
   const pair = ({ key, entry, region }: Row) =>
     `${shown(key)} = ${shown(entry?.value ?? '')} in Region ${region.id}`;
   const seek = `Seek ${shown(start.key)} ${first === undefined ? 'finds no key' : `lands on ${pair(first)}`}.`;

@@ -66,7 +66,8 @@ function useCursor(map: OrderedMap, { question, step }: PictureProps) {
   const scan = useModel(newestScan);
   const [own, setOwn] = useChoice<Cursor>(`${step} ${scan?.op}`);
   const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
-  const [space, key] = [first?.space, first?.key];
+  const space = first?.space;
+  const key = first?.key;
   const cursor = useMemo((): Cursor | null => {
     if (question === 'open' || (question === 'ahead' && scan === null)) return null;
     if (own !== null) return own;
@@ -126,8 +127,8 @@ export function MapView(props: PictureProps) {
         </ul>
         {walk !== null && (
           <>
-            <SeekField {...{ walk, layout, at, seek }} readOnly={props.wall} />
-            <Steps {...{ walk, at, sight, seek }} />
+            <SeekField walk={walk} layout={layout} at={at} seek={seek} readOnly={props.wall} />
+            <Steps walk={walk} at={at} sight={sight} seek={seek} />
           </>
         )}
         {layout.rows.length === 0 && (
@@ -301,9 +302,17 @@ function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean
 function Steps({ walk, at, sight, seek }: IteratorProps & { sight: Sight }) {
   const { start, visited, next } = walk;
   const half = (at.pitch - (at.pitch > 34 ? 4 : 2)) / 2;
-  const [x, reach] = [at.left - 2, at.size === 'narrow' ? 20 : 34];
+  const x = at.left - 2;
+  const reach = at.size === 'narrow' ? 20 : 34;
   const arc = (from: Row, to: Row, tone: 'step' | 'next') => (
-    <Arrow key={to.y} {...{ x, reach, tone }} from={from.y + half + 6} to={to.y + half - 3} />
+    <Arrow
+      key={to.y}
+      x={x}
+      reach={reach}
+      tone={tone}
+      from={from.y + half + 6}
+      to={to.y + half - 3}
+    />
   );
   const steps = visited
     .map((to, i) => ({ from: visited[i - 1] ?? start, to, isFirst: i === 0 }))

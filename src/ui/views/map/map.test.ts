@@ -106,8 +106,13 @@ describe('versions', () => {
   test('show what garbage collection removed, and every read finds what a client gets', async () => {
     const lab = await played(versionsSeek, 4);
     expect(lines(lab)).toEqual([
-      ...['ann_13=25', 'ann_11=40', 'ann_7=70, reads at 8 to 10 need it'],
-      ...['ann_5=90, removed', 'ann_3=100, removed', 'bob_9=80', 'bob_3=100, a read at 8 needs it'],
+      'ann_13=25',
+      'ann_11=40',
+      'ann_7=70, reads at 8 to 10 need it',
+      'ann_5=90, removed',
+      'ann_3=100, removed',
+      'bob_9=80',
+      'bob_3=100, a read at 8 needs it',
     ]);
     const reading = must(newestRead(lab.world), 'a read');
     expect(reading).toMatchObject({ key: 'ann', at: 10 });
@@ -174,13 +179,19 @@ test('the hash lesson’s claims hold on a cluster that hashes its keys', async 
     found.join(' '),
   ];
   expect(summary(live)).toEqual([
-    ...['ann bob dan, 0', 'eve gus ivy, 0', 'joe kim max, asked, 0', 'pam tom zoe, 12'],
+    'ann bob dan, 0',
+    'eve gus ivy, 0',
+    'joe kim max, asked, 0',
+    'pam tom zoe, 12',
     'joe kim max',
   ]);
   expect(summary(await tried({ by: 'range' }))).toEqual(summary(live));
   expect(summary(await tried({}))).toEqual([
-    ...['bob kim, asked, 3', 'ivy max pam, asked, 3', 'eve gus, asked, 2'],
-    ...['ann dan joe tom zoe, asked, 4', 'joe kim max'],
+    'bob kim, asked, 3',
+    'ivy max pam, asked, 3',
+    'eve gus, asked, 2',
+    'ann dan joe tom zoe, asked, 4',
+    'joe kim max',
   ]);
   expect((await tried({ scan: { from: 'max', to: '', limit: 3 } })).found).toEqual([
     'max',

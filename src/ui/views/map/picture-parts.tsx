@@ -69,7 +69,14 @@ interface ListProps {
 
 export function ScrollingList({ sight: { ref, onScroll }, name, height, children }: ListProps) {
   return (
-    <div className="keys-list" role="group" aria-label={name} tabIndex={0} {...{ ref, onScroll }}>
+    <div
+      className="keys-list"
+      role="group"
+      aria-label={name}
+      tabIndex={0}
+      ref={ref}
+      onScroll={onScroll}
+    >
       <div className="keys-sheet" style={{ height }}>
         {children}
       </div>

@@ -74,7 +74,11 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     '--most': most,
   } as CSSProperties;
   const shared = {
-    ...{ scan, narrow, pointed, point, prefersScan: prefersScan === true },
+    scan,
+    narrow,
+    pointed,
+    point,
+    prefersScan: prefersScan === true,
     onEdit: isEditable ? setEdited : null,
     onFocus: () => setPrefersScan(true),
   };
@@ -143,7 +147,7 @@ function Side(props: SideProps) {
       <header>
         <h2>By {by}</h2>
         <p className="keys-explained">{EXPLAINED[by]}</p>
-        {scan !== null && <ScanField {...{ scan, onEdit, onFocus }} />}
+        {scan !== null && <ScanField scan={scan} onEdit={onEdit} onFocus={onFocus} />}
       </header>
       {placement === null && <p className="keys-note">{problem}</p>}
       {placement !== null && showsScan && (
@@ -255,7 +259,9 @@ function useFlights() {
     for (const item of ref.current?.querySelectorAll<HTMLElement>('[data-key]') ?? []) {
       const key = item.dataset['key'] ?? '';
       const region = item.closest<HTMLElement>('[data-region]')?.dataset['region'] ?? '';
-      const [was, x, y] = [places.current.get(key), item.offsetLeft, item.offsetTop];
+      const was = places.current.get(key);
+      const x = item.offsetLeft;
+      const y = item.offsetTop;
       places.current.set(key, { x, y, region });
       if (still || was === undefined || was.region === region) continue;
       const translate = [`${was.x - x}px ${was.y - y}px`, '0 0'];

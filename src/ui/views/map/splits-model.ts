@@ -47,7 +47,8 @@ export function splitsOf(world: World): Splits {
   const described = drawn.flatMap(({ id }) => world.regions[id]?.region ?? []);
   const spanOf = (region: Region, state: Holder['spans'][0]['state']) => {
     const overlaps = (each: Region) => regionsOverlap(each, region);
-    const [from, to] = [described.findIndex(overlaps), described.findLastIndex(overlaps)];
+    const from = described.findIndex(overlaps);
+    const to = described.findLastIndex(overlaps);
     return from < 0 ? [] : [{ id: region.id, from, to, state }];
   };
   const stores = storesOf(world).map((node) => ({

@@ -21,7 +21,7 @@ export function SplitsView(props: PictureProps) {
     <Board {...props} name="Regions and their sizes">
       <div className="splits" style={{ '--regions': Math.max(1, regions.length) } as CSSProperties}>
         {regions.map((region, i) => (
-          <Sized key={region.id} {...{ region, limit, short }} column={i + 2} />
+          <Sized key={region.id} region={region} limit={limit} short={short} column={i + 2} />
         ))}
         {holders.map(({ node, name, spans }, row) => (
           <Fragment key={node}>

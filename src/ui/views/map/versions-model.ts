@@ -61,8 +61,14 @@ export function versionsModel(world: World): VersionsModel {
 function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
   const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
-    ...{ id: `${kind} ${ts} ${key}`, key, kind, value, suffix: `_${tsWord(world, ts)}` },
-    ...{ from: positionOf(world, ts), to: null, removed: false },
+    id: `${kind} ${ts} ${key}`,
+    key,
+    kind,
+    value,
+    suffix: `_${tsWord(world, ts)}`,
+    from: positionOf(world, ts),
+    to: null,
+    removed: false,
   });
   const version = (ts: PlainTs, value: Bytes | null) =>
     value === null ? row('deleted', ts, 'deleted') : row('value', ts, shown(value));
@@ -112,7 +118,9 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
   const ts = timestampNear(world.transactions, at);
   const read = `A read of ${shown(key)} at ${at}`;
   const ended = (outcome: Landing['outcome'], label: string, words: string): Landing => ({
-    ...{ outcome, label, row: null },
+    outcome,
+    label,
+    row: null,
     sentence: `${read} ${words}.`,
   });
   if (ts < world.pd.safePoint)
@@ -156,8 +164,14 @@ export function withSought(
   const there = rows[place];
   if (there?.key === key && there.from === at && !there.removed) return { rows, place };
   const sought: VersionRow = {
-    ...{ id: 'sought', key, kind: 'sought', suffix: `_${at}`, value: 'not stored' },
-    ...{ from: at, to: null, removed: false },
+    id: 'sought',
+    key,
+    kind: 'sought',
+    suffix: `_${at}`,
+    value: 'not stored',
+    from: at,
+    to: null,
+    removed: false,
   };
   return { rows: rows.toSpliced(place, 0, sought), place };
 }

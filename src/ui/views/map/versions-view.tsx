@@ -44,7 +44,8 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
   const fitting = Math.floor((height - head - (narrow ? 42 : 72)) / (rows + 1.5));
   const pitch = fitting < 14 ? 36 : Math.max(wall ? 22 : 28, Math.min(narrow ? 44 : 64, fitting));
   const [first, last] = span;
-  const [axisFrom, axisTo] = [left + rowWidth + 24, width - margin];
+  const axisFrom = left + rowWidth + 24;
+  const axisTo = width - margin;
   const step = (axisTo - axisFrom - 16) / (last - first + 0.6);
   const x = (position: number) =>
     Math.max(axisFrom, Math.min(axisTo, axisFrom + 16 + (position - first) * step));
@@ -78,7 +79,8 @@ function useReading({ rows, newest }: VersionsModel, { question, step }: Picture
 export function VersionsView(props: PictureProps) {
   const model = useModel(versionsModel);
   const { reading, choose } = useReading(model, props);
-  const [key, position] = [reading?.key ?? null, reading?.at ?? 0];
+  const key = reading?.key ?? null;
+  const position = reading?.at ?? 0;
   const landing = useModel(
     (world) => (key === null ? null : landingOf(world, { key, at: position })),
     [key, position],
@@ -112,7 +114,7 @@ export function VersionsView(props: PictureProps) {
       data-low={at.rowHeight < 36 || undefined}
       style={style}
     >
-      <Head {...{ at, model, reading, landing, choose }} />
+      <Head at={at} model={model} reading={reading} landing={landing} choose={choose} />
       <ScrollingList sight={sight} name="Versions, by key and newest first" height={height}>
         {bars && safePoint !== null && (
           <i className="keys-safe" style={{ width: at.x(safePoint) - at.axisFrom }} />
@@ -126,7 +128,9 @@ export function VersionsView(props: PictureProps) {
               sight.shows(tops[i] ?? 0, (tops[i] ?? 0) + at.pitch) && (
                 <VersionItem
                   key={row.id}
-                  {...{ row, at, safePoint }}
+                  row={row}
+                  at={at}
+                  safePoint={safePoint}
                   top={tops[i] ?? 0}
                   startsKey={i > 0 && rows[i - 1]?.key !== row.key}
                   readAt={row.id === landing?.row ? position : null}
@@ -135,7 +139,9 @@ export function VersionsView(props: PictureProps) {
               ),
           )}
         </ul>
-        {landing !== null && <SeekMarks {...{ rows, tops, place, landing, at }} />}
+        {landing !== null && (
+          <SeekMarks rows={rows} tops={tops} place={place} landing={landing} at={at} />
+        )}
         {rows.length === 0 && (
           <div className="keys-empty">
             <p>No versions yet. Only transactions write them; a raw key has just one value.</p>
@@ -290,7 +296,8 @@ function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: Ite
   const state = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
   const stays = stayWords(row, safePoint);
   const bar = at.size !== 'narrow' && hasBar(row);
-  const [from, to] = [at.x(row.from), row.to === null ? at.axisTo : at.x(row.to) - 3];
+  const from = at.x(row.from);
+  const to = row.to === null ? at.axisTo : at.x(row.to) - 3;
   const word = row.removed ? 'removed' : row.value;
   const noteFrom = Math.max(to, readAt === null ? 0 : at.x(readAt) + 20) + 10;
   const noteRoom = bar ? at.axisTo + at.margin - noteFrom : 0;

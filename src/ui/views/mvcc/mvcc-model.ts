@@ -120,7 +120,8 @@ function versionRow(
   { write, picked }: { readonly write: WriteRow; readonly picked: number | null },
 ): RowModel {
   const { commitTs, startTs, writeType, shortValue } = write;
-  const [at, start] = [tsWord(world, commitTs), tsWord(world, startTs)];
+  const at = tsWord(world, commitTs);
+  const start = tsWord(world, startTs);
   const key = `write ${commitTs}`;
   if (writeType === 'Rollback') {
     const kind = write.protected ? 'protected' : 'can be removed';

@@ -299,7 +299,8 @@ const fitted = (words: string, room: number): string => {
 
 function WaitArrow({ from, to }: { from: number; to: number }) {
   const down = to > from ? 1 : -1;
-  const [start, end] = [from + (down * BAR) / 2, to - (down * BAR) / 2 - down * 3];
+  const start = from + (down * BAR) / 2;
+  const end = to - (down * BAR) / 2 - down * 3;
   return (
     <>
       <path d={`M14 ${start}V${end - down * 6}`} />

@@ -28,12 +28,15 @@ const LOOKS: Readonly<Record<string, MemberModel['look']>> = {
 export function memberModels(world: World): MemberModel[] {
   const members = isPdGroup(world) ? pdMembers(world) : [];
   return members.map((node) => {
-    const [name, state] = [nameIn(world, node), memberWords(world, node)];
+    const name = nameIn(world, node);
+    const state = memberWords(world, node);
     const look = LOOKS[state] ?? 'out';
     const isCutOff = members.every((other) => other === node || !canTalk(world, node, other));
     const saysCut = isCutOff && look !== 'out' && look !== 'leader';
     return {
-      ...{ node, name, isCutOff },
+      node,
+      name,
+      isCutOff,
       word: saysCut ? 'cut off' : state,
       look: saysCut ? 'out' : look,
       ariaLabel: `Placement driver ${name}, ${state}${isCutOff ? ', cut off' : ''}`,

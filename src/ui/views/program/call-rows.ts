@@ -41,8 +41,17 @@ export interface Row extends Chosen {
 }
 
 const BLANK: Omit<Row, 'kind' | 'row' | 'from' | 'until'> = {
-  ...{ call: null, request: null, name: '', subject: '', to: '', answer: '' },
-  ...{ fate: null, tone: 'pd', tip: null, took: '', isOpen: null },
+  call: null,
+  request: null,
+  name: '',
+  subject: '',
+  to: '',
+  answer: '',
+  fate: null,
+  tone: 'pd',
+  tip: null,
+  took: '',
+  isOpen: null,
 };
 
 const OTHERS = 'others';
@@ -71,10 +80,19 @@ export function rowsOf(item: CallItem, source: RowSource): Row[] {
   const took = tookOf(item, now);
   const isOpen = toggled[row] ?? (isShort || item === focus || hasRetries(item));
   const head: Row = {
-    ...{ ...BLANK, kind: 'call', row, call: item, isOpen, name: item.name },
+    ...BLANK,
+    kind: 'call',
+    row,
+    call: item,
+    isOpen,
+    name: item.name,
     tone: item.name === 'commit' ? 'co' : 'pd',
-    ...{ subject: callSubject(item), answer: callAnswer(world, item), fate: fateOfCall(item) },
-    ...{ from: item.at, until: item.at + took, took: duration(took) },
+    subject: callSubject(item),
+    answer: callAnswer(world, item),
+    fate: fateOfCall(item),
+    from: item.at,
+    until: item.at + took,
+    took: duration(took),
   };
   return [
     head,
@@ -106,10 +124,21 @@ function requestRow(
   const { op, rpc, to, sentAt } = exchange;
   const until = exchange.endedAt ?? now;
   return {
-    ...{ kind: 'request', row: `${parent} ${op}`, call, request, isOpen: null },
-    ...{ name: rpc, subject: requestSubject(request), to: nodeName(to), tip: purposeOf(exchange) },
-    ...{ answer: requestAnswer(world, call, request), fate: fateOf(exchange) },
-    ...{ tone: toneOf(request), from: sentAt, until, took: duration(until - sentAt) },
+    kind: 'request',
+    row: `${parent} ${op}`,
+    call,
+    request,
+    isOpen: null,
+    name: rpc,
+    subject: requestSubject(request),
+    to: nodeName(to),
+    tip: purposeOf(exchange),
+    answer: requestAnswer(world, call, request),
+    fate: fateOf(exchange),
+    tone: toneOf(request),
+    from: sentAt,
+    until,
+    took: duration(until - sentAt),
   };
 }
 
@@ -135,7 +164,8 @@ export function axisAround(items: readonly CallItem[], focus: Call, now: Micros)
   const calls = items.filter((item) => item.type === 'call');
   const place = calls.indexOf(focus);
   let busy = Math.max(tookOf(focus, now), 1000);
-  let [from, to] = [focus.at, focus.at + busy];
+  let from = focus.at;
+  let to = focus.at + busy;
   for (let step = 1; step <= NEIGHBORS; step++)
     for (const call of [calls[place - step], calls[place + step]]) {
       if (call === undefined) continue;
@@ -152,7 +182,8 @@ function withTicks(first: Micros, last: Micros): Axis {
   const rough = (last - first) / 3;
   const unit = Math.max(1000, 10 ** Math.floor(Math.log10(rough)));
   const step = unit * ([1, 2, 4, 5].find((times) => times * unit >= rough) ?? 10);
-  const [from, to] = [Math.floor(first / step) * step, Math.ceil(last / step) * step];
+  const from = Math.floor(first / step) * step;
+  const to = Math.ceil(last / step) * step;
   const digits = Math.max(0, 6 - Math.floor(Math.log10(step)));
   const ticks = Array.from({ length: (to - from) / step + 1 }, (_, i) => from + i * step).map(
     (at) => ({ at, label: `${(at / 1_000_000).toFixed(digits)}\u00a0s` }),

@@ -53,7 +53,8 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
   const status = client === null ? 'up' : (world.nodes[client]?.status ?? 'up');
   const cuts = cards.flatMap(({ node: b }) => {
     if (client === null) return [];
-    const [cutThere, cutBack] = [isCut(world, client, b), isCut(world, b, client)];
+    const cutThere = isCut(world, client, b);
+    const cutBack = isCut(world, b, client);
     return cutThere || cutBack ? [{ a: client, b, talking: true, cutThere, cutBack }] : [];
   });
   const answering = world.flights.some(
@@ -81,7 +82,9 @@ function pictureModel(world: World, now: Micros, shown: RegionId, chosen: Chosen
             ? `waiting for ${nodeName(exchange.to)}`
             : answerWords(world, exchange),
     arrow: isOpen && {
-      ...{ to: exchange.to, rpc: exchange.rpc, subject: subjectOf([exchange.message]) },
+      to: exchange.to,
+      rpc: exchange.rpc,
+      subject: subjectOf([exchange.message]),
       tone: toneOf({ exchange, part: 'call', isRetry: false, isRetried: false }),
       answer: answering ? answerWords(world, exchange) : null,
     },
@@ -158,7 +161,8 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
   // At real speed a message is gone before the next frame.
   const flies = playground?.link === 'following' && !playground.paused && playing && !isPast;
   const names = model.cards.map(({ node }) => node).join(' ');
-  const [client, pd] = [model.client ?? 'program', model.pd?.node ?? null];
+  const client = model.client ?? 'program';
+  const pd = model.pd?.node ?? null;
   const area = useMemo(() => ({ x: 0, y: 0, width, height }), [width, height]);
   const layout = useMemo(
     () => layoutOf(names === '' ? [] : names.split(' '), client, pd, area),
@@ -195,7 +199,8 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
           card && (
             <LearnStoreCard
               key={node}
-              {...{ card, box }}
+              card={card}
+              box={box}
               part={null}
               tag={null}
               onChoose={chooseNode}
@@ -204,8 +209,15 @@ const Picture = memo(function Picture({ width, height }: Pick<Box, 'width' | 'he
         );
       })}
       <MessageLayer
-        {...{ lanes: layout.lanes, radius: 8, area, obstacles: NOTHING }}
-        {...{ words: 'none', heartbeats: true, hidden: flies, crossFor: 120_000, still: !playing }}
+        lanes={layout.lanes}
+        radius={8}
+        area={area}
+        obstacles={NOTHING}
+        words="none"
+        heartbeats={true}
+        hidden={flies}
+        crossFor={120_000}
+        still={!playing}
       />
     </svg>
   );
@@ -215,7 +227,8 @@ type Model = ReturnType<typeof pictureModel>;
 
 function ProgramCard(props: Model & { box: Box; onChoose: (node: NodeId) => void }) {
   const { client, asks, state, box, onChoose } = props;
-  const [line, letters] = [box.height / 3.7, Math.floor((box.width - 28) / 7.6)];
+  const line = box.height / 3.7;
+  const letters = Math.floor((box.width - 28) / 7.6);
   return (
     <g
       className="side-card program-card"
@@ -253,7 +266,8 @@ type ArrowProps = Exclude<Model['arrow'], false> & { readonly from: string; read
 function Arrow({ from, to, lanes, rpc, subject, tone, answer }: ArrowProps) {
   const there: Lane | undefined = lanes.get(`${from}>${to}`);
   if (there === undefined) return null;
-  const [tip, start] = [spotOn(there, 1), spotOn(there, 0)];
+  const tip = spotOn(there, 1);
+  const start = spotOn(there, 0);
   // The words stay beside the program's card, clear of the stores and their links.
   const middle = spotOn(there, Math.min(0.5, 130 / laneLength(there)));
   const isLevel = Math.abs(middle.x - start.x) > Math.abs(middle.y - start.y);

@@ -163,10 +163,8 @@ export function replaySlowly({ source }: Live, call: Call): void {
   const edges = [...spans.flat(), to].toSorted((a, b) => a - b);
   const haste = Math.max(1, (spans.length * (REQUEST_MS + WAIT_MS)) / REPLAY_MS_MAX);
   const next = (at: Micros, wallMs: number): Micros => {
-    const [from = at, until = to] = [
-      edges.findLast((edge) => edge <= at),
-      edges.find((edge) => edge > at),
-    ];
+    const from = edges.findLast((edge) => edge <= at) ?? at;
+    const until = edges.find((edge) => edge > at) ?? to;
     const isUnderWay = spans.some(([sent, ended]) => sent <= at && at < ended);
     const share = (wallMs * haste) / (isUnderWay ? REQUEST_MS : WAIT_MS);
     return Math.min(until, at + Math.ceil((until - from) * share));

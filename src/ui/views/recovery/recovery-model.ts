@@ -203,7 +203,8 @@ const STATES: Readonly<Partial<Record<Command['type'], string>>> = {
 function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
   const changes = [{ at: 0, word: 'running' }];
   for (const { at, command } of timeline.faults) {
-    const [word, before] = [stateAfter(command, node), changes.at(-1)?.word ?? ''];
+    const word = stateAfter(command, node);
+    const before = changes.at(-1)?.word ?? '';
     // The network does not matter to a store that is not running.
     const isStopped = ['down', 'destroyed', 'paused'].includes(before);
     const isAboutNode = ['kill', 'destroy', 'restart', 'resume'].includes(command.type);

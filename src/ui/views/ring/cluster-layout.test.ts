@@ -79,7 +79,8 @@ test('the card of a learner is lower, around the same middle', () => {
   const all = { stores: ['s1', 's2', 's3'], clients: [], pd: null };
   const box = (learners: readonly string[]) =>
     layoutCluster({ ...all, learners }, area).stores.find(({ node }) => node === 's2')?.box;
-  const [voter, learner] = [box([]), box(['s2'])];
+  const voter = box([]);
+  const learner = box(['s2']);
   if (voter === undefined || learner === undefined) throw new Error('no card');
   expect(learner.height).toBe(voter.height * 0.75);
   expect(learner.y + learner.height / 2).toBe(voter.y + voter.height / 2);

@@ -121,7 +121,12 @@ export function layoutCards(
       ? null
       : { x: centre.x - centre.width / 2, y: centre.y - 42, width: centre.width, height: 84 };
   return {
-    ...{ stores: places, clients, pd, members, centre, radius },
+    stores: places,
+    clients,
+    pd,
+    members,
+    centre,
+    radius,
     lanes: routeLanes({ stores: places, all: everyPlace(placed), words }),
   };
 }

@@ -305,7 +305,8 @@ function memberLinks(world: World) {
   const members = memberModels(world);
   return members.flatMap((a, i) =>
     members.slice(i + 1).flatMap((b, j) => {
-      const [cutThere, cutBack] = [isCut(world, a.node, b.node), isCut(world, b.node, a.node)];
+      const cutThere = isCut(world, a.node, b.node);
+      const cutBack = isCut(world, b.node, a.node);
       const isShown =
         (members.length === 3 && j === 0) || ((cutThere || cutBack) && !a.isCutOff && !b.isCutOff);
       return isShown ? [{ a: a.node, b: b.node, talking: true, cutThere, cutBack }] : [];

@@ -146,7 +146,15 @@ function RingScene({
         const box = layout.members[i]?.box;
         const selected = chosen === card.node;
         return (
-          box && <MemberCard key={card.node} {...{ card, box, selected }} onChoose={chooseNode} />
+          box && (
+            <MemberCard
+              key={card.node}
+              card={card}
+              box={box}
+              selected={selected}
+              onChoose={chooseNode}
+            />
+          )
         );
       })}
       {layout.clients.map(({ node, box }) => {

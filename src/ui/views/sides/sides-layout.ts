@@ -113,11 +113,16 @@ function beside(sides: readonly SideNodes[], width: number, height: number): Pla
 }
 
 function stacked(sides: readonly SideNodes[], width: number, height: number): Placed {
-  const [title, indexes, client, space, gap] = [28, 16, 28, 4, 28];
+  const title = 28;
+  const indexes = 16;
+  const client = 28;
+  const space = 4;
+  const gap = 28;
   const sum = (kind: keyof SideNodes) => sides.flatMap((side) => side[kind]).length;
   const fixed = 2 * title + indexes + gap + sum('clients') * (client + space) + 2 * space;
   const store = Math.max(38, Math.min(58, Math.floor((height - fixed) / sum('stores')) - space));
-  const [x, card] = [24, width - 48];
+  const x = 24;
+  const card = width - 48;
   const boxes = new Map<string, Box>();
   let y = 0;
   let gapY = 0;
@@ -128,7 +133,10 @@ function stacked(sides: readonly SideNodes[], width: number, height: number): Pl
     }
   };
   const places = sides.map((side, i): SidePlace => {
-    if (i === 1) [gapY, y] = [y + space, y + space + gap];
+    if (i === 1) {
+      gapY = y + space;
+      y = y + space + gap;
+    }
     const titleY = y + 20;
     y += title;
     put(side.clients, client);
@@ -156,7 +164,8 @@ export const portY = (box: Box): number => box.y + Math.min(box.height / 2, 30);
 function lanesOf(sides: readonly SideNodes[], { boxes, sides: places, isStacked }: Placed): Lanes {
   const nodes = sides.flatMap(({ clients, stores }, side) =>
     [...clients, ...stores].flatMap((node) => {
-      const [box, place] = [boxes.get(node), places[side]];
+      const box = boxes.get(node);
+      const place = places[side];
       return box && place ? [{ node, side, box, wireX: place.wireX }] : [];
     }),
   );

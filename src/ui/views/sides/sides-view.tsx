@@ -63,7 +63,9 @@ export const SidesView = memo(function SidesView({ width, height }: Pick<Box, 'w
       {model.sides.map((side, i) => {
         const place = layout.sides[i];
         const told = keepsSecret ? { ...side, verdict: null, abilities: [], callout: null } : side;
-        return place && <SideMarks key={i} side={told} {...{ model, place, layout }} />;
+        return (
+          place && <SideMarks key={i} side={told} model={model} place={place} layout={layout} />
+        );
       })}
       {placed(model.sides.flatMap(({ clients }) => clients)).map((props) => (
         <SideClientCard key={props.card.node} {...props} />
@@ -115,7 +117,8 @@ interface PartProps {
 /** One jagged edge of the gap, as points along it. */
 function edge(across: number, length: number, isStacked: boolean): string[] {
   return Array.from({ length: Math.ceil(length / 18) + 1 }, (_, i) => {
-    const [a, b] = [across + (i % 2 === 0 ? -3 : 3), i * 18];
+    const a = across + (i % 2 === 0 ? -3 : 3);
+    const b = i * 18;
     return isStacked ? `${b} ${a}` : `${a} ${b}`;
   });
 }

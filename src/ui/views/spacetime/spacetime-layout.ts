@@ -51,10 +51,12 @@ export function layOut(
     const x = xAt(axis, item.at);
     if (item.type === 'mark') {
       const y = item.lane === null ? undefined : laneY.get(item.lane);
-      const [y1, y2] = [y ?? AXIS_HEIGHT + 4, y ?? bottom];
+      const y1 = y ?? AXIS_HEIGHT + 4;
+      const y2 = y ?? bottom;
       return { item, n: item.n, x1: x, y1, x2: x, y2, end: 'arrived' };
     }
-    const [from, to] = [laneY.get(item.from)!, laneY.get(item.to)!];
+    const from = laneY.get(item.from)!;
+    const to = laneY.get(item.to)!;
     const ended = item.end !== null && item.end.at <= span.to ? item.end : null;
     const last = ended?.lost === true ? to - Math.sign(to - from) * SHORT_OF_LANE : to;
     // A held message has no time of arrival, so it is drawn halfway.
@@ -62,7 +64,8 @@ export function layOut(
     const yAt = (at: number): number =>
       from + (last - from) * Math.min(1, Math.max(0, (at - item.at) / Math.max(1, due - item.at)));
     const end = ended === null ? 'open' : ended.lost ? 'lost' : 'arrived';
-    const [x2, y2] = [xAt(axis, ended?.at ?? span.to), ended === null ? yAt(span.to) : last];
+    const x2 = xAt(axis, ended?.at ?? span.to);
+    const y2 = ended === null ? yAt(span.to) : last;
     const n = ended === null ? item.n : recordOf(item);
     return { item, n, x1: x, y1: yAt(span.from), x2, y2, end };
   });
@@ -102,7 +105,8 @@ function shortLabel(item: Item): string {
 function placesFor({ item, x1, y1, x2, y2 }: Figure, width: number): [number, number][] {
   if (item.type === 'message')
     return [0.5, 0.3, 0.7].flatMap((share): [number, number][] => {
-      const [x, y] = [x1 + (x2 - x1) * share, y1 + (y2 - y1) * share - LABEL_HEIGHT / 2];
+      const x = x1 + (x2 - x1) * share;
+      const y = y1 + (y2 - y1) * share - LABEL_HEIGHT / 2;
       return [
         [x + 6, y],
         [x - 6 - width, y],
@@ -177,12 +181,16 @@ export function figureAt({ figures }: Layout, x: number, y: number): Figure | nu
   let best: Figure | null = null;
   let nearest = REACH;
   for (const figure of figures) {
-    const [dx, dy] = [figure.x2 - figure.x1, figure.y2 - figure.y1];
+    const dx = figure.x2 - figure.x1;
+    const dy = figure.y2 - figure.y1;
     const along = ((x - figure.x1) * dx + (y - figure.y1) * dy) / (dx * dx + dy * dy || 1);
     const share = Math.min(1, Math.max(0, along));
     const distance = Math.hypot(figure.x1 + dx * share - x, figure.y1 + dy * share - y);
     const weighed = dx === 0 && dy === 0 ? distance - 6 : distance;
-    if (weighed < nearest) [best, nearest] = [figure, weighed];
+    if (weighed < nearest) {
+      best = figure;
+      nearest = weighed;
+    }
   }
   return best;
 }

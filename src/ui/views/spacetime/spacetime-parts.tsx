@@ -62,12 +62,11 @@ export function LaneLine({ lane, layout }: { lane: Lane; layout: Layout }) {
         </text>
       )}
       {lane.stints.map(({ from, to, state }, i) => {
-        const [begins, ends] = [i === 0 ? left : xAt(axis, from), xAt(axis, to)];
+        const begins = i === 0 ? left : xAt(axis, from);
+        const ends = xAt(axis, to);
         const d = axis.map((stretch, k) => {
-          const [a, b] = [
-            Math.max(begins, k === 0 ? left : stretch.left),
-            Math.min(ends, stretch.right),
-          ];
+          const a = Math.max(begins, k === 0 ? left : stretch.left);
+          const b = Math.min(ends, stretch.right);
           return stretch.folded || a >= b ? '' : `M${a} ${y}H${b}`;
         });
         const look = state === 'up' && !lane.node.startsWith('s') ? 'other' : state;

@@ -59,10 +59,8 @@ export function SpacetimePicture(props: PictureProps) {
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const at = selected === null ? -1 : figures.indexOf(selected);
-    const [before, after] = [
-      at < 0 ? -1 : Math.max(0, at - 1),
-      Math.min(figures.length - 1, at + 1),
-    ];
+    const before = at < 0 ? -1 : Math.max(0, at - 1);
+    const after = Math.min(figures.length - 1, at + 1);
     const places = { ArrowLeft: before, ArrowUp: before, ArrowRight: after, ArrowDown: after };
     const place = ({ ...places, Home: 0, End: -1 } as Record<string, number>)[event.key];
     const zoom = ZOOMS[event.key];

@@ -46,7 +46,8 @@ export const setFocus = (live: Live, focus: Focus): void => setWish(live, { ...F
 
 /** Keeps the range inside the history, and at least a millisecond long. */
 export function setRange(live: Live, wanted: Span): void {
-  const [begins, ends] = [live.session.kept()[0]?.at ?? 0, live.source.liveAt()];
+  const begins = live.session.kept()[0]?.at ?? 0;
+  const ends = live.source.liveAt();
   const length = Math.max(1000, Math.abs(wanted.to - wanted.from));
   const from = Math.max(begins, Math.min(wanted.from, wanted.to, ends - 1000));
   const range = { from: Math.round(from), to: Math.round(Math.min(ends, from + length)) };

@@ -193,7 +193,13 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
         <p className="st-empty">{emptyWords(live, shown, focus)}</p>
       ) : (
         <SpacetimePicture
-          {...{ diagram, layout, lanes, width, selected, isSolid, onZoom }}
+          diagram={diagram}
+          layout={layout}
+          lanes={lanes}
+          width={width}
+          selected={selected}
+          isSolid={isSolid}
+          onZoom={onZoom}
           playhead={source.looking !== null && now < span.to - 1 ? now : null}
           onSelect={choose}
           onRange={(chosen) => setRange(live, chosen)}

@@ -22,6 +22,10 @@ export function moveByKey(
 }
 
 const MOVES: Readonly<Record<string, Micros>> = {
-  ...{ ArrowLeft: -TENTH, ArrowDown: -TENTH, ArrowRight: TENTH, ArrowUp: TENTH },
-  ...{ PageUp: 5 * SECOND, PageDown: -5 * SECOND },
+  ArrowLeft: -TENTH,
+  ArrowDown: -TENTH,
+  ArrowRight: TENTH,
+  ArrowUp: TENTH,
+  PageUp: 5 * SECOND,
+  PageDown: -5 * SECOND,
 };

@@ -73,7 +73,10 @@ function valuesOf(list: readonly Transaction[], key: Bytes, row: number): Pinned
     })
     .toSorted((a, b) => a.at - b.at);
   return changes.map(({ at, text }, i) => ({
-    ...{ key: `${row} value ${at}`, row, text, from: at },
+    key: `${row} value ${at}`,
+    row,
+    text,
+    from: at,
     kind: i === 0 ? ('value' as const) : ('changed' as const),
     to: changes[i + 1]?.at ?? null,
   }));

@@ -147,7 +147,8 @@ export function markAt(model: TimelineModel, at: Micros): string {
   const { bars } = model;
   if (bars !== null) {
     const place = Math.floor((at - bars.from) / bars.bucket);
-    const [elections, writes] = [bars.elections[place] ?? 0, bars.writes[place] ?? 0];
+    const elections = bars.elections[place] ?? 0;
+    const writes = bars.writes[place] ?? 0;
     if (elections > 0) named.push(plural(elections, 'candidacy', 'candidacies'));
     if (writes > 0) named.push(plural(writes, 'write'));
   }

@@ -64,7 +64,8 @@ function startsOf<Id>(
   const places = new Map<Id, Span>();
   for (const column of from) for (const id of column.ids) places.set(id, column);
   for (const [source, target] of heirs) {
-    const [a, b] = [places.get(source), places.get(target)];
+    const a = places.get(source);
+    const b = places.get(target);
     if (a === undefined || b === undefined || to.some(({ ids }) => ids.includes(source))) continue;
     const x = Math.min(a.x, b.x);
     places.set(target, { x, width: Math.max(a.x + a.width, b.x + b.width) - x });

@@ -91,7 +91,8 @@ const hasLane = (level: number, look: string, regions: number): boolean =>
 /** The tear that a way crosses; null where it crosses none. */
 function tearIn(way: Way, { tears }: WeaveLayout<RegionId>): Box | null {
   const ys = way.map(({ y }) => y);
-  const [low, high] = [Math.min(...ys), Math.max(...ys)];
+  const low = Math.min(...ys);
+  const high = Math.max(...ys);
   return tears.find(({ y, height }) => low < y && high > y + height) ?? null;
 }
 

@@ -35,7 +35,8 @@ describe('the Weave on a phone', () => {
       regions: 8,
       lanes: 0,
     });
-    const [a, b] = [layout.columns[0]?.x ?? 0, layout.columns[4]?.x ?? 0];
+    const a = layout.columns[0]?.x ?? 0;
+    const b = layout.columns[4]?.x ?? 0;
     const way = phoneWay(2, a, b);
     expect(way.map(({ x }) => x)).toEqual([a, a, b, b]);
     expect(way[1]?.y).toBeGreaterThan(2 * ROW + CELL_HEIGHT);

@@ -99,12 +99,14 @@ const fits = (way: Way | null, words: string): boolean =>
 
 /** Behind a message, but not over the knots that it has passed. */
 function trailOf({ from, y, knots }: Way, x: number): string {
-  const [low, high] = [Math.min(from, x), Math.max(from, x)];
+  const low = Math.min(from, x);
+  const high = Math.max(from, x);
   const between = knots.filter((knot) => knot > low - KNOT && knot < high + KNOT);
   const ends = [low, ...between.flatMap((knot) => [knot - KNOT, knot + KNOT]), high];
   let d = '';
   for (let i = 0; i < ends.length; i += 2) {
-    const [a = 0, b = 0] = [ends[i], ends[i + 1]];
+    const a = ends[i] ?? 0;
+    const b = ends[i + 1] ?? 0;
     if (b > a) d += `M${a.toFixed(1)} ${y}H${b.toFixed(1)}`;
   }
   return d || `M${x} ${y}`;

@@ -14,7 +14,12 @@ import { lockShape, weaveShape } from './weave-shape.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const PLACES: Readonly<Record<string, number>> = {
-  ...{ ann: 100, dan: 300, joe: 400, max: 500, pam: 600, tom: 700 },
+  ann: 100,
+  dan: 300,
+  joe: 400,
+  max: 500,
+  pam: 600,
+  tom: 700,
 };
 
 const placed = (world: World, at: number) => {

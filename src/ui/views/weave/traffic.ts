@@ -92,7 +92,8 @@ function restLook(world: World, hub: NodeId, store: NodeId): ThreadLook {
 export const waysBeside =
   (column: Column<RegionId>, rows: ReadonlyMap<NodeId, Row>, sight: RegionSight) =>
   (from: NodeId, to: NodeId): Way | null => {
-    const [a, b] = [rows.get(from), rows.get(to)];
+    const a = rows.get(from);
+    const b = rows.get(to);
     if (a === undefined || b === undefined) return null;
     const lane = laneOf(column);
     const way = threadWay(cellBox(column, a), cellBox(column, b), lane);

@@ -29,7 +29,9 @@ interface StoreCost {
 }
 
 const brief = (store: NodeId, { id, fate, after, isLeader }: RegionCost) => ({
-  ...{ id, fate, isLeader },
+  id,
+  fate,
+  isLeader,
   holds: after.region.stores.includes(store),
   left: `${after.working.length} of ${after.voters.length}`,
 });
@@ -90,11 +92,13 @@ function sumWords(count: number | undefined, leads: number): string {
 
 function Columns({ cost, layout }: { readonly cost: StoreCost } & Pick<Props, 'layout'>) {
   const row = layout.rows.find(({ name }) => name === cost.store);
-  const [first, last] = [layout.rows[0], layout.rows.at(-1)];
+  const first = layout.rows[0];
+  const last = layout.rows.at(-1);
   if (row === undefined || first === undefined || last === undefined) return null;
   const byId = new Map(cost.regions?.map((region) => [region.id, region]));
   const isHarmful = cost.regions?.some(({ fate }) => fate === 'stops') === true;
-  const [top, bottom] = [first.cellY - 1, last.cellY + last.cellHeight + 6];
+  const top = first.cellY - 1;
+  const bottom = last.cellY + last.cellHeight + 6;
   const hasLine =
     layout.regionsY !== null &&
     first.cellY - layout.regionsY >= 20 &&

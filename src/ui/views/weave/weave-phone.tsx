@@ -276,7 +276,8 @@ function paintRows(pen: Pen, world: World, now: number, input: RowsInput): void 
       heartbeats: input.heartbeats,
       radius: 6,
       wayOf: (from, to) => {
-        const [a, b] = [places.get(from), places.get(to)];
+        const a = places.get(from);
+        const b = places.get(to);
         return a === undefined || b === undefined ? null : phoneWay(index, a, b);
       },
     });

@@ -18,7 +18,8 @@ interface Placed {
 function placed({ shape, layout }: Pick<MarksProps, 'shape' | 'layout'>): Placed[] {
   const columnOf = (id: number) => layout.columns.find(({ ids }) => ids[0] === id);
   return shape.seams.flatMap((seam) => {
-    const [left, right] = [columnOf(seam.left), columnOf(seam.right)];
+    const left = columnOf(seam.left);
+    const right = columnOf(seam.right);
     return left === undefined || right === undefined || layout.level > 1
       ? []
       : [{ seam, left, right }];
@@ -82,8 +83,11 @@ function Veils({ left, right, layout }: Placed & { layout: Layout }) {
 }
 
 function SeamOn({ seam, left, right, row }: Placed & { row: Row }) {
-  const [a, b] = [cellBox(left, row), cellBox(right, row)];
-  const [from, to, y] = [a.x + a.width, b.x, a.y + a.height / 2];
+  const a = cellBox(left, row);
+  const b = cellBox(right, row);
+  const from = a.x + a.width;
+  const to = b.x;
+  const y = a.y + a.height / 2;
   const isLeft = seam.source === seam.left;
   if (seam.closed.includes(row.name))
     return (

@@ -67,7 +67,7 @@ export const WeaveView = memo(function WeaveView({ width, height }: WeaveViewPro
       <WeaveMarks shape={shape} layout={layout} focus={focus} width={width} height={height} />
       {tool !== 'kill' && tool !== 'pause' && <WeaveLinks shape={shape} layout={layout} />}
       {(tool === 'kill' || tool === 'pause' || tool === 'cut') && (
-        <WeaveCost {...{ tool, layout, width, height }} />
+        <WeaveCost tool={tool} layout={layout} width={width} height={height} />
       )}
       <WeaveScissors shape={shape} layout={layout} />
       <WeaveTwin layout={layout} shape={shape} />
@@ -151,7 +151,8 @@ const Canvases = memo(function Canvases({ layout, focus, width, height }: Canvas
   const size = { width, height, scale: typeScale() };
 
   const draw = (now: number) => {
-    const [below, above] = [clothCanvas.current, movesCanvas.current];
+    const below = clothCanvas.current;
+    const above = movesCanvas.current;
     if (below === null || above === null) return;
     const last = painted.current;
     if (last.version !== source.version || last.layout !== layout || last.ink !== ink) {

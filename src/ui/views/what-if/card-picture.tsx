@@ -60,7 +60,8 @@ function Cards({
   // A small picture is drawn larger and scaled down, because the cards' type has fixed sizes.
   const isMany = model.cards.length > 3;
   const scale = Math.max(1, (isMany ? 560 : 380) / size.width, (isMany ? 470 : 290) / size.height);
-  const [width, height] = [size.width * scale, size.height * scale];
+  const width = size.width * scale;
+  const height = size.height * scale;
   const layout = useMemo(() => {
     const isNarrow = width < 760 || height < 440 || isMany;
     const card = isNarrow ? ([Math.min(220, width / 2 - 22), 118] as const) : ([300, 140] as const);
@@ -134,7 +135,8 @@ function differenceOf(card: LearnCard, other: LearnCard | undefined): string | n
   if (other === undefined) return 'not there';
   if (other.word !== card.word) return other.word;
   const held = ({ writes }: LearnCard) => writes.filter(({ has }) => has !== 'no');
-  const [here, there] = [held(card), held(other)];
+  const here = held(card);
+  const there = held(other);
   const changed = there.find(
     ({ key, value }) => !here.some((each) => each.key === key && each.value === value),
   );

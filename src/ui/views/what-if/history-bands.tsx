@@ -69,7 +69,16 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
           onPointerDown={seek}
           onPointerMove={seek}
         >
-          {width > 0 && <Drawing {...{ result, layout, from, until, shown, phone }} />}
+          {width > 0 && (
+            <Drawing
+              result={result}
+              layout={layout}
+              from={from}
+              until={until}
+              shown={shown}
+              phone={phone}
+            />
+          )}
           <g className="what-if-playhead" transform={`translate(${layout.x(at)} 0)`}>
             <path d={`M0 44V${PHONE_HEIGHT - 4}`} />
             <path d="M-6 37H6V44L0 50L-6 44Z" />
@@ -125,7 +134,8 @@ const Drawing = memo(function Drawing({ result, layout, from, until, shown, phon
   const words = `First difference: ${firstDifference}`;
   const pill = Math.min(layout.right, textWidth(words, 14, true) + 32);
   const middle = (stem + x) / 2;
-  const [shared, half] = [TOPS.shared + BAND / 2, BAND / 2];
+  const shared = TOPS.shared + BAND / 2;
+  const half = BAND / 2;
   return (
     <>
       <Patterns prefix="what-if" />

@@ -140,9 +140,12 @@ function Comparison({ given, subject }: { given: Recording; subject: WhatIfSubje
       </div>
       {result !== null && (
         <>
-          <Pictures {...{ result, shown, at, chosen }} onChoose={setChosen} />
+          <Pictures result={result} shown={shown} at={at} chosen={chosen} onChoose={setChosen} />
           <HistoryBands
-            {...{ result, until, at, shown }}
+            result={result}
+            until={until}
+            at={at}
+            shown={shown}
             onSeek={(to) => go(to, false)}
             onShow={setShown}
           />
