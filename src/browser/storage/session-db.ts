@@ -79,7 +79,7 @@ export class SessionDb {
         throw this.#damage('commands', n, `Command ${n + 1} cannot be read.`);
     }
     // A head from before editions names none.
-    const recording = { edition: FIRST_EDITION, ...head.recording };
+    const recording = { ...head.recording, edition: head.recording.edition ?? FIRST_EDITION };
     return { head: { ...head, recording }, commands: commands as TimedCommand[], clock };
   }
 

@@ -157,7 +157,7 @@ function balancing(asked: Asked, region: RegionId): Inaction {
   const causes: Cause[] = [];
   const blocked = (kind: 'leader' | 'region'): string | null => {
     const name = `balance-${kind}-scheduler`;
-    const limit = `schedule.${kind}-schedule-limit`;
+    const limit = `schedule.${kind}-schedule-limit` as const;
     const scheduler = pd.schedulers.find((each) => each.name === name);
     if (scheduler === undefined || isPaused(scheduler, at)) {
       causes.push(...askedOfPd(/^(remove|pause)-scheduler/, name));
