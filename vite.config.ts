@@ -43,13 +43,19 @@ const ownFilesOnly: Plugin = {
 const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|projections|lab|scenes|storm|exercises|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
-  'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}.test.ts',
-  'cli/**/*.test.ts',
-  'manual/examples.test.ts',
-  'ui/session/*.test.ts',
-  'ui/two-tabs.test.ts',
-  'ui/views/bank/open-bank.test.ts',
-];
+  'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}',
+  'cli/**/*',
+  'manual/examples',
+  'ui/session/*',
+  'ui/two-tabs',
+  'ui/views/bank/open-bank',
+].map((stem) => `${stem}{,.slow}.test.ts`);
+
+/** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */
+const OTHER_TIER: Record<string, string[]> = {
+  quick: ['**/*.slow.test.{ts,tsx}'],
+  slow: ['**/!(*.slow).test.{ts,tsx}'],
+};
 
 const PAGE_PARTS: Rolldown.CodeSplittingGroup[] = [
   // One style sheet, so that its parts keep their order.
@@ -99,6 +105,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     hookTimeout: 60_000,
     // Vitest would leave one core free.
     maxWorkers: '100%',
+    exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? ''] ?? [])],
     execArgv: [
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,
@@ -112,7 +119,7 @@ export default defineConfig(({ isSsrBuild }) => ({
         test: {
           name: 'pure',
           include: ['**/*.test.{ts,tsx}'],
-          exclude: [...configDefaults.exclude, ...OWN_WORLD],
+          exclude: OWN_WORLD,
           isolate: false,
           setupFiles: [join(root, 'src/testing/harness/fresh-databases.ts')],
         },

@@ -75,7 +75,7 @@ test('one click moves money between two Regions', async ({ page }) => {
   await expect.poll(() => balances(page)).toBe('10 190');
 });
 
-test('a client dies at each of five steps, and the outcome is the one that was foretold @slow', async ({
+test('a client dies at each of five steps, and the outcome is the one that was foretold', async ({
   page,
 }) => {
   await openBank(page);

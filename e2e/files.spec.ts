@@ -7,7 +7,7 @@ import { chooseWith, dropOn, openRecordingFile, savedTable } from './support/fil
 import { openStopped } from './support/live-page.ts';
 import { expect, test } from './support/test.ts';
 
-test('an old script opens, a dropped folder and a zip get their rows, and the editor warns @slow', async ({
+test('an old script opens, a dropped folder and a zip get their rows, and the editor warns', async ({
   page,
 }, info) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');

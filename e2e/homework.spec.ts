@@ -10,7 +10,7 @@ import { expect, test } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only @slow', async ({
+test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
   page,
 }) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
@@ -57,7 +57,7 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('an answer counts without its verdict, and a right rule leads back to the tasks @slow', async ({
+test('an answer counts without its verdict, and a right rule leads back to the tasks', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });
@@ -90,7 +90,7 @@ test('an answer counts without its verdict, and a right rule leads back to the t
   await expect(page.getByText('2 of 2 tasks done.')).toBeVisible();
 });
 
-test('equal runs are marked in both rows, and open from the cell and the button @slow', async ({
+test('equal runs are marked in both rows, and open from the cell and the button', async ({
   page,
 }) => {
   const button = (name: string | RegExp) => page.getByRole('button', { name });

@@ -73,12 +73,12 @@ const HOSTS = [
 const RECORDINGS = [
   { name: 'kills, a partition, losses', record: eventfulRecording, holds: ['node/killed'] },
   {
-    name: 'members, leaders, snapshots and clocks change @slow',
+    name: 'members, leaders, snapshots and clocks change',
     record: membersRecording,
     holds: MEMBERS_TOLD,
   },
   {
-    name: 'splits, a store joins, another is emptied @slow',
+    name: 'splits, a store joins, another is emptied',
     record: growingRecording,
     holds: GROWN,
   },
@@ -118,7 +118,7 @@ const STORMS: readonly (readonly [seed: number, holds: readonly string[]])[] = p
 ];
 
 for (const [seed, holds] of STORMS)
-  test(`mixed storm ${seed} has Node’s hash on workers and IndexedDB @slow`, async ({ page }) => {
+  test(`mixed storm ${seed} has Node’s hash on workers and IndexedDB`, async ({ page }) => {
     const errors: string[] = [];
     page.on('pageerror', ({ message }) => errors.push(message));
     const recorded = await eventful(await runSwarmOnce(seed, []), holds);

@@ -1,24 +1,20 @@
-// A sample of the layout sweep, and the proof that its checks can fail. layout.slow.spec.ts is the whole sweep.
+// The layout sweep: every lesson and challenge at every size with every panel, and the proof that its checks can fail.
 
-import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { EXERCISES } from '../src/exercises/catalog.ts';
 import type { FaultKind } from './support/layout-faults.ts';
-import { faultsWith, MOMENTS, openMoment, sweep } from './support/sweep.ts';
+import { faultsWith, MOMENTS, openMoment, sweep, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
 
-test('a sample of the lessons and challenges fits every size with every panel', async ({
-  page,
-}) => {
-  // The same sources always draw the same sample, and every change draws another.
-  const build = readFileSync(new URL('../dist/.sources', import.meta.url));
-  const drawn = createHash('sha256').update(build).digest().readUInt16BE();
-  const number = Number(process.env['LOOM_SAMPLE'] ?? drawn) % MOMENTS.length;
-  const moment = MOMENTS[number];
-  if (moment === undefined) throw new Error('LOOM_SAMPLE must be a whole number, such as 12.');
-  const name = `LOOM_SAMPLE=${number}: ${moment.name}`;
-  console.log(`Layout sample ${name}`);
-  expect(await sweep(page, moment), name).toEqual([]);
-});
+for (const moment of MOMENTS)
+  test(`${moment.name} fits every size with every panel`, async ({ page }) => {
+    expect(await sweep(page, moment)).toEqual([]);
+  });
+
+// The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
+for (const exercise of EXERCISES.filter(({ name }) => name === 'fit' || name === 'conflict'))
+  test(`the rule screens of ${exercise.name} fit every size`, async ({ page }) => {
+    expect(await sweepRule(page, exercise)).toEqual([]);
+  });
 
 const DAMAGE: readonly [kind: FaultKind, css: string, finding: RegExp][] = [
   ['overlapping cards', '.learn-card { transform: translate(300px, 300px) }', /S1.* and .*S2/],

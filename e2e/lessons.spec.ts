@@ -118,7 +118,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await expect(page.locator('.desk .challenge')).toContainText('0 of 4 actions');
 });
 
-test('the bank challenge coaches, from the first click to the reason for the win @slow', async ({
+test('the bank challenge coaches, from the first click to the reason for the win', async ({
   page,
 }) => {
   await openLoom(page, `${fast}&scene=wrong-total`);

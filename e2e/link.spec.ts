@@ -126,9 +126,7 @@ test('whoever looks back shares the moment that is looked at', async ({ page, br
   await other.close();
 });
 
-test('damaged, cut short, older: what is so is said, and nothing is touched @slow', async ({
-  page,
-}) => {
+test('damaged, cut short, older: what is so is said, and nothing is touched', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   const { link } = await makeMoment(page);
   const before = await place(page);

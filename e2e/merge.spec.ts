@@ -42,7 +42,7 @@ for (const [name, device] of [
 ] as const)
   test.describe(name, () => {
     test.use(device);
-    test('the lesson shows two stores merged and one waiting @slow', async ({ page }) => {
+    test('the lesson shows two stores merged and one waiting', async ({ page }) => {
       await openStopped(page, '?scene=merge&host=one&storage=memory');
       const phases = page.getByRole('list', { name: 'Phases of the merge' });
       await expect(async () => {
@@ -57,7 +57,7 @@ for (const [name, device] of [
     });
   });
 
-test('300 Regions are emptied and merge down to a few under load, across a reload @slow', async ({
+test('300 Regions are emptied and merge down to a few under load, across a reload', async ({
   page,
 }) => {
   test.setTimeout(600_000);

@@ -34,7 +34,7 @@ test('after one visit lessons work without a network, also when the page is load
   await playLesson(page);
 });
 
-test('where the browser keeps no pages, lessons work until the page is loaded again @slow', async ({
+test('where the browser keeps no pages, lessons work until the page is loaded again', async ({
   page,
   context,
 }) => {

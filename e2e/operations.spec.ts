@@ -13,7 +13,7 @@ async function pick(page: Page, line: string): Promise<void> {
   await page.getByRole('button', { name: 'Send' }).click();
 }
 
-test('the first page leads to the track @slow', async ({ page }) => {
+test('the first page leads to the track', async ({ page }) => {
   await openStopped(page, '?host=one&storage=memory');
   await page.getByRole('button', { name: 'Operations' }).click();
   const first = page.getByRole('region', { name: 'Operations' }).getByRole('button').first();
@@ -24,7 +24,7 @@ test('the first page leads to the track @slow', async ({ page }) => {
   await expect(page.getByRole('button', { name: /^Operations/ })).toBeInViewport({ ratio: 1 });
 });
 
-test('a dead store is replaced with picked and typed commands @slow', async ({ page }) => {
+test('a dead store is replaced with picked and typed commands', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=replace-store&step=2');
   await expect(page.locator('.challenge')).toContainText('S3’s disk is destroyed');
   await pick(page, 'store delete s3');
@@ -44,7 +44,7 @@ test('a dead store is replaced with picked and typed commands @slow', async ({ p
   await expect(page.getByRole('button', { name: /^Replace a dead store.*done/ })).toBeVisible();
 });
 
-test('a long answer opens, and killing a leader is foretold and fails @slow', async ({ page }) => {
+test('a long answer opens, and killing a leader is foretold and fails', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await openLoom(page, '?host=one&storage=memory&scene=rolling-restart&step=2');
   const send = async (line: string): Promise<void> => {

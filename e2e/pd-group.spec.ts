@@ -11,9 +11,7 @@ import { expect, test, type Page } from './support/test.ts';
 const member = (page: Page, node: string) =>
   page.locator(`:is(.member-card, .pd-member)[data-node="${node}"]`);
 
-test('members are drawn, and can be killed, paused and cut off like stores @slow', async ({
-  page,
-}) => {
+test('members are drawn, and can be killed, paused and cut off like stores', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
   await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
   await run(page, "wait until {leader('r1')}");
@@ -55,7 +53,7 @@ test('members are drawn, and can be killed, paused and cut off like stores @slow
   await shootThemes(page, 'pd-phone');
 });
 
-test('with a worker and a database for each member, the hash is Node’s, also after a reload @slow', async ({
+test('with a worker and a database for each member, the hash is Node’s, also after a reload', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&pds=3&host=workers');
@@ -91,7 +89,7 @@ test('with a worker and a database for each member, the hash is Node’s, also a
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
-  test('a finger opens a member’s menu, and uses a tool on it @slow', async ({ page }) => {
+  test('a finger opens a member’s menu, and uses a tool on it', async ({ page }) => {
     await openStopped(page, '?seed=7&pds=3&host=one&storage=memory');
     await run(page, "wait until {leader('r1')}");
     const box = await member(page, 'pd2').boundingBox();

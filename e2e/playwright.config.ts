@@ -5,9 +5,9 @@ import { findChromium } from '../src/package/find-chromium.mjs';
 import '../src/scripts/strip-types.mjs';
 
 const port = Number(process.env['LOOM_E2E_PORT'] ?? 4183);
-/** A whole file by its name, or one test by a tag in its title. */
-const SLOW = /\.slow\.spec\.ts|@slow/;
-const slow = process.env['LOOM_SLOW'];
+/** Every other page test is in the slow tier. */
+const QUICK = '*.quick.spec.ts';
+const tier = process.env['LOOM_TIER'];
 const executablePath = await findChromium();
 
 /** For pages that live for seconds, on cores that are all busy. */
@@ -24,8 +24,8 @@ const V8_FLAGS = [
 
 export default defineConfig({
   testDir: '.',
-  // Tests that need several tabs or servers, and the rest of long tables, take too long for `npm test`.
-  ...(slow === 'all' ? {} : slow ? { grep: SLOW } : { grepInvert: SLOW }),
+  ...(tier === 'quick' && { testMatch: QUICK }),
+  ...(tier === 'slow' && { testIgnore: QUICK }),
   outputDir: '../test-results',
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),

@@ -120,9 +120,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(words).toContainText('Who will be the next leader?');
 });
 
-test('accounts, Regions, five stores and the plain cluster fit the wall @slow', async ({
-  page,
-}) => {
+test('accounts, Regions, five stores and the plain cluster fit the wall', async ({ page }) => {
   for (const query of [
     'scene=txn-two-keys&step=3',
     'scene=first-split&step=3',

@@ -138,7 +138,7 @@ test('if the cluster’s thread crashes, the page reopens the cluster and answer
   expect(await complete(page, 'get ann')).toMatchObject({ result: { value: '43' } });
 });
 
-test('reloads at random moments under load lose nothing that was acknowledged @slow', async ({
+test('reloads at random moments under load lose nothing that was acknowledged', async ({
   page,
 }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'reloads');
@@ -158,7 +158,7 @@ test('reloads at random moments under load lose nothing that was acknowledged @s
   expect((await acknowledged(page)).length).toBeGreaterThan(RELOADS);
 });
 
-test('workers that end unasked are power losses of their nodes, and lose nothing @slow', async ({
+test('workers that end unasked are power losses of their nodes, and lose nothing', async ({
   page,
 }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'terminations');
@@ -185,7 +185,7 @@ test('workers that end unasked are power losses of their nodes, and lose nothing
   }
 });
 
-test('kills and restarts lose nothing that was acknowledged @slow', async ({ page }) => {
+test('kills and restarts lose nothing that was acknowledged', async ({ page }) => {
   const rng = newRng(Number(process.env['LOOM_SEED'] ?? 1), 'kills');
   await openLoom(page, '?seed=13');
   await page.evaluate(() => window.lab.play(2000));

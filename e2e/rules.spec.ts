@@ -54,9 +54,7 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   expect(again).toEqual(found);
 });
 
-test('storms find a short story for a broken rule, and it opens at its harm @slow', async ({
-  page,
-}) => {
+test('storms find a short story for a broken rule, and it opens at its harm', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const chip = page.locator('.rules-chip');
   await chip.click();

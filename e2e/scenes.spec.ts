@@ -238,7 +238,7 @@ const evil = (step: object): string =>
     script: [{ id: 'one', say: 'Nothing.', ...step }],
   });
 
-test('a scene made to freeze the page ends with a sentence, or is closed while it is busy @slow', async ({
+test('a scene made to freeze the page ends with a sentence, or is closed while it is busy', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7&host=one');

@@ -127,7 +127,7 @@ test('a lost list of clusters is made again from their databases', async ({ page
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('a history that cannot be run again is left behind, and every write stays @slow', async ({
+test('a history that cannot be run again is left behind, and every write stays', async ({
   page,
 }) => {
   const id = await written(page);
@@ -176,7 +176,7 @@ test('data of a newer Loom is not touched, and another cluster can be made besid
   expect((await page.evaluate(() => window.lab.status())).storage.kind).toBe('memory');
 });
 
-test('a full storage is the crash of the store whose commit was refused; with room again, it goes on @slow', async ({
+test('a full storage is the crash of the store whose commit was refused; with room again, it goes on', async ({
   page,
   baseURL,
 }) => {
@@ -277,7 +277,7 @@ test('a cluster has one home: a second tab says so, and makes its own', async ({
   expect(await complete(second, 'get ann')).toEqual(VALUE);
 });
 
-test('clusters are listed with their sizes, renamed, started over, taken back and deleted @slow', async ({
+test('clusters are listed with their sizes, renamed, started over, taken back and deleted', async ({
   page,
 }) => {
   const id = await written(page);

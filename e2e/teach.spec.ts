@@ -54,7 +54,7 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
   expect(await axeFindings(page)).toEqual([]);
 });
 
-test('a class link opens at its question; a lesson of one’s own is kept, and opens for others @slow', async ({
+test('a class link opens at its question; a lesson of one’s own is kept, and opens for others', async ({
   page,
   browser,
 }) => {
@@ -128,7 +128,7 @@ test('a handout fits one sheet of paper, with its answers and without', async ({
   await expect(sheet.locator('section').nth(1)).toHaveCSS('break-before', 'page');
 });
 
-test('a lesson is written beside its cluster: completion, a mistake in its place, and played @slow', async ({
+test('a lesson is written beside its cluster: completion, a mistake in its place, and played', async ({
   page,
 }) => {
   await page.goto(`/${fast}`);

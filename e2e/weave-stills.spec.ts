@@ -130,7 +130,7 @@ test('clients and PD stand below the cloth, and the timeline counts what all Reg
   await expect(timeline).toContainText(/Terms, R\d/);
 });
 
-test('transactions run across the Weave: by pointer, by keyboard, and by time @slow', async ({
+test('transactions run across the Weave: by pointer, by keyboard, and by time', async ({
   page,
 }) => {
   await show(page, txnStory());

@@ -70,7 +70,7 @@ test('a wrong rule is written, refuted by its story, and kept across a reload', 
   expect(page.url()).not.toContain('rule=');
 });
 
-test('the other verdicts, a stopped test, a shared rule, and the rule in a cluster @slow', async ({
+test('the other verdicts, a stopped test, a shared rule, and the rule in a cluster', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=vote&answer=true`);
@@ -127,7 +127,7 @@ possible: entryTerm <= term
 answer: entryTerm == term
 `;
 
-test('a teacher’s exercise opens from a path on the server @slow', async ({ page }) => {
+test('a teacher’s exercise opens from a path on the server', async ({ page }) => {
   const body = Buffer.from(`\uFEFF${OWN_EXERCISE.replaceAll('\n', '\r\n')}`, 'utf16le');
   await page.route('**/exercises/mine.yaml', (route) => route.fulfill({ body }));
   await openStopped(page, `${CHEAP}&rule=exercises/missing.yaml`);
@@ -139,7 +139,7 @@ test('a teacher’s exercise opens from a path on the server @slow', async ({ pa
   await expect(headline(page)).toContainText('Which entries may a leader count?');
 });
 
-test('a teacher’s exercise opens from a file, and its link works in another browser @slow', async ({
+test('a teacher’s exercise opens from a file, and its link works in another browser', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=own-term`);
@@ -177,7 +177,7 @@ test('a teacher’s exercise opens from a file, and its link works in another br
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
-  test('every picture answers a tap, fits the screen and passes axe @slow', async ({ page }) => {
+  test('every picture answers a tap, fits the screen and passes axe', async ({ page }) => {
     await openStopped(page, `${CHEAP}&rule=1`);
     for (const { title, answer, facts } of EXERCISES) {
       await button(page, 'Lessons').tap();
@@ -198,7 +198,7 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a true story offers why and what if, and ends with its guard and report @slow', async ({
+test('a true story offers why and what if, and ends with its guard and report', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
@@ -227,7 +227,7 @@ test('a true story offers why and what if, and ends with its guard and report @s
   await expect(page.getByLabel('Command').locator(':checked')).toContainText('vote-after-start');
 });
 
-test('the event log does not name the guard of an open true story @slow', async ({ page }) => {
+test('the event log does not name the guard of an open true story', async ({ page }) => {
   await openStopped(page, `${CHEAP}&scene=story-witness&question=1`);
   await button(page, 'All tools').click();
   await page.keyboard.press('l');

@@ -7,7 +7,11 @@ import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 
 const src = fileURLToPath(new URL('.', import.meta.url));
-const FLOORS = ['browser', 'lab', 'lessons', 'projections', 'scenes', 'sim', 'tikv', 'ui'];
+/** Every folder is read unless it is named here, so that a new one cannot be forgotten. */
+const UNSHIPPED = ['scripts', 'testing'];
+const FOLDERS = readdirSync(src, { withFileTypes: true })
+  .filter((entry) => entry.isDirectory() && !UNSHIPPED.includes(entry.name))
+  .map(({ name }) => name);
 
 /** Phrases, and what to write instead. */
 const AVOID: readonly (readonly [phrase: RegExp, instead: string])[] = [
@@ -50,7 +54,7 @@ function textsOf(path: string, source: string): string[] {
   return texts.map((text) => text.replace(/\s+/g, ' ')).filter((text) => /\S \S/.test(text));
 }
 
-const files = FLOORS.flatMap((floor) =>
+const files = FOLDERS.flatMap((floor) =>
   readdirSync(join(src, floor), { recursive: true, encoding: 'utf8' })
     .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
     .map((path) => join(floor, path)),

@@ -18,8 +18,8 @@ const STORIES = [
   'two-of-three-lost',
 ];
 
-for (const [i, id] of STORIES.entries())
-  test(`${id} is the same journal in the page${i % 6 === 0 ? '' : ' @slow'}`, async ({ scene }) => {
+for (const id of STORIES)
+  test(`${id} is the same journal in the page`, async ({ scene }) => {
     await scene.openAtTheEnd(id);
     await scene.says();
     expect(await scene.hash()).toBe(scene.golden.hash);

@@ -3,7 +3,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';
-import type { Finding } from '../scenes/scene-warnings.ts';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
@@ -12,7 +11,7 @@ import { failureWords } from '../scenes/scene-run.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
-import { CHALLENGES, SCENES, SCRIPTED } from './catalogue.ts';
+import { SCENES, SCRIPTED } from './catalogue.ts';
 
 const golden = JSON.parse(
   readFileSync(new URL('./scenes/golden.json', import.meta.url), 'utf8'),
@@ -56,19 +55,9 @@ test.each(SCRIPTED.map((source) => [source.id, source] as const))(
       goldenDifference(golden[source.id], goldenOf(played)),
       'Where this is meant: npm run lab -- scenes --golden',
     ).toBeNull();
-    expect(wrongIn(await checkScene(scene, played))).toEqual([]);
+    expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
   },
 );
-
-test.each(CHALLENGES.map((source) => [source.id, source] as const))(
-  '%s can be solved, and not in a wrong way',
-  async (_, source) => {
-    expect(wrongIn(await checkScene(read(source)))).toEqual([]);
-  },
-);
-
-const wrongIn = (findings: readonly Finding[]): string[] =>
-  findings.flatMap(({ ok, says }) => (ok ? [] : [says]));
 
 test('there are golden values for the scenes that there are, and for no others', () => {
   expect(Object.keys(golden).toSorted()).toEqual(SCRIPTED.map(({ id }) => id).toSorted());

@@ -1,5 +1,5 @@
-// What every door of the house needs: where the house stands, that its tools are in, and how one of them is run.
-// Uses nothing but Node, so that it works before anything is installed.
+// What every script needs: the project's folder, its installed packages, and a way to run their programs.
+// This file uses nothing but Node, so that it works before anything is installed.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 /** The project's top folder. */
 export const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
-/** Where the doors keep what they can make again. */
+/** Where the scripts keep what they can make again. */
 export const cache = join(root, 'node_modules', '.cache', 'loom');
 
 /** @param {string} path */
@@ -52,21 +52,26 @@ function isInstalled() {
   );
 }
 
+/** Takes a program's output. Without one, the output goes where ours goes. @typedef {((text: string) => void) | undefined} Print */
+
 /**
- * Runs a program in the project's folder, its output going where ours goes. Answers its exit code.
+ * Runs a program in the project's folder, and returns its exit code.
  * @param {string} command
  * @param {string[]} args
- * @param {{ env?: Record<string, string>, shell?: boolean }} [options]
+ * @param {{ env?: Record<string, string>, shell?: boolean, print?: Print }} [options]
  * @returns {Promise<number>}
  */
-export function run(command, args, { env = {}, shell = false } = {}) {
+export function run(command, args, { env = {}, shell = false, print } = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, {
       cwd: root,
-      stdio: 'inherit',
+      stdio: print ? ['ignore', 'pipe', 'pipe'] : 'inherit',
       shell,
       env: { ...process.env, ...env },
     });
+    if (print)
+      for (const stream of [child.stdout, child.stderr])
+        stream?.setEncoding('utf8').on('data', print);
     child.on('error', (error) => {
       console.error(`${command}: ${error.message}`);
       resolve(1);
@@ -79,11 +84,11 @@ export function run(command, args, { env = {}, shell = false } = {}) {
  * Runs an installed package's own program, the same way on every system.
  * @param {string} name the package, which is also the program's name unless `program` is given
  * @param {string[]} args
- * @param {{ env?: Record<string, string>, program?: string }} [options]
+ * @param {{ env?: Record<string, string>, program?: string, print?: Print }} [options]
  */
-export function runTool(name, args, { env = {}, program = name } = {}) {
+export function runTool(name, args, { env = {}, program = name, print } = {}) {
   const home = join(root, 'node_modules', name);
   const { bin } = readJson(join(home, 'package.json'));
   const file = typeof bin === 'string' ? bin : bin[program];
-  return run(process.execPath, [join(home, file), ...args], { env });
+  return run(process.execPath, [join(home, file), ...args], { env, print });
 }

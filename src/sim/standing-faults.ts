@@ -12,9 +12,24 @@ import { Simulation, type WorldNode } from './simulation.ts';
 
 /** Commands whose effect outlasts a power cut. Pauses and held messages do not. */
 const LASTING: ReadonlySet<Command['type']> = new Set([
-  ...(['kill', 'crash', 'restart', 'destroy', 'join', 'disk', 'skew', 'mutate'] as const),
+  'kill',
+  'crash',
+  'restart',
+  'destroy',
+  'join',
+  'disk',
+  'skew',
+  'mutate',
   'write-rule',
-  ...(['partition', 'isolate', 'heal', 'cut', 'mend', 'latency', 'lag', 'loss', 'link'] as const),
+  'partition',
+  'isolate',
+  'heal',
+  'cut',
+  'mend',
+  'latency',
+  'lag',
+  'loss',
+  'link',
 ]);
 
 /**

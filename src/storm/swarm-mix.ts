@@ -201,14 +201,12 @@ export const pdGroupMix = (seed: number): Mix => ({
   seconds: 20,
   pace: 1_200_000,
   drawn: [
-    ...([
-      '2pc',
-      'pd-group',
-      'pd-handovers',
-      'pd-clocks',
-      'pd-leader-faults',
-      'no-balancing',
-    ] as const),
+    '2pc',
+    'pd-group',
+    'pd-handovers',
+    'pd-clocks',
+    'pd-leader-faults',
+    'no-balancing',
     ...(seed % 2 === 0 ? [] : (['coarse-timestamps', 'pd-partitions'] as const)),
   ],
 });

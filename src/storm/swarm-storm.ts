@@ -50,13 +50,13 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
   },
   raft: {
     frequent: [
-      ...([
-        'raft/voted',
-        'raft/conf-changed',
-        'raft/read-index-requested',
-        'raftstore/region-split',
-      ] as const),
-      ...(['raftstore/hibernated', 'raftstore/woken', 'raftstore/snapshot-installing'] as const),
+      'raft/voted',
+      'raft/conf-changed',
+      'raft/read-index-requested',
+      'raftstore/region-split',
+      'raftstore/hibernated',
+      'raftstore/woken',
+      'raftstore/snapshot-installing',
     ],
     rare: ['raft/transfer-timeout-now-sent', 'raft/became-leader', 'raftstore/admin-proposed'],
   },

@@ -157,7 +157,10 @@ export class Histories<D extends Draft = Draft> {
       key: `branch-${host.generations().next}-${number}`,
       kept: host.date(),
       number,
-      ...({ kind: 'earlier', commands: 0, until: 0, ...facts } as const),
+      kind: 'earlier' as const,
+      commands: 0,
+      until: 0,
+      ...facts,
       ...(commands !== null && { parent: { key: live.key, commands } }),
     };
     return { ok: true, left: live, entered };

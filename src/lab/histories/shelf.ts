@@ -99,7 +99,9 @@ export async function putRecording(
     row.parent === undefined ? recording : { commands: commands.slice(row.parent.commands), end };
   const stored = {
     ...row,
-    ...({ kind: 'earlier', commands: commands.length, until: end?.at ?? 0 } as const),
+    kind: 'earlier' as const,
+    commands: commands.length,
+    until: end?.at ?? 0,
     ...(hash !== null && { hash }),
   };
   await shelf.put(stored, JSON.stringify(own));

@@ -57,9 +57,15 @@ const NODE_NOTES: Readonly<Partial<Record<string, CallNote['what']>>> = {
 
 /** The events that a `CallLog` reads. */
 export const CALL_EVENTS = [
-  ...(['client/outside-sent', 'client/outside-answered', 'client/outside-unanswered'] as const),
-  ...(['raft/became-leader', 'node/killed', 'node/booted', 'node/paused', 'node/resumed'] as const),
-];
+  'client/outside-sent',
+  'client/outside-answered',
+  'client/outside-unanswered',
+  'raft/became-leader',
+  'node/killed',
+  'node/booted',
+  'node/paused',
+  'node/resumed',
+] as const;
 
 /** A Map that forgets its oldest entries. */
 class Recent<Key, Value> extends Map<Key, Value> {

@@ -35,6 +35,9 @@ import {
   type HandedIn,
 } from '../../player/hand-in-store.ts';
 
+/** React’s types lack the attribute that lets an input choose a folder. */
+const WHOLE_FOLDER = { webkitdirectory: '' };
+
 export function HandIns() {
   const { runs, taken, repeated, reading } = useHandIns();
   const graded = runs.filter(({ grade }) => grade !== null);
@@ -159,7 +162,7 @@ function Inbox() {
           Choose a folder
         </Button>
         <input ref={input} type="file" hidden multiple onChange={onChosen} />
-        <input ref={folder} type="file" hidden {...{ webkitdirectory: '' }} onChange={onChosen} />
+        <input ref={folder} type="file" hidden {...WHOLE_FOLDER} onChange={onChosen} />
       </div>
     </div>
   );

@@ -9,6 +9,7 @@ import { writeHandIn } from '../scenes/hand-in.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readScene } from '../scenes/scene-reader.ts';
+import { runLoom, SUBCOMMANDS } from './subcommands.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-lab-'));
 const file = (name: string) => join(folder, name);
@@ -19,7 +20,6 @@ let err = '';
 beforeEach(() => {
   out = '';
   err = '';
-  vi.resetModules();
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((out += String(text))));
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => Boolean((err += String(text))));
 });
@@ -34,7 +34,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 async function lab(...args: string[]): Promise<number> {
   process.argv = ['node', 'lab.mjs', ...args];
-  await import('./loom.ts');
+  await runLoom(SUBCOMMANDS);
   return Number(process.exitCode);
 }
 
@@ -61,7 +61,6 @@ test('--without leaves a command out of a script, and saves and traces the chang
   expect(readFileSync(file('w.jsonl'), 'utf8').match(/"command\/given"/g)).toHaveLength(2);
   const saved = JSON.parse(readFileSync(file('w.json'), 'utf8')) as { hash: string };
   expect(out.match(/^hash .*/gm)).toEqual([`hash ${saved.hash}`]);
-  vi.resetModules();
   expect(await lab('run', file('w.json'), '--without', '3')).toBe(2);
   expect(err).toMatch(/This run has 2 commands.*\n +1 .* kill s\d\n +2 .* get ann/);
 });
@@ -78,7 +77,6 @@ test('a run is exported for Mermaid and Perfetto', async () => {
   expect(out).toContain(
     `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,
   );
-  vi.resetModules();
   expect(await lab('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
 });
 
@@ -93,7 +91,6 @@ test('shrink keeps a condition or a violation, and says when there is nothing to
   const again = (...args: string[]) => {
     out = '';
     err = '';
-    vi.resetModules();
     return lab(...args);
   };
   expect(await again('run', short, ...kept)).toBe(0);
@@ -136,7 +133,6 @@ test('a script runs; its recording and its trace are those of the run', async ()
     event: { type: 'world/started', seed: 7 },
   });
 
-  vi.resetModules();
   out = '';
   expect(await lab('run', file('a.json'), '--quiet')).toBe(0);
   expect(/hash ([0-9a-f]{16})/.exec(out)?.[1]).toBe(hash);
@@ -146,7 +142,6 @@ test('a rule that is broken from the start is found out by the judges', async ()
   writeFileSync(file('c.loom'), "wait until {leader('r1')} within 5s\nput ann 43\nwait 1s\n");
   expect(await lab('run', file('c.loom'))).toBe(0);
   expect(out).toMatch(/rules (\d+) of \1 hold\nhistory 1 operation: linearizable/);
-  vi.resetModules();
   out = '';
   const rules = 'raft/commit-quorum, M01';
   expect(await lab('run', file('c.loom'), '--break', rules, '--save', file('c.json'))).toBe(1);
@@ -171,7 +166,6 @@ test('another seed and other settings are another run', async () => {
   writeFileSync(file('b.loom'), 'wait 3s\n');
   const hashes: (string | undefined)[] = [];
   for (const more of [[], ['--seed', '2'], ['--set', 'network.latency=20'], []]) {
-    vi.resetModules();
     out = '';
     expect(await lab('run', file('b.loom'), ...more)).toBe(0);
     hashes.push(/hash ([0-9a-f]{16})/.exec(out)?.[1]);
@@ -258,7 +252,6 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   const made = writeLink({ recording, hash, build: __BUILD_ID__ });
   const link = `http://localhost/${made.ok ? made.fragment : ''}`;
   const runs = async (...args: string[]) => {
-    vi.resetModules();
     out = '';
     err = '';
     return lab('run', link, '--quiet', ...args);
@@ -268,7 +261,6 @@ test('a share link runs, and an expectation decides the exit code', async () => 
   expect(await runs('--expect', "key('ann').value == '44'")).toBe(1);
   expect(out).toContain("key('ann').value is '43'");
   expect(await runs('--expect', 'leeder()')).toBe(2);
-  vi.resetModules();
   expect(await lab('run', link.slice(0, -3))).toBe(2);
   expect(err).toContain('The end of this link is missing.');
 
@@ -277,7 +269,6 @@ test('a share link runs, and an expectation decides the exit code', async () => 
     file('e.json'),
     JSON.stringify({ ...recording, edition: 1 }).replace('"43"', '"44"'),
   );
-  vi.resetModules();
   expect(await lab('run', file('e.json'), '--quiet')).toBe(0);
   expect(out).toMatch(/began with edition 1 .* client\/certain-outcome/);
   expect(out).toContain('This history may differ from the recorded one. Its hash does not match');

@@ -1,0 +1,66 @@
+// Rejects two ways of packing code into fewer lines, which the linter has no rule for.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseAst, Visitor, type ESTree } from 'vite';
+import { expect, test } from 'vitest';
+import { root } from './scripts/house.mjs';
+
+/** Parsing is slow, so only files with one of these shapes are parsed. */
+const SUSPECT = /\.\.\.[\s(]*[{[]|\b(?:const|let|var)\s*\[[^;]*?\]\s*(?::[^=;]*)?=[\s(]*\[/;
+
+const bare = (node: ESTree.Node | null): ESTree.Node | null =>
+  node?.type === 'TSAsExpression' ||
+  node?.type === 'TSSatisfiesExpression' ||
+  node?.type === 'ParenthesizedExpression'
+    ? bare(node.expression)
+    : node;
+
+function packedIn(path: string, source: string): string[] {
+  if (!SUSPECT.test(source)) return [];
+  const found: string[] = [];
+  const report = ({ start }: ESTree.Node, remedy: string) =>
+    found.push(`${path}:${source.slice(0, start).split('\n').length}: ${remedy}`);
+  const spread = (node: ESTree.SpreadElement | ESTree.JSXSpreadAttribute) => {
+    if (['ObjectExpression', 'ArrayExpression'].includes(bare(node.argument)?.type ?? ''))
+      report(node, 'write the items without spreading a literal');
+  };
+  new Visitor({
+    SpreadElement: spread,
+    JSXSpreadAttribute: spread,
+    VariableDeclarator(node) {
+      const values = bare(node.init);
+      if (node.id.type !== 'ArrayPattern' || values?.type !== 'ArrayExpression') return;
+      // With a spread, the pattern really picks from a list.
+      if (values.elements.every((value) => value?.type !== 'SpreadElement'))
+        report(node, 'declare each variable by itself');
+    },
+  }).visit(parseAst(source, { lang: path.endsWith('x') ? 'tsx' : 'ts' }));
+  return found;
+}
+
+test('no code spreads a literal, or declares variables in pairs', () => {
+  const paths = ['src', 'e2e']
+    .flatMap((folder) =>
+      readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) =>
+        join(folder, path),
+      ),
+    )
+    .filter((path) => /\.(tsx?|mjs)$/.test(path));
+  expect(paths.length).toBeGreaterThan(1000);
+  expect(paths.flatMap((path) => packedIn(path, readFileSync(join(root, path), 'utf8')))).toEqual(
+    [],
+  );
+});
+
+test.each([
+  ['f({ a, ...{ b, c } })', 1],
+  ['f([a, ...([b, c] as const)])', 1],
+  ['<A {...{ b, c }} />', 1],
+  ['const [a, b] = [x, y];', 1],
+  ['let [a, b]: [A, B] = [x, y] as const;', 1],
+  ['f({ ...(a && { b }), ...(a ? { b } : {}) }, ...[a, b].map(g))', 0],
+  ['const [first] = [...set]; [a, b] = [b, a];', 0],
+])('%s has %i packed places', (source, count) => {
+  expect(packedIn('example.tsx', source)).toHaveLength(count);
+});

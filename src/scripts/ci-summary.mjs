@@ -1,0 +1,24 @@
+// Ends `.ci/run`: prints a row for each part in its file of results, and then the sum.
+import { readFileSync } from 'node:fs';
+import { hasRun, parseTally, printTally, sum, timeRow, withStatus } from './tally.mjs';
+
+const rows = readFileSync(process.argv[2] ?? '', 'utf8').split('\n');
+let total = sum();
+console.log('\n══ parts');
+for (const row of rows.filter((each) => each !== '')) {
+  const [name = '', seconds, status, line = ''] = row.split('\t');
+  const { tally, says } = outcome(status, parseTally(line));
+  total = sum(total, tally);
+  console.log(timeRow(Number(seconds), `${name.padEnd(29)} ${says}`));
+}
+console.log(`\n${printTally(total)}`);
+process.exitCode = total.failed === 0 ? 0 : 1;
+
+/** @param {string | undefined} status @param {import('./tally.mjs').Tally} counted */
+function outcome(status, counted) {
+  if (status === 'skipped')
+    return { tally: { skipped: 1 }, says: 'skipped: its outside files are absent' };
+  if (!hasRun(counted)) return { tally: { failed: 1 }, says: 'failed: it ran no test' };
+  const tally = withStatus(counted, Number(status));
+  return { tally, says: printTally(tally) };
+}

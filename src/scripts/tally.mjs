@@ -1,0 +1,33 @@
+// The counts of a test run, and the line with which every runner ends.
+
+/**
+ * `flaky` tests passed at a retry. `known` failures have a cause outside Loom, which that very run has shown.
+ * @typedef {{ passed: number, failed: number, skipped: number, flaky: number, known: number }} Tally
+ */
+
+const KINDS = /** @type {const} */ (['passed', 'failed', 'skipped', 'flaky', 'known']);
+
+/** @param {Partial<Tally>[]} parts @returns {Tally} */
+export function sum(...parts) {
+  const total = { passed: 0, failed: 0, skipped: 0, flaky: 0, known: 0 };
+  for (const part of parts) for (const kind of KINDS) total[kind] += part[kind] ?? 0;
+  return total;
+}
+
+/** Whether any test ran. @param {Tally} tally */
+export const hasRun = ({ passed, failed, flaky, known }) => passed + failed + flaky + known > 0;
+
+/** A runner that ends badly has failed, whatever it counted. @param {Tally} tally @param {number} status */
+export const withStatus = (tally, status) =>
+  status !== 0 && tally.failed === 0 ? sum(tally, { failed: 1 }) : tally;
+
+/** @param {Tally} tally */
+export const printTally = (tally) => KINDS.map((kind) => `${tally[kind]} ${kind}`).join(', ');
+
+/** Outside runners count only `passed` and `failed`. @param {string} line @returns {Tally} */
+export const parseTally = (line) =>
+  sum(...KINDS.map((kind) => ({ [kind]: Number(RegExp(`(\\d+) ${kind}`).exec(line)?.[1] ?? 0) })));
+
+/** @param {number} seconds @param {string} name */
+export const timeRow = (seconds, name, digits = 0) =>
+  `${seconds.toFixed(digits).padStart(6)} s  ${name}`;

@@ -1,0 +1,48 @@
+// Turns the arguments of `npm test` into the steps to run.
+
+/**
+ * @typedef {'quick' | 'slow' | 'all'} Tier
+ * @typedef {'types' | 'lint' | 'format' | 'dead code' | 'unit tests' | 'page tests' | 'other browsers'} StepName
+ * @typedef {object} Plan
+ * @property {Tier} tier
+ * @property {StepName[][]} lanes Lanes run side by side, and the steps of one lane take turns.
+ * @property {string[]} args What Vitest and Playwright get, such as a part of a file's path.
+ * @property {boolean} expectsTests Whether it is a failure if no test runs.
+ */
+
+export const USAGE =
+  'Usage: npm test -- [checks | unit | node | browser | tour] [--tier quick | slow | all] [FILTER…]';
+
+/** @type {Record<Tier, StepName[]>} */
+const CHECKS = {
+  quick: ['types', 'lint', 'format'],
+  slow: ['dead code'],
+  all: ['types', 'lint', 'format', 'dead code'],
+};
+
+/** @type {Map<string, (tier: Tier) => StepName[]>} */
+const PARTS = new Map([
+  ['checks', (tier) => CHECKS[tier]],
+  ['unit', () => ['unit tests']],
+  ['node', (tier) => [...CHECKS[tier], 'unit tests']],
+  ['browser', () => ['page tests']],
+  ['tour', () => ['other browsers']],
+]);
+
+/** Without arguments the quick tier runs. A part or a filter reaches both. @param {string[]} words @returns {Plan | null} */
+export function planTests(words) {
+  const args = words.flatMap((word) => (word.startsWith('--tier=') ? word.split('=') : [word]));
+  let tier = args.length === 0 ? 'quick' : 'all';
+  while (args.includes('--tier')) tier = args.splice(args.indexOf('--tier'), 2)[1] ?? '';
+  if (tier !== 'quick' && tier !== 'slow' && tier !== 'all') return null;
+  const part = PARTS.get(args[0] ?? '');
+  if (part !== undefined)
+    return { tier, lanes: [part(tier)], args: args.slice(1), expectsTests: args[0] !== 'checks' };
+  // The quick tier's checks and its one page leave a core idle. Each slow step needs all cores.
+  /** @type {StepName[][]} */
+  const lanes =
+    tier === 'quick'
+      ? [[...CHECKS.quick, 'page tests'], ['unit tests']]
+      : [[...CHECKS[tier], 'unit tests', 'page tests']];
+  return { tier, lanes, args, expectsTests: true };
+}

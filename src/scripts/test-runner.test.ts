@@ -1,0 +1,52 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { planTests } from './test-plan.mjs';
+
+const EVERY_STEP = 'types, lint, format, dead code, unit tests, page tests';
+
+test.each([
+  ['', 'quick', 'types, lint, format, page tests | unit tests', []],
+  ['--tier all', 'all', EVERY_STEP, []],
+  ['raft', 'all', EVERY_STEP, ['raft']],
+  ['unit raft -t vote', 'all', 'unit tests', ['raft', '-t', 'vote']],
+  ['--tier all unit --tier=slow storm', 'slow', 'unit tests', ['storm']],
+  ['checks --tier slow', 'slow', 'dead code', []],
+  ['browser opens', 'all', 'page tests', ['opens']],
+  ['tour', 'all', 'other browsers', []],
+])('npm test -- %s runs the tier %s: %s', (line, tier, steps, args) => {
+  const plan = planTests(line.split(' ').filter(Boolean));
+  expect(plan).toMatchObject({ tier, args, expectsTests: !line.startsWith('checks') });
+  expect(plan?.lanes.map((lane) => lane.join(', ')).join(' | ')).toBe(steps);
+});
+
+test('an unknown tier is refused', () => {
+  expect([planTests(['--tier', 'fast']), planTests(['unit', '--tier'])]).toEqual([null, null]);
+});
+
+function summaryOf(...rows: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'loom-summary-'));
+  writeFileSync(join(folder, 'results'), rows.join('\n'));
+  const program = [join(import.meta.dirname, 'ci-summary.mjs'), join(folder, 'results')];
+  const { status, stdout } = spawnSync(process.execPath, program, { encoding: 'utf8' });
+  rmSync(folder, { recursive: true });
+  return { status, stdout, last: stdout.trimEnd().split('\n').at(-1) };
+}
+
+test('the last line of CI counts what was skipped, flaky or known', () => {
+  const { status, stdout, last } = summaryOf(
+    'tour\t40\t0\t2 passed, 0 failed, 0 skipped, 1 flaky, 0 known',
+    'python\t9\t0\t13 passed, 0 failed, 0 skipped, 0 flaky, 1 known',
+    'go\t0\tskipped\t',
+  );
+  expect([status, last]).toEqual([0, '15 passed, 0 failed, 1 skipped, 1 flaky, 1 known']);
+  expect(stdout).toMatch(/go +skipped/);
+});
+
+test('a part of CI fails if it counts nothing, or ends badly', () => {
+  expect(
+    summaryOf('silent\t1\t0\t', 'empty\t1\t0\t0 passed, 0 failed', 'crash\t1\t1\t3 passed, 0 failed'),
+  ).toMatchObject({ status: 1, last: '3 passed, 3 failed, 0 skipped, 0 flaky, 0 known' });
+});

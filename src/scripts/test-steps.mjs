@@ -1,0 +1,87 @@
+// The steps of `npm test`. Each runs one tool, and counts what that tool reports.
+import { randomUUID } from 'node:crypto';
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { ensureBuilt } from './build.mjs';
+import { ensureChromium } from './chromium.mjs';
+import { cache, root, runTool } from './house.mjs';
+import { ensureOtherBrowsers } from './other-browsers.mjs';
+import { sum, withStatus } from './tally.mjs';
+
+/**
+ * @typedef {import('./tally.mjs').Tally} Tally
+ * @typedef {{ tier: import('./test-plan.mjs').Tier, args: string[], print: import('./house.mjs').Print }} Order
+ * @typedef {{ isTest: boolean, run: (order: Order) => Promise<Tally> }} Step
+ */
+
+/** @type {Record<import('./test-plan.mjs').StepName, Step>} */
+export const STEPS = {
+  types: check('typescript', ['-b'], 'tsc'),
+  lint: check('oxlint', ['src', 'e2e', 'vite.config.ts']),
+  format: check('oxfmt', ['--check']),
+  'dead code': check('knip', ['--no-progress', '--no-config-hints']),
+  'unit tests': { isTest: true, run: runUnitTests },
+  'page tests': { isTest: true, run: runPageTests },
+  'other browsers': { isTest: true, run: runOtherBrowsers },
+};
+
+/** A check counts as one. @param {string} name @param {string[]} args @returns {Step} */
+function check(name, args, program = name) {
+  return {
+    isTest: false,
+    run: async ({ print }) =>
+      sum((await runTool(name, args, { program, print })) === 0 ? { passed: 1 } : { failed: 1 }),
+  };
+}
+
+/** @param {Order} order @returns {Promise<Tally>} */
+async function runUnitTests({ tier, args, print }) {
+  const reporters = [
+    tier === 'quick' ? 'dot' : 'default',
+    join(root, 'src/scripts/unit-reporter.mjs'),
+  ];
+  // A filter may match only page tests, so the whole run decides whether anything ran.
+  const options = ['run', '--passWithNoTests', ...reporters.map((name) => `--reporter=${name}`)];
+  const { status, report } = await withReport((file) =>
+    runTool('vitest', [...options, ...args], { env: { LOOM_TIER: tier, LOOM_TALLY: file }, print }),
+  );
+  return withStatus(report, status);
+}
+
+/** @param {Order} order @returns {Promise<Tally>} */
+async function runPageTests(order) {
+  const chromium = await ensureChromium();
+  if (!chromium) return sum({ failed: 1 });
+  return runPlaywright(order, { LOOM_CHROMIUM: chromium, LOOM_TIER: order.tier });
+}
+
+/** @param {Order} order @returns {Promise<Tally>} */
+async function runOtherBrowsers(order) {
+  if (!(await ensureOtherBrowsers())) return sum({ failed: 1 });
+  return runPlaywright(order, { LOOM_TOUR: '1' });
+}
+
+/** @param {Order} order @param {Record<string, string>} variables @returns {Promise<Tally>} */
+async function runPlaywright({ args, print }, variables) {
+  if (!(await ensureBuilt('error'))) return sum({ failed: 1 });
+  const options = ['test', '-c', 'e2e', '--pass-with-no-tests', '--reporter=list,json'];
+  const { status, report } = await withReport((file) => {
+    const env = { ...variables, PLAYWRIGHT_JSON_OUTPUT_NAME: file };
+    return runTool('playwright', [...options, ...args], { env, print });
+  });
+  const { expected: passed, unexpected, skipped, flaky } = report.stats;
+  return withStatus(
+    sum({ passed, failed: unexpected + report.errors.length, skipped, flaky }),
+    status,
+  );
+}
+
+/** Gives a runner a file for its report, and reads that file. @param {(file: string) => Promise<number>} runner */
+async function withReport(runner) {
+  // Two runs in one checkout must not read each other's report.
+  const file = join(cache, `report-${randomUUID()}.json`);
+  const status = await runner(file);
+  const report = JSON.parse(readFileSync(file, 'utf8'));
+  rmSync(file);
+  return { status, report };
+}

@@ -1,0 +1,36 @@
+// Recognizes the Python client's fault in raw scans by its cause. See playground.md#faults-of-the-clients.
+
+import { isInRange, type Bytes } from '../../base/bytes.ts';
+import {
+  endedBy,
+  exchangeOf,
+  fateOf,
+  keysAsked,
+  regionErrorIn,
+} from '../../projections/facts/wire.ts';
+import type { Exchange } from '../../projections/state/program.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { RegionError } from '../../tikv/raftstore/message.ts';
+
+/** The Region error that a raw scan of these keys got, after which the client never asked for that part again. */
+export function ignoredScanError(
+  records: readonly JournalRecord[],
+  keys: { readonly startKey: Bytes; readonly endKey: Bytes },
+): RegionError | null {
+  const byOp = new Map<number, Exchange>();
+  for (const { event, at } of records) {
+    if (event.type === 'client/outside-sent' && event.rpc === 'RawScan')
+      byOp.set(event.op, exchangeOf(event, at));
+    if (event.type !== 'client/outside-answered') continue;
+    const scan = byOp.get(event.op);
+    if (scan !== undefined) byOp.set(event.op, endedBy(scan, event, at));
+  }
+  const startOf = ({ message }: Exchange): Bytes => keysAsked(message)[0] ?? '';
+  const scans = [...byOp.values()].filter((scan) => isInRange(startOf(scan), keys));
+  const isMadeGood = (refused: Exchange): boolean =>
+    scans.some(
+      (scan) => scan.op > refused.op && startOf(scan) === startOf(refused) && fateOf(scan) === 'ok',
+    );
+  const ignored = scans.find((scan) => regionErrorIn(scan) !== null && !isMadeGood(scan));
+  return ignored === undefined ? null : regionErrorIn(ignored);
+}

@@ -1,0 +1,59 @@
+// Runs an outside tour of TiKV's Python client once. If its scan misses keys and the recording shows the client's own
+// fault, that counts as known. Every other failure is red. `.ci/run` runs this.
+
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runProgram, say } from '../cli/program.ts';
+import { readRecording } from '../lab/recording/recording-format.ts';
+import { parseTally, printTally, sum, withStatus } from '../scripts/tally.mjs';
+import { memoryHosts } from '../sim/memory-hosts.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { replay } from '../sim/replay.ts';
+import { ignoredScanError } from './playground/dropped-scan.ts';
+
+/** The tour's line for a scan with a wrong result, and the keys that only this scan reads. */
+const WRONG_SCAN = /^FAIL raw_scan_across_regions AssertionError\b/m;
+const SCANNED = { startKey: 'py:scan', endKey: 'py:scao' };
+
+async function journalOf(file: string): Promise<JournalRecord[]> {
+  const read = readRecording(readFileSync(file, 'utf8'));
+  if (!read.ok) throw new Error(`${file}: ${read.reason}`);
+  const batches: (readonly JournalRecord[])[] = [];
+  await replay(read.recording, {
+    hosts: memoryHosts(),
+    onRecords: (records) => void batches.push([...records]),
+  });
+  return batches.flat();
+}
+
+async function isKnownFault(folder: string): Promise<boolean> {
+  for (const name of readdirSync(folder)) {
+    const error = ignoredScanError(await journalOf(join(folder, name)), SCANNED);
+    if (error === null) continue;
+    say(`Known fault: a store answered that scan with ${error.type}, and the client ignored it.`);
+    return true;
+  }
+  return false;
+}
+
+await runProgram('python-check RUNNER [SEED]', async ([runner = '', seed = '1']) => {
+  const folder = mkdtempSync(join(tmpdir(), 'loom-python-'));
+  // The runner starts each playground in a shell of its own, whose process id names the recording.
+  const PLAYGROUND = `npm run -s lab -- playground --seed ${seed} --save "${folder}/$$.json"`;
+  const { stdout, status } = spawnSync(process.execPath, [runner, 'python'], {
+    env: { ...process.env, PLAYGROUND },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    encoding: 'utf8',
+  });
+  const lines = stdout.trimEnd().split('\n');
+  say(lines.join('\n'));
+  let tally = withStatus(parseTally(lines.at(-1) ?? ''), status ?? 1);
+  if (WRONG_SCAN.test(stdout) && (await isKnownFault(folder)))
+    tally = sum(tally, { failed: -1, known: 1 });
+  if (tally.failed === 0) rmSync(folder, { recursive: true });
+  else say(`The recordings are in ${folder}.`);
+  say(printTally(tally));
+  return tally.failed === 0 ? 0 : 1;
+});
