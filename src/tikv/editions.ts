@@ -16,6 +16,11 @@ const ADDED = {
     'client/release-unanswered-locks',
     'client/options-in-transactions',
   ],
+  3: [
+    // Repairs and full disks.
+    'raftstore/room-among-answering',
+    'raftstore/force-feeds-survivors',
+  ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 
 export type Correction = (typeof ADDED)[keyof typeof ADDED][number];

@@ -56,6 +56,10 @@ export const REASONS: Readonly<Record<string, string>> = {
     'The Region would otherwise wait forever for the vote or the data of a peer that has destroyed itself.',
   'pd/refit-replicas':
     'Otherwise a Region would wait for a new store, although the stores that exist could meet all its rules.',
+  'raftstore/room-among-answering':
+    'Otherwise one dead store and one almost full disk would stop a Region that still has a majority.',
+  'raftstore/force-feeds-survivors':
+    'It commits an entry only when every survivor has it, so one full disk would hold up the recovery.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
   'pd/leader-lease':

@@ -90,6 +90,14 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'When no free store can repair a placement rule, PD lets replicas change roles if that meets all rules.',
     found: (_, holds) => (holds ? 'PD plans all replicas together' : 'PD waits for a free store'),
   },
+  'raftstore/room-among-answering': {
+    rule: 'When a leader looks for a majority with room on its disks, it counts only the replicas that answer.',
+    found: (_, holds) => (holds ? 'silent replicas do not count' : 'silent replicas count too'),
+  },
+  'raftstore/force-feeds-survivors': {
+    rule: 'A forced leader sends its entries to every surviving voter, even to one whose disk is full.',
+    found: (_, holds) => (holds ? 'every survivor gets them' : 'a full store gets none'),
+  },
   'pd/step-makes-progress': {
     rule: 'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
     found: (_, holds) => (holds ? 'the step makes progress' : 'the step is stuck'),

@@ -125,7 +125,7 @@ export class StoreNode implements Node {
     this.#slowness = new SlowScore(this.#out, state?.slowness);
     this.#engines = new Engines(this.#out, state?.disk ?? {});
     const usage = state?.usage ?? { usage: options.diskUsage, others: [] };
-    this.#usage = new DiskUsage(this.#storeId, usage);
+    this.#usage = new DiskUsage(this.#storeId, this.#broken, usage);
     this.#store = new Store(this.#storeOptions(), state?.store);
     this.#raw = new RawCommands(this.#out, this.#store, state?.raw);
     this.#txn = this.#newTxnStorage(state?.txn);

@@ -1,14 +1,16 @@
 // Tracks how full the disks are: this store's, and the others' as their Raft messages report. A leader with a full disk
 // rejects writes and transfers its leadership to a store with room. A leader without a majority with room also rejects
-// writes. Entries for full stores are held back, except for as many as a majority needs. An almost full disk still
-// accepts writes that end transactions or split Regions.
+// writes. Entries for full stores are held back, except for as many as a majority needs. Room counts only on stores
+// that answer. An almost full disk still accepts writes that end transactions or split Regions.
 // (TiKV: raftstore/src/store/peer.rs check_normal_proposal_with_disk_full_opt, refill_disk_full_peers; kvproto
 // disk_usage.proto, errorpb.proto DiskFull)
 
 import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import type { RaftMessage, RegionError, Usage } from './message.ts';
-import type { Peer, Region } from './region.ts';
+import type { Force } from './recovery.ts';
+import { peerOn, type Peer, type Region } from './region.ts';
+import { forceFeedsSurvivors, roomAmongAnswering } from './rules.ts';
 
 /** What a proposal may still be written on. */
 export type DiskFullOpt = 'NotAllowedOnFull' | 'AllowedOnAlmostFull';
@@ -25,23 +27,27 @@ interface Leading {
   readonly region: Region;
   readonly raw: RawNode;
   readonly down: readonly { readonly peer: Peer }[];
+  readonly unanswering: readonly Peer[];
+  readonly force: Force | null;
   readonly admin: { transferLeader(to: StoreId): string | null };
   handleReady(): void;
 }
 
-type Group = Pick<Leading, 'region' | 'raw' | 'down'>;
+type Group = Pick<Leading, 'region' | 'raw' | 'down' | 'unanswering' | 'force'>;
 
 const ROOM: Readonly<Record<Usage, number>> = { Normal: 2, AlmostFull: 1, AlreadyFull: 0 };
 
 export class DiskUsage {
   readonly #storeId: StoreId;
+  readonly #broken: { readonly rules: readonly string[] };
   /** This store's usage. */
   usage: Usage;
-  /** Only of those that lack room. */
+  /** The other stores that lack room. */
   readonly #others: Map<StoreId, Usage>;
 
-  constructor(storeId: StoreId, saved: Saved) {
+  constructor(storeId: StoreId, broken: { readonly rules: readonly string[] }, saved: Saved) {
     this.#storeId = storeId;
+    this.#broken = broken;
     this.usage = saved.usage;
     this.#others = new Map(saved.others);
   }
@@ -59,6 +65,8 @@ export class DiskUsage {
   /** May this leader send entries to the store? */
   takesEntries(store: StoreId, group: Group): boolean {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
+    if (group.force !== null && forceFeedsSurvivors(this.#broken.rules))
+      return peerOn(group.region, store)?.role !== 'Learner';
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 
@@ -81,20 +89,28 @@ export class DiskUsage {
     return { type: 'DiskFull', storeIds };
   }
 
-  /** The peers with room are no majority; the leader counts as one of them. */
+  /** The peers that a leader can count on. If those that answer are not a majority, room is not what the Region lacks. */
+  #counted(group: Group): readonly Peer[] {
+    const { peers } = group.region;
+    if (!roomAmongAnswering(this.#broken.rules)) return peers;
+    const { unanswering } = group;
+    const answering = peers.filter((peer) => !unanswering.includes(peer) && !isDown(group, peer));
+    return isQuorum(group, answering) ? answering : peers;
+  }
+
+  /** Whether the peers with room are not a majority. The leader counts as having room. */
   #isShort(group: Group): boolean {
     if (this.#others.size === 0) return false;
-    const roomy = group.region.peers.filter(({ storeId }) => !this.#others.has(storeId));
+    const roomy = this.#counted(group).filter(({ storeId }) => !this.#others.has(storeId));
     return !isQuorum(group, roomy);
   }
 
   /** As many peers as make a majority: those with most room first, then those with the longest log. */
   #potentialQuorum(group: Group): Peer[] {
-    const { region, raw, down } = group;
     const room = ({ storeId }: Peer) => ROOM[this.#others.get(storeId) ?? 'Normal'];
-    const next = ({ id }: Peer) => raw.raft.tracker.get(id)?.nextIdx ?? 0;
-    const asked = region.peers
-      .filter(({ id }) => !down.some(({ peer }) => peer.id === id))
+    const next = ({ id }: Peer) => group.raw.raft.tracker.get(id)?.nextIdx ?? 0;
+    const asked = this.#counted(group)
+      .filter((peer) => !isDown(group, peer))
       .toSorted((a, b) => room(b) - room(a) || next(b) - next(a));
     const quorum: Peer[] = [];
     for (const peer of asked) {
@@ -105,12 +121,10 @@ export class DiskUsage {
   }
 
   /** A voter with room that answers. */
-  #successor({ region, down }: Group): StoreId | null {
-    const found = region.peers.find(
-      ({ id, role, storeId }) =>
-        role !== 'Learner' &&
-        this.of(storeId) === 'Normal' &&
-        !down.some(({ peer }) => peer.id === id),
+  #successor(group: Group): StoreId | null {
+    const found = this.#counted(group).find(
+      (peer) =>
+        peer.role !== 'Learner' && this.of(peer.storeId) === 'Normal' && !isDown(group, peer),
     );
     return found?.storeId ?? null;
   }
@@ -119,6 +133,8 @@ export class DiskUsage {
     return { usage: this.usage, others: [...this.#others].toSorted(([a], [b]) => a - b) };
   }
 }
+
+const isDown = ({ down }: Group, { id }: Peer): boolean => down.some(({ peer }) => peer.id === id);
 
 function isQuorum({ raw }: Group, peers: readonly Peer[]): boolean {
   const ids = new Set<PeerId>(peers.map(({ id }) => id));

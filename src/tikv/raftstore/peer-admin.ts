@@ -49,6 +49,7 @@ export interface AdministeredPeer {
   readonly logBytes: number;
   readonly stats: Readonly<DataStats>;
   readonly down: readonly { readonly peer: Peer }[];
+  readonly unanswering: readonly Peer[];
   readonly admin: PeerAdmin;
   readonly epochChecker: CmdEpochChecker;
   readonly heartbeats: PeerHeartbeats;

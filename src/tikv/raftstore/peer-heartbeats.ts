@@ -4,23 +4,39 @@
 import type { Micros, PeerId } from '../ids.ts';
 import type { Peer, Region } from './region.ts';
 
+type Saved = ReturnType<PeerHeartbeats['save']>;
+
 export class PeerHeartbeats {
   readonly #heard: Map<PeerId, Micros>;
+  /** The leader's ticks. A hibernating leader asks nothing and does not tick, so nobody owes it an answer. */
+  #ticks: number;
+  /** The tick of each peer's last answer. Hearing is not enough: a peer that gets no messages still asks for votes. */
+  readonly #answered: Map<PeerId, number>;
 
-  constructor(saved: readonly (readonly [PeerId, Micros])[] = []) {
-    this.#heard = new Map(saved);
+  constructor(saved?: Saved) {
+    this.#heard = new Map(saved?.heard);
+    this.#ticks = saved?.ticks ?? 0;
+    this.#answered = new Map(saved?.answered);
   }
 
   /** The peer leads from now on, or the members have changed. A new one counts as heard from. */
   follow({ peers }: Region, now: Micros): void {
-    for (const id of this.#heard.keys())
-      if (!peers.some((peer) => peer.id === id)) this.#heard.delete(id);
-    for (const { id } of peers) if (!this.#heard.has(id)) this.#heard.set(id, now);
+    for (const id of this.#heard.keys()) {
+      if (peers.some((peer) => peer.id === id)) continue;
+      this.#heard.delete(id);
+      this.#answered.delete(id);
+    }
+    for (const { id } of peers) {
+      if (this.#heard.has(id)) continue;
+      this.#heard.set(id, now);
+      this.#answered.set(id, this.#ticks);
+    }
   }
 
   /** It no longer leads. */
   forget(): void {
     this.#heard.clear();
+    this.#answered.clear();
   }
 
   heard(from: PeerId, now: Micros): void {
@@ -32,7 +48,20 @@ export class PeerHeartbeats {
     return now - (this.#heard.get(id) ?? now);
   }
 
+  tick(): void {
+    this.#ticks += 1;
+  }
+
+  /** A follower has answered an append or a heartbeat, or the leader's own disk has kept up. */
+  answered(from: PeerId): void {
+    if (this.#answered.has(from)) this.#answered.set(from, this.#ticks);
+  }
+
+  ticksWithoutAnswer({ id }: Peer): number {
+    return this.#ticks - (this.#answered.get(id) ?? this.#ticks);
+  }
+
   save() {
-    return [...this.#heard];
+    return { heard: [...this.#heard], ticks: this.#ticks, answered: [...this.#answered] };
   }
 }

@@ -277,6 +277,12 @@ export abstract class PeerState {
       .filter(({ silence }) => silence >= patience);
   }
 
+  /** Peers that have not answered this leader for an election timeout. The leader is one of them if its own disk hangs. */
+  get unanswering(): readonly Peer[] {
+    const patience = this.options.settings['raftstore.raft-election-timeout-ticks'];
+    return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= patience);
+  }
+
   /** Nothing is under way beside Raft. */
   get calm(): boolean {
     const isWriting = this.changing !== null || this.unpersisted.length > 0;

@@ -69,7 +69,7 @@ export class PeerFsm extends PeerState {
     const { snapshot } = this.raw.raft.log.unstable;
     if (snapshot !== null) return this.#mayInstall(snapshot) ? this.handleReady() : undefined;
     this.raw.tick();
-    if (this.isLeader) this.stale.heard();
+    if (this.isLeader) this.#tickAsLeader();
     else this.stale.silent(this.options.sink.now);
     this.reads.tick();
     if (this.applier.computed?.isNew === true) this.#verifyHash(this.applier.computed);
@@ -77,6 +77,12 @@ export class PeerFsm extends PeerState {
     const next = this.hibernation.afterTick();
     if (next === 'ask') this.sayBeside('hibernate-request');
     else if (next === 'sleep') this.tell({ type: 'raftstore/hibernated' });
+  }
+
+  #tickAsLeader(): void {
+    this.stale.heard();
+    this.heartbeats.tick();
+    if (this.unpersisted.length === 0) this.heartbeats.answered(this.peerId);
   }
 
   /** The leader logs its own hash, for every replica to compare. */
@@ -130,6 +136,8 @@ export class PeerFsm extends PeerState {
     if (envelope.extra !== undefined) return this.#onBeside(envelope);
     const { msgType } = message;
     if (isOfALeader(msgType)) this.stale.heard();
+    else if (msgType === 'MsgAppendResponse' || msgType === 'MsgHeartbeatResponse')
+      this.heartbeats.answered(fromPeer.id);
     if (this.hibernation.onMessage(msgType, message.context === undefined))
       this.tell({ type: 'raftstore/woken', why: 'message' });
     // A leader needs room to write. (on_raft_message)
@@ -212,6 +220,7 @@ export class PeerFsm extends PeerState {
       latest = done.number;
     }
     if (latest === null) return;
+    this.heartbeats.answered(this.peerId);
     this.raw.onPersistReady(latest);
     this.handleReady();
   }

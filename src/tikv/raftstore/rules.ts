@@ -1,6 +1,7 @@
 // The store's named decisions that safety depends on. Each maps facts to a verdict, and the caller acts on the verdict.
 // (TiKV: raftstore/src/store/{util,peer,entry_storage}.rs)
 
+import { inForce } from '../editions.ts';
 import type { Micros } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import type { RegionEpoch } from './region.ts';
@@ -32,6 +33,14 @@ export const STORE_RULES: readonly Verdict['rule'][] = [
 /** Does the tombstone of a peer that never learned its Region name that peer? Without a name it refuses no older peer. */
 export const tombstoneKeepsId = (broken: readonly string[]): boolean =>
   !broken.includes('raftstore/tombstone-keeps-id');
+
+/** Whether a majority with room counts only replicas that answer. Without this rule a dead store counts as one with room. */
+export const roomAmongAnswering = (broken: readonly string[]): boolean =>
+  inForce('raftstore/room-among-answering', broken);
+
+/** Whether a forced leader sends entries to voters without room. It commits nothing until every survivor has it. */
+export const forceFeedsSurvivors = (broken: readonly string[]): boolean =>
+  inForce('raftstore/force-feeds-survivors', broken);
 
 /** The verdict, unless its rule is switched off, in which case it permits everything. */
 export function unlessBroken(sound: Verdict, broken: readonly string[]): Verdict {
