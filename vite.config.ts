@@ -44,9 +44,10 @@ const PURE_FLOORS =
   /\/src\/(?:base|tikv|sim|projections|lab|scenes|storm|exercises|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
   'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}',
-  'cli/**/*',
+  'cli/serve',
+  'cli/playground/*',
   'manual/examples',
-  'ui/session/*',
+  'ui/session/{look-back,public-address,world-source}',
   'ui/two-tabs',
   'ui/views/bank/open-bank',
 ].map((stem) => `${stem}{,.slow}.test.ts`);
@@ -112,7 +113,7 @@ export default defineConfig(({ isSsrBuild }) => ({
       '--min-semi-space-size=32',
     ],
     server: { deps: { external: [PURE_FLOORS] } },
-    // Pure files share what they import. Files that patch storage, locks or output each have a world of their own.
+    // Pure files share what they import. Files that patch storage, locks or modules each have a world of their own.
     projects: [
       {
         extends: true,

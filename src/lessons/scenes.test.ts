@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { checkScene } from '../scenes/check-scene.ts';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import type { Scene, SceneSource } from '../lab/scene-format.ts';
@@ -55,7 +54,6 @@ test.each(SCRIPTED.map((source) => [source.id, source] as const))(
       goldenDifference(golden[source.id], goldenOf(played)),
       'Where this is meant: npm run lab -- scenes --golden',
     ).toBeNull();
-    expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
   },
 );
 

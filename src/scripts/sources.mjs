@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { root } from './house.mjs';
 
-const ingredients = ['package-lock.json', 'public', 'src', 'vite.config.ts'];
+const ingredients = ['LICENSE', 'package-lock.json', 'public', 'src', 'vite.config.ts'];
 
 /** Tests, expected answers and READMEs do not end up in a build, except the manual's. @param {string} path */
 const matters = (path) =>

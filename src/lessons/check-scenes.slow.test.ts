@@ -1,12 +1,12 @@
-// Plays the solutions and the wrong ways of every built-in challenge.
+// Gives every built-in scene to `loom check`, which plays its variants, and its challenge's solutions and wrong ways.
 
 import { expect, test } from 'vitest';
 import { checkScene } from '../scenes/check-scene.ts';
 import { problemWords, readScene } from '../scenes/scene-reader.ts';
-import { CHALLENGES } from './catalogue.ts';
+import { CHALLENGES, SCRIPTED } from './catalogue.ts';
 
-test.each(CHALLENGES.map((source) => [source.id, source] as const))(
-  '%s can be solved, and not in a wrong way',
+test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as const))(
+  '%s passes its check, and a challenge in it can be solved only in a right way',
   async (_, source) => {
     const read = readScene(source);
     if (!read.ok) throw new Error(problemWords(read.problem, source));
