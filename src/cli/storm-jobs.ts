@@ -3,6 +3,7 @@
 import { isMainThread } from 'node:worker_threads';
 import { findFailure, findStory, type Found, type Search } from '../storm/find-story.ts';
 import { firstHarm, type Story } from '../storm/harm.ts';
+import { runLostMajority } from '../storm/lost-majority.ts';
 import { shrink } from '../storm/shrink.ts';
 import { runStorm, type StormPlan } from '../storm/storm-kinds.ts';
 import { STORES_IN_TURN } from '../storm/storm-profiles.ts';
@@ -13,7 +14,7 @@ import { runSwarm } from '../storm/swarm-storm.ts';
 
 export interface StormJob {
   readonly seed: number;
-  readonly profile: StormPlan['profile'] | 'swarm';
+  readonly profile: StormPlan['profile'] | 'swarm' | 'lost-majority';
   /** What the command line sets, in place of what a mix draws or a profile assumes. */
   readonly given: Partial<Pick<Mix, 'seconds' | 'stores' | 'clients'>>;
   readonly broken: readonly string[];
@@ -31,12 +32,17 @@ const SHRINK_RECORDS = 2_000_000;
 
 export const mixOf = ({ seed, given }: StormJob): Mix => ({ ...drawMix(seed), ...given });
 
-async function storm(job: StormJob): Promise<StormResult & { readonly story: Story | null }> {
-  const { seed, profile, given, broken, shrinks } = job;
+function play(job: StormJob): Promise<StormResult> {
+  const { seed, profile, given, broken } = job;
+  if (profile === 'swarm') return runSwarm(seed, mixOf(job), broken);
+  if (profile === 'lost-majority') return runLostMajority({ seed, stores: given.stores, broken });
   const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
-  const result = await (profile === 'swarm'
-    ? runSwarm(seed, mixOf(job), broken)
-    : runStorm({ seed, profile, broken, seconds: 60, clients: 3, stores, ...given }));
+  return runStorm({ seed, profile, broken, seconds: 60, clients: 3, stores, ...given });
+}
+
+async function storm(job: StormJob): Promise<StormResult & { readonly story: Story | null }> {
+  const { profile, shrinks } = job;
+  const result = await play(job);
   const harm = shrinks && result.breaches.length > 0 ? await firstHarm(result.recording) : null;
   // A harm with a known cause is not what failed a mixed storm.
   const isCause = harm !== null && (profile !== 'swarm' || harm.harm.knownCause === null);

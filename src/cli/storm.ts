@@ -10,6 +10,7 @@ import { plural } from '../projections/state/format.ts';
 import { RULE_NAMES, ruleIdOf } from '../sim/broken-rules.ts';
 import type { Search } from '../storm/find-story.ts';
 import type { Story } from '../storm/harm.ts';
+import { drawLoss, lossText } from '../storm/lost-majority-plan.ts';
 import { BANKS, PROFILES } from '../storm/storm-profiles.ts';
 import { profileFor, rulesToTry, whyHarmless } from '../storm/storm-rules.ts';
 import { KNOWN_CAUSES, StormCounts } from '../storm/storm-run.ts';
@@ -32,6 +33,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
                  ${PROFILES.join(', ')}
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
+                 lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says
   --break RULE   breaks a rule on purpose, such as M03 or raft/vote-log; all: each rule in turn, until a judge objects;
                  corrections: the same for the corrections that editions added
   --save FOLDER  where to write the recordings of failed storms (.)
@@ -39,7 +41,15 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --jobs N       how many storms run at once (one for each core)
   --no-shrink    does not shrink the storms that fail`;
 
-const KINDS = [...PROFILES, ...BANKS, 'generic', 'splits', 'each', 'swarm'] as const;
+const KINDS = [
+  ...PROFILES,
+  ...BANKS,
+  'generic',
+  'splits',
+  'lost-majority',
+  'each',
+  'swarm',
+] as const;
 const PROFILES_IN_TURN = PROFILES.filter((profile) => profile !== 'calm');
 
 const inTurn = <T>(items: readonly T[], seed: number): T => items[seed % items.length] as T;
@@ -151,6 +161,7 @@ export async function runStorms(args: string[]): Promise<number> {
     if (breaches.length === 0) continue;
     failed += 1;
     say(`${name}: ${breaches.length} broken promises; recording in ${file}`);
+    if (profile === 'lost-majority') say(`  ${lossText(drawLoss(seed, given.stores))}`);
     for (const breach of breaches.slice(0, 5)) say(`  ${breach}`);
     if (story !== null) {
       say(`  shrunk to ${lengthOf(story)}, in ${save(folder, `storm-${name}.shrunk`, story)}`);

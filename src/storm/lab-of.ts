@@ -12,6 +12,7 @@ export async function labOf(
   seed = 7,
   cluster: Partial<ClusterConfig> = {},
   watch: (records: readonly JournalRecord[]) => void = () => undefined,
+  hosts = memoryHosts(),
 ): Promise<Lab> {
   const lab = new Lab({ loom: 'test', build: 'test', paced: true });
   const onRecords = (records: readonly JournalRecord[]): void => {
@@ -23,7 +24,7 @@ export async function labOf(
     await Conductor.start({
       seed,
       cluster: { stores: 3, clients: 2, settings: {}, ...cluster },
-      hosts: memoryHosts(),
+      hosts,
       onRecords,
     }),
   );

@@ -9,9 +9,11 @@ import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
+import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
+import type { DiskImage } from '../tikv/disk.ts';
 import type { NodeId, RegionId } from '../tikv/ids.ts';
 import type { Region } from '../tikv/raftstore/region.ts';
 import { labOf } from './lab-of.ts';
@@ -127,6 +129,7 @@ export class Storm {
   recordsMax = Infinity;
   knownCause: (violation: Violation) => KnownCause | null = () => null;
 
+  readonly #hosts = memoryHosts();
   #lab!: Lab;
   #batches = 0;
 
@@ -137,10 +140,11 @@ export class Storm {
     watch: (records: readonly JournalRecord[]) => void = () => undefined,
   ): Promise<Storm> {
     const storm = new Storm();
-    storm.#lab = await labOf(seed, cluster, (records) => {
+    const take = (records: readonly JournalRecord[]): void => {
       storm.#take(records);
       watch(records);
-    });
+    };
+    storm.#lab = await labOf(seed, cluster, take, storm.#hosts);
     return storm;
   }
 
@@ -150,6 +154,11 @@ export class Storm {
 
   get world(): World {
     return this.#lab.world;
+  }
+
+  /** What each node's disk holds now. A write that is not synced gets there half a second later. */
+  disks(): ReadonlyMap<NodeId, DiskImage> {
+    return new Map(this.#hosts.images());
   }
 
   /** A promise is broken, or stale reads are possible, so whatever follows proves nothing. */

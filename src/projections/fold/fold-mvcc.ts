@@ -18,7 +18,7 @@ import {
   type Transactions,
   type WriteRow,
 } from '../state/mvcc.ts';
-import { foldUnlocked } from './fold-transactions.ts';
+import { foldCollected, foldUnlocked } from './fold-transactions.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 
@@ -47,6 +47,8 @@ export function foldVersions(world: World, at: Micros, node: NodeId, event: Regi
       putRow(versions, 'writes', row as KeyVersions['writes'][0], (each) => each.commitTs);
       return;
     case 'mvcc/write-removed':
+      for (const { commitTs, startTs } of versions.writes)
+        if (commitTs === event.commitTs) foldCollected(world, at, key, startTs);
       noteCollected(versions, (write) => write.commitTs === event.commitTs);
       versions.writes = versions.writes.filter(({ commitTs }) => commitTs !== event.commitTs);
       return;

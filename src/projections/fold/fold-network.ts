@@ -19,6 +19,7 @@ import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
 import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write.ts';
 import { isAlive } from '../facts/questions.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
+import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
 
 type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
 type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
@@ -76,6 +77,7 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
   const traits = traitsOf(message);
   const link = linkOf(world, from, to);
   link.sent += 1;
+  if (message.type === 'txn-request') foldTxnRequest(world, message);
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
   addFlight(world, {
@@ -204,6 +206,7 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
 /** The receiver takes the message in. */
 export function hear(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
+  if (message.type === 'txn-response') return foldTxnAnswer(world, flight.to, message);
   if (message.type !== 'raft') return;
   const { msgType, term, from } = message.message;
   const fromLeader = msgType === 'MsgAppend' || msgType === 'MsgHeartbeat';

@@ -4,7 +4,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
+import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
 import { expiryOf } from '../facts/transaction.ts';
 import {
   MEETINGS_KEPT,
@@ -13,6 +13,7 @@ import {
   TRANSACTIONS_KEPT,
   type Transaction,
   type Transactions,
+  type TxnCall,
   type TxnConflict,
   type TxnKey,
 } from '../state/mvcc.ts';
@@ -80,6 +81,8 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     conflict: null,
     met: [],
     checked: null,
+    isSeenCommitted: false,
+    calls: [],
     killedAt: null,
     commitTs: null,
     committingAt: null,
@@ -181,8 +184,11 @@ export function foldTxnKeys(world: World, at: Micros, event: RegionTxnEvent): vo
       if (txn !== undefined) lockKey(txn, at, event);
       return;
     }
-    case 'txn/status-checked':
-      return noteChecked(ownTxn(world, event.startTs), [event.primary]);
+    case 'txn/status-checked': {
+      const txn = ownTxn(world, event.startTs);
+      if (txn !== undefined && event.status === 'Committed') txn.isSeenCommitted = true;
+      return noteChecked(txn, [event.primary]);
+    }
     case 'txn/secondaries-checked': {
       const txn = ownTxn(world, event.startTs);
       noteChecked(txn, event.keys);
@@ -303,6 +309,41 @@ export function foldUnlocked(world: World, at: Micros, key: Bytes, startTs: numb
   const txn = ownTxn(world, startTs);
   const before = txn && keyOf(txn, key);
   if (before !== undefined) put(txn, { ...before, endedAt: at, end: before.end ?? 'unlocked' });
+}
+
+/** Garbage collection has removed the record that this transaction left on the key. */
+export function foldCollected(world: World, at: Micros, key: Bytes, startTs: number | 'max'): void {
+  const txn = ownTxn(world, startTs);
+  const before = txn && keyOf(txn, key);
+  if (before?.end === 'committed') put(txn, { collectedAt: at, ...before });
+}
+
+/** A client has sent a request. It takes the place of any earlier one of its kind for the same keys. */
+export function foldTxnRequest(world: World, { id: call, request }: TxnKvRequest): void {
+  if (request.type !== 'prewrite' && request.type !== 'commit') return;
+  const txn = ownTxn(world, request.startTs);
+  if (txn === undefined) return;
+  const does = request.type;
+  const keys = request.type === 'commit' ? request.keys : request.mutations.map(({ key }) => key);
+  const earlier = txn.calls
+    .map((each) =>
+      each.does === does ? { ...each, keys: each.keys.filter((key) => !keys.includes(key)) } : each,
+    )
+    .filter((each) => each.keys.length > 0);
+  txn.calls = [...earlier, { call, does, keys, hasSucceeded: false }];
+}
+
+/** A client has taken an answer in. */
+export function foldTxnAnswer(world: World, client: NodeId, { id, result }: TxnKvResponse): void {
+  const does = result.ok ? result.response.type : null;
+  if (does !== 'prewrite' && does !== 'commit') return;
+  const isMeant = (each: TxnCall) => each.call === id && each.does === does;
+  const asker = world.transactions.list.findLast(
+    (txn) => txn.client === client && txn.calls.some(isMeant),
+  );
+  const txn = asker && ownTxn(world, asker.startTs);
+  if (txn !== undefined)
+    txn.calls = txn.calls.map((each) => (isMeant(each) ? { ...each, hasSucceeded: true } : each));
 }
 
 const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>

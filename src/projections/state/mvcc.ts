@@ -109,6 +109,10 @@ export interface Transaction {
   readonly checked: 'locked' | 'committed' | 'missing' | null;
   /** The keys whose stores another client has asked about this transaction: the primary, then the secondaries. */
   readonly checkedKeys?: readonly Bytes[];
+  /** A store has told another client that it is committed, and that client remembers it. */
+  readonly isSeenCommitted: boolean;
+  /** For each key, the newest prewrite and the newest commit that its client sent. */
+  readonly calls: readonly TxnCall[];
   /** The step of its commit at which its client was killed on purpose; null: it was not. */
   readonly killedAt: CommitStep | null;
   readonly commitTs: number | null;
@@ -118,6 +122,14 @@ export interface Transaction {
   readonly committedAt: Micros | null;
   /** When its client had the outcome, or died. */
   readonly endedAt: Micros | null;
+}
+
+export interface TxnCall {
+  readonly call: number;
+  readonly does: 'prewrite' | 'commit';
+  readonly keys: readonly Bytes[];
+  /** The client has received the answer, and it was no refusal. */
+  readonly hasSucceeded: boolean;
 }
 
 export interface TxnRead {
@@ -141,6 +153,8 @@ export interface TxnKey {
   readonly isAsync?: true;
   /** The min_commit_ts of that prewrite. */
   readonly minCommitTs?: PlainTs;
+  /** When garbage collection removed its commit record. */
+  readonly collectedAt?: Micros;
   /** `unlocked`: a lock without a change. */
   readonly end: 'committed' | 'rolled-back' | 'unlocked' | null;
 }

@@ -1,0 +1,181 @@
+// What the oracle of a recovery needs from the journal: what clients were told, what some replica applied, and which
+// stores the keys went on from. A place is the number of a record.
+
+import type { Bytes } from '../base/bytes.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
+import type { NodeId } from '../tikv/ids.ts';
+import type { DescribedEntry, EntryContent } from '../tikv/raftstore/event.ts';
+import type { Region } from '../tikv/raftstore/region.ts';
+import { traceOf, type Trace } from './store-data.ts';
+
+export type RawWrite = readonly [key: Bytes, value: Bytes | null];
+
+export interface AppliedWrite {
+  readonly value: Bytes | null;
+  /** When a log first held it. */
+  readonly logged: number;
+  /** When a replica first applied it. */
+  readonly applied: number;
+}
+
+export interface ConfirmedWrite {
+  readonly op: number;
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+  readonly started: number;
+  readonly ended: number;
+}
+
+export interface LedgerTxn {
+  readonly name: string;
+  readonly client: NodeId;
+  readonly startTs: number;
+  readonly written: Set<Bytes>;
+  primary: Bytes | null;
+  /** When its client began to prewrite. Infinity: it has not. */
+  prewriting: number;
+  /** When its client had the outcome, or died. Infinity: it is open. */
+  ended: number;
+  isConfirmed: boolean;
+  /** Each lock and record of it, with the place at which a replica first applied it. */
+  readonly traces: (Trace & { readonly applied: number })[];
+  /** When a replica first removed its lock from a key. */
+  readonly unlocked: Map<Bytes, number>;
+}
+
+/** Keys that a recovery brought back. */
+export interface Restart {
+  readonly region: Region;
+  /** Null for an empty Region. */
+  readonly from: NodeId | null;
+}
+
+export class RecoveryLedger {
+  /** The writes of each raw key, in the order in which they took effect. */
+  readonly applied = new Map<Bytes, AppliedWrite[]>();
+  readonly confirmed: ConfirmedWrite[] = [];
+  readonly txns = new Map<number, LedgerTxn>();
+  readonly restarts: Restart[] = [];
+  /** Garbage collection may have removed versions up to this timestamp. */
+  safePoint = 0;
+  /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
+  readonly #entries = new Map<string, { writes: readonly RawWrite[]; readonly logged: number }>();
+  readonly #started = new Map<number, number>();
+  /** Whose lock each store last wrote on a key. */
+  readonly #holders = new Map<string, LedgerTxn>();
+
+  note({ event, id, n }: JournalRecord): void {
+    switch (event.type) {
+      case 'raftstore/entries-taken':
+        return this.#log(event.region, event.entries, n);
+      case 'raftstore/applied': {
+        const entry = this.#entries.get(`${event.region} ${event.index} ${event.digest}`);
+        if (entry === undefined || event.refused === true) return;
+        for (const [key, value] of entry.writes) {
+          const write = { value, logged: entry.logged, applied: n };
+          this.applied.set(key, [...(this.applied.get(key) ?? []), write]);
+        }
+        entry.writes = [];
+        return;
+      }
+      case 'client/op-started':
+        return void this.#started.set(event.op, n);
+      case 'client/op-ended': {
+        const { op, request, outcome } = event;
+        const started = this.#started.get(op) ?? 0;
+        for (const [key, value] of writesConfirmed(request, outcome))
+          this.confirmed.push({ op, key, value, started, ended: n });
+        return;
+      }
+      case 'raftstore/leader-forced':
+        return void this.restarts.push({ region: event.described, from: id.node });
+      case 'raftstore/region-recreated':
+        return void this.restarts.push({ region: event.described, from: null });
+      case 'node/killed':
+      case 'node/destroyed':
+        for (const txn of this.txns.values())
+          if (txn.client === event.node) txn.ended = Math.min(txn.ended, n);
+        return;
+      default:
+        return this.#noteTxn({ event, id, n });
+    }
+  }
+
+  #log(region: number, entries: readonly DescribedEntry[], logged: number): void {
+    for (const { index, digest, content } of entries) {
+      const writes = writesLogged(content);
+      if (writes.length === 0) continue;
+      const place = `${region} ${index} ${digest}`;
+      if (!this.#entries.has(place)) this.#entries.set(place, { writes, logged });
+    }
+  }
+
+  #noteTxn({ event, id, n }: Pick<JournalRecord, 'event' | 'id' | 'n'>): void {
+    switch (event.type) {
+      case 'client/txn-begun': {
+        const { name, startTs } = event;
+        this.txns.set(startTs, {
+          name,
+          client: id.node,
+          startTs,
+          written: new Set(),
+          primary: null,
+          prewriting: Infinity,
+          ended: Infinity,
+          isConfirmed: false,
+          traces: [],
+          unlocked: new Map(),
+        });
+        return;
+      }
+      case 'client/txn-buffered':
+        return void this.txns.get(event.startTs)?.written.add(event.key);
+      case 'client/txn-prewriting':
+        return this.#change(event.startTs, { primary: event.primary, prewriting: n });
+      case 'client/txn-ended':
+        return this.#change(event.startTs, { ended: n, isConfirmed: event.status === 'committed' });
+      case 'mvcc/lock-written':
+      case 'mvcc/write-written': {
+        const trace = traceOf(event);
+        const txn = this.txns.get(Number(event.startTs));
+        if (trace === null || txn === undefined) return;
+        if (event.type === 'mvcc/lock-written') this.#holders.set(`${id.node} ${trace.key}`, txn);
+        if (!txn.traces.some(({ key, kind }) => key === trace.key && kind === trace.kind))
+          txn.traces.push({ ...trace, applied: n });
+        return;
+      }
+      case 'mvcc/lock-removed': {
+        const { unlocked } = this.#holders.get(`${id.node} ${event.key}`) ?? {};
+        if (unlocked?.has(event.key) === false) unlocked.set(event.key, n);
+        return;
+      }
+      case 'network/sent': {
+        const { message } = event;
+        if (message.type === 'txn-request' && message.request.type === 'gc')
+          this.safePoint = Math.max(this.safePoint, message.request.safePoint);
+        return;
+      }
+      default:
+    }
+  }
+
+  #change(startTs: number, news: Partial<LedgerTxn>): void {
+    const txn = this.txns.get(startTs);
+    if (txn !== undefined) Object.assign(txn, news);
+  }
+}
+
+function writesLogged(content: EntryContent): readonly RawWrite[] {
+  if (content.type === 'put') return [[content.key, content.value]];
+  if (content.type === 'delete') return [[content.key, null]];
+  return content.type === 'batch' ? content.writes : [];
+}
+
+function writesConfirmed(request: ClientRequest, outcome: ClientOutcome): readonly RawWrite[] {
+  if (outcome.status !== 'ok') return [];
+  if (outcome.result.type === 'cas' && !outcome.result.succeeded) return [];
+  if (request.type === 'put' || request.type === 'cas') return [[request.key, request.value]];
+  if (request.type === 'delete') return [[request.key, null]];
+  return request.type === 'batch-put' ? request.pairs : [];
+}
