@@ -20,6 +20,10 @@ const ADDED = {
     // Repairs and full disks.
     'raftstore/room-among-answering',
     'raftstore/force-feeds-survivors',
+    'raftstore/drop-leftovers',
+    'raftstore/drop-unused-peers',
+    'pd/try-every-repair',
+    'pd/drop-tombstone-replicas',
   ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 

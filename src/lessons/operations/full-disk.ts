@@ -51,7 +51,7 @@ export const fullDisk = defineScene({
     allow: ['join', 'store', 'put'],
     hints: [
       'Three replicas need three stores with room. Run “join s4” and “join s5”.',
-      'Run “store delete s2” and “store delete s3”. If c1 has given up by then, write another key. If a store stays Offline, PD needs one more: run “join s6”.',
+      'Run “store delete s2” and “store delete s3”. If c1 has given up by then, write another key.',
     ],
     solution: [
       [

@@ -153,4 +153,6 @@ const DESTROYED = {
   told: 'the other members say that it was removed',
   forgotten: 'PD says that it was removed',
   merged: 'the Region was merged into another',
+  leftover: 'PD says that the Region no longer exists, and that newer ones hold its keys',
+  unused: 'it never got any data, and PD does not list it',
 } as const;

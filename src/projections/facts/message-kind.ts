@@ -277,6 +277,7 @@ const PD_WORDS: Readonly<Record<PdCall['type'] | 'gc-state', string>> = {
   'get-all-stores': 'stores',
   'get-region': 'Region',
   'get-region-by-id': 'Region',
+  'check-leftover': 'leftover?',
   'alloc-id': 'new id',
   tso: 'timestamp',
   'store-heartbeat': 'store heartbeat',

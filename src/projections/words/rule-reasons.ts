@@ -60,6 +60,13 @@ export const REASONS: Readonly<Record<string, string>> = {
     'Otherwise one dead store and one almost full disk would stop a Region that still has a majority.',
   'raftstore/force-feeds-survivors':
     'It commits an entry only when every survivor has it, so one full disk would hold up the recovery.',
+  'raftstore/drop-leftovers':
+    'Otherwise the old replica would keep its store from ever taking a replica of those keys.',
+  'raftstore/drop-unused-peers': 'If its Region no longer exists, nobody else will ever remove it.',
+  'pd/try-every-repair':
+    'Otherwise a healthy learner would get no vote while PD waits for a store that may never come.',
+  'pd/drop-tombstone-replicas':
+    'That store can never return, and a voter on it still counts toward the size of a majority.',
   'pd/step-makes-progress':
     'Only a few repairs run at a time, so stuck ones would keep all others waiting for minutes.',
   'pd/leader-lease':

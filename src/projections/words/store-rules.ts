@@ -98,6 +98,22 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A forced leader sends its entries to every surviving voter, even to one whose disk is full.',
     found: (_, holds) => (holds ? 'every survivor gets them' : 'a full store gets none'),
   },
+  'raftstore/drop-leftovers': {
+    rule: 'A store deletes its replica of a Region that no longer exists, once PD confirms that newer, working Regions hold all its keys.',
+    found: (_, holds) => (holds ? 'newer Regions hold its keys' : 'the replica stays'),
+  },
+  'raftstore/drop-unused-peers': {
+    rule: 'A store drops an empty replica that has long been without a leader, unless PD lists it as a member.',
+    found: (_, holds) => (holds ? 'PD does not list it' : 'the replica stays'),
+  },
+  'pd/try-every-repair': {
+    rule: 'When one repair of a Region is impossible, PD goes on to the others that the Region needs.',
+    found: (_, holds) => (holds ? 'PD tries the next repair' : 'PD waits for the first repair'),
+  },
+  'pd/drop-tombstone-replicas': {
+    rule: 'PD removes a replica on a tombstone store, even if no other store can take its place.',
+    found: (_, holds) => (holds ? 'PD removes the replica' : 'PD waits for a free store'),
+  },
   'pd/step-makes-progress': {
     rule: 'PD cancels an operator whose step cannot succeed or makes no progress for a few seconds, and plans again.',
     found: (_, holds) => (holds ? 'the step makes progress' : 'the step is stuck'),

@@ -75,6 +75,8 @@ function pdWords(world: World, answer: PdAnswer): string {
       const led = leader === null ? 'no leader' : `led by ${nodeName(storeNode(leader.storeId))}`;
       return `Region ${region.id}, ${led}`;
     }
+    case 'check-leftover':
+      return answer.successors.length > 0 ? 'delete the replica' : 'keep the replica';
     case 'scan-regions':
       return plural(answer.regions.length, 'Region');
     case 'refused':
@@ -149,6 +151,7 @@ const PURPOSES: Readonly<Partial<Record<string, string>>> = {
   tso: 'asks PD for a timestamp, which orders this transaction among all others',
   'get-region': 'asks PD which Region holds a key, and which store leads it',
   'get-region-by-id': 'asks PD for a Region’s current bounds and leader',
+  'check-leftover': 'asks PD whether newer Regions hold the keys of a replica that has no leader',
   'scan-regions': 'asks PD for all Regions of a range',
   'advance-txn-safe-point': 'tells PD that nobody will read below a timestamp',
   'advance-gc-safe-point': 'tells PD which old versions may be collected',

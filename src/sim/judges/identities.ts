@@ -126,6 +126,8 @@ export function noZombie(): Judge {
             if (event.failed.includes(peer.storeId)) gone.delete(peer.id);
           return null;
         case 'raftstore/peer-destroyed':
+          // An unused peer leaves no tombstone, because nobody has said that it was removed.
+          if (event.reason === 'unused') return null;
           leave(id.node, [...mine, { peer: event.peer, node: id.node, by: id, write: null }]);
           return null;
         case 'disk/write-started':

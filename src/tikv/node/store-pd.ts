@@ -121,10 +121,25 @@ export class StorePd {
       else if (answer.type === 'refused') this.#splitRefused(ask, answer.reason);
       return true;
     }
-    if (!this.#doubts.delete(call)) return false;
-    if (answer.type === 'get-region-by-id' && answer.region !== null)
-      this.#options.store.onRegionOfPd(answer.region);
+    const doubted = this.#doubts.get(call);
+    if (doubted === undefined) return false;
+    this.#doubts.delete(call);
+    this.#onDoubtAnswered(doubted, answer);
     return true;
+  }
+
+  #onDoubtAnswered(regionId: RegionId, answer: PdAnswer): void {
+    const { store, storeId } = this.#options;
+    if (answer.type === 'check-leftover' && answer.successors.length > 0)
+      store.dropLeftover(answer.region);
+    if (answer.type !== 'get-region-by-id') return;
+    store.onRegionOfPd(regionId, answer.region);
+    const leftover = answer.region === null ? store.possibleLeftover(regionId) : null;
+    if (leftover !== null)
+      this.#doubts.set(
+        this.#ask({ type: 'check-leftover', store: storeId, ...leftover }),
+        regionId,
+      );
   }
 
   /**

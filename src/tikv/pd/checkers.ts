@@ -9,7 +9,7 @@ import type { OperatorStep, PeerAt } from './operator-types.ts';
 import { boundsInside, type KeyRange } from './placement-rules.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion } from './regions.ts';
-import { checkRules } from './rule-checker.ts';
+import { checkRules, otherRepair } from './rule-checker.ts';
 import { livenessByHeartbeat } from './rules.ts';
 import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
@@ -20,16 +20,19 @@ export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | n
   if (view.isOutOfReach(known)) return null;
   if (isJoint(known.region)) return leaveJoint(view, known);
   const repair = repairOf(view, known) ?? checkMerge(view, known);
-  return repair?.desc === view.pausedOn(known) ? null : repair;
+  if (repair?.desc !== view.pausedOn(known)) return repair;
+  return mayRepairMore(view) ? otherRepair(view, known) : null;
 }
+
+const mayRepairMore = (view: ClusterView): boolean =>
+  view.count('replica') < view.settings['schedule.replica-schedule-limit'];
 
 function repairOf(view: ClusterView, known: KnownRegion): Proposal | null {
   const { pinned = [], rules } = view.placement;
   const split =
     splitAt(known, 'labeler-split-region', pinned) ?? splitAt(known, 'rule-split-region', rules);
   if (split !== null) return split;
-  if (view.count('replica') >= view.settings['schedule.replica-schedule-limit']) return null;
-  return checkRules(view, known);
+  return mayRepairMore(view) ? checkRules(view, known) : null;
 }
 
 function splitAt(

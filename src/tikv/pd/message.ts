@@ -93,6 +93,13 @@ export type PdCall =
   | { readonly type: 'get-all-stores' }
   | { readonly type: 'get-region'; readonly key: Bytes }
   | { readonly type: 'get-region-by-id'; readonly regionId: RegionId }
+  /** May the store delete its replica of a Region that PD does not know? `others` are its other replicas with data. */
+  | {
+      readonly type: 'check-leftover';
+      readonly store: StoreId;
+      readonly region: Region;
+      readonly others: readonly Region[];
+    }
   | { readonly type: 'alloc-id' }
   | { readonly type: 'tso'; readonly count: number }
   | {
@@ -135,6 +142,12 @@ export type PdAnswer =
       readonly type: 'get-region-by-id';
       readonly region: Region | null;
       readonly leader: Peer | null;
+    }
+  /** The Regions that hold the keys of `region` now. Empty if the replica has to stay. */
+  | {
+      readonly type: 'check-leftover';
+      readonly region: Region;
+      readonly successors: readonly RegionId[];
     }
   | { readonly type: 'alloc-id'; readonly id: number }
   /** The last timestamp of the batch; the caller owns `count` up to and including it. */

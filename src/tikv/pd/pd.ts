@@ -13,6 +13,7 @@ import type { PdCommand } from './command.ts';
 import type { PdEvent } from './event.ts';
 import { GcState } from './gc-state.ts';
 import { IdAllocator } from './id-allocator.ts';
+import { successorsOf } from './leftovers.ts';
 import {
   NOT_BOOTSTRAPPED,
   type PdAnswer,
@@ -180,6 +181,8 @@ export class PlacementDriver {
       case 'get-region':
       case 'get-region-by-id':
         return now(this.#answerRegion(from, call));
+      case 'check-leftover':
+        return now(this.#checkLeftover(call));
       case 'scan-regions':
         return now(this.#scanRegions(call));
       case 'alloc-id': {
@@ -254,6 +257,14 @@ export class PlacementDriver {
     const leader = known?.leader ?? null;
     this.#sink.emit({ type: 'pd/region-answered', to: from, region, leader });
     return { type: call.type, region, leader };
+  }
+
+  /** A recovery plans with the replicas that the stores have reported, so none may go while it runs. */
+  #checkLeftover(call: PdCall & { type: 'check-leftover' }): PdAnswer {
+    const { regions, stores, recovery } = this.#cluster;
+    const place = { regions, stores, now: this.#sink.now, settings: this.#settings };
+    const successors = recovery.isRunning ? [] : successorsOf(call, place);
+    return { type: call.type, region: call.region, successors };
   }
 
   #scanRegions({ startKey, endKey, limit }: PdCall & { type: 'scan-regions' }): PdAnswer {

@@ -1,5 +1,6 @@
 // Checks a Region's replicas against its placement rules. Orphans come first. Then, for each rule: too few replicas,
 // replicas on dead stores or on stores that are being removed, wrong roles, and poor isolation.
+// If none of that is possible, it tries the repairs that the impossible ones came before.
 // (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
@@ -12,8 +13,8 @@ import { isProposal, presentPeers, propose, transferLeader, type Proposal } from
 import { hasFreeStore, refit, roleFor } from './refit.ts';
 import { isMet, neighborsOf, type RegionFit, type RuleFit } from './region-fit.ts';
 import type { KnownRegion } from './regions.ts';
-import { refitsReplicas } from './rules.ts';
-import { isMember, type KnownStore } from './stores.ts';
+import { dropsTombstoneReplicas, refitsReplicas, triesEveryRepair } from './rules.ts';
+import { isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 export function checkRules(view: ClusterView, known: KnownRegion): Proposal | null {
@@ -31,6 +32,8 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   }
   const refitted = wish.refit();
   if (isProposal(refitted)) return refitted;
+  const other = otherRepair(view, known);
+  if (other !== null) return other;
   // PD spreads each rule's replicas at once. One that lacks a replica could then lose the only store for it again and again.
   for (const rule of fit.rules) {
     const made = wish.spread(rule);
@@ -39,7 +42,15 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   return null;
 }
 
-/** What cannot be is null, or a text that says why. */
+/** The first possible repair that PD has not paused, for a Region whose most urgent repair cannot be made now. */
+export function otherRepair(view: ClusterView, known: KnownRegion): Proposal | null {
+  const paused = view.pausedOn(known);
+  for (const made of new RuleChecker(view, known, view.fitOf(known)).everyRepair())
+    if (isProposal(made) && made.desc !== paused) return made;
+  return null;
+}
+
+/** A repair that cannot be made is null, or a text that says why. */
 type Made = Proposal | string | null;
 
 class RuleChecker {
@@ -57,6 +68,8 @@ class RuleChecker {
   #isDown = ({ id }: Peer): boolean => this.#known.down.some(({ peer }) => peer.id === id);
   #isPending = ({ id }: Peer): boolean => this.#known.pending.some((peer) => peer.id === id);
   #isSilent = ({ storeId }: Peer): boolean => this.#view.isSilent(storeId);
+  #isWell = (peer: Peer): boolean =>
+    !this.#isSilent(peer) && !this.#isDown(peer) && !this.#isPending(peer);
 
   // ---- replicas that no rule wants ---------------------------------------------------------------------------
 
@@ -67,18 +80,17 @@ class RuleChecker {
     if (first === undefined || !this.#view.settings['schedule.enable-remove-extra-replica'])
       return null;
     const sick = rules.every(isMet)
-      ? rules
-          .flatMap(({ peers }) => peers)
-          .find((peer) => this.#isSilent(peer) || this.#isDown(peer) || this.#isPending(peer))
+      ? rules.flatMap(({ peers }) => peers).find((peer) => !this.#isWell(peer))
       : null;
-    const isWell = (peer: Peer) =>
-      !this.#isSilent(peer) && !this.#isDown(peer) && !this.#isPending(peer);
     // A dead one first: as long as it votes, TiKV may refuse to remove another. (PD: in the order of the fit)
     if (sick === undefined)
-      return this.#remove(orphans.find((peer) => !isWell(peer)) ?? first, 'remove-orphan-peer');
+      return this.#remove(
+        orphans.find((peer) => !this.#isWell(peer)) ?? first,
+        'remove-orphan-peer',
+      );
     if (sick !== null && this.#isSilent(sick))
-      for (const peer of orphans.filter(isWell)) {
-        const made = this.#takePlace(sick, peer);
+      for (const peer of orphans.filter(this.#isWell)) {
+        const made = this.#takePlace(sick, peer, ['down', this.#silence(sick)]);
         if (isProposal(made)) return made;
       }
     if (orphans.length < 2) return null;
@@ -90,15 +102,17 @@ class RuleChecker {
     return this.#remove(silent ?? (orphans[1] as Peer), 'remove-orphan-peer');
   }
 
-  #remove({ storeId }: Peer, desc: string): Made {
-    const { region } = this.#known;
-    const peers = presentPeers(region).filter((peer) => peer.storeId !== storeId);
-    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
-    const reason = { type: 'too-many', have: region.peers.length, want } as const;
+  #remove({ storeId }: Peer, desc: string, reason: OperatorReason = this.#tooMany()): Made {
+    const peers = presentPeers(this.#known.region).filter((peer) => peer.storeId !== storeId);
     return this.#propose(peers, desc, reason);
   }
 
-  #takePlace(sick: Peer, orphan: Peer): Made {
+  #tooMany(): OperatorReason {
+    const want = this.#fit.rules.reduce((sum, { rule }) => sum + rule.count, 0);
+    return { type: 'too-many', have: this.#known.region.peers.length, want };
+  }
+
+  #takePlace(sick: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Made {
     const store = this.#storeOf(orphan);
     if (store === undefined || !this.#view.mayReplace(this.#known, sick.storeId, store))
       return null;
@@ -106,7 +120,55 @@ class RuleChecker {
     const peers = presentPeers(this.#known.region)
       .filter(({ storeId }) => storeId !== sick.storeId)
       .map((peer) => (peer.storeId === orphan.storeId ? { ...peer, role } : peer));
-    return this.#propose(peers, 'replace-down-peer-with-orphan-peer', this.#silence(sick));
+    return this.#propose(peers, `replace-${word}-peer-with-orphan-peer`, reason);
+  }
+
+  // ---- when the most urgent repair is impossible -------------------------------------------------------------
+
+  /** Each repair that the Region needs, whether or not an earlier one is possible. */
+  *everyRepair(): Generator<Made> {
+    const { broken } = this.#view;
+    const { rules } = this.#fit;
+    if (rules.length === 0) return;
+    if (triesEveryRepair(broken)) {
+      for (const fit of rules) yield* this.#repairsOf(fit);
+      yield* this.#removalsOfLostOrphans();
+    }
+    if (!dropsTombstoneReplicas(broken)) return;
+    for (const peer of this.#known.region.peers) {
+      const [, reason] = this.#whyReplaced(peer) ?? [];
+      if (reason !== undefined && this.#storeOf(peer)?.membership === 'Removed')
+        yield this.#remove(peer, 'remove-tombstone-peer', reason);
+    }
+  }
+
+  *#repairsOf(fit: RuleFit): Generator<Made> {
+    const { settings } = this.#view;
+    const isFit = (peer: Peer) => this.#isWell(peer) && isUp(this.#storeOf(peer));
+    if (fit.peers.length < fit.rule.count && settings['schedule.enable-make-up-replica'])
+      yield this.#add(fit);
+    for (const peer of fit.peers) {
+      const why = this.#whyReplaced(peer);
+      if (why === null) continue;
+      for (const orphan of this.#fit.orphans.filter(isFit))
+        yield this.#takePlace(peer, orphan, why);
+      yield this.#replace(fit, peer, why);
+    }
+    // A learner that is about to be replaced must not get a vote.
+    for (const peer of fit.misfits)
+      if (peer.role !== 'Learner' || isFit(peer)) yield this.#fixRole(fit, peer);
+  }
+
+  /** `removeOrphan` keeps a spare while another replica is unwell, but one on a dead or deleted store is no use as a spare. */
+  *#removalsOfLostOrphans(): Generator<Made> {
+    const { orphans, rules } = this.#fit;
+    if (!this.#view.settings['schedule.enable-remove-extra-replica']) return;
+    for (const peer of orphans) {
+      const [, reason] = this.#whyReplaced(peer) ?? [];
+      const isMissed = !this.#isSilent(peer) && (peer.role !== 'Learner' || !rules.every(isMet));
+      if (reason !== undefined && !isMissed)
+        yield this.#remove(peer, 'remove-unhealthy-orphan-peer', reason);
+    }
   }
 
   // ---- one rule ----------------------------------------------------------------------------------------------

@@ -103,3 +103,11 @@ export const stepMakesProgress = (broken: readonly string[]): boolean =>
 /** Whether PD plans all replicas of a Region together when no free store can repair a rule. Without this rule it waits for one. */
 export const refitsReplicas = (broken: readonly string[]): boolean =>
   inForce('pd/refit-replicas', broken);
+
+/** Whether PD goes on to a Region's other repairs when the first one is impossible. Without this rule it waits for that one. */
+export const triesEveryRepair = (broken: readonly string[]): boolean =>
+  inForce('pd/try-every-repair', broken);
+
+/** Whether PD removes a replica on a tombstone store even if no store can take its place. */
+export const dropsTombstoneReplicas = (broken: readonly string[]): boolean =>
+  inForce('pd/drop-tombstone-replicas', broken);

@@ -1,31 +1,11 @@
 // A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
-import { labOf, runAll } from '../../storm/lab-of.ts';
-import type { SettingChanges } from '../config.ts';
+import { runAll } from '../../storm/lab-of.ts';
+import { labAfter } from '../../testing/harness/lab-after.ts';
 
 const ANSWERING = 'raftstore/room-among-answering';
 const FORCE = 'raftstore/force-feeds-survivors';
-
-/** Runs the steps in a cluster that S1 leads. A number is a wait in seconds. */
-async function labAfter(
-  steps: readonly (string | number)[],
-  broken: readonly string[],
-  { stores = 3, ...more }: SettingChanges & { readonly stores?: number } = {},
-): Promise<Lab> {
-  const settings = {
-    'schedule.leader-schedule-limit': 0,
-    'schedule.region-schedule-limit': 0,
-    'raftstore.raft-heartbeat-ticks': 4,
-    'client.max-backoff': 3000,
-    ...more,
-  };
-  const lab = await labOf(1, { stores, settings, broken });
-  for (const step of [2.5, 'transfer-leader r1 s1', 1, ...steps])
-    if (typeof step === 'string') await lab.run(step);
-    else await lab.pass(step * 1_000_000);
-  return lab;
-}
 
 const lastOutcome = ({ world }: Lab) => world.clients.c1?.ended.at(-1)?.outcome;
 

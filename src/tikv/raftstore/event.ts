@@ -279,12 +279,20 @@ export type RaftstoreEvent =
       readonly peer: PeerId;
       readonly verdict: Verdict;
     }
-  /** A peer was destroyed. Its id is never used again. */
+  /** A peer was destroyed. Its id is never used again, unless it was `unused`: such a peer had no data, and may be created again. */
   | {
       readonly type: 'raftstore/peer-destroyed';
       readonly region: RegionId;
       readonly peer: PeerId;
-      readonly reason: 'removed' | 'replaced' | 'told' | 'forgotten' | 'merged' | 'outdated';
+      readonly reason:
+        | 'removed'
+        | 'replaced'
+        | 'told'
+        | 'forgotten'
+        | 'merged'
+        | 'outdated'
+        | 'leftover'
+        | 'unused';
     }
   // Snapshots
   /** The leader began to build a snapshot for the peer `to`. It is ready after `microseconds`. */

@@ -147,4 +147,12 @@ export interface Changing {
 }
 
 /** Why a peer has to go. */
-export type Doom = 'removed' | 'replaced' | 'told' | 'forgotten' | 'outdated' | 'merged';
+export type Doom =
+  | 'removed'
+  | 'replaced'
+  | 'told'
+  | 'forgotten'
+  | 'outdated'
+  | 'merged'
+  | 'leftover'
+  | 'unused';

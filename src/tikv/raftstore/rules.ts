@@ -42,6 +42,14 @@ export const roomAmongAnswering = (broken: readonly string[]): boolean =>
 export const forceFeedsSurvivors = (broken: readonly string[]): boolean =>
   inForce('raftstore/force-feeds-survivors', broken);
 
+/** Whether a replica of a Region that PD does not know asks what became of its keys. Without this rule it stays for good. */
+export const dropsLeftovers = (broken: readonly string[]): boolean =>
+  inForce('raftstore/drop-leftovers', broken);
+
+/** Whether a store drops an empty peer that has no leader, and that PD does not list. */
+export const dropsUnusedPeers = (broken: readonly string[]): boolean =>
+  inForce('raftstore/drop-unused-peers', broken);
+
 /** The verdict, unless its rule is switched off, in which case it permits everything. */
 export function unlessBroken(sound: Verdict, broken: readonly string[]): Verdict {
   if (broken.length === 0) return sound;

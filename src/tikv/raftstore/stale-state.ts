@@ -19,12 +19,15 @@ export class StaleCheck {
   #peers: readonly Peer[];
   /** The `conf_ver` of the first message to this peer, in which it was a member. 0 before any. */
   #memberIn: number;
+  /** Whether the peer has asked PD, and has not heard from a leader since. */
+  hasAskedPd: boolean;
 
   constructor(saved?: SavedStaleState) {
     this.#silentSince = saved?.silentSince ?? null;
     this.#confVer = saved?.confVer ?? 0;
     this.#peers = saved?.peers ?? [];
     this.#memberIn = saved?.memberIn ?? 0;
+    this.hasAskedPd = saved?.hasAskedPd ?? false;
   }
 
   get silentSince(): Micros | null {
@@ -43,6 +46,7 @@ export class StaleCheck {
   /** A leader spoke, or this is one. */
   heard(): void {
     this.#silentSince = null;
+    this.hasAskedPd = false;
   }
 
   /** Time passes, and no leader has spoken. */
@@ -56,6 +60,7 @@ export class StaleCheck {
     const silent = now - this.#silentSince;
     if (silent >= microsOf(settings['raftstore.max-leader-missing-duration'])) {
       this.#silentSince = now;
+      this.hasAskedPd = true;
       return 'ToValidate';
     }
     if (silent < microsOf(settings['raftstore.abnormal-leader-missing-duration'])) return 'Valid';
@@ -81,6 +86,7 @@ export class StaleCheck {
       confVer: this.#confVer,
       peers: this.#peers,
       memberIn: this.#memberIn,
+      hasAskedPd: this.hasAskedPd,
     };
   }
 }

@@ -19,6 +19,7 @@ import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
+import { isUnused, mayBeLeftover } from './leftovers.ts';
 import { isForgotten } from './safe-removal.ts';
 import { Burials } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
@@ -36,7 +37,7 @@ import {
 import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
 import { proposeWrite, type Proposed } from './propose-write.ts';
-import type { Region } from './region.ts';
+import { sameEpoch, type Region } from './region.ts';
 import { snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
@@ -393,11 +394,32 @@ export class Store {
     return drain(this.#doubts);
   }
 
-  /** PD's answer to a doubt. A newer description without this peer means that it is gone. */
-  onRegionOfPd(region: Region): void {
-    const peer = this.#peers.get(region.id);
-    if (peer === undefined || !isForgotten(peer, region, this.#options.broken.rules)) return;
-    if (!peer.condemn('forgotten')) this.#destroy(peer, 'forgotten');
+  /** PD's answer to a doubt, which is null if it knows no such Region. A newer description without this peer means that it is gone. */
+  onRegionOfPd(regionId: RegionId, described: Region | null): void {
+    const peer = this.#peers.get(regionId);
+    const { rules } = this.#options.broken;
+    if (peer === undefined) return;
+    if (described !== null && isForgotten(peer, described, rules)) {
+      if (!peer.condemn('forgotten')) this.#destroy(peer, 'forgotten');
+    } else if (isUnused(peer, described, rules)) {
+      // PD may only be behind, so there is no tombstone. As after a restart, a message can create the peer again.
+      peer.destroy('unused');
+      this.#peers.delete(regionId);
+    }
+  }
+
+  /** What PD needs to judge a replica whose Region it does not know. Null if there is nothing to ask. */
+  possibleLeftover(regionId: RegionId): { region: Region; others: Region[] } | null {
+    const peer = this.#peers.get(regionId);
+    if (peer === undefined || !mayBeLeftover(peer, this.#options.broken.rules)) return null;
+    return { region: peer.region, others: this.#regions().filter(({ id }) => id !== regionId) };
+  }
+
+  /** PD has found that newer Regions hold all keys of this description. */
+  dropLeftover({ id, epoch }: Region): void {
+    const peer = this.#peers.get(id);
+    if (peer === undefined || !mayBeLeftover(peer, this.#options.broken.rules)) return;
+    if (sameEpoch(peer.region.epoch, epoch)) this.#destroy(peer, 'leftover');
   }
 
   // ---- the disk ----------------------------------------------------------------------------------------------

@@ -1,0 +1,53 @@
+// Decides whether a store may delete its replica of a Region that PD does not know. The Region may have been merged
+// away, or replaced by a recovery, but it may also come from a split that PD has not heard of yet.
+// (TiKV assumes the split, and keeps the replica: worker/pd.rs handle_validate_peer)
+
+import type { RegionId } from '../ids.ts';
+import { canElect } from '../raftstore/recovery.ts';
+import { peerOn, type Region } from '../raftstore/region.ts';
+import type { PdCall } from './message.ts';
+import type { KnownRegion, RegionTree } from './regions.ts';
+import { isUnheard, type StepPlace } from './stuck-step.ts';
+
+type Question = Extract<PdCall, { type: 'check-leftover' }>;
+type Place = StepPlace & { readonly regions: RegionTree };
+
+/** The Regions that make the replica needless. Empty if it has to stay. */
+export function successorsOf({ store, region, others }: Question, place: Place): RegionId[] {
+  const { regions } = place;
+  if (regions.byId(region.id) !== null) return [];
+  // A replica that lags may still come to a CommitMerge in its log, and then needs the source beside it.
+  const lags = (local: Region): boolean => {
+    const known = regions.byId(local.id)?.region;
+    if (known === undefined || known.epoch.version <= local.epoch.version) return false;
+    return peerOn(known, store)?.id === peerOn(local, store)?.id;
+  };
+  if (others.some(lags)) return [];
+  const found = regions.scan(region.startKey, region.endKey, Infinity);
+  const isSuccessor = (known: KnownRegion): boolean =>
+    known.region.epoch.version > region.epoch.version && isAlive(known, place);
+  return found.every(isSuccessor) && leaveNoGap(found, region)
+    ? found.map((known) => known.region.id)
+    : [];
+}
+
+/** If a successor has lost its majority, the old replica may be the only copy that a recovery can use. */
+function isAlive(known: KnownRegion, place: Place): boolean {
+  const { region, leader } = known;
+  const silent = region.peers
+    .map(({ storeId }) => storeId)
+    .filter((id) => place.stores.get(id)?.liveness !== 'Connected');
+  if (leader === null || silent.includes(leader.storeId)) return false;
+  return canElect(region, silent) && !isUnheard(known, place);
+}
+
+/** Whether these Regions, which are in key order, hold every key of the range. */
+function leaveNoGap(found: readonly KnownRegion[], { startKey, endKey }: Region): boolean {
+  let next = startKey;
+  for (const { region } of found) {
+    if (region.startKey > next) return false;
+    if (region.endKey === '') return true;
+    next = region.endKey;
+  }
+  return endKey !== '' && next >= endKey;
+}
