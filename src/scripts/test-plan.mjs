@@ -20,14 +20,14 @@ const CHECKS = {
   all: ['types', 'lint', 'format', 'dead code'],
 };
 
-/** @type {Map<string, (tier: Tier) => StepName[]>} */
-const PARTS = new Map([
-  ['checks', (tier) => CHECKS[tier]],
-  ['unit', () => ['unit tests']],
-  ['node', (tier) => [...CHECKS[tier], 'unit tests']],
-  ['browser', () => ['page tests']],
-  ['tour', () => ['other browsers']],
-]);
+/** @type {Record<string, (tier: Tier) => StepName[]>} */
+const PARTS = {
+  checks: (tier) => CHECKS[tier],
+  unit: () => ['unit tests'],
+  node: (tier) => [...CHECKS[tier], 'unit tests'],
+  browser: () => ['page tests'],
+  tour: () => ['other browsers'],
+};
 
 /** Without arguments the quick tier runs. A part or a filter reaches both. @param {string[]} words @returns {Plan | null} */
 export function planTests(words) {
@@ -35,7 +35,7 @@ export function planTests(words) {
   let tier = args.length === 0 ? 'quick' : 'all';
   while (args.includes('--tier')) tier = args.splice(args.indexOf('--tier'), 2)[1] ?? '';
   if (tier !== 'quick' && tier !== 'slow' && tier !== 'all') return null;
-  const part = PARTS.get(args[0] ?? '');
+  const part = Object.entries(PARTS).find(([name]) => name === args[0])?.[1];
   if (part !== undefined)
     return { tier, lanes: [part(tier)], args: args.slice(1), expectsTests: args[0] !== 'checks' };
   // The quick tier's checks and its one page leave a core idle. Each slow step needs all cores.

@@ -47,6 +47,10 @@ test('the last line of CI counts what was skipped, flaky or known', () => {
 
 test('a part of CI fails if it counts nothing, or ends badly', () => {
   expect(
-    summaryOf('silent\t1\t0\t', 'empty\t1\t0\t0 passed, 0 failed', 'crash\t1\t1\t3 passed, 0 failed'),
+    summaryOf(
+      'silent\t1\t0\t',
+      'empty\t1\t0\t0 passed, 0 failed',
+      'crash\t1\t1\t3 passed, 0 failed',
+    ),
   ).toMatchObject({ status: 1, last: '3 passed, 3 failed, 0 skipped, 0 flaky, 0 known' });
 });

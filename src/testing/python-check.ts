@@ -15,7 +15,7 @@ import { ignoredScanError } from './playground/dropped-scan.ts';
 
 /** The tour's line for a scan with a wrong result, and the keys that only this scan reads. */
 const WRONG_SCAN = /^FAIL raw_scan_across_regions AssertionError\b/m;
-const SCANNED = { startKey: 'py:scan', endKey: 'py:scao' };
+const SCANNED = { from: 'py:scan', to: 'py:scao' };
 
 async function journalOf(file: string): Promise<JournalRecord[]> {
   const read = readRecording(readFileSync(file, 'utf8'));

@@ -15,7 +15,7 @@ import type { RegionError } from '../../tikv/raftstore/message.ts';
 /** The Region error that a raw scan of these keys got, after which the client never asked for that part again. */
 export function ignoredScanError(
   records: readonly JournalRecord[],
-  keys: { readonly startKey: Bytes; readonly endKey: Bytes },
+  keys: { readonly from: Bytes; readonly to: Bytes },
 ): RegionError | null {
   const byOp = new Map<number, Exchange>();
   for (const { event, at } of records) {
