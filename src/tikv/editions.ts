@@ -24,6 +24,15 @@ const ADDED = {
     'raftstore/drop-unused-peers',
     'pd/try-every-repair',
     'pd/drop-tombstone-replicas',
+    // Unsafe recovery.
+    'raftstore/cancel-own-removal',
+    'raftstore/distrust-lost-news',
+    'raftstore/outrank-tombstones',
+    'raftstore/ignore-failed-stores',
+    'pd/count-coming-voters',
+    'pd/forget-unheld-regions',
+    'pd/salvage-keys',
+    'pd/name-holdup',
   ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 

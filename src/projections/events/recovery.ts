@@ -37,6 +37,13 @@ export const recovery = {
       'pd',
       `created the empty Region ${region} for ${described.startKey + described.endKey === '' ? 'all keys' : rangeWords(described)}`,
     ),
+  'raftstore/region-salvaged': ({ region, described, from }, scene) =>
+    lineOf(
+      scene,
+      'pd',
+      'pd',
+      `created Region ${region} for ${rangeWords(described)}, with the data of its outdated replica of Region ${from.id}`,
+    ),
   'raftstore/members-edited': ({ region, described }, scene) =>
     lineOf(
       scene,

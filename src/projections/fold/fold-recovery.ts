@@ -40,10 +40,7 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
-  const survivor: SurvivingLog =
-    event.type === 'raftstore/leader-forced'
-      ? { region, applied: event.applied, tail: event.tail }
-      : null;
+  const survivor = survivorIn(event);
   const isLost = (entry: AppliedEntry) =>
     regionsOverlap(entry.region, region) && lacks(survivor, entry);
   const lost = world.recovery.applied.filter(isLost);
@@ -66,7 +63,9 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
       };
   const firstLost = lost.find((entry) => entry.region.id === region.id)?.index ?? Infinity;
   const lastIndex =
-    survivor === null ? RAFT_INIT_LOG_INDEX : survivor.applied + survivor.tail.length;
+    event.type === 'raftstore/leader-forced'
+      ? event.applied + event.tail.length
+      : RAFT_INIT_LOG_INDEX;
   regions[region.id] = {
     region,
     applied: Math.min(known?.applied ?? lastIndex, lastIndex, firstLost - 1),
@@ -87,6 +86,14 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
   );
   const { run } = recovery;
   if (run !== null) recovery.run = { ...run, lost: [...new Set([...run.lost, ...lost])] };
+}
+
+function survivorIn(event: Extract<RecoveryEvent, { described: Region }>): SurvivingLog {
+  if (event.type === 'raftstore/leader-forced')
+    return { region: event.described, applied: event.applied, tail: event.tail };
+  return event.type === 'raftstore/region-salvaged'
+    ? { region: event.from, applied: event.applied, tail: [] }
+    : null;
 }
 
 /** What is left of a Region until the survivor of its other keys is forced too. */

@@ -19,6 +19,7 @@ export function whyRecoveryStep(asked: Asked, record: JournalRecord): Cause[] | 
     case 'raftstore/leader-forced':
     case 'raftstore/force-ended':
     case 'raftstore/region-recreated':
+    case 'raftstore/region-salvaged':
     case 'raftstore/members-edited':
       return whyRecovering(asked, record);
     case 'raftstore/peer-destroyed':

@@ -61,6 +61,7 @@ export function forecastText(forecast: RecoveryForecast): string {
 
 const STAGES: Readonly<Record<RecoveryStage, string>> = {
   CollectReport: 'PD asks the surviving stores what they have',
+  SalvageKeys: 'PD saves the keys that only outdated replicas hold',
   ForceLeaderForCommitMerge: 'PD first forces leaders in the Regions that have to finish a merge',
   ForceLeader: 'PD forces the survivor with the longest log to lead',
   DemoteFailedVoter: 'The forced leaders take the votes away from the failed stores',
@@ -81,12 +82,17 @@ const regionsWords = (ids: readonly RegionId[]): string =>
 export function planActions({
   force = [],
   demote = [],
+  salvage = [],
   bury = [],
   create = [],
 }: StorePlan): string[] {
   return [
     ...(force.length > 0 ? [`leads ${regionsWords(force)} by force`] : []),
     ...(demote.length > 0 ? [`demotes the failed voters of ${regionsWords(demote)}`] : []),
+    ...salvage.map(
+      ({ from, regions }) =>
+        `makes ${regionsWords(regions.map(({ id }) => id))} from its outdated replica of Region ${from.id}`,
+    ),
     ...(bury.length > 0 ? [`destroys its outdated replica of ${regionsWords(bury)}`] : []),
     ...(create.length > 0 ? [`creates ${regionsWords(create.map(({ id }) => id))}`] : []),
   ];

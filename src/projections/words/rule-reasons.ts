@@ -50,6 +50,19 @@ export const REASONS: Readonly<Record<string, string>> = {
   'raftstore/merge-rollback-quorum':
     'One store alone may have skipped the merge with a snapshot of the target.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
+  'raftstore/cancel-own-removal': 'The forced leader may hold the last copy of the Region.',
+  'raftstore/distrust-lost-news':
+    'That removal or merge may be part of the history that the recovery discards.',
+  'raftstore/outrank-tombstones':
+    'A tombstone from the discarded history would otherwise destroy the recovered Region, or refuse its new replica.',
+  'raftstore/ignore-failed-stores':
+    'A late message may carry a term, an epoch or a snapshot from the discarded history.',
+  'pd/count-coming-voters':
+    'A membership change that is not applied yet can take the majority away, or add a voter that will never answer.',
+  'pd/forget-unheld-regions':
+    'PD would otherwise refuse the heartbeats of the Region that now has those keys.',
+  'pd/salvage-keys': 'An outdated copy is better than none.',
+  'pd/name-holdup': 'The forced leader cannot report until every other survivor has answered it.',
   'pd/liveness-by-heartbeat':
     'Otherwise a dead store that was deleted looks healthy, and no spare replica may take its place.',
   'raftstore/safe-removal':

@@ -78,6 +78,39 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'Unsafe recovery takes failed stores out of a Region with a log entry, so that all survivors agree on the members.',
     found: (_, holds) => (holds ? 'the change is in the log' : 'each survivor edits its own list'),
   },
+  'raftstore/cancel-own-removal': {
+    rule: 'A forced leader cancels its own removal if its log holds one, and a replica whose removal another survivor has applied is never forced to lead.',
+    found: (_, holds) => (holds ? 'the removal is canceled' : 'the removal is applied'),
+  },
+  'raftstore/distrust-lost-news': {
+    rule: 'During an unsafe recovery, a store destroys no replica because another node says that it was removed or merged.',
+    found: (_, holds) => (holds ? 'the replica stays' : 'the replica goes'),
+  },
+  'raftstore/outrank-tombstones': {
+    rule: 'Unsafe recovery raises a Region’s epoch above those of the tombstones on surviving stores.',
+    found: (_, holds) => (holds ? 'the tombstones are outdated' : 'a tombstone may look newer'),
+  },
+  'raftstore/ignore-failed-stores': {
+    rule: 'Stores and PD drop messages from a store that an unsafe recovery has given up.',
+    found: (_, holds) => (holds ? 'the message is dropped' : 'the message counts'),
+  },
+  'pd/count-coming-voters': {
+    rule: 'Unsafe recovery also counts the voters that a Region will have once its survivor has applied its whole log.',
+    found: (_, holds) =>
+      holds ? 'the log’s membership changes count' : 'only applied changes count',
+  },
+  'pd/forget-unheld-regions': {
+    rule: 'During an unsafe recovery, PD forgets every Region that no survivor holds in that state, even if most of its listed voters are alive.',
+    found: (_, holds) => (holds ? 'PD forgets it' : 'PD keeps it'),
+  },
+  'pd/salvage-keys': {
+    rule: 'Keys that only an outdated replica holds become a new Region with that replica’s data.',
+    found: (_, holds) => (holds ? 'the data is kept' : 'the keys get an empty Region'),
+  },
+  'pd/name-holdup': {
+    rule: 'When an unsafe recovery times out, PD names the stores that a forced leader was waiting for.',
+    found: (_, holds) => (holds ? 'PD names those stores' : 'PD names the forced leader'),
+  },
   'pd/liveness-by-heartbeat': {
     rule: 'PD tells whether a store is alive by its heartbeats, even after the store was deleted.',
     found: (_, holds) => (holds ? 'its heartbeats arrive' : 'its heartbeats do not arrive'),

@@ -122,6 +122,7 @@ const isWrite = (type: EventType) => type === 'disk/write-started' || type === '
 const isReset = (type: EventType) =>
   type === 'raftstore/leader-forced' ||
   type === 'raftstore/region-recreated' ||
+  type === 'raftstore/region-salvaged' ||
   type === 'raftstore/members-edited';
 
 export class InvariantMonitor {

@@ -72,6 +72,12 @@ export function noteLoss(order: AppliedOrder, { event, n }: JournalRecord): Loss
     }
     case 'raftstore/region-recreated':
       return { region: event.described, since: 0, until: n, kept: 0, isExact: true };
+    case 'raftstore/region-salvaged': {
+      const { described: region, from, applied } = event;
+      const firsts = order.get(from.id);
+      const since = firsts?.records[applied - firsts.base];
+      return { region, since: since ?? 0, until: n, kept: 0, isExact: since !== undefined };
+    }
     case 'raftstore/leader-forced':
       return forced(order, event, n);
     default:

@@ -50,6 +50,7 @@ export function readIndex(): Judge {
       'world/started',
       'raftstore/leader-forced',
       'raftstore/region-recreated',
+      'raftstore/region-salvaged',
       'client/outside-unanswered',
     ],
     skipsReplication: true,
@@ -64,6 +65,7 @@ export function readIndex(): Judge {
           return null;
         case 'raftstore/leader-forced':
         case 'raftstore/region-recreated':
+        case 'raftstore/region-salvaged':
           // A read that is under way may miss the entries that the recovery loses.
           for (const asks of [rounds, calls])
             for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);

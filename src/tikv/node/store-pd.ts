@@ -107,7 +107,10 @@ export class StorePd {
   onAnswer(call: number, answer: PdAnswer): boolean {
     if (answer.type === 'store-heartbeat') this.#onSlowness(answer.slowness);
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
-      this.#options.store.recovery.onOrder(answer.recovery);
+      const { recovery } = this.#options.store;
+      recovery.onOrder(answer.recovery);
+      // An answer that is still on its way may describe a Region that PD is about to forget.
+      if (recovery.sparesReplicas) this.#doubts.clear();
       return true;
     }
     if (answer.type === 'alloc-id') {
@@ -130,6 +133,7 @@ export class StorePd {
 
   #onDoubtAnswered(regionId: RegionId, answer: PdAnswer): void {
     const { store, storeId } = this.#options;
+    if (store.recovery.sparesReplicas) return;
     if (answer.type === 'check-leftover' && answer.successors.length > 0)
       store.dropLeftover(answer.region);
     if (answer.type !== 'get-region-by-id') return;
@@ -218,7 +222,14 @@ export class StorePd {
   }
 
   #heartbeatOfStore(): void {
-    this.#ask({ type: 'store-heartbeat', store: this.#options.storeId, stats: this.#stats() });
+    const { storeId: store } = this.#options;
+    const { heldUpBy } = this.#options.store.recovery;
+    this.#ask({
+      type: 'store-heartbeat',
+      store,
+      stats: this.#stats(),
+      ...(heldUpBy.length > 0 && { heldUpBy }),
+    });
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
   }
 

@@ -7,6 +7,7 @@ import { equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
+import { ignoresFailedStores } from '../raftstore/recovery-rules.ts';
 import type { Region } from '../raftstore/region.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
@@ -74,6 +75,7 @@ export class RaftCluster {
     this.recovery = new UnsafeRecovery(
       {
         sink,
+        broken,
         stores: () => this.stores.all(),
         regions: () => this.regions.all(),
         bury: (store) => this.#putStore({ ...store, membership: 'Removed' }),
@@ -207,6 +209,9 @@ export class RaftCluster {
   onRegionHeartbeat(beat: RegionHeartbeat): string | null {
     const { region, leader, term } = beat;
     const { sink, broken } = this.#parts;
+    // A late heartbeat of a failed store would bring back a Region that a recovery has discarded.
+    const isBuried = this.stores.get(leader.storeId)?.membership === 'Removed';
+    if (isBuried && ignoresFailedStores(broken.rules)) return tombstone(leader.storeId);
     const learned = this.regions.learn({ region, leader, term }, broken.rules);
     if (learned.type === 'stale') {
       const { verdict } = learned;

@@ -107,6 +107,8 @@ export type PdCall =
       readonly store: StoreId;
       readonly stats: StoreStats;
       readonly report?: StoreReport;
+      /** During an unsafe recovery: the stores that its forced leaders wait for. */
+      readonly heldUpBy?: readonly StoreId[];
     }
   | ({ readonly type: 'region-heartbeat' } & RegionHeartbeat)
   /** Ids for `count` new Regions, which will be split off this one. */

@@ -214,13 +214,19 @@ export class PlacementDriver {
     }
   }
 
-  #storeHeartbeat({ type, store, stats, report }: PdCall & { type: 'store-heartbeat' }): Done {
+  #storeHeartbeat({
+    type,
+    store,
+    stats,
+    report,
+    heldUpBy,
+  }: PdCall & { type: 'store-heartbeat' }): Done {
     const reason = this.#cluster.onStoreHeartbeat(store, stats);
     if (reason !== null) return refused(reason);
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
     const answer = schedulers.wantsSlowScores ? ({ type, slowness } as const) : { type };
-    const recovery = this.#cluster.recovery.onHeartbeat(store, report);
+    const recovery = this.#cluster.recovery.onHeartbeat(store, report, heldUpBy);
     // No store may act on a plan while a power loss could still bring the failed stores back.
     return recovery === null
       ? now(answer)

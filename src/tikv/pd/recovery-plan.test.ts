@@ -72,7 +72,7 @@ test('a voter whose replica was removed does not count as a survivor', () => {
   });
 });
 
-test('each hole gets an empty Region, unless an old replica that may still catch up holds its keys', () => {
+test('each hole gets an empty Region, unless an old replica holds its keys', () => {
   const middle = survivor(1, { region: part(2, 'f', 'p', 3) });
   expect(plan([middle], [3])).toMatchObject({
     stage: 'CreateEmptyRegion',
@@ -85,5 +85,17 @@ test('each hole gets an empty Region, unless an old replica that may still catch
       },
     ],
   });
-  expect(plan([middle, survivor(2)], [3])).toContain('S2 has an old replica of Region 1');
+  const regions = [
+    { startKey: '', endKey: 'f', epoch: { version: 2 }, peers: [{ storeId: 2 }] },
+    { startKey: 'p', endKey: '' },
+  ];
+  expect(plan([middle, survivor(2)], [3], [], [1, 2])).toMatchObject({
+    stage: 'SalvageKeys',
+    plans: [{ salvage: [] }, { salvage: [{ from: WHOLE, regions }] }],
+  });
+  // With a majority, the old Region will apply the split by itself.
+  expect(plan([middle, survivor(2), survivor(3)], [], [], [1, 2, 3])).toMatchObject({
+    stage: 'SalvageKeys',
+    plans: [{ salvage: [] }, { salvage: [] }, { salvage: [] }],
+  });
 });

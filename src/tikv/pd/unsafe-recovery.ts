@@ -5,7 +5,9 @@
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
+import { forgetsUnheldRegions } from '../raftstore/recovery-rules.ts';
 import { sameEpoch } from '../raftstore/region.ts';
+import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
 import { nextStage, type Planned, type Survivor } from './recovery-plan.ts';
@@ -18,6 +20,7 @@ const PLAN_PATIENCE: Micros = 5_000_000;
 
 interface RecoveryParts {
   readonly sink: PdSink;
+  readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => readonly KnownStore[];
   readonly regions: () => readonly KnownRegion[];
   readonly bury: (store: KnownStore) => void;
@@ -31,6 +34,8 @@ export interface Running extends Planned {
   /** When each store was last sent its plan. */
   readonly sentAt: Record<StoreId, Micros>;
   readonly reports: Record<StoreId, StoreReport>;
+  /** Whom each store's forced leaders waited for, as of its last heartbeat. */
+  readonly heldUpBy: Record<StoreId, readonly StoreId[]>;
   readonly error: string | null;
 }
 
@@ -81,8 +86,13 @@ export class UnsafeRecovery {
   }
 
   /** Takes a store's report, if there is one, and returns what the store has to do next. */
-  onHeartbeat(store: StoreId, report?: StoreReport): RecoveryOrder | null {
+  onHeartbeat(
+    store: StoreId,
+    report?: StoreReport,
+    heldUpBy: readonly StoreId[] = [],
+  ): RecoveryOrder | null {
     if (this.#running === null) return null;
+    this.#running.heldUpBy[store] = heldUpBy;
     if (report?.step === this.#running.step) this.#collect(this.#running, store, report);
     return this.#orderFor(store);
   }
@@ -110,8 +120,18 @@ export class UnsafeRecovery {
     const tombstones = stores.flatMap((from) =>
       (reports[from]?.tombstones ?? []).map((id) => ({ id, store: from })),
     );
+    const buried = stores.flatMap((id) => reports[id]?.buried ?? []);
     this.#forgetLost(survivors, failed);
-    const next = nextStage({ survivors, tombstones, stores, failed, newId: this.#parts.newId });
+    const { newId, broken } = this.#parts;
+    const next = nextStage({
+      survivors,
+      tombstones,
+      buried,
+      stores,
+      failed,
+      newId,
+      broken: broken.rules,
+    });
     if (typeof next === 'string') this.#fail(next);
     else this.#enter(next, failed, null);
   }
@@ -125,19 +145,37 @@ export class UnsafeRecovery {
           sameEpoch(one.region.epoch, region.epoch) &&
           one.term >= term,
       );
+    // The stores that a Region lists may be alive, but have an older replica of it, or none.
+    const isUnheld = ({ region: { id, epoch } }: KnownRegion): boolean =>
+      forgetsUnheldRegions(this.#parts.broken.rules) &&
+      !survivors.some(({ region }) => region.id === id && !epochStale(region.epoch, epoch));
     const lost = this.#parts
       .regions()
-      .filter((known) => !canElect(known.region, failed) && !isKnown(known));
+      .filter((known) => (canElect(known.region, failed) ? isUnheld(known) : !isKnown(known)));
     if (lost.length > 0) this.#parts.forget(lost.map(({ region }) => region.id));
   }
 
   onTimeout(): void {
     const running = this.#running;
     if (running === null) return;
-    const silent = running.plans.filter(({ store }) => !(store in running.reports));
-    const names = silent.map(({ store }) => `S${store}`).join(' and ');
+    const names = this.#holdups(running)
+      .map((store) => `S${store}`)
+      .join(' and ');
     if (running.error === null) this.#fail(`it timed out while it waited for ${names}`);
     else this.#enter({ stage: 'Failed', plans: [] }, running.failed, running.error);
+  }
+
+  /** The stores that have not reported. One that is up and waits for others is not to blame, but they are. */
+  #holdups({ plans, reports, heldUpBy }: Running): StoreId[] {
+    const up = this.#parts.stores().filter(isUp);
+    const stores = plans.map(({ store }) => store);
+    const blamed = stores
+      .filter((store) => !(store in reports))
+      .flatMap((store) => {
+        const others = up.some(({ id }) => id === store) ? (heldUpBy[store] ?? []) : [];
+        return others.length > 0 ? others : [store];
+      });
+    return stores.filter((store) => blamed.includes(store));
   }
 
   /** Forced leaders would block their Regions, so they are told to step down first. */
@@ -157,7 +195,9 @@ export class UnsafeRecovery {
     // The clock keeps the steps of different recoveries apart, even across a restart of PD.
     const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
     const isOver = stage === 'Finished' || stage === 'Failed';
-    this.#running = isOver ? null : { stage, plans, failed, step, sentAt: {}, reports: {}, error };
+    this.#running = isOver
+      ? null
+      : { stage, plans, failed, step, sentAt: {}, reports: {}, heldUpBy: {}, error };
     if (isOver) sink.timer(RECOVERY_TIMER, null);
   }
 

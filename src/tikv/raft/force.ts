@@ -17,11 +17,11 @@ export function leadByForce(raft: Raft): void {
   win(raft);
 }
 
-/** Commits what this peer and all of `others` have on disk, once that includes an entry of its own term. */
-export function commitByForce(raft: Raft, others: readonly number[]): void {
+/** Commits what this peer and all of `others` have on disk, once that includes entry `least` and one of its own term. */
+export function commitByForce(raft: Raft, others: readonly number[], least: number): void {
   const { log, tracker } = raft;
   const index = Math.min(log.persisted, ...others.map((id) => tracker.indexOf(id)));
-  if (index <= log.committed || log.term(index) !== raft.term) return;
+  if (index < least || index <= log.committed || log.term(index) !== raft.term) return;
   commitTo(raft, index, 'force');
   bcastAppend(raft);
 }

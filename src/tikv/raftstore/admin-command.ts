@@ -15,7 +15,7 @@ import {
 } from './merge.ts';
 import type { HashCommand } from './consistency.ts';
 import { decodePeer, encodePeer } from './region-codec.ts';
-import type { Peer } from './region.ts';
+import type { Peer, RegionEpoch } from './region.ts';
 import type { SplitRequest } from './split.ts';
 
 export interface PeerChange {
@@ -30,7 +30,12 @@ export type AdminCommand =
   /** Entries up to `compactIndex` are given up. */
   | { readonly type: 'compact-log'; readonly compactIndex: number; readonly compactTerm: number }
   /** None: leave the joint configuration; one: a simple change; two or more: enter a joint configuration. */
-  | { readonly type: 'change-peer'; readonly changes: readonly PeerChange[] }
+  | {
+      readonly type: 'change-peer';
+      readonly changes: readonly PeerChange[];
+      /** In an unsafe recovery: the least epoch that the Region has afterward. */
+      readonly floor?: RegionEpoch;
+    }
   /** The parts between the keys become Regions of their own; `rightDerive`: the last part keeps the id. */
   | {
       readonly type: 'batch-split';
@@ -93,7 +98,9 @@ export function encodeAdmin(command: AdminCommand): Bytes {
   const changes = command.changes.map(
     ({ type, peer }) => varint(TYPES.indexOf(type)) + encodePeer(peer),
   );
-  return varint(CHANGE_PEER) + varint(changes.length) + changes.join('');
+  const { floor } = command;
+  const lift = floor === undefined ? '' : varint(floor.confVer) + varint(floor.version);
+  return varint(CHANGE_PEER) + varint(changes.length) + changes.join('') + lift;
 }
 
 function encodeSplit({ splitKey, newRegionId, newPeerIds }: SplitRequest): Bytes {
@@ -128,7 +135,9 @@ export function decodeAdmin(reader: ByteReader): AdminCommand {
     const type = must(TYPES[reader.varint()], 'a kind of membership change');
     return { type, peer: decodePeer(reader) };
   });
-  return { type: 'change-peer', changes };
+  if (reader.done) return { type: 'change-peer', changes };
+  const floor = { confVer: reader.varint(), version: reader.varint() };
+  return { type: 'change-peer', changes, floor };
 }
 
 /** `+s4 -s1`: the command in a few words. */

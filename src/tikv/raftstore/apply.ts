@@ -14,6 +14,7 @@ import { entryDigest, type Entry } from '../raft/entry.ts';
 import type { AdminCommand, PeerChange } from './admin-command.ts';
 import { applyMerge, type MergeExec } from './apply-merge.ts';
 import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
+import { isCanceled } from './canceled-removal.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
 import { hashOfReplica, type Computed, type HashCommand } from './consistency.ts';
@@ -21,7 +22,14 @@ import type { Engines, RaftApplyState } from './engines.ts';
 import type { DescribedEntry, RaftstoreEvent } from './event.ts';
 import { isMergeCommand, type CommitMerge, type MergeCommand } from './merge.ts';
 import type { RegionError } from './message.ts';
-import { peerOn, regionHolds, sameEpoch, type Region, type RegionEpoch } from './region.ts';
+import {
+  highestEpoch,
+  peerOn,
+  regionHolds,
+  sameEpoch,
+  type Region,
+  type RegionEpoch,
+} from './region.ts';
 import { confVerCurrent, epochCurrent, unlessBroken } from './rules.ts';
 import { regionsAfterSplit } from './split.ts';
 
@@ -237,7 +245,7 @@ export class Applier {
     if (admin?.type === 'compute-hash' || admin?.type === 'verify-hash') return this.#hash(admin);
     if (admin?.type === 'batch-split') return this.#split(epoch, admin);
     if (admin !== undefined && isMergeCommand(admin)) return this.#merge(epoch, admin);
-    if (admin !== undefined) return this.#changePeers(epoch, admin.changes);
+    if (admin !== undefined) return this.#changePeers(epoch, admin);
     const current = unlessBroken(epochCurrent(epoch, region.epoch), this.#broken.rules);
     if (!current.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
     // Without the epoch check, the range is not checked either.
@@ -290,12 +298,20 @@ export class Applier {
   }
 
   /** The Region's description and the matching apply state go to disk in one synced write. */
-  #changePeers(epoch: RegionEpoch, changes: readonly PeerChange[]): ApplyResult {
+  #changePeers(
+    epoch: RegionEpoch,
+    { changes, floor }: Extract<AdminCommand, { type: 'change-peer' }>,
+  ): ApplyResult {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
-    const next = confVerCurrent(epoch, region.epoch).holds ? regionAfter(region, changes) : '';
-    if (typeof next === 'string')
+    const counts =
+      confVerCurrent(epoch, region.epoch).holds &&
+      !isCanceled(this.#engines.log(regionId), this.#state.appliedIndex);
+    const changed = counts ? regionAfter(region, changes) : '';
+    if (typeof changed === 'string')
       return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
+    const next =
+      floor === undefined ? changed : { ...changed, epoch: highestEpoch(changed.epoch, floor) };
     // A peer that applies its own removal is gone from then on, whatever a power loss leaves undone.
     const state = peerOn(next, this.#storeId) === undefined ? 'Tombstone' : 'Normal';
     const write = this.#engines.writeKv(

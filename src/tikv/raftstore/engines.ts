@@ -54,6 +54,8 @@ export interface RegionLocalState {
   readonly mergeState?: MergeState;
   /** In the tombstone of a source: the target as it was before the merge. */
   readonly mergedInto?: Region;
+  /** The stores that unsafe recoveries had given up when this was written. */
+  readonly failedStores?: readonly StoreId[];
 }
 
 /** What a store's disk says of its Regions, for readers that do not boot from it. A damaged row may still be plain data. */
@@ -110,6 +112,8 @@ export class Engines {
   readonly #meta = new Map<MetaName, Plain>();
   readonly #regions = new Map<RegionId, RegionRows>();
   #staged: readonly DiskOp[] = NONE;
+  /** They reach the disk with the next state of a Region, which is at the latest the one that demotes them. */
+  #failedStores: readonly StoreId[] = NONE;
 
   /** Reads a disk, or what `image()` gave. */
   constructor(sink: Sink<never, never>, disk: DiskImage) {
@@ -132,6 +136,18 @@ export class Engines {
       assert(previous === undefined || previous.index + 1 === index, 'the log has a hole');
       log.push(value);
     }
+    for (const { region_state: state } of this.#regions.values())
+      this.giveUp(state?.failedStores ?? NONE);
+  }
+
+  /** The stores that unsafe recoveries have given up. */
+  get failedStores(): readonly StoreId[] {
+    return this.#failedStores;
+  }
+
+  giveUp(stores: readonly StoreId[]): void {
+    if (stores.length === 0) return;
+    this.#failedStores = [...new Set(this.#failedStores.concat(stores))].toSorted((a, b) => a - b);
   }
 
   get kv(): KvEngine {
@@ -231,7 +247,9 @@ export class Engines {
     return rowOp('apply_state', regionId, state);
   }
 
-  #setRegionState(regionId: RegionId, state: RegionLocalState): DiskOp {
+  #setRegionState(regionId: RegionId, given: RegionLocalState): DiskOp {
+    const { failedStores } = this;
+    const state = failedStores.length === 0 ? given : { ...given, failedStores };
     this.#rows(regionId).region_state = state;
     return rowOp('region_state', regionId, state);
   }

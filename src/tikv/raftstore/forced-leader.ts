@@ -7,6 +7,8 @@ import type { Micros, StoreId } from '../ids.ts';
 import { campaignByForce, commitByForce, leadByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
 import type { PeerChange } from './admin-command.ts';
+import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
+import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
 import { spanning } from './merge.ts';
 import type { PeerSink } from './peer-context.ts';
@@ -19,7 +21,8 @@ import {
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
-import type { Region } from './region.ts';
+import { cancelsOwnRemoval, countsComingVoters } from './recovery-rules.ts';
+import { peerById, type Region, type RegionEpoch } from './region.ts';
 
 /** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
 const FORCE_LIMIT: Micros = 30_000_000;
@@ -40,14 +43,55 @@ export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void
   if (!force.isLeading) return;
   if (raft.role !== 'Leader') return endForce(peer, 'deposed', parts);
   peer.wake('request');
-  commitByForce(raft, survivorsOf(peer, force.failed, parts.broken.rules));
+  commitByForce(raft, needed(peer, force, parts), force.cancellation);
   peer.handleReady();
+}
+
+/** The peers that must have an entry before it is committed. A learner too must have a cancellation before it applies the removal. */
+function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: ForceParts): number[] {
+  if (cancellation <= peer.raw.raft.log.committed) return survivorsOf(peer, failed, broken.rules);
+  return peer.region.peers
+    .filter(({ id, storeId }) => id !== peer.peerId && !failed.includes(storeId))
+    .map(({ id }) => id);
+}
+
+/** The other stores whose votes or acknowledgments it lacks. None while it waits for its own disk. */
+export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): StoreId[] {
+  if (peer.lastWrite !== undefined || !peer.settled || force.asked === null) return [];
+  const { log, tracker } = peer.raw.raft;
+  const lacks = (id: number): boolean =>
+    force.isLeading ? tracker.indexOf(id) < log.lastIndex() : !tracker.votes.has(id);
+  return needed(peer, force, parts)
+    .filter(lacks)
+    .flatMap((id) => peerById(peer.region, id)?.storeId ?? []);
+}
+
+/** Whether its Region has no majority without the failed stores, now or once it has applied its log. */
+export function lacksMajority(
+  peer: PeerFsm,
+  failed: readonly StoreId[],
+  parts: ForceParts,
+): boolean {
+  return (
+    !canElect(peer.region, failed) || !canElect(regionAhead(peer, parts) ?? peer.region, failed)
+  );
+}
+
+/** Its Region after the membership changes that it has not applied. Null if there are none. */
+function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
+  if (!countsComingVoters(broken.rules)) return null;
+  let { region } = peer;
+  for (const changes of unapplied(peer).map(changesIn)) {
+    const next = changes === null ? region : regionAfter(region, changes);
+    if (typeof next !== 'string') region = next;
+  }
+  return region === peer.region ? null : region;
 }
 
 function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { sink, settings, broken } = parts;
   const { raft } = peer.raw;
-  if (canElect(peer.region, force.failed)) return endForce(peer, 'refused', parts);
+  if (!lacksMajority(peer, force.failed, parts)) return endForce(peer, 'refused', parts);
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
   const patience = settings['raftstore.raft-election-timeout-ticks'] * tick;
   // A survivor that still trusts its old leader ignores the request, so it is repeated.
@@ -78,6 +122,11 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     tail: unapplied(peer).map(({ term }) => term),
   });
   leadByForce(raft);
+  const removal = unapplied(peer).find((entry) => removes(entry, peer.peerId));
+  if (removal !== undefined && cancelsOwnRemoval(broken.rules)) {
+    peer.raw.propose(cancellationOf(removal.index), '');
+    force.cancellation = raft.log.lastIndex();
+  }
   peer.handleReady();
 }
 
@@ -111,13 +160,15 @@ export const hasCaughtUp = (peer: PeerFsm): boolean =>
   peer.appliedOwnTerm && peer.settled && peer.applied >= peer.raw.raft.log.lastIndex();
 
 /** Proposes the next step toward a configuration that needs no failed store. True once it is reached. */
-export function demoteFailed(peer: PeerFsm, { failed }: Force): boolean {
+export function demoteFailed(peer: PeerFsm, { failed }: Force, floor?: RegionEpoch): boolean {
   if (!hasCaughtUp(peer) || hasPendingConf(peer.raw.raft)) return false;
   const { region, admin, merge } = peer;
+  const change = (changes: readonly PeerChange[]) =>
+    admin.propose({ type: 'change-peer', changes, ...(floor && { floor }) });
   if (merge.state !== null) admin.propose({ type: 'rollback-merge', commit: merge.state.commit });
-  else if (isJoint(region)) admin.propose({ type: 'change-peer', changes: [] });
+  else if (isJoint(region)) change([]);
   else if (canElect(region, failed)) return true;
-  else admin.propose({ type: 'change-peer', changes: demotions(peer, failed) });
+  else change(demotions(peer, failed));
   return false;
 }
 
@@ -134,7 +185,8 @@ function demotions({ region, me }: PeerFsm, failed: readonly StoreId[]): PeerCha
   return changes;
 }
 
-export function reportOfPeer(peer: PeerFsm): PeerReport {
+export function reportOfPeer(peer: PeerFsm, parts: ForceParts): PeerReport {
+  const ahead = regionAhead(peer, parts);
   const { log } = peer.raw.raft;
   return {
     region: peer.region,
@@ -144,5 +196,6 @@ export function reportOfPeer(peer: PeerFsm): PeerReport {
     applied: peer.applied,
     isForced: peer.force?.isLeading === true,
     hasCommitMerge: sourcesInLog(peer).length > 0,
+    ...(ahead && { ahead }),
   };
 }

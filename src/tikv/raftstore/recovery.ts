@@ -2,7 +2,7 @@
 // (kvproto: pdpb.proto RecoveryPlan, StoreReport)
 
 import type { Micros, RegionId, StoreId } from '../ids.ts';
-import type { Peer, Region } from './region.ts';
+import type { Peer, Region, RegionEpoch } from './region.ts';
 
 /** The state of one replica that has data. */
 export interface PeerReport {
@@ -14,6 +14,8 @@ export interface PeerReport {
   readonly isForced: boolean;
   /** Its log holds a CommitMerge that it has not applied. */
   readonly hasCommitMerge: boolean;
+  /** Its Region with the members that it will have, if its log holds membership changes that it has not applied. */
+  readonly ahead?: Region;
 }
 
 export interface StoreReport {
@@ -21,6 +23,14 @@ export interface StoreReport {
   readonly step: number;
   readonly peers: readonly PeerReport[];
   readonly tombstones: readonly RegionId[];
+  /** The Regions as those tombstones describe them. */
+  readonly buried?: readonly Region[];
+}
+
+/** New Regions that take their data from an outdated replica, which ends. */
+export interface Salvage {
+  readonly from: Region;
+  readonly regions: readonly Region[];
 }
 
 /** What one store has to do before it reports. A plan without `force` also ends all forced leadership. */
@@ -30,6 +40,9 @@ export interface RecoveryPlan {
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
   /** Regions in which the forced leader turns the failed voters into learners. */
   readonly demote?: readonly RegionId[];
+  /** For a Region in `demote`: the least epoch that it must have afterward. */
+  readonly floors?: readonly (readonly [RegionId, RegionEpoch])[];
+  readonly salvage?: readonly Salvage[];
   /** Replicas whose keys a newer Region holds. */
   readonly bury?: readonly RegionId[];
   /** Empty Regions for keys of which no replica is left. */
@@ -49,6 +62,8 @@ export interface Force {
   /** The term in which it asks for votes, and since when. Null: it has not asked yet. */
   asked: { readonly term: number; readonly at: Micros } | null;
   isLeading: boolean;
+  /** The entry that cancels its own removal, or 0. */
+  cancellation: number;
 }
 
 /** Whether the stores that have not failed are a majority of the voters, and in a joint configuration of both sets. */
@@ -107,6 +122,14 @@ export type RecoveryEvent =
       readonly type: 'raftstore/region-recreated';
       readonly region: RegionId;
       readonly described: Region;
+    }
+  /** A store made a new Region of keys that only its outdated replica of `from` held, as of entry `applied`. */
+  | {
+      readonly type: 'raftstore/region-salvaged';
+      readonly region: RegionId;
+      readonly described: Region;
+      readonly from: Region;
+      readonly applied: number;
     }
   /** A store struck the failed stores from a Region’s members without a log entry, because a rule is switched off. */
   | {

@@ -30,6 +30,12 @@ export interface Region {
 export const sameEpoch = (a: RegionEpoch, b: RegionEpoch): boolean =>
   a.version === b.version && a.confVer === b.confVer;
 
+/** The greater of each half. */
+export const highestEpoch = (a: RegionEpoch, b: RegionEpoch): RegionEpoch => ({
+  confVer: Math.max(a.confVer, b.confVer),
+  version: Math.max(a.version, b.version),
+});
+
 /** True if `key` (encoded) lies in the Region. */
 export function regionHolds(region: Region, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);

@@ -7,7 +7,8 @@ import { newMessage, type Snapshot } from '../raft/message.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
 import type { RegionLocalState } from './engines.ts';
 import type { RaftMessage } from './message.ts';
-import { peerById, peerOn, regionsOverlap, type Region } from './region.ts';
+import { outranksTombstones } from './recovery-rules.ts';
+import { peerById, peerOn, regionsOverlap, type Region, type RegionEpoch } from './region.ts';
 import { createsPeer, epochStale, snapshotAcceptable, type Verdict } from './rules.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 
@@ -25,12 +26,31 @@ const TELL_GONE: WayIn = { type: 'tell-gone' };
 /** The sender was a member when the peer here went: those that were members with it may know more. */
 const TELL_MEMBERS: WayIn = { type: 'tell-members' };
 
+/** Whether the message says that its receiver, or another peer, has left the Region. */
+export const tellsOfRemoval = ({ isTombstone, extra }: RaftMessage): boolean =>
+  isTombstone === true || extra === 'check-stale-peer-response';
+
+/** A merge is the end of its source, so a source can have a later epoch only if an unsafe recovery discarded that merge. */
+const isMergeUndone = (
+  merged: RegionEpoch,
+  source: RegionEpoch,
+  broken: readonly string[],
+): boolean => epochStale(merged, source) && outranksTombstones(broken);
+
 /** For a peer that is here. */
-export function wayToPeer(envelope: RaftMessage, region: Region, peer: PeerId): WayIn {
+export function wayToPeer(
+  envelope: RaftMessage,
+  region: Region,
+  peer: PeerId,
+  broken: readonly string[] = [],
+): WayIn {
   const { regionEpoch, fromPeer, toPeer } = envelope;
   if (envelope.isTombstone === true) {
     const { mergeTarget: target } = envelope;
-    if (target !== undefined) return toPeer.id === peer ? { type: 'merged', target } : DROP;
+    if (target !== undefined) {
+      const holds = toPeer.id === peer && !isMergeUndone(regionEpoch, region.epoch, broken);
+      return holds ? { type: 'merged', target } : DROP;
+    }
     const newer = epochStale(region.epoch, regionEpoch);
     return newer && toPeer.id === peer ? { type: 'destroy', why: 'told' } : DROP;
   }
@@ -49,6 +69,7 @@ export function wayToNobody(
   envelope: RaftMessage,
   kept: RegionLocalState | null,
   here: { readonly storeId: StoreId; readonly regions: readonly Region[] },
+  broken: readonly string[] = [],
 ): WayIn {
   const { regionEpoch, fromPeer, toPeer, message } = envelope;
   if (envelope.isTombstone === true) return DROP;
@@ -56,7 +77,7 @@ export function wayToNobody(
   if (kept !== null) {
     const { region } = kept;
     if (kept.state !== 'Tombstone') return notYet;
-    const { mergedInto: target } = kept;
+    const target = isMergeUndone(region.epoch, regionEpoch, broken) ? undefined : kept.mergedInto;
     if (target !== undefined && peerById(region, fromPeer.id) !== undefined)
       return asksWhetherMember(envelope) ? { type: 'tell-merged', target } : DROP;
     if (epochStale(regionEpoch, region.epoch)) {

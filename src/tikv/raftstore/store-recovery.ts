@@ -3,21 +3,41 @@
 // (TiKV: raftstore/src/store/unsafe_recovery.rs, worker/pd.rs handle_store_heartbeat)
 
 import { clonePlain } from '../../base/plain.ts';
-import type { RegionId } from '../ids.ts';
+import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { INITIAL_APPLY_STATE } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
 import {
+  awaitedBy,
   demoteFailed,
   driveForce,
   endForce,
   hasCaughtUp,
+  lacksMajority,
   reportOfPeer,
   type ForceParts,
 } from './forced-leader.ts';
 import type { PeerFsm } from './peer.ts';
-import { canElect, recoversThroughLog, type RecoveryOrder, type StoreReport } from './recovery.ts';
-import { regionsOverlap, type Region } from './region.ts';
+import {
+  distrustsNews,
+  ignoresFailedStores,
+  namesHoldup,
+  outranksTombstones,
+} from './recovery-rules.ts';
+import {
+  canElect,
+  recoversThroughLog,
+  type RecoveryEvent,
+  type RecoveryOrder,
+  type Salvage,
+  type StoreReport,
+} from './recovery.ts';
+import { regionsOverlap, sameEpoch, type Region } from './region.ts';
 import { stageClear } from './stale-data.ts';
+
+/** A store does not hear that a recovery has ended, so it assumes that one goes on for this long after its last part in it. */
+const QUIET_AFTER: Micros = 5_000_000;
+/** A plan that is unfinished after this long is held up. */
+const USUAL_WAIT: Micros = 500_000;
 
 export interface RecoveringStore {
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
@@ -30,18 +50,23 @@ export interface RecoveringStore {
 
 /** A peer that starts once this write of the kv engine is durable. */
 interface Coming {
-  readonly described: Region;
+  readonly event: Extract<RecoveryEvent, { described: Region }>;
   readonly write: number;
-  readonly as: 'region-recreated' | 'members-edited';
 }
 
 export interface SavedRecovery {
   order: RecoveryOrder | null;
+  /** When the plan for this step first arrived. */
+  orderedAt: Micros;
+  /** When it last had a plan or a forced leader. */
+  activeAt: Micros | null;
   /** Once the plan is carried out: how far each replica must have applied before the report. */
   targets: (readonly [RegionId, number])[] | null;
   coming: Coming[];
   /** Replicas that are forced leaders, or try to be. */
   forced: RegionId[];
+  /** The stores whose messages it drops, which its disk may not name yet. */
+  failed: readonly StoreId[];
 }
 
 export class StoreRecovery {
@@ -58,8 +83,17 @@ export class StoreRecovery {
     this.#store = store;
     this.#state =
       saved === undefined
-        ? { order: null, targets: null, coming: [], forced: [] }
+        ? {
+            order: null,
+            orderedAt: 0,
+            activeAt: null,
+            targets: null,
+            coming: [],
+            forced: [],
+            failed: [],
+          }
         : clonePlain(saved);
+    parts.engines.giveUp(this.#state.failed);
   }
 
   /** False nearly always, and then `advance` has nothing to do. */
@@ -67,21 +101,49 @@ export class StoreRecovery {
     return this.#state.order !== null || this.#state.forced.length > 0;
   }
 
+  /** While this holds, no replica goes because another node says so. That news may be from a history that is being discarded. */
+  get sparesReplicas(): boolean {
+    const { activeAt } = this.#state;
+    const { sink, broken } = this.#parts;
+    return activeAt !== null && sink.now < activeAt + QUIET_AFTER && distrustsNews(broken.rules);
+  }
+
+  /** The other stores that keep its forced leaders from finishing the plan. */
+  get heldUpBy(): StoreId[] {
+    const { order, orderedAt } = this.#state;
+    const { sink, broken } = this.#parts;
+    if (order === null || sink.now < orderedAt + USUAL_WAIT || !namesHoldup(broken.rules))
+      return [];
+    const stores = this.#forced().flatMap((peer) =>
+      peer.force === null ? [] : awaitedBy(peer, peer.force, this.#parts),
+    );
+    return [...new Set(stores)];
+  }
+
   /** A new order replaces one that is unfinished. */
   onOrder(order: RecoveryOrder): void {
     const state = this.#state;
     const { now } = this.#parts.sink;
+    const { engines, broken } = this.#parts;
+    if (state.order?.step !== order.step) state.orderedAt = now;
     state.order = order;
+    state.activeAt = now;
     state.targets = null;
+    if (ignoresFailedStores(broken.rules)) {
+      engines.giveUp(order.failed);
+      state.failed = engines.failedStores;
+    }
     for (const peer of this.#store.peers.values()) {
+      // The merge may not survive. If it does, the target on this store or PD's plan ends the source.
+      if (distrustsNews(broken.rules)) peer.merge.mergedInto = null;
       if (peer.force !== null) peer.force.orderedAt = now;
       const [, removed = []] = order.removed?.find(([id]) => id === peer.regionId) ?? [];
       const failed = [...order.failed, ...removed];
-      if (!peer.storage.initialized || canElect(peer.region, failed)) continue;
+      if (!peer.storage.initialized || !lacksMajority(peer, failed, this.#parts)) continue;
       peer.wake('doubt');
       if (order.force?.includes(peer.regionId) !== true || peer.force !== null) continue;
-      if (!recoversThroughLog(this.#parts.broken.rules)) continue;
-      peer.force = { failed, orderedAt: now, asked: null, isLeading: false };
+      if (!recoversThroughLog(broken.rules)) continue;
+      peer.force = { failed, orderedAt: now, asked: null, isLeading: false, cancellation: 0 };
       state.forced.push(peer.regionId);
     }
     for (const id of order.bury ?? []) {
@@ -103,7 +165,32 @@ export class StoreRecovery {
       { children: [{ region, applyState: INITIAL_APPLY_STATE }] },
       true,
     );
-    this.#state.coming.push({ described: region, write, as: 'region-recreated' });
+    const event = { type: 'raftstore/region-recreated', region: id, described: region } as const;
+    this.#state.coming.push({ event, write });
+  }
+
+  /** One write ends the replica and gives its data to the new Regions. False while the replica waits for its disk. */
+  #salvage({ from, regions }: Salvage): boolean {
+    const peer = this.#store.peers.get(from.id);
+    if (peer === undefined || !sameEpoch(peer.region.epoch, from.epoch)) return true;
+    if (!peer.settled || peer.installing) return false;
+    const { applied } = peer;
+    const write = this.#parts.engines.writeKv(
+      {
+        tombstones: [{ state: 'Tombstone', region: from }],
+        children: regions.map((region) => ({ region, applyState: INITIAL_APPLY_STATE })),
+      },
+      true,
+    );
+    for (const described of regions) {
+      const type = 'raftstore/region-salvaged';
+      this.#state.coming.push({
+        event: { type, region: described.id, described, from, applied },
+        write,
+      });
+    }
+    this.#store.bury(peer);
+    return true;
   }
 
   /** A write of the kv engine is durable, and with it all earlier ones. */
@@ -112,14 +199,15 @@ export class StoreRecovery {
     if (state.coming.length === 0) return;
     const due = state.coming.filter((each) => each.write <= write);
     state.coming = state.coming.filter((each) => each.write > write);
-    for (const { described, as } of due) {
-      this.#parts.sink.emit({ type: `raftstore/${as}`, region: described.id, described });
-      this.#store.bringUp(described.id);
+    for (const { event } of due) {
+      this.#parts.sink.emit(event);
+      this.#store.bringUp(event.region);
     }
   }
 
   /** Runs after every step of an active store. Returns the report once it is due. */
   advance(): StoreReport | null {
+    this.#state.activeAt = this.#parts.sink.now;
     const report = this.#advance();
     this.#store.sweep();
     return report;
@@ -148,12 +236,17 @@ export class StoreRecovery {
     };
     if (!state.targets.every(isThere)) return null;
     state.order = state.targets = null;
-    const peers = replicas.filter(({ storage }) => storage.initialized).map(reportOfPeer);
-    const { engines } = this.#parts;
+    const peers = replicas
+      .filter(({ storage }) => storage.initialized)
+      .map((peer) => reportOfPeer(peer, this.#parts));
+    const { engines, broken } = this.#parts;
     const tombstones = engines
       .regionIds()
       .filter((id) => !this.#store.peers.has(id) && engines.regionState(id) !== null);
-    return { step: order.step, peers, tombstones };
+    const buried = outranksTombstones(broken.rules)
+      ? tombstones.map((id) => engines.region(id))
+      : [];
+    return { step: order.step, peers, tombstones, ...(buried.length > 0 && { buried }) };
   }
 
   #forced(): PeerFsm[] {
@@ -163,14 +256,25 @@ export class StoreRecovery {
   }
 
   /** True once nothing of the plan is left to do. */
-  #carryOut({ force, demote = [], bury = [], failed }: RecoveryOrder): boolean {
+  #carryOut({
+    force,
+    demote = [],
+    floors = [],
+    salvage = [],
+    bury = [],
+    failed,
+  }: RecoveryOrder): boolean {
+    if (!salvage.every((each) => this.#salvage(each))) return false;
     if (force !== undefined && !recoversThroughLog(this.#parts.broken.rules) && !this.#edit(failed))
       return false;
     const left = this.#forced().filter((peer) => {
       if (peer.force === null) return false;
       if (force !== undefined) return !hasCaughtUp(peer) || !peer.force.isLeading;
+      const floor = floors.find(([id]) => id === peer.regionId)?.[1];
       return (
-        demote.includes(peer.regionId) && peer.force.isLeading && !demoteFailed(peer, peer.force)
+        demote.includes(peer.regionId) &&
+        peer.force.isLeading &&
+        !demoteFailed(peer, peer.force, floor)
       );
     });
     const isBuried = bury.every((id) => !this.#store.peers.has(id));
@@ -191,7 +295,8 @@ export class StoreRecovery {
       };
       const regionState = [regionId, { state: 'Normal', region: described }] as const;
       const write = this.#parts.engines.writeKv({ regionState }, true);
-      this.#state.coming.push({ described, write, as: 'members-edited' });
+      const event = { type: 'raftstore/members-edited', region: regionId, described } as const;
+      this.#state.coming.push({ event, write });
     }
     return lost.every(({ calm }) => calm);
   }

@@ -50,6 +50,7 @@ import {
   goneMessage,
   membersMessage,
   snapshotVerdict,
+  tellsOfRemoval,
   wayToNobody,
   wayToPeer,
   type WayIn,
@@ -238,17 +239,24 @@ export class Store {
   // ---- messages ----------------------------------------------------------------------------------------------
 
   onRaftMessage(envelope: RaftMessage): void {
-    const { engines, storeId } = this.#options;
+    const { engines, storeId, broken } = this.#options;
     const { regionId, toPeer } = envelope;
     if (toPeer.storeId !== storeId || this.#burials.isUnderWay(regionId)) return;
+    if (engines.failedStores.includes(envelope.fromPeer.storeId)) return;
+    if (tellsOfRemoval(envelope) && this.recovery.sparesReplicas) return;
     const peer = this.#peers.get(regionId);
     const way =
       peer === undefined
-        ? wayToNobody(envelope, engines.regionState(regionId), {
-            storeId,
-            regions: this.#neighbours(),
-          })
-        : wayToPeer(envelope, peer.region, peer.peerId);
+        ? wayToNobody(
+            envelope,
+            engines.regionState(regionId),
+            {
+              storeId,
+              regions: this.#neighbours(),
+            },
+            broken.rules,
+          )
+        : wayToPeer(envelope, peer.region, peer.peerId, broken.rules);
     if (way.type === 'take' && peer !== undefined) this.#take(peer, envelope);
     else this.#turnAside(envelope, way, peer);
     this.#sweep();

@@ -1,0 +1,35 @@
+// The guards that keep what an unsafe recovery discards from acting on what it saves. Each can be switched off by its name.
+
+import { inForce } from '../editions.ts';
+
+type Broken = readonly string[];
+
+/** Whether a forced leader cancels its own removal, if its log holds one. Otherwise it may destroy the last copy. */
+export const cancelsOwnRemoval = (broken: Broken): boolean =>
+  inForce('raftstore/cancel-own-removal', broken);
+
+/** Whether a store disregards, during a recovery, what others say about the end of its replicas. */
+export const distrustsNews = (broken: Broken): boolean =>
+  inForce('raftstore/distrust-lost-news', broken);
+
+/** Whether a recovered Region gets an epoch above those of its tombstones, so that they count as outdated. */
+export const outranksTombstones = (broken: Broken): boolean =>
+  inForce('raftstore/outrank-tombstones', broken);
+
+/** Whether stores and PD drop what arrives from a store that a recovery gave up. */
+export const ignoresFailedStores = (broken: Broken): boolean =>
+  inForce('raftstore/ignore-failed-stores', broken);
+
+/** Whether a recovery counts the voters that a Region will have once the survivor has applied its whole log. */
+export const countsComingVoters = (broken: Broken): boolean =>
+  inForce('pd/count-coming-voters', broken);
+
+/** Whether PD forgets every Region that no survivor holds in that state, even one whose listed voters are alive. */
+export const forgetsUnheldRegions = (broken: Broken): boolean =>
+  inForce('pd/forget-unheld-regions', broken);
+
+/** Whether keys that only an outdated replica holds become a new Region with its data, rather than an empty one. */
+export const salvagesKeys = (broken: Broken): boolean => inForce('pd/salvage-keys', broken);
+
+/** Whether a store tells PD whom its forced leaders wait for, so that a timeout names those stores. */
+export const namesHoldup = (broken: Broken): boolean => inForce('pd/name-holdup', broken);
