@@ -65,7 +65,7 @@ export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
   'raftstore/leader-forced': {type:0,region:0,described:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},failed:[0],applied:0,tail:[0]},
   'raftstore/force-ended': {type:0,region:0,why:0},
   'raftstore/region-recreated': {type:0,region:0,described:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]}},
-  'raftstore/region-salvaged': {type:0,region:0,described:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},from:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},applied:0},
+  'raftstore/region-salvaged': {type:0,region:0,described:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},from:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},applied:0,tail:[0]},
   'raftstore/members-edited': {type:0,region:0,described:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]}},
   'raftstore/hash-verified': {type:0,region:0,index:0,hash:0,leaderHash:0},
   'raftstore/store-started': {type:0,store:0,regions:[0],firstTickIn:0},

@@ -92,7 +92,7 @@ function survivorIn(event: Extract<RecoveryEvent, { described: Region }>): Survi
   if (event.type === 'raftstore/leader-forced')
     return { region: event.described, applied: event.applied, tail: event.tail };
   return event.type === 'raftstore/region-salvaged'
-    ? { region: event.from, applied: event.applied, tail: [] }
+    ? { region: event.from, applied: event.applied, tail: event.tail }
     : null;
 }
 

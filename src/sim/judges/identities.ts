@@ -122,8 +122,8 @@ export function noZombie(): Judge {
           return null;
         case 'raftstore/leader-forced':
           // The survivor may have missed a removal. That peer then returns empty, and without its vote.
-          for (const peer of event.described.peers)
-            if (event.failed.includes(peer.storeId)) gone.delete(peer.id);
+          for (const peer of past.region(event.region)?.byId.values() ?? [])
+            if (event.failed.some((store) => storeNode(store) === peer.node)) gone.delete(peer.id);
           return null;
         case 'raftstore/peer-destroyed':
           // An unused peer leaves no tombstone, because nobody has said that it was removed.

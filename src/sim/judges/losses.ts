@@ -73,16 +73,31 @@ export function noteLoss(order: AppliedOrder, { event, n }: JournalRecord): Loss
     case 'raftstore/region-recreated':
       return { region: event.described, since: 0, until: n, kept: 0, isExact: true };
     case 'raftstore/region-salvaged': {
-      const { described: region, from, applied } = event;
-      const firsts = order.get(from.id);
-      const since = firsts?.records[applied - firsts.base];
-      return { region, since: since ?? 0, until: n, kept: 0, isExact: since !== undefined };
+      const firsts = order.get(event.from.id);
+      const since = firsts?.records[lastKept(firsts, event) - firsts.base];
+      return {
+        region: event.described,
+        since: since ?? 0,
+        until: n,
+        kept: 0,
+        isExact: since !== undefined,
+      };
     }
     case 'raftstore/leader-forced':
       return forced(order, event, n);
     default:
       return null;
   }
+}
+
+/** The last applied entry that a survivor has. */
+function lastKept(
+  { base, terms }: Firsts,
+  { applied, tail }: { readonly applied: number; readonly tail: readonly number[] },
+): number {
+  let kept = applied;
+  while (kept - applied < tail.length && terms[kept + 1 - base] === tail[kept - applied]) kept += 1;
+  return kept;
 }
 
 function forced(
@@ -98,8 +113,7 @@ function forced(
     order.set(region.id, { base: applied, terms: [0], records: [until], mergedAt: null });
     return { region, since: 0, until, kept: applied, isExact: false };
   }
-  let kept = applied;
-  while (kept - applied < tail.length && terms[kept + 1 - base] === tail[kept - applied]) kept += 1;
+  const kept = lastKept(firsts, { applied, tail });
   const since = kept + 1 - base < terms.length ? (records[kept - base] ?? 0) : mergedAt;
   terms.length = records.length = Math.min(terms.length, kept + 1 - base);
   return since === null ? null : { region, since, until, kept, isExact: true };

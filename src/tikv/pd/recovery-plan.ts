@@ -233,7 +233,10 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Hole
     holes = cutOut(holes, bestSurvivor(region, survivors, broken)?.region ?? region).rest;
   const newestFirst = survivors.toSorted(
     (a, b) =>
-      b.region.epoch.version - a.region.epoch.version || b.applied - a.applied || a.store - b.store,
+      b.region.epoch.version - a.region.epoch.version ||
+      b.lastTerm - a.lastTerm ||
+      b.lastIndex - a.lastIndex ||
+      a.store - b.store,
   );
   for (const holder of newestFirst) {
     const { inside: ranges, rest } = cutOut(holes, holder.region);

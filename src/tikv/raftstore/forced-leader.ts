@@ -130,7 +130,7 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   peer.handleReady();
 }
 
-function unapplied({ raw, applied }: PeerFsm) {
+export function unapplied({ raw, applied }: PeerFsm) {
   const { log } = raw.raft;
   return applied < log.lastIndex() ? (log.slice(applied + 1, log.lastIndex() + 1) ?? []) : [];
 }

@@ -123,13 +123,15 @@ export type RecoveryEvent =
       readonly region: RegionId;
       readonly described: Region;
     }
-  /** A store made a new Region of keys that only its outdated replica of `from` held, as of entry `applied`. */
+  /** A store made a new Region of keys that only its outdated replica of `from` held. */
   | {
       readonly type: 'raftstore/region-salvaged';
       readonly region: RegionId;
       readonly described: Region;
       readonly from: Region;
       readonly applied: number;
+      /** The terms of that replica’s entries after `applied`, whose writes count too. */
+      readonly tail: readonly number[];
     }
   /** A store struck the failed stores from a Region’s members without a log entry, because a rule is switched off. */
   | {

@@ -14,6 +14,7 @@ import {
   hasCaughtUp,
   lacksMajority,
   reportOfPeer,
+  unapplied,
   type ForceParts,
 } from './forced-leader.ts';
 import type { PeerFsm } from './peer.ts';
@@ -32,6 +33,7 @@ import {
   type StoreReport,
 } from './recovery.ts';
 import { regionsOverlap, sameEpoch, type Region } from './region.ts';
+import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
 /** A store does not hear that a recovery has ended, so it assumes that one goes on for this long after its last part in it. */
@@ -169,26 +171,20 @@ export class StoreRecovery {
     this.#state.coming.push({ event, write });
   }
 
-  /** One write ends the replica and gives its data to the new Regions. False while the replica waits for its disk. */
-  #salvage({ from, regions }: Salvage): boolean {
+  /** False while the replica waits for its disk. One that has changed since its report is left to the next plan. */
+  #salvage(salvage: Salvage): boolean {
+    const { from, regions } = salvage;
     const peer = this.#store.peers.get(from.id);
     if (peer === undefined || !sameEpoch(peer.region.epoch, from.epoch)) return true;
     if (!peer.settled || peer.installing) return false;
-    const { applied } = peer;
-    const write = this.#parts.engines.writeKv(
-      {
-        tombstones: [{ state: 'Tombstone', region: from }],
-        children: regions.map((region) => ({ region, applyState: INITIAL_APPLY_STATE })),
-      },
-      true,
-    );
-    for (const described of regions) {
-      const type = 'raftstore/region-salvaged';
+    const entries = unapplied(peer);
+    const write = writeSalvage(this.#parts.engines, salvage, entries);
+    const source = { from, applied: peer.applied, tail: entries.map(({ term }) => term) };
+    for (const described of regions)
       this.#state.coming.push({
-        event: { type, region: described.id, described, from, applied },
+        event: { type: 'raftstore/region-salvaged', region: described.id, described, ...source },
         write,
       });
-    }
     this.#store.bury(peer);
     return true;
   }

@@ -1,0 +1,269 @@
+// What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
+import { expect, test } from 'vitest';
+import type { Lab } from '../../lab/lab.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import { runAll } from '../../storm/lab-of.ts';
+import { withSaves } from '../../storm/replays.ts';
+import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/lab-after.ts';
+
+const ANN = ['put ann 1', 0.5];
+const ON_THREE = { 'replication.max-replicas': 3 };
+const BY_HAND = { ...ON_THREE, 'schedule.replica-schedule-limit': 0 };
+
+const destroy = (...stores: number[]): ScriptStep[] => stores.map((id) => `destroy s${id}`);
+const recover = (...stores: number[]): string => `unsafe remove-failed-stores ${stores.join(',')}`;
+const lose = (...stores: number[]): ScriptStep[] => [
+  ...destroy(...stores),
+  3.5,
+  recover(...stores),
+];
+const move = (region: number, from: number, to: number): ScriptStep[] => [
+  `operator add transfer-peer r${region} s${from} s${to}`,
+  'wait until {operators().length == 0}',
+  0.5,
+];
+
+/** The value that a client reads, or how its read ended. */
+async function read(lab: Lab, key: string): Promise<unknown> {
+  await runAll(lab, [`get ${key}`]);
+  await lab.pass(4_000_000);
+  const { ended = [], open = [] } = lab.world.clients.c1 ?? {};
+  const outcome = open.length > 0 ? null : ended.at(-1)?.outcome;
+  return outcome?.status === 'ok' && 'value' in outcome.result ? outcome.result.value : 'no answer';
+}
+
+const problemsOf = (lab: Lab): string[] =>
+  new InvariantMonitor().observe(lab.journal.since(0)).map(({ name }) => name);
+
+const lastStage = ({ world }: Lab) => world.recovery.run?.stages.at(-1);
+
+/** With every rule, one recovery keeps ann. Returns that lab, and what a client reads without `rule`. */
+async function compare(
+  rule: string,
+  steps: ScriptStep[],
+  settings: Parameters<typeof labAfter>[2] = {},
+) {
+  const lab = await labAfter(steps, [], settings);
+  expect([lastStage(lab)?.stage, await read(lab, 'ann'), problemsOf(lab)]).toEqual([
+    'Finished',
+    '1',
+    [],
+  ]);
+  return { lab, without: await read(await labAfter(steps, [rule], settings), 'ann') };
+}
+
+/** S3 stores its own removal and then a write, and hears of no commit. */
+const REMOVAL_IN_TAIL = [
+  ...ANN,
+  'hold all from s2 to s1',
+  'hold all from s3 to s1',
+  'remove-peer r1 s3',
+  0.05,
+  'put bob 2',
+  0.1,
+];
+
+test('a forced leader cancels its own removal, and keeps the writes after it', async () => {
+  const steps = [...REMOVAL_IN_TAIL, ...lose(1, 2), 3];
+  const { lab, without } = await compare('raftstore/cancel-own-removal', steps);
+  expect([await read(lab, 'bob'), without]).toEqual(['2', null]);
+  expect(await withSaves(lab.conductor.recording(), 1, { every: 1_000_000 })).toBe(lab.hash());
+});
+
+test('a surviving learner refuses that removal too', async () => {
+  const steps = [
+    'add-learner r1 s4',
+    1,
+    ...REMOVAL_IN_TAIL,
+    ...lose(1, 2),
+    5,
+    'consistency-check r1',
+    1,
+  ];
+  const lab = await labAfter(steps, [], { ...BY_HAND, stores: 4 });
+  expect([membersOf(lab), await read(lab, 'ann'), problemsOf(lab)]).toEqual([
+    '1L 2L 3V 4L',
+    '1',
+    [],
+  ]);
+});
+
+/** S2 and S3 store the promotion of S4, and hear of no commit. */
+const PROMOTION_IN_TAIL = [
+  ...ANN,
+  'add-learner r1 s4',
+  1,
+  'cut s2 s1',
+  'cut s3 s1',
+  'promote r1 s4',
+  0.1,
+];
+
+test('a Region whose log takes its majority away is recovered in one attempt', async () => {
+  const steps = [
+    ...PROMOTION_IN_TAIL,
+    'hold MsgRequestPreVote',
+    ...lose(1, 4),
+    1.5,
+    'release all',
+    8,
+  ];
+  const { without } = await compare('pd/count-coming-voters', steps, { ...BY_HAND, stores: 4 });
+  expect(without).toBe('no answer');
+});
+
+test('a forced leader does not wait for a voter that its log adds, and that is gone', async () => {
+  const steps = [
+    ...ANN,
+    'cut s3 s1',
+    'add-peer r1 s4',
+    "wait until {peer('s3').persisted > peer('s3').commit}",
+    'kill s3',
+    'heal',
+    2,
+    'remove-peer r1 s4',
+    2,
+    ...destroy(1, 2),
+    'restart s3',
+    3.5,
+    recover(1, 2),
+    6,
+  ];
+  const { without } = await compare('pd/count-coming-voters', steps, { ...BY_HAND, stores: 4 });
+  expect(without).toBe('no answer');
+});
+
+/** S3 misses its removal, and S4 gets a tombstone with a later epoch. */
+const LATER_TOMBSTONE = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 4, 5)];
+
+test('a store with a tombstone from the lost history takes a new replica', async () => {
+  const steps = [...LATER_TOMBSTONE, ...destroy(1, 2, 5), 'restart s3', 3.5, recover(1, 2, 5), 12];
+  const { lab, without } = await compare('raftstore/outrank-tombstones', steps, {
+    ...ON_THREE,
+    stores: 5,
+  });
+  expect([membersOf(lab), without]).toEqual(['3V 4V', 'no answer']);
+});
+
+test('a late word of a failed store destroys nothing, even after a restart', async () => {
+  const held = [...LATER_TOMBSTONE, 'hold all from s1 to s3', 'cut s2 s3', 'restart s3', 3];
+  const steps = [...held, ...lose(1, 2, 4, 5), 3, 'kill s3', 'restart s3', 1, 'release all', 1];
+  const { without } = await compare('raftstore/ignore-failed-stores', steps, {
+    ...ON_THREE,
+    stores: 5,
+  });
+  expect(without).toBe('no answer');
+});
+
+test('PD drops the late heartbeat of a failed leader', async () => {
+  const steps = [
+    ...ANN,
+    'isolate s3',
+    'hold region-heartbeat from s1',
+    'split m',
+    1,
+    ...destroy(1, 2),
+    'heal',
+    3.5,
+    recover(1, 2),
+    3,
+    'release all',
+    3,
+  ];
+  const { without } = await compare('raftstore/ignore-failed-stores', [
+    ...steps,
+    'kill c1',
+    'restart c1',
+  ]);
+  expect(without).toBe('no answer');
+});
+
+/** S3 freezes the source and never gets CommitMerge, but the tombstone on S2 tells it of the merge. */
+const TOLD_SOURCE = [...ANN, 'split m', 3, 'cut s1 s3', 'merge r1001 r1', 4];
+
+test('news of a merge that is lost does not end its source', async () => {
+  const { without } = await compare('raftstore/distrust-lost-news', [
+    ...TOLD_SOURCE,
+    ...lose(1, 2),
+    4,
+  ]);
+  expect(without).toBe('no answer');
+});
+
+test('a store with the tombstone of a source takes a replica of it, once the merge is undone', async () => {
+  const moved = [...ANN, 'split m', 2, 'kill s3', ...move(1, 3, 4), ...move(1001, 3, 4)];
+  const merged = [...moved, 'merge r1001 r1', 2, ...move(1, 4, 5)];
+  const steps = [...merged, ...destroy(1, 2, 5), 'restart s3', 3.5, recover(1, 2, 5), 14];
+  const { lab } = await compare('raftstore/outrank-tombstones', steps, { ...ON_THREE, stores: 5 });
+  expect([membersOf(lab, 1), membersOf(lab, 1001)]).toEqual(['3V 4V', '3V 4V']);
+});
+
+test.each([
+  ['left', 1],
+  ['right', 1001],
+])('the keys of a lost %s half keep the data of the old parent', async (half, moved) => {
+  const split = [...ANN, 'put zoe 1', 0.5, 'kill s3', 'split m', 1, ...move(moved, 3, 4)];
+  const apart = [...destroy(1, 2), 'cut s3 s4', 'cut s4 s3', 'restart s3', 3.5];
+  const steps = [...split, ...apart, recover(1, 2), 1.5, 'heal', 6];
+  const settings = { ...ON_THREE, stores: 4 };
+  const key = half === 'left' ? 'ann' : 'zoe';
+  const lab = await labAfter(steps, [], settings);
+  expect([lastStage(lab)?.stage, await read(lab, key), problemsOf(lab)]).toEqual([
+    'Finished',
+    '1',
+    [],
+  ]);
+  const without = await labAfter(steps, ['pd/salvage-keys'], settings);
+  expect(await read(without, key)).toBe(half === 'left' ? 'no answer' : null);
+});
+
+test('PD forgets a Region whose listed voter is alive, but no longer has it', async () => {
+  const steps = [...TOLD_SOURCE, ...lose(1, 2), 8, recover(1, 2), 4];
+  const readWithout = async (...rules: string[]) =>
+    read(
+      await labAfter(steps, [
+        'raftstore/distrust-lost-news',
+        'raftstore/outrank-tombstones',
+        ...rules,
+      ]),
+      'ann',
+    );
+  expect([await readWithout(), await readWithout('pd/forget-unheld-regions')]).toEqual([
+    null,
+    'no answer',
+  ]);
+});
+
+test.each([
+  ['has a hung disk', ['disk s2 stuck', 'put ann 2', 0.5], []],
+  ['cannot reach it', ['cut s1 s2', 'put ann 2', 0.5], []],
+  ['cannot answer it', ['cut s2 s1'], []],
+  ['is paused', [], ["wait until {last('pd/recovery-stage').stage == 'ForceLeader'}", 'pause s2']],
+])('a timeout names the survivor that %s, not the forced leader', async (_, before, during) => {
+  const steps = [
+    ...ANN,
+    ...before,
+    ...destroy(3, 4, 5),
+    3.5,
+    `${recover(3, 4, 5)} --timeout 5s`,
+    ...during,
+    5.5,
+  ];
+  const errorOf = async (broken: string[]) =>
+    lastStage(await labAfter(steps, broken, { stores: 5, 'replication.max-replicas': 5 }))?.error;
+  expect(await errorOf([])).toBe('it timed out while it waited for S2');
+  expect(await errorOf(['pd/name-holdup'])).toContain('S1');
+});
+
+test('a timeout names a forced leader whose own disk hangs', async () => {
+  const steps = [
+    ...ANN,
+    ...destroy(3, 4, 5),
+    3.5,
+    'disk s1 stuck',
+    `${recover(3, 4, 5)} --timeout 5s`,
+    5.5,
+  ];
+  const lab = await labAfter(steps, [], { stores: 5, 'replication.max-replicas': 5 });
+  expect(lastStage(lab)?.error).toBe('it timed out while it waited for S1');
+});

@@ -1,0 +1,49 @@
+// Gives the data of an outdated replica to new Regions, for keys that no newer Region holds. The writes in its log count
+// too, as they would under a forced leader: after a power loss, it has not even applied those that were long confirmed.
+
+import type { KvOp } from '../kv/engine.ts';
+import type { Entry } from '../raft/entry.ts';
+import { isMergeCommand } from './merge.ts';
+import { INITIAL_APPLY_STATE } from './bootstrap.ts';
+import { commandOf } from './command.ts';
+import type { Engines } from './engines.ts';
+import type { Salvage } from './recovery.ts';
+import { regionHolds, type Region } from './region.ts';
+
+/** The changes that applying these entries would make. A write behind a split or a merge of its own version is refused. */
+function opsIn(entries: readonly Entry[], { epoch: first }: Region): KvOp[] {
+  let least = first.version;
+  return entries
+    .filter(({ data }) => data !== '')
+    .flatMap((entry) => {
+      const { epoch, ops, admin } = commandOf(entry);
+      if (epoch.version < least) return [];
+      if (admin !== undefined && (admin.type === 'batch-split' || isMergeCommand(admin)))
+        least = epoch.version + 1;
+      return ops;
+    });
+}
+
+/** The part of a change that lies in the Region, or null. */
+function within(op: KvOp, region: Region): KvOp | null {
+  if (op.type !== 'delete-range') return regionHolds(region, op.key) ? op : null;
+  const { startKey, endKey } = region;
+  const from = op.from > startKey ? op.from : startKey;
+  const to = endKey !== '' && (op.to === null || op.to > endKey) ? endKey : op.to;
+  return to === null || from < to ? { ...op, from, to } : null;
+}
+
+/** One synced write ends the replica and creates the Regions. Returns its number. */
+export function writeSalvage(
+  engines: Engines,
+  { from, regions }: Salvage,
+  tail: readonly Entry[],
+): number {
+  for (const op of opsIn(tail, from))
+    for (const region of regions) {
+      const part = within(op, region);
+      if (part !== null) engines.stage(part);
+    }
+  const children = regions.map((region) => ({ region, applyState: INITIAL_APPLY_STATE }));
+  return engines.writeKv({ tombstones: [{ state: 'Tombstone', region: from }], children }, true);
+}
