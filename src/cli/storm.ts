@@ -92,7 +92,7 @@ async function breakEach(names: readonly string[], search: Search, way: Way): Pr
     }
     const { first, storms, story, took } = found;
     const outcome = first ? `seed ${first.seed}: ${first.breach}` : `not found by ${storms} storms`;
-    say(`${name.padEnd(31)} ${profileFor(rule).padEnd(10)} ${outcome}`);
+    say(`${name.padEnd(31)} ${profileFor(rule).padEnd(13)} ${outcome}`);
     if (first === null) missed += 1;
     else if (story !== null) {
       const cost = `${plural(storms, 'storm')}, ${took}`;

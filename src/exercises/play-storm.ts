@@ -25,7 +25,10 @@ const WORK = 250_000;
 function planOf(rule: string, seed: number): { profile: Profile; seconds: number } {
   if (rule.includes('/')) {
     const profile = profileFor(rule);
-    return { profile: profile === 'swarm' ? 'mixed' : profile, seconds: 15 };
+    return {
+      profile: profile === 'swarm' || profile === 'lost-majority' ? 'mixed' : profile,
+      seconds: 15,
+    };
   }
   if (isAboutTransactions(rule))
     return { profile: rule === 'commit-key' ? 'late' : 'bank', seconds: 5 };

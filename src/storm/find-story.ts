@@ -32,8 +32,9 @@ export interface Found {
   readonly story: Story | null;
 }
 
-/** Mixed storms aim at no rule in particular, so they get at least this many seeds. */
-const MIXED_SEEDS = 200;
+/** These storms aim at no rule in particular, so they get at least `BROAD_SEEDS` seeds. */
+const BROAD: readonly string[] = ['swarm', 'lost-majority'];
+const BROAD_SEEDS = 300;
 /** The records of all storms and runs after the first failure. */
 const WORK = 5_000_000;
 /** Shrinking takes hundreds of runs, so it pays to look first for a storm that fails early. */
@@ -48,7 +49,7 @@ export async function findFailure(
   { from, seeds, seconds }: Search,
   onStorm: (storms: number) => ReturnType<Listener> = () => undefined,
 ): Promise<Found & { readonly failed: StormResult | null }> {
-  const tries = profileFor(rule) === 'swarm' ? Math.max(seeds, MIXED_SEEDS) : seeds;
+  const tries = BROAD.includes(profileFor(rule)) ? Math.max(seeds, BROAD_SEEDS) : seeds;
   let storms = 0;
   while (storms < tries) {
     const seed = from + storms++;

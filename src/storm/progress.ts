@@ -13,7 +13,7 @@ import {
   type KeyRange,
   type PlacementRule,
 } from '../tikv/pd/placement-rules.ts';
-import type { Region } from '../tikv/raftstore/region.ts';
+import { regionsOverlap, type Region } from '../tikv/raftstore/region.ts';
 
 /** Without faults, one step of an operator takes about a second, even if it sends a snapshot. */
 const STEP_WITHIN: Micros = 12_000_000;
@@ -28,24 +28,60 @@ export const operationsLeft = (world: World): string[] =>
 export const unfinished = (world: World): string[] => [
   ...operationsLeft(world),
   ...Object.values(world.regions).flatMap(({ region }) => regionProblem(world, region) ?? []),
-  ...mergesLeft(world),
+  ...replicasLeft(world),
   ...Object.values(world.pd.operators).map((each) => `progress:operators: ${named(each)} is left`),
   ...Object.values(world.pd.stores)
     .filter(({ state }) => state === 'Offline')
     .map(({ id }) => `progress:stores: S${id} was deleted and is still Offline`),
 ];
 
-/** Replicas on running stores that are still frozen, or whose Region was merged away. */
-const mergesLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
+/** Replicas on running stores that are still frozen, or that no Region lists, even if they are empty. */
+const replicasLeft = ({ replicas, regions, nodes, pd }: World): string[] =>
   Object.values(replicas)
     .flatMap((held) => Object.values(held))
-    .filter(({ region, mergingInto }) => mergingInto !== undefined || regions[region] === undefined)
-    .filter(({ store, initialized }) => initialized && nodes[store]?.status === 'up')
-    .filter(({ store }) => !isTombstone({ nodes, pd }, store))
-    .map(
-      ({ store, region }) =>
-        `progress:merges: ${store.toUpperCase()} has not finished the merge of Region ${region}`,
+    .filter(({ store }) => nodes[store]?.status === 'up' && !isTombstone({ nodes, pd }, store))
+    .flatMap(({ store, region, peer, initialized, mergingInto }) => {
+      const name = store.toUpperCase();
+      if (regions[region]?.region.peers.some(({ id }) => id === peer) !== true)
+        return `progress:leftovers: ${name} still has ${initialized ? 'a' : 'an empty'} replica of Region ${region}`;
+      return mergingInto === undefined
+        ? []
+        : `progress:merges: ${name} has not finished the merge of Region ${region}`;
+    });
+
+/**
+ * Regions that cannot commit while the disk of `full` is almost full. If that store has missed the split that made a Region, it
+ * cannot help that Region, because only the old Region's entries would give it a replica.
+ */
+export const uncommitted = (world: World, full: NodeId): string[] =>
+  Object.values(world.regions).flatMap(({ region }) => {
+    const isMember = region.peers.some(({ storeId }) => storeNode(storeId) === full);
+    const overlapping = Object.values(world.replicas[full] ?? {}).some(
+      ({ described }) =>
+        described !== null && described.id !== region.id && regionsOverlap(described, region),
     );
+    if (isMember && overlapping) return [];
+    const leader = leaderOf(world, region.id);
+    return leader !== null && leader.commit === leader.log.lastIndex
+      ? []
+      : `progress:commits: Region ${region.id} cannot commit while ${full.toUpperCase()} is almost full`;
+  });
+
+/** Repairs that need no new store: a replica on a tombstone store can go, and a learner can vote if stores are too few. */
+export function undoneRepairs(world: World): string[] {
+  const { rules, maxReplicas } = world.pd;
+  const serving = servingStores(world);
+  const lacksVoters = rules.length === 0 && serving.length < (maxReplicas ?? 0);
+  return Object.values(world.regions).flatMap(({ region: { id, peers } }) =>
+    peers.flatMap(({ storeId, role }) => {
+      if (isTombstone(world, storeNode(storeId)))
+        return `progress:repairs: Region ${id} still lists S${storeId}, which is a tombstone`;
+      return lacksVoters && role === 'Learner' && serving.includes(storeId)
+        ? `progress:repairs: Region ${id} has too few voters, and a learner on S${storeId}`
+        : [];
+    }),
+  );
+}
 
 /** Operators that make no progress although it has been calm since `calmSince`. A timeout would remove them, but far too late. */
 export const stalledOperators = (world: World, calmSince: Micros): string[] =>

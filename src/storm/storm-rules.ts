@@ -1,25 +1,29 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
 import { HARMLESS_ALONE } from '../sim/broken-rules.ts';
-import { CORRECTIONS } from '../tikv/editions.ts';
+import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
+import { runLostMajority } from './lost-majority.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
 import {
   drawMix,
+  emptyPeerMix,
+  fullDiskMix,
   mergeMix,
   mergeUnderCommitsMix,
   type Mix,
   pdComebackMix,
   pdGroupMix,
   recoveryMix,
+  replacementMix,
 } from './swarm-mix.ts';
-import { runSwarmOnce, swarmBreach } from './swarm-storm.ts';
+import { runSwarmOnce } from './swarm-storm.ts';
 
 /** The others are needed where leaders change. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
@@ -72,7 +76,10 @@ export const whyHarmless = (rule: string): string | null =>
 
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
-  [CORRECTIONS, drawMix],
+  [['raftstore/room-among-answering'], fullDiskMix],
+  [['raftstore/drop-leftovers'], replacementMix],
+  [['raftstore/drop-unused-peers'], emptyPeerMix],
+  [CORRECTIONS.filter((rule) => !lackedBy(2).includes(rule)), drawMix],
   [['raftstore/merge-syncs-max-ts'], mergeUnderCommitsMix],
   [['pd/delete-by-revision'], pdComebackMix],
   [MERGE_RULES, mergeMix],
@@ -82,23 +89,30 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
   MIXES.find(([rules]) => rules.includes(rule))?.[1];
 
-export const profileFor = (rule: string): Profile | 'swarm' =>
-  mixFor(rule) === undefined ? (AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections') : 'swarm';
+/** A correction of edition 3 or later that has no mix of its own is tried in the storm that loses a majority. */
+export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' {
+  if (mixFor(rule) !== undefined) return 'swarm';
+  if (CORRECTIONS.some((each) => each === rule)) return 'lost-majority';
+  return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
+}
 
-/** One storm with the rule off, up to its first violation. `seconds` does not apply to a mixed storm. */
+/** One storm with the rule off, up to its first violation. `seconds` applies only to a profile of the nemesis. */
 export async function stormWithout(
   rule: string,
   seed: number,
   seconds: number,
 ): Promise<StormResult> {
   const profile = profileFor(rule);
-  if (profile !== 'swarm') {
+  if (profile !== 'swarm' && profile !== 'lost-majority') {
     const stores = STORES_IN_TURN[seed % STORES_IN_TURN.length] ?? 3;
     return runToBreach({ seed, profile, stores, clients: 3, seconds, broken: [rule] });
   }
-  const mix = (mixFor(rule) ?? drawMix)(seed);
-  const result = await runSwarmOnce(seed, [rule], mix);
+  const run = (broken: readonly string[]): Promise<StormResult> =>
+    profile === 'swarm'
+      ? runSwarmOnce(seed, broken, mixFor(rule)?.(seed))
+      : runLostMajority({ seed, broken, isRunOnce: true });
+  const result = await run([rule]);
   // A storm that also fails with the rule on says nothing about it.
-  const isToBlame = result.breaches.length > 0 && (await swarmBreach(seed, [], mix)) === null;
+  const isToBlame = result.breaches.length > 0 && (await run([])).breaches.length === 0;
   return isToBlame ? result : { ...result, breaches: [] };
 }

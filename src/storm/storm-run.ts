@@ -10,6 +10,7 @@ import { ClientHistory } from '../sim/judges/history.ts';
 import type { Violation } from '../sim/judges/judge.ts';
 import { checkLinearizable } from '../sim/judges/linearizable.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
+import { sameId, type RecordId } from '../sim/record-id.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
@@ -101,6 +102,7 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
   // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
   if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
   await kind.clear?.(storm);
+  if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
   const stuck = await storm.calm(async () => kind.finish?.(storm));
   const found = stuck === null ? await kind.afterwards(storm) : [stuck];
   return storm.judged([...found, await storm.level()], kind.isRunOnce);
@@ -121,10 +123,12 @@ export class Storm {
   readonly #bench = new InvariantMonitor();
   readonly #history = new ClientHistory();
   /**
-   * Stores that have asked for a snapshot. Until it has come they acknowledge nothing, and Raft keeps the question through
-   * elections: a leader that has restarted may need their word before it can make one. Only their restart ends that.
+   * Replicas that the storm told to request a snapshot, and that still wait for it. They acknowledge nothing meanwhile, so a
+   * leader that has restarted and needs them cannot make one. Only their restart ends that.
    */
-  readonly #asking = new Set<NodeId>();
+  #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
+  /** The newest command, if it told a replica to request a snapshot. */
+  #order: RecordId | null = null;
 
   recordsMax = Infinity;
   knownCause: (violation: Violation) => KnownCause | null = () => null;
@@ -181,19 +185,35 @@ export class Storm {
     const lost = this.#batches++ % BATCHES_PER_SAMPLE === 0 ? shortcutProblem(records) : null;
     if (lost !== null) this.breaches.push(lost);
     const { counts } = this;
-    for (const { n, event, id } of records) {
+    for (const record of records) {
+      const { n, event } = record;
+      this.#noteAsking(record);
       if (event.type === 'node/panicked')
         this.breaches.push(`record ${n}: ${event.node} stopped with a bug: ${event.message}`);
       else if (event.type === 'node/killed') counts.kills += 1;
-      else if (event.type === 'node/booted') this.#asking.delete(event.node);
       else if (event.type === 'raft/became-leader') counts.elections += 1;
-      else if (event.type === 'raft/snapshot-requested') this.#asking.add(id.node);
       else if (event.type === 'client/op-ended') counts[event.outcome.status] += 1;
       else if (event.type === 'pd/operator-ended' && event.status === 'SUCCESS') {
         if (event.desc === 'balance-leader-scheduler') counts.leaderMoves += 1;
         if (event.desc === 'balance-region-scheduler') counts.regionMoves += 1;
       }
     }
+  }
+
+  #noteAsking({ event, id, cause }: JournalRecord): void {
+    if (event.type === 'command/given') {
+      const { command } = event;
+      const asks = command.type === 'admin' && command.request.type === 'request-snapshot';
+      this.#order = asks ? id : null;
+    } else if (event.type === 'raft/snapshot-requested') {
+      if (cause !== null && this.#order !== null && sameId(cause, this.#order))
+        this.#asking = [...this.#asking, { node: id.node, region: event.region }];
+    } else if (event.type === 'node/booted')
+      this.#asking = this.#asking.filter(({ node }) => node !== event.node);
+    else if (event.type === 'raft/snapshot-restored' || event.type === 'raftstore/peer-destroyed')
+      this.#asking = this.#asking.filter(
+        ({ node, region }) => node !== id.node || region !== event.region,
+      );
   }
 
   /** Ends all faults and waits for all operations to finish. Returns what went wrong, or null. */
@@ -206,7 +226,7 @@ export class Storm {
   /** Undoes every fault and stops every load. The nodes in `leftDown` are not restarted. */
   async mend(leftDown: readonly NodeId[] = []): Promise<void> {
     const { conductor, world } = this;
-    for (const node of this.#asking) await conductor.give({ type: 'kill', node });
+    for (const { node } of this.#asking) await conductor.give({ type: 'kill', node });
     for (const { id, status } of Object.values(world.nodes)) {
       await conductor.give({ type: 'disk', node: id, fault: { type: 'none' } });
       if (status === 'paused') await conductor.give({ type: 'resume', node: id });

@@ -8,8 +8,14 @@ import type { World } from '../projections/state/world.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import { isForStores, schedulerNamed } from '../tikv/pd/schedulers.ts';
-import { EVICT_SLOW_STORE } from '../tikv/pd/slow-store.ts';
-import { canPlace, servingStores, stalledOperators, unfinished } from './progress.ts';
+import {
+  canPlace,
+  servingStores,
+  stalledOperators,
+  uncommitted,
+  undoneRepairs,
+  unfinished,
+} from './progress.ts';
 import type { Breach, Storm } from './storm-run.ts';
 import { joining } from './swarm-actions.ts';
 import type { Disaster } from './swarm-recovery.ts';
@@ -18,19 +24,29 @@ import type { Disaster } from './swarm-recovery.ts';
 const SETTLING: Micros = 3_000_000;
 /** The cluster is at rest when nothing has been left to do for longer than PD's schedulers and a Region's heartbeat wait. */
 const REST: Micros = 3_500_000;
+const AN_HOUR = 3_600_000;
+export const ALMOST_FULL = { type: 'almost-full' } as const;
+/** A store limit of this many replicas a minute, which is PD's default, lets every repair end within the calm. */
+const FAST_ENOUGH = 15;
+
+/** The faults that outlast the others. */
+export interface Lasting {
+  /** The stores that stay down. */
+  readonly lost: readonly NodeId[];
+  readonly disaster: Disaster | null;
+  /** The store whose disk stays almost full, if there is one. */
+  readonly full: NodeId | null;
+}
 
 /**
- * Destroys the lost stores. One that a Region needs for a majority comes back instead, unless the storm is about recovery. Adds stores
- * until there are enough, and lifts the rules, limits and schedulers that would forbid a repair.
+ * Destroys the lost stores. One that a Region needs for a majority comes back instead, unless the storm is about recovery.
+ * Room on a disk, new stores and easier rules could hide a fault, so the cluster must first do what it can without them.
  */
-export async function makeProgressPossible(
-  storm: Storm,
-  lost: readonly NodeId[],
-  disaster: Disaster | null,
-): Promise<void> {
+export async function makeProgressPossible(storm: Storm, lasting: Lasting): Promise<void> {
   const { conductor, world } = storm;
-  const ask = (request: PdCommand) => conductor.give({ type: 'pd', request });
+  const { lost, disaster, full } = lasting;
   await storm.mend(lost);
+  if (full !== null) await conductor.give({ type: 'disk', node: full, fault: ALMOST_FULL });
   if (isPdGroup(world)) {
     await conductor.advance(conductor.now + SETTLING);
     await storm.settle('', () => hasSteadyPd(world));
@@ -42,27 +58,60 @@ export async function makeProgressPossible(
       type: !recovers && isNeeded(world, node) ? 'restart' : 'destroy',
       node,
     });
-  const missing = (world.pd.maxReplicas ?? 0) - servingStores(world).length;
-  for (let i = 0; i < missing; i++) await conductor.give(joining(world));
-  if (missing > 0) await conductor.advance(conductor.now + 1_000_000);
+  await addStores(storm, 1);
   const stuck = recovers ? await disaster.recover(storm) : null;
   if (stuck !== null) storm.breaches.push(stuck);
-  for (const { id: group } of [...world.pd.rules])
-    if (!canPlaceAll(world)) await ask({ type: 'remove-rules', group });
-  if (world.pd.limits.length > 0)
-    await ask({ type: 'store-limit', store: null, limit: null, rate: null });
-  // A key with many versions can make a merged Region split at the same place again. PD's own interval makes that rare.
-  if (world.settings['schedule.max-merge-region-keys'] > 0)
-    await conductor.give({
-      type: 'config-set',
-      name: 'schedule.split-merge-interval',
-      value: 3_600_000,
-    });
-  for (const { name } of [...world.pd.schedulers]) {
-    const known = schedulerNamed(name);
-    if (known !== null && (isForStores(known) || known === EVICT_SLOW_STORE))
-      await ask({ type: 'remove-scheduler', name, store: null });
+  if (full !== null) {
+    await demand(storm, () => uncommitted(world, full));
+    await conductor.give({ type: 'disk', node: full, fault: { type: 'none' } });
   }
+  for (const { store, type: limit, rate } of world.pd.limits.slice())
+    if (rate < FAST_ENOUGH) await askPd(storm, { type: 'store-limit', store, limit, rate: null });
+  await freeLeaders(storm);
+  await demand(storm, () => undoneRepairs(world));
+  await addStores(storm, world.pd.maxReplicas ?? 0);
+  for (const { id: group } of world.pd.rules.slice())
+    if (!canPlaceAll(world)) await askPd(storm, { type: 'remove-rules', group });
+}
+
+const askPd = ({ conductor }: Storm, request: PdCommand) => conductor.give({ type: 'pd', request });
+
+/** Waits until nothing is stuck, and fails the storm if that takes too long. */
+async function demand(storm: Storm, stuck: () => readonly Breach[]): Promise<void> {
+  if (storm.breaches.length > 0) return;
+  const late = await storm.settle('', () => stuck().length === 0);
+  if (late !== null) storm.breaches.push(...stuck().map((text) => text + late));
+}
+
+/** Adds stores until this many serve. */
+async function addStores({ conductor, world }: Storm, wanted: number): Promise<void> {
+  const missing = wanted - servingStores(world).length;
+  for (let i = 0; i < missing; i++) await conductor.give(joining(world));
+  if (missing > 0) await conductor.advance(conductor.now + 1_000_000);
+}
+
+/** Removes the schedulers that keep leaders on or off a store, if they may leave some Region without a store to lead it. */
+async function freeLeaders(storm: Storm): Promise<void> {
+  const { pd } = storm.world;
+  const binding = pd.schedulers.filter(({ name }) => {
+    const known = schedulerNamed(name);
+    return known !== null && isForStores(known);
+  });
+  const bound = new Set(binding.flatMap(({ stores }) => stores));
+  const voters = Math.min(pd.maxReplicas ?? 0, servingStores(storm.world).length);
+  if (pd.rules.length === 0 && bound.size < voters) return;
+  for (const { name } of binding)
+    await askPd(storm, { type: 'remove-scheduler', name, store: null });
+}
+
+/** A key with many versions can make a merged Region split at the same place, forever. PD's own interval makes that rare. */
+async function stopSeesaw({ conductor, world }: Storm, calmSince: Micros): Promise<void> {
+  const { merges, splits } = world.timeline;
+  const merged = merges.find(({ mergedAt }) => mergedAt !== null && mergedAt >= calmSince);
+  const hasSplitAgain = splits.some(({ at }) => at > (merged?.mergedAt ?? Infinity));
+  const name = 'schedule.split-merge-interval';
+  if (hasSplitAgain && world.settings[name] < AN_HOUR)
+    await conductor.give({ type: 'config-set', name, value: AN_HOUR });
 }
 
 /** A leader that was cut off until a moment ago may be about to step down. */
@@ -70,7 +119,7 @@ const hasSteadyPd = (world: World): boolean =>
   pdLeader(world) !== null && world.at - world.pd.group.since > SETTLING;
 
 /** Whether some replica believes in a membership that has no majority without this store. */
-function isNeeded(world: World, store: NodeId): boolean {
+export function isNeeded(world: World, store: NodeId): boolean {
   return Object.values(world.regions).some(({ region }) => {
     const own = world.replicas[store]?.[region.id]?.peer;
     const isMember = (peer: number) => region.peers.some(({ id }) => id === peer);
@@ -100,6 +149,6 @@ export async function comeToRest(storm: Storm, calmSince: Micros): Promise<reado
     }
     return stalledOperators(world, calmSince).length > 0 || conductor.now - leftAt >= REST;
   };
-  const late = await storm.settle('', isDecided);
+  const late = await storm.settle('', isDecided, () => stopSeesaw(storm, calmSince));
   return late === null ? stalledOperators(world, calmSince) : left.map((text) => text + late);
 }

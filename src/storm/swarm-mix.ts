@@ -87,6 +87,8 @@ const ACTIONS = {
 /** How the storm aims. */
 const TACTICS = {
   'lost-majority': { in: [], percent: 15, late: true },
+  'lasting-full-disk': { in: [], percent: 10, late: true },
+  'replaced-stores': { in: [], percent: 12, late: true, needs: 'merges' },
   'hounded-retries': { in: [T] },
   'merges-under-commits': { in: [], percent: 20, late: true, needs: 'merges' },
   'pd-comebacks': { ...OF_PD_GROUP, percent: 20 },
@@ -252,4 +254,34 @@ export const recoveryMix = (): Mix => ({
   seconds: 16,
   pace: 600_000,
   drawn: ['raw', 'lost-majority', 'five-replicas', 'cut-links', 'partitions', 'members'],
+});
+
+/** One store is lost, and the disk of another stays almost full. */
+export const fullDiskMix = (): Mix => ({
+  chapter: P,
+  stores: 3,
+  clients: 2,
+  seconds: 6,
+  pace: 600_000,
+  drawn: ['raw', 'lost-stores', 'lasting-full-disk', 'no-balancing'],
+});
+
+/** Regions split and merge while a store is away and all others are replaced. */
+export const replacementMix = (): Mix => ({
+  chapter: P,
+  stores: 3,
+  clients: 2,
+  seconds: 24,
+  pace: 1_200_000,
+  drawn: ['raw', 'merges', 'replaced-stores', 'short-down-time', 'no-balancing'],
+});
+
+/** Replicas are removed before their snapshots arrive, and their Regions are then merged away. */
+export const emptyPeerMix = (): Mix => ({
+  chapter: P,
+  stores: 5,
+  clients: 2,
+  seconds: 14,
+  pace: 300_000,
+  drawn: ['raw', 'merges', 'members', 'cut-links', 'no-balancing'],
 });

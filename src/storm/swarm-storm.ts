@@ -6,7 +6,7 @@ import type { World } from '../projections/state/world.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { TxnMode } from '../tikv/client/request.ts';
-import type { Micros, NodeId } from '../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
 import type { Habits } from './bank-counter.ts';
 import { TXN_STEPS } from './bank-storm.ts';
 import { Tellers } from './bank-tellers.ts';
@@ -22,7 +22,7 @@ import {
 import { Strikes, type Step } from './storm-strikes.ts';
 import { newNemesis, OPEN_MAX, request, unreadable, type Nemesis } from './nemesis.ts';
 import { BLOWS, forceRetry, zoneOf, type Scene } from './swarm-actions.ts';
-import { comeToRest, makeProgressPossible } from './swarm-calm.ts';
+import { ALMOST_FULL, comeToRest, makeProgressPossible } from './swarm-calm.ts';
 import {
   actionsOf,
   drawMix,
@@ -35,6 +35,7 @@ import {
 import { MERGE_STEPS, Merges } from './swarm-merges.ts';
 import { Comebacks } from './swarm-pd-group.ts';
 import { Disaster } from './swarm-recovery.ts';
+import { Replacement } from './swarm-replacement.ts';
 import { Shrinks } from './swarm-shrinks.ts';
 
 /** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
@@ -120,6 +121,10 @@ class SwarmStorm implements StormKind {
   readonly #comebacks: Comebacks | null;
   /** Null unless the storm drew `lost-majority`. */
   readonly #disaster: Disaster | null;
+  /** Null unless the storm drew `replaced-stores`. */
+  readonly #replacement: Replacement | null;
+  /** Null unless the storm drew `lasting-full-disk`. */
+  readonly #full: NodeId | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
@@ -145,6 +150,9 @@ class SwarmStorm implements StormKind {
     this.#merges = this.#has('merges') ? new Merges(seed) : null;
     this.#comebacks = this.#has('pd-comebacks') ? new Comebacks(seed) : null;
     this.#disaster = this.#has('lost-majority') ? new Disaster(seed, this.#lost) : null;
+    this.#replacement = this.#has('replaced-stores') ? new Replacement(seed) : null;
+    const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
+    this.#full = this.#has('lasting-full-disk') ? full : null;
     // The profile `elections` is the one whose reads go to replicas too.
     this.#raw = {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
@@ -196,6 +204,7 @@ class SwarmStorm implements StormKind {
       shrinks === null ? undefined : () => shrinks.isDue(world),
     );
     await shrinks?.act(storm);
+    await this.#replacement?.act(storm, strikes);
     await this.#disaster?.act(storm);
     if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
@@ -261,6 +270,8 @@ class SwarmStorm implements StormKind {
           request: { type: 'label-store', store, labels: zoneOf(store) },
         });
     await this.#tellers?.open(storm);
+    if (this.#full !== null)
+      await conductor.give({ type: 'disk', node: this.#full, fault: ALMOST_FULL });
     this.#strikeAt = conductor.now;
     this.#endsAt = conductor.now + this.#mix.seconds * 1_000_000;
   }
@@ -329,7 +340,11 @@ class SwarmStorm implements StormKind {
 
   readonly clear = async (storm: Storm): Promise<void> => {
     this.#strikes.wanted = [];
-    await makeProgressPossible(storm, this.#lost, this.#disaster);
+    await makeProgressPossible(storm, {
+      lost: this.#lost,
+      disaster: this.#disaster,
+      full: this.#full,
+    });
     if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const [node, { trap }] of Object.entries(storm.world.clients))
       if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
