@@ -218,20 +218,13 @@ test.each([
 });
 
 test('PD forgets a Region whose listed voter is alive, but no longer has it', async () => {
-  const steps = [...TOLD_SOURCE, ...lose(1, 2), 8, recover(1, 2), 4];
-  const readWithout = async (...rules: string[]) =>
-    read(
-      await labAfter(steps, [
-        'raftstore/distrust-lost-news',
-        'raftstore/outrank-tombstones',
-        ...rules,
-      ]),
-      'ann',
-    );
-  expect([await readWithout(), await readWithout('pd/forget-unheld-regions')]).toEqual([
-    null,
-    'no answer',
-  ]);
+  // The first recovery wipes the source, and the second one gives its keys an empty Region.
+  const wiping = ['raftstore/distrust-lost-news', 'raftstore/outrank-tombstones'];
+  const steps = [...TOLD_SOURCE, ...lose(1, 2), 6, recover(1, 2), 3];
+  const routed = async (broken: string[]) =>
+    Object.keys((await labAfter(steps, broken)).world.pd.regions);
+  expect(await routed(wiping)).toEqual(['1', expect.not.stringMatching('1001')]);
+  expect(await routed([...wiping, 'pd/forget-unheld-regions'])).toEqual(['1', '1001']);
 });
 
 test.each([
