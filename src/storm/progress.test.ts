@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { leaderOf } from '../projections/facts/questions.ts';
 import { unfinished } from './progress.ts';
 import { Storm } from './storm-run.ts';
 
@@ -26,4 +27,20 @@ test('the judges of progress name what is stuck', async () => {
   expect(await storm.settle('it is stuck', () => false)).toBe(
     'it is stuck when the storm was cut off',
   );
+});
+
+test('the calm restarts a store only while it waits for a snapshot that the storm ordered', async () => {
+  const killsAfter = async (isHeld: boolean): Promise<number> => {
+    const storm = await Storm.start(1, { stores: 3, clients: 1, settings: {} });
+    const { conductor, world } = storm;
+    await conductor.advance(2_500_000);
+    const node = leaderOf(world, 1)?.store === 's1' ? 's2' : 's1';
+    if (isHeld)
+      await conductor.give({ type: 'hold-kind', kind: 'snapshot-chunk', from: null, to: null });
+    await conductor.give({ type: 'admin', node, region: 1, request: { type: 'request-snapshot' } });
+    await conductor.advance(4_000_000);
+    await storm.mend();
+    return storm.counts.kills;
+  };
+  expect([await killsAfter(true), await killsAfter(false)]).toEqual([1, 0]);
 });

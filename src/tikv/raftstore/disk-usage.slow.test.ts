@@ -25,7 +25,7 @@ test.each([
 test('a new leader serves reads with an almost full follower', async () => {
   const steps = ['disk s2 almost-full', 1, 'put ann 1', 1, 'kill s1', 4, 'get ann', 2];
   expect(lastOutcome(await labAfter(steps, []))).toMatchObject({ result: { value: '1' } });
-  expect(lastOutcome(await labAfter(steps, [ANSWERING]))?.result).not.toHaveProperty('value');
+  expect(lastOutcome(await labAfter(steps, [ANSWERING]))).not.toHaveProperty('result.value');
 });
 
 test.each([false, true])(
