@@ -26,6 +26,7 @@ const ADDED = {
     'pd/drop-tombstone-replicas',
     // Unsafe recovery.
     'raftstore/cancel-own-removal',
+    'raftstore/force-from-applied',
     'raftstore/distrust-lost-news',
     'raftstore/outrank-tombstones',
     'raftstore/ignore-failed-stores',

@@ -51,6 +51,8 @@ export const REASONS: Readonly<Record<string, string>> = {
     'One store alone may have skipped the merge with a snapshot of the target.',
   'raftstore/change-keeps-quorum': 'Without a majority nobody could undo the change.',
   'raftstore/cancel-own-removal': 'The forced leader may hold the last copy of the Region.',
+  'raftstore/force-from-applied':
+    'Its new entries would otherwise get indexes that it has already applied, and never take effect.',
   'raftstore/distrust-lost-news':
     'That removal or merge may be part of the history that the recovery discards.',
   'raftstore/outrank-tombstones':

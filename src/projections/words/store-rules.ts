@@ -82,6 +82,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'A forced leader cancels its own removal if its log holds one, and a replica whose removal another survivor has applied is never forced to lead.',
     found: (_, holds) => (holds ? 'the removal is canceled' : 'the removal is applied'),
   },
+  'raftstore/force-from-applied': {
+    rule: 'A survivor that has applied more than its log holds replaces that log with a snapshot of its own data before it leads by force.',
+    found: (_, holds) => (holds ? 'it goes on from its data' : 'it goes on from its log'),
+  },
   'raftstore/distrust-lost-news': {
     rule: 'During an unsafe recovery, a store destroys no replica because another node says that it was removed or merged.',
     found: (_, holds) => (holds ? 'the replica stays' : 'the replica goes'),

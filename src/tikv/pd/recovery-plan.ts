@@ -4,6 +4,7 @@
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { areAdjacent } from '../raftstore/merge.ts';
 import { cancelsOwnRemoval, salvagesKeys } from '../raftstore/recovery-rules.ts';
 import {
   canElect,
@@ -217,7 +218,7 @@ function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreI
 export interface Remnant {
   readonly holder: Survivor;
   readonly ranges: readonly Hole[];
-  /** Its Region has a majority, which may still bring it the split that it missed. */
+  /** Its Region has a majority, which may still bring it the split that it missed, or a forced leader will merge it. */
   readonly mayCatchUp: boolean;
 }
 
@@ -229,8 +230,10 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Hole
   const remnants: Remnant[] = [];
   if (!salvagesKeys(broken)) return { remnants, holes };
   // A survivor that will lead has the split in its log, so its keys get their Regions.
-  for (const region of lostRegions(reports))
-    holes = cutOut(holes, bestSurvivor(region, survivors, broken)?.region ?? region).rest;
+  const chosen = lostRegions(reports).flatMap(
+    (region) => bestSurvivor(region, survivors, broken) ?? [],
+  );
+  for (const { region } of chosen) holes = cutOut(holes, region).rest;
   const newestFirst = survivors.toSorted(
     (a, b) =>
       b.region.epoch.version - a.region.epoch.version ||
@@ -244,7 +247,14 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Hole
     holes = rest;
     const region = newest.find(({ id }) => id === holder.region.id) ?? holder.region;
     const absent = withoutReplica(region.id, region.peers, reports);
-    const mayCatchUp = isListed(holder, region) && canElect(region, failed.concat(absent));
+    const isSource = chosen.some(
+      (target) =>
+        target.store === holder.store &&
+        target.hasCommitMerge &&
+        areAdjacent(target.region, holder.region),
+    );
+    const mayCatchUp =
+      isSource || (isListed(holder, region) && canElect(region, failed.concat(absent)));
     remnants.push({ holder, ranges, mayCatchUp });
   }
   return { remnants, holes };

@@ -104,7 +104,7 @@ export function handleSnapshot(raft: Raft, message: Message): void {
 type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 
 /** Takes the snapshot's place in the log and its configuration; or says why not. */
-function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
+export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
   const { log, rules } = raft;
   const { index, term, confState } = snapshot.metadata;
   if (!rules.snapshotNewer({ index, committed: log.committed }).holds) return 'older';

@@ -3,8 +3,16 @@
 
 import { campaign, win } from './campaign.ts';
 import { commitTo } from './commit-rule.ts';
+import { restore } from './follow.ts';
+import type { Snapshot } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
+
+/** Takes a snapshot in place of the log, although no leader has sent it. */
+export function restoreByForce(raft: Raft, snapshot: Snapshot): void {
+  becomeFollower(raft, raft.term, 0);
+  restore(raft, snapshot);
+}
 
 /** Asks for votes in a new term. A pre-vote could never succeed, and even a learner may ask. */
 export function campaignByForce(raft: Raft): void {

@@ -4,15 +4,16 @@
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
-import { campaignByForce, commitByForce, leadByForce } from '../raft/force.ts';
+import { campaignByForce, commitByForce, leadByForce, restoreByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
 import type { PeerChange } from './admin-command.ts';
 import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
+import type { Engines } from './engines.ts';
 import { spanning } from './merge.ts';
 import type { PeerSink } from './peer-context.ts';
-import { isJoint } from './peer-storage.ts';
+import { confStateOf, isJoint } from './peer-storage.ts';
 import type { PeerFsm } from './peer.ts';
 import {
   canElect,
@@ -21,14 +22,16 @@ import {
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
-import { cancelsOwnRemoval, countsComingVoters } from './recovery-rules.ts';
+import { cancelsOwnRemoval, countsComingVoters, forcesFromApplied } from './recovery-rules.ts';
 import { peerById, type Region, type RegionEpoch } from './region.ts';
+import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
 /** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
 const FORCE_LIMIT: Micros = 30_000_000;
 
 export interface ForceParts {
   readonly sink: PeerSink;
+  readonly engines: Engines;
   readonly settings: Settings;
   readonly broken: { readonly rules: readonly string[] };
 }
@@ -102,6 +105,8 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     if (!peer.settled || peer.installing || raft.log.unstable.snapshot !== null) return;
     if (peer.applied < raft.log.committed && peer.merge.held === null) return;
     peer.wake('request');
+    if (peer.applied > raft.log.lastIndex() && forcesFromApplied(broken.rules))
+      return replaceLog(peer, parts);
     campaignByForce(raft);
     force.asked = { term: raft.term, at: sink.now };
     peer.handleReady();
@@ -127,6 +132,18 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     peer.raw.propose(cancellationOf(removal.index), '');
     force.cancellation = raft.log.lastIndex();
   }
+  peer.handleReady();
+}
+
+/**
+ * A leader may apply entries ahead of its disk, and lose them with its power. Nobody is left to send them again, so a
+ * snapshot of its own data replaces its log. (TiKV: UnsafeForceCompact)
+ */
+function replaceLog(peer: PeerFsm, { engines }: ForceParts): void {
+  const { region, storage, raw } = peer;
+  const { appliedIndex: index, commitTerm: term } = storage.applyState;
+  const data = encodeSnapshotData(collectData(engines.kv, region));
+  restoreByForce(raw.raft, { data, metadata: { confState: confStateOf(region), index, term } });
   peer.handleReady();
 }
 

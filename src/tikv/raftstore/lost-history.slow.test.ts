@@ -133,6 +133,42 @@ test('a forced leader does not wait for a voter that its log adds, and that is g
   expect(without).toBe('no answer');
 });
 
+test.each([
+  ['alone', 3, [], [2, 3]],
+  ['with a survivor that has a longer log', 5, ['isolate s2'], [3, 4, 5]],
+])(
+  'a leader that applied ahead of its disk goes on from its data, %s',
+  async (_, stores, lag, failed) => {
+    const ahead = [
+      'disk s1 slow 5s',
+      'put bob 1',
+      0.3,
+      ...lag,
+      'put bob 2',
+      0.3,
+      ...ANN,
+      0.5,
+      'kill s1',
+      'disk s1 ok',
+    ];
+    const steps = [
+      ...ahead,
+      ...destroy(...failed),
+      'heal',
+      'hold MsgRequestPreVote',
+      'restart s1',
+      3.5,
+      recover(...failed),
+      'release all',
+      6,
+    ];
+    const settings = { stores, 'replication.max-replicas': stores };
+    expect((await compare('raftstore/force-from-applied', steps, settings)).without).toBe(
+      'no answer',
+    );
+  },
+);
+
 /** S3 misses its removal, and S4 gets a tombstone with a later epoch. */
 const LATER_TOMBSTONE = [...ANN, 'kill s3', ...move(1, 3, 4), ...move(1, 4, 5)];
 

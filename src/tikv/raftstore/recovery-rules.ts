@@ -8,6 +8,10 @@ type Broken = readonly string[];
 export const cancelsOwnRemoval = (broken: Broken): boolean =>
   inForce('raftstore/cancel-own-removal', broken);
 
+/** Whether a survivor that has applied more than its log holds goes on from its data. Otherwise it can never catch up with itself. */
+export const forcesFromApplied = (broken: Broken): boolean =>
+  inForce('raftstore/force-from-applied', broken);
+
 /** Whether a store disregards, during a recovery, what others say about the end of its replicas. */
 export const distrustsNews = (broken: Broken): boolean =>
   inForce('raftstore/distrust-lost-news', broken);

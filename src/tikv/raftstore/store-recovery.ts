@@ -5,7 +5,6 @@
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { INITIAL_APPLY_STATE } from './bootstrap.ts';
-import type { Engines } from './engines.ts';
 import {
   awaitedBy,
   demoteFailed,
@@ -72,15 +71,11 @@ export interface SavedRecovery {
 }
 
 export class StoreRecovery {
-  readonly #parts: ForceParts & { readonly engines: Engines };
+  readonly #parts: ForceParts;
   readonly #store: RecoveringStore;
   readonly #state: SavedRecovery;
 
-  constructor(
-    parts: ForceParts & { readonly engines: Engines },
-    store: RecoveringStore,
-    saved?: SavedRecovery,
-  ) {
+  constructor(parts: ForceParts, store: RecoveringStore, saved?: SavedRecovery) {
     this.#parts = parts;
     this.#store = store;
     this.#state =
