@@ -56,7 +56,7 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Keys in one request': countText(KEYS_MAX),
     'Pairs in one scan': countText(SCAN_LIMIT_MAX),
     'A console line': characters(LINE_MAX),
-    'One wait': time(WITHIN_MAX),
+    'One wait': `One day, which you write as ${WITHIN_MAX / 60_000_000}m`,
     'A condition': characters(CONDITION_MAX),
     'A rule that you write': characters(LONGEST_RULE),
     'Steps to evaluate a condition once': countText(BUDGET),

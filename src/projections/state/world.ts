@@ -1,5 +1,5 @@
 // What is true at the cursor: plain data, made from journal records by `foldRecord` (fold.ts) and from nothing else.
-// Who has a world that is being folded sees it change; `keepWorld` (own.ts) gives one that stays as it is.
+// A world changes while it is being folded. `keepWorld` (copy-on-write.ts) gives one that stays as it is.
 
 import { remembering } from '../../base/remember.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
