@@ -1,5 +1,6 @@
 // What a program gets: a value, or an error that says what happened, what to do, and whether trying again can help.
 
+import type { Setback } from '../../projections/state/clients.ts';
 import { whyWords } from '../../projections/words/outcome-words.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
@@ -8,7 +9,12 @@ import type { NodeId } from '../../tikv/ids.ts';
 /** What became of a request. */
 export type Asked =
   /** `outcome` null: the client lost its power before it ended. */
-  | { readonly ok: true; readonly client: NodeId; readonly outcome: ClientOutcome | null }
+  | {
+      readonly ok: true;
+      readonly client: NodeId;
+      readonly outcome: ClientOutcome | null;
+      readonly setback?: Setback | null;
+    }
   | { readonly ok: false; readonly reason: string };
 
 export type Answer<T> =
@@ -65,9 +71,10 @@ export function answerOf<Type extends ClientResult['type'], T>(
   valueOf: (result: Extract<ClientResult, { type: Type }>) => T,
 ): Answer<T> {
   if (!asked.ok) return refused('misuse', asked.reason);
-  const { client, outcome } = asked;
+  const { client, outcome, setback } = asked;
   if (outcome === null) return refused('client-died', `${client} lost its power.`);
-  if (outcome.status !== 'ok') return refused(errorOf(outcome), sentence(whyWords(outcome)));
+  if (outcome.status !== 'ok')
+    return refused(errorOf(outcome), sentence(whyWords(outcome, setback)));
   const { result } = outcome;
   return result.type === type
     ? { ok: true, value: valueOf(result as Extract<ClientResult, { type: Type }>) }

@@ -22,7 +22,9 @@ export async function ask(lab: Lab, request: ClientRequest, client: NodeId | nul
     if (!given.ok) return { ok: false, reason: given.reason };
     const command = given.kind === 'command' ? given.command : null;
     if (command?.type !== 'request' || given.kind !== 'command' || given.op === null) continue;
-    return { ok: true, client: command.client, outcome: await outcomeOf(lab, given.op) };
+    const outcome = await outcomeOf(lab, given.op);
+    const setback = operation(lab.world, given.op)?.setback ?? null;
+    return { ok: true, client: command.client, outcome, setback };
   }
 }
 

@@ -7,6 +7,7 @@ import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { fault, type EventLine } from '../words/event-line.ts';
 import { duration, nodeName, plural } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
+import { setbackOf } from '../facts/setback.ts';
 import { callErrorWords, endedParts } from '../words/outcome-words.ts';
 import { requestWords } from '../words/request-words.ts';
 import { answerWords, subjectOf } from '../words/wire-words.ts';
@@ -68,7 +69,9 @@ export const clients = {
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
     const isUnlocked = writesUnlocked(world, { client: node, request });
-    const ended = { unseen: [], ...operation(world, op), request, outcome, isUnlocked };
+    const open = operation(world, op);
+    const setback = open && setbackOf(world, open, outcome);
+    const ended = { unseen: [], ...open, request, outcome, isUnlocked, setback };
     const { head, why } = endedParts(nodeName(node), ended);
     return line(node, op, GLYPHS[outcome.status], strong(head), why);
   },

@@ -20,7 +20,9 @@ export const raft = {
     if (replica === undefined) return null;
     const isNewer = term > replica.term;
     if (replica.role === 'leader') {
-      const why = isNewer ? `term ${term} has begun` : 'no majority answers it';
+      const own =
+        replica.forcedTerm === term ? 'its forced leadership is over' : 'no majority answers it';
+      const why = isNewer ? `term ${term} has begun` : own;
       return elects(scene, 'follower', strong('stepped down'), `: ${why}`);
     }
     if (leader !== 0 && leader !== replica.leaderId) {

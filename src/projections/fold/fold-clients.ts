@@ -18,6 +18,7 @@ import {
   type Operation,
   type Try,
 } from '../state/clients.ts';
+import { setbackOf } from '../facts/setback.ts';
 import { unseenBy } from '../facts/unseen.ts';
 import { endWrite, markWrite } from './fold-timeline.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
@@ -174,7 +175,9 @@ function end(
   const ended = own(world, client, 'ended');
   const unseen = unseenBy(world, operation.request);
   const unlocked = writesUnlocked(world, operation) && { isUnlocked: true };
-  ended.push({ ...operation, endedAt: at, outcome, unseen, ...unlocked, waiting: null });
+  const setback = setbackOf(world, operation, outcome);
+  const behind = setback !== null && { setback };
+  ended.push({ ...operation, endedAt: at, outcome, unseen, ...unlocked, ...behind, waiting: null });
   if (ended.length > ENDED_KEPT) ended.shift();
   endWrite(world, op, { endedAt: at, outcome: outcome.status });
 }

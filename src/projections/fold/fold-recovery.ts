@@ -1,15 +1,21 @@
 // Folds an unsafe recovery. A forced leader or a recreated Region takes its keys back to what survived.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { storeNode, type Micros } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { covers } from '../../tikv/raftstore/merge.ts';
 import type { RecoveryEvent } from '../../tikv/raftstore/recovery.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
-import { own } from '../state/copy-on-write.ts';
-import { isRecovering, lacks, type AppliedEntry, type SurvivingLog } from '../state/recovery.ts';
+import { own, ownReplica } from '../state/copy-on-write.ts';
+import {
+  isRecovering,
+  lacks,
+  LOSSES_KEPT,
+  type AppliedEntry,
+  type SurvivingLog,
+} from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { foldDestroyed } from './fold-mvcc.ts';
 
@@ -31,6 +37,11 @@ export function forgetRecovery(world: World): void {
   const { run } = world.recovery;
   if (run !== null && isRecovering(world.recovery))
     own(world, world, 'recovery').run = { ...run, isForgotten: true };
+}
+
+export function foldForced(world: World, store: NodeId, region: RegionId): void {
+  const replica = ownReplica(world, store, region);
+  if (replica !== undefined) replica.forcedTerm = replica.term;
 }
 
 export function foldLoss(world: World, event: Extract<RecoveryEvent, { described: Region }>): void {
@@ -84,6 +95,10 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
         (entry.region.id === region.id && entry.before.every(isInside))
       ),
   );
+  if (lost.length > 0)
+    recovery.losses = [...recovery.losses, { at: world.at, keys: region, entries: lost }].slice(
+      -LOSSES_KEPT,
+    );
   const { run } = recovery;
   if (run !== null) recovery.run = { ...run, lost: [...new Set([...run.lost, ...lost])] };
 }

@@ -43,6 +43,21 @@ export interface Fallback {
   readonly why: 'no-lease' | 'no-replica' | 'unavailable';
 }
 
+/** What was behind an operation's outcome, although the client could not see it. */
+export type Setback =
+  /** An unsafe recovery lost a lock of its transaction, or the last write of a key that it read. */
+  | { readonly type: 'lost-lock' | 'lost-write'; readonly key: Bytes; readonly loss: LostEntry }
+  /** Its Region was in an unsafe recovery. `hasFailed`: that recovery ended without giving the Region a leader. */
+  | { readonly type: 'recovery'; readonly hasFailed: boolean }
+  | { readonly type: 'hung-disk'; readonly stores: readonly NodeId[] };
+
+/** An entry that an unsafe recovery lost, and when it did. */
+export interface LostEntry {
+  readonly region: RegionId;
+  readonly index: number;
+  readonly at: Micros;
+}
+
 /** One call of an operation: where the client's cache sent it, and what became of it. */
 export interface Try {
   readonly call: number;
@@ -104,6 +119,8 @@ export interface Operation {
   readonly unseen: readonly UnseenPair[];
   /** It wrote a key in a pessimistic transaction that had not locked that key. */
   readonly isUnlocked?: boolean;
+  /** It is known once the operation has ended. */
+  readonly setback?: Setback | null;
   /** The client lost its power before it ended: nobody waits for it any more. */
   readonly abandoned: boolean;
 }

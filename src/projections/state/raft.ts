@@ -51,6 +51,8 @@ export interface Replica {
   readonly heardAt: Micros | null;
   /** Until when it may answer reads alone, on its own clock. Only of a leader. */
   readonly lease: { state: 'valid' | 'suspect'; until: Micros } | null;
+  /** The last term that it led by force, in an unsafe recovery. */
+  readonly forcedTerm?: number;
   /** Only while it is frozen: the target of its merge. */
   readonly mergingInto?: RegionId | undefined;
   /** The snapshot that is coming in, and how many of its chunks have come. */

@@ -41,9 +41,19 @@ export interface RecoveryRun {
   readonly lost: readonly AppliedEntry[];
 }
 
+/** What one survivor, or one empty Region, took back. */
+export interface Loss {
+  readonly at: Micros;
+  /** The keys that went back. An entry may also have keys outside them, which it kept. */
+  readonly keys: Region;
+  readonly entries: readonly AppliedEntry[];
+}
+
 export interface RecoveryState {
   /** The newest recovery. */
   readonly run: RecoveryRun | null;
+  /** The newest losses of all recoveries, oldest first. */
+  readonly losses: readonly Loss[];
   /** The newest entries of all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
   /** For each Region, the newest entry that is no longer in `applied`. */
@@ -53,7 +63,14 @@ export interface RecoveryState {
 /** `applied` holds at most this many entries, and drops the older half when it is full. */
 export const APPLIED_KEPT = 2048;
 
-export const newRecoveryState = (): RecoveryState => ({ run: null, applied: [], dropped: {} });
+export const LOSSES_KEPT = 64;
+
+export const newRecoveryState = (): RecoveryState => ({
+  run: null,
+  losses: [],
+  applied: [],
+  dropped: {},
+});
 
 export const isRecovering = ({ run }: RecoveryState): boolean =>
   run !== null &&

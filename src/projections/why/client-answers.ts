@@ -7,8 +7,9 @@ import { versionsOn, type TxnPhase } from '../state/mvcc.ts';
 import { leaderOf, operation } from '../facts/questions.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { requestWords } from '../words/request-words.ts';
-import { callErrorWords, endedWords } from '../words/outcome-words.ts';
+import { callErrorWords, endedWords, setbackWords } from '../words/outcome-words.ts';
 import { keysWord, tsWord } from '../words/txn-words.ts';
+import { holdUpOf } from '../facts/setback.ts';
 import { storeOfKey } from '../facts/key-home.ts';
 import { lifeLeft, noVersionsWords } from '../words/versions-text.ts';
 import { clock, duration, nodeName, shown } from '../state/format.ts';
@@ -65,7 +66,7 @@ function whyOpen(asked: Asked, found: Operation): Reason[] {
       ({ event }) => event.op === op,
     );
     const left = duration(Math.max(0, waiting.until - world.at));
-    const sentence = `${head}, and will retry in ${left}: ${callErrorWords(waiting.error)}`;
+    const sentence = `${head}, and will retry in ${left}: ${callErrorWords(waiting.error)}${setbackWords(holdUpOf(world, found, waiting.error))}`;
     const first = backed === undefined ? plainly(`${sentence}.`) : reason(sentence, backed);
     return [first, ...refusal(asked, found)];
   }
@@ -82,7 +83,12 @@ function whyOpen(asked: Asked, found: Operation): Reason[] {
     );
     return [first, ...whyEntry(asked, { index, region })];
   }
-  return [plainly(`${head}, and is waiting for ${nodeName(to)}, ${obstacle(asked, client, to)}.`)];
+  const holdUp = setbackWords(holdUpOf(world, found, null));
+  return [
+    plainly(
+      `${head}, and is waiting for ${nodeName(to)}, ${obstacle(asked, client, to)}${holdUp}.`,
+    ),
+  ];
 }
 
 function obstacle({ world }: Asked, client: NodeId, to: NodeId): string {
@@ -115,7 +121,15 @@ function whyEnded(asked: Asked, found: Operation): Reason[] {
   );
   if (outcome === null) return [];
   const tries = attempts > 1 ? ` (${attempts} attempts)` : '';
-  const sentence = `Operation ${op}: ${endedWords(nodeName(client), { ...found, outcome })}${tries}`;
+  // A lost lock replaces the error of a failure. Any other setback is a sentence of its own, after the attempts.
+  const { setback = null } = found;
+  const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
+  const words = endedWords(nodeName(client), {
+    ...found,
+    outcome,
+    setback: isApart ? null : setback,
+  });
+  const sentence = `Operation ${op}: ${words}${tries}${isApart ? setbackWords(setback) : ''}`;
   const first = ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended);
   const took = (found.endedAt ?? found.startedAt) - found.startedAt;
   // After retries, the chain says what took the time. How the last attempt succeeded would only push it out of sight.

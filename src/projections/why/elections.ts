@@ -7,8 +7,9 @@ import { storeOfPeer } from '../facts/region.ts';
 import { hasManyRegions } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames } from '../state/format.ts';
 import { chance, fact, type Cause } from './cause.ts';
-import { forcedLeadership } from './recovery.ts';
-import { noMajority, regionAt, type Member } from './majority.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } from './recovery.ts';
+import { noMajority, regionAt } from './majority.ts';
 import {
   clockTroubles,
   commandBehind,
@@ -19,7 +20,7 @@ import {
   outages,
   SLOW_DISK,
 } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
+import type { Asked, Member, RecordOf } from './reason.ts';
 import { whyOrdered, whySplit, whySlow } from './scheduling.ts';
 import { during, last, lastCommand, latest, withId, type Limit, type Span } from './search.ts';
 
@@ -106,6 +107,22 @@ export function campaign(asked: Asked, asking: Campaign): Cause {
   const given = withId(asked, 'command/given', asking, asking.cause);
   if (given?.event.command.type === 'campaign' && given.at === asking.at)
     return fact(asking, `${me} started an election`, () => commandCause(given));
+  const released = forceEndedAt(asked, member, asking.at);
+  if (released !== null)
+    return fact(
+      asking,
+      `${me} started an ordinary election, because its forced leadership had ended`,
+      () => [released],
+    );
+  // A forced election has no pre-vote.
+  const order =
+    asking.event.type === 'raft/became-candidate' ? forceOrder(asked, member, asking.at) : null;
+  if (order !== null)
+    return fact(
+      asking,
+      `${me} asked the survivors for their votes, because an unsafe recovery told it to lead`,
+      () => [stageCause(asked, order)],
+    );
   return lastElection(asked, member.region, asking) === null
     ? firstCampaign(asked, asking)
     : timedOut(asked, asking);
@@ -160,6 +177,13 @@ function firstCampaign(asked: Asked, asking: Campaign): Cause {
       asking,
       `${nodeName(store)} started an election, because a split had just made the Region`,
       () => whySplit(asked, split),
+    );
+  const plan = lastPlanFor(asked, region, asking);
+  if (plan !== null)
+    return fact(
+      asking,
+      `${nodeName(store)} started an election, because an unsafe recovery had left the Region without a leader`,
+      () => [stageCause(asked, plan)],
     );
   // Without the start of the history, an earlier leader may simply no longer be on record.
   if (asked.records.ofType('world/started').length === 0) return timedOut(asked, asking);
@@ -311,6 +335,8 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
   const member = memberOf(record);
   const me = nodeName(member.store);
   const { term } = record.event;
+  const released = forceEndedAt(asked, member, record.at);
+  if (released !== null) return released;
   const trigger = withId(asked, 'network/sent', record, record.cause);
   const message = trigger?.event.message;
   if (trigger !== null && message?.type === 'raft' && message.message.term >= term) {
@@ -354,9 +380,10 @@ export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] 
       last(asked, type, at, ({ n, event }) => event.region === region && n > (won?.n ?? -1)),
     ),
   );
-  if (asking === null) return lost;
+  const recovery = recoveryOf(asked, region, { from: at, to: at });
+  if (asking === null) return [...lost, ...recovery];
   const failing = noMajority(asked, memberOf(asking), { from: asking.at, to: at });
-  return [...(won === null ? [campaign(asked, asking)] : lost), ...failing];
+  return [...(won === null ? [campaign(asked, asking)] : lost), ...failing, ...recovery];
 }
 
 /** The same in hindsight: a time without a leader is explained by the election that ended it, once there is one. */

@@ -7,6 +7,7 @@ import { fact, type Cause } from './cause.ts';
 import { election, isOf, lastElection, leaderLost, leadership } from './elections.ts';
 import { noMajority, regionAt } from './majority.ts';
 import type { Asked, RecordOf } from './reason.ts';
+import { whyRecovering } from './recovery.ts';
 import { whyOrdered } from './scheduling.ts';
 import { during, last } from './search.ts';
 
@@ -37,6 +38,10 @@ function lastAppend(
   });
 }
 
+/** A leader decided this commit. A follower only hears of one. */
+export const isDecision = ({ by }: RecordOf<'raft/committed'>['event']): boolean =>
+  by === 'quorum' || by === 'force';
+
 /** How an entry was committed, or what has kept it from being committed up to `at`. */
 export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const { region, index } = entry;
@@ -46,7 +51,7 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
     asked,
     'raft/committed',
     { from: appended.at, to: at },
-    ({ event }) => event.region === region && event.by === 'quorum' && event.index >= index,
+    ({ event }) => event.region === region && isDecision(event) && event.index >= index,
   );
   // A later leader may have put another entry at this index.
   const successor = lastAppend(asked, { region, index }, committed?.at ?? at);
@@ -65,11 +70,12 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
     const found = delays();
     return found.length > 0 || won !== null ? found : leadership(asked, region, at);
   }
-  const sentence = `${nodeName(committed.id.node)} committed entry ${index}, because a majority had it on disk`;
+  const sentence = `${nodeName(committed.id.node)} committed entry ${index}, because ${committed.event.by === 'force' ? 'an unsafe recovery let it do so without a majority' : 'a majority had it on disk'}`;
   return [
     fact(committed, sentence, () => [
       ...acknowledgments(asked, index, appended, committed),
       ...delays(),
+      ...(committed.event.by === 'force' ? whyRecovering(asked, committed) : []),
     ]),
   ];
 }

@@ -16,8 +16,9 @@ import {
   stepDown,
   whyTransfer,
 } from './elections.ts';
+import { diskWaits, operatorWaits } from './disk-waits.ts';
 import { commitOf, sourceOf, type Entry } from './entries.ts';
-import { regionAt, type Member } from './majority.ts';
+import { regionAt } from './majority.ts';
 import {
   commandBehind,
   commandCause,
@@ -32,7 +33,7 @@ import { operation, refusal } from './operations.ts';
 import { whyOfPdGroup } from './pd-leadership.ts';
 import { whyRecoveryStep } from './recovery.ts';
 import { operationOfMessage, requestOf, requestOfCall } from './requests.ts';
-import type { Asked, RecordOf } from './reason.ts';
+import type { Asked, Member, RecordOf } from './reason.ts';
 import { operator, unheardByPd, whyOrdered, whySplit, whySlow } from './scheduling.ts';
 import { last, withId } from './search.ts';
 import { whyLocked } from './transactions.ts';
@@ -69,8 +70,14 @@ function pdEvent(asked: Asked, record: JournalRecord): Cause[] | null {
       return [operator(asked, as(record, what))];
     case 'pd/operator-started':
     case 'pd/operator-step-finished':
-    case 'pd/operator-ended':
       return whyOrdered(asked, what.regionId, record);
+    case 'pd/operator-ended': {
+      const ended = asked.world.pd.ended.find(({ plan }) => plan.id === what.operator);
+      return [
+        ...(ended === undefined ? [] : operatorWaits(asked, ended)),
+        ...whyOrdered(asked, what.regionId, record),
+      ];
+    }
     case 'pd/region-learned':
       return leadership(asked, what.region.id, at);
     case 'pd/store-changed':
@@ -130,8 +137,14 @@ function otherEvent(asked: Asked, record: JournalRecord): Cause[] {
     }
     case 'raft/snapshot-restored':
     case 'raftstore/snapshot-receiving':
-    case 'raftstore/snapshot-installed':
-      return whyBehind(asked, { store: id.node, region: what.region }, at);
+    case 'raftstore/snapshot-installing':
+    case 'raftstore/snapshot-installed': {
+      const member = { store: id.node, region: what.region };
+      return [
+        ...whyBehind(asked, member, at),
+        ...diskWaits(asked, member, { from: at - 1, to: at }),
+      ];
+    }
     case 'raftstore/request-refused':
       return [refusal(asked, [as(record, what)])];
     case 'raftstore/region-split':

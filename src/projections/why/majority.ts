@@ -1,17 +1,13 @@
 // Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
 
-import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { storeNode, type Micros } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { nodeName, nodeNames } from '../state/format.ts';
 import { fact, type Cause } from './cause.ts';
-import { diskTroubles, silence, SLOW_DISK } from './obstacles.ts';
-import type { Asked } from './reason.ts';
+import { diskTroubles, FULL_DISK, silence, SLOW_DISK } from './obstacles.ts';
+import type { Asked, Member } from './reason.ts';
+import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import { last, latest, type Span } from './search.ts';
-
-export interface Member {
-  readonly store: NodeId;
-  readonly region: RegionId;
-}
 
 /** The Region as this store knew it then; as it is now, if those records are gone. */
 export function regionAt(asked: Asked, { store, region }: Member, at: Micros): Region | undefined {
@@ -33,6 +29,8 @@ export function regionAt(asked: Asked, { store, region }: Member, at: Micros): R
 /** The stores that a leader or candidate waited for in vain, each with what kept it. Empty if a majority was in reach. */
 export function noMajority(asked: Asked, member: Member, span: Span): Cause[] {
   const { store } = member;
+  const order = forceOrder(asked, member, span.to);
+  if (order !== null) return noSurvivors(asked, member, order, span);
   const peers = regionAt(asked, member, span.to)?.peers ?? [];
   const troubled = peers.map((peer) => {
     const other = storeNode(peer.storeId);
@@ -58,4 +56,33 @@ export function noMajority(asked: Asked, member: Member, span: Span): Cause[] {
       ? `${nodeName(store)} had to wait for its own disk`
       : `${nodeName(store)} needed a majority, and had to wait for ${nodeNames(others)}`;
   return [fact(record, sentence, () => causes)];
+}
+
+/** A forced leader needs no majority, but every voter that the recovery has not given up. */
+function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
+  const { store } = member;
+  const kept = (regionAt(asked, member, span.to)?.peers ?? [])
+    .filter(({ storeId }) => !order.event.failed.includes(storeId))
+    .filter(({ storeId, role }) => role !== 'Learner' || storeNode(storeId) === store)
+    .map(({ storeId }) => storeNode(storeId))
+    .map((other) => ({
+      other,
+      causes: [
+        ...(other === store ? [] : silence(asked, store, other, span)),
+        ...diskTroubles(asked, other, span, [...SLOW_DISK, ...FULL_DISK]),
+      ],
+    }))
+    .filter(({ causes }) => causes.length > 0);
+  if (kept.length === 0) return [];
+  const others = kept.map(({ other }) => other).filter((other) => other !== store);
+  const sentence =
+    others.length === 0
+      ? `${nodeName(store)} had to wait for its own disk during the unsafe recovery`
+      : `${nodeName(store)} needed every surviving voter for the unsafe recovery, and had to wait for ${nodeNames(others)}`;
+  return [
+    fact(order, sentence, () => [
+      ...kept.flatMap(({ causes }) => causes),
+      stageCause(asked, order),
+    ]),
+  ];
 }

@@ -108,7 +108,7 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
   ];
 }
 
-function mergeFact(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
+export function mergeFact(asked: Asked, merged: RecordOf<'raftstore/region-merged'>): Cause {
   const { source, region } = merged.event;
   return fact(merged, `Region ${source.id} had been merged into Region ${region}`, () =>
     whyMerged(asked, source.id, merged),

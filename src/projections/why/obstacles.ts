@@ -2,6 +2,7 @@
 // was in force during that time, on that node or link, is a reason.
 
 import type { DiskFault } from '../../sim/disk.ts';
+import { kindOf } from '../../sim/network.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -94,6 +95,12 @@ const carried =
   ({ event }: { event: { sent: { node: NodeId }; to: NodeId } }): boolean =>
     event.sent.node === way.from && event.to === way.to;
 
+/** Null stands for any kind. A message that is no longer on record may have been of any kind. */
+function isOfKind(asked: Asked, held: RecordOf<'network/held'>, kind: string | null): boolean {
+  const sent = withId(asked, 'network/sent', held, held.event.sent);
+  return kind === null || sent === null || kindOf(sent.event.message) === kind;
+}
+
 /** Single messages that a person dropped, held or delayed. */
 function meddling(asked: Asked, way: Way, span: Span): Cause[] {
   const dropped = during(asked, 'network/lost', span, carried(way))
@@ -107,6 +114,7 @@ function meddling(asked: Asked, way: Way, span: Span): Cause[] {
         record,
         (command) =>
           command.type === 'hold-kind' &&
+          isOfKind(asked, record, command.kind) &&
           (command.from ?? way.from) === way.from &&
           (command.to ?? way.to) === way.to,
       ),

@@ -10,15 +10,20 @@ import {
   type NodeId,
   type RegionId,
 } from '../../tikv/ids.ts';
-import { counted, nodeName } from '../state/format.ts';
+import { operation as operationIn } from '../facts/questions.ts';
+import { counted, nodeName, shown } from '../state/format.ts';
 import { callErrorWords } from '../words/outcome-words.ts';
 import { whyChanged } from './merges.ts';
 import { fact, type Cause } from './cause.ts';
+import { regionWaits } from './disk-waits.ts';
 import { isOf, lastElection, leaderLost, vacancy, whyTransfer } from './elections.ts';
 import { commitOf } from './entries.ts';
 import { noMajority, regionAt } from './majority.ts';
 import { diskTroubles, FULL_DISK, linkTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { whyLost, whyRecovering } from './recovery.ts';
+import { routeGaps, staleRoute } from './routes.ts';
 import { during, last, type Span } from './search.ts';
 import { operationOfCall, requestOf, startOf } from './requests.ts';
 import { locksMet, whyFailed } from './transactions.ts';
@@ -35,14 +40,31 @@ export function operation(asked: Asked, op: number): Cause[] {
   const span = { from: started.at, to: ended?.at ?? asked.world.at };
   const routes = during(asked, 'client/routed', span, isOurs);
   const waits = during(asked, 'client/backed-off', span, isOurs);
+  const isHeldUp = waits.length > 0 || ended?.event.outcome.status !== 'ok';
+  const regions = isHeldUp ? [...new Set(routes.map(({ event }) => event.regionId))] : [];
+  const lost = lossBehind(asked, op);
   const found = [
+    ...lost,
+    ...regions.flatMap((region) => recoveryOf(asked, region, span)),
+    ...(waits.some(({ event }) => event.error.type === 'pd-refused')
+      ? routeGaps(asked, client, span)
+      : []),
     ...outages(asked, client, span),
     ...waitsForPd(asked, client, span, waits),
     ...visitsOf(routes, span).flatMap((visit) => whyVisit(asked, visit, waits)),
     ...locksMet(asked, op, span),
-    ...(ended === null ? [] : [...whyFailed(asked, ended), ...whyNoTransaction(asked, ended)]),
+    ...(ended === null || lost.length > 0
+      ? []
+      : [...whyFailed(asked, ended), ...whyNoTransaction(asked, ended)]),
   ];
   return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, op)];
+}
+
+function lossBehind(asked: Asked, op: number): Cause[] {
+  const setback = operationIn(asked.world, op)?.setback;
+  if (!setback || !('loss' in setback)) return [];
+  const did = setback.type === 'lost-lock' ? 'locked' : 'wrote';
+  return whyLost(asked, `which ${did} ${shown(setback.key)}`, setback.loss);
 }
 
 function waitsForPd(
@@ -127,6 +149,8 @@ function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedO
       : []),
     ...(refusals.length === 0 ? diskTroubles(asked, member.store, span, SLOW_DISK) : []),
   ];
+  // A change that waits for a disk stops the entries behind it, and the requests that conflict with it.
+  const behindChange = obstacles.length === 0 ? regionWaits(asked, member.region, span) : [];
   const causes = [...obstacles, ...stalled];
   const [failure] = unanswered;
   const head =
@@ -147,6 +171,7 @@ function whyVisit(asked: Asked, { first, spans }: Visit, waits: readonly BackedO
       ),
     ),
     ...commits,
+    ...behindChange,
   ];
 }
 
@@ -181,8 +206,14 @@ export function refusal(
       case 'KeyNotInRegion':
       case 'RegionNotFound':
       case 'MismatchPeerId':
+        return [...whyChanged(asked, region, first), ...staleRoute(asked, region, final)];
       case 'ProposalInMergingMode':
-        return whyChanged(asked, region, first);
+        return [
+          ...whyChanged(asked, region, first),
+          ...regionWaits(asked, region, { from: first.at, to: final.at }),
+        ];
+      case 'RecoveryInProgress':
+        return [...noMajority(asked, { store, region }, instant), ...whyRecovering(asked, final)];
       case 'RaftEntryTooLarge':
       case 'StoreNotMatch':
         return [];

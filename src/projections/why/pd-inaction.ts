@@ -8,11 +8,16 @@ import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf } from '../facts/questions.ts';
 import { duration, nodeName, nodeNames, plural } from '../state/format.ts';
 import { isPaused, operatorOn, storeCounts } from '../state/pd.ts';
+import { isRecovering } from '../state/recovery.ts';
 import { planWords, progressWords, rejectionWords } from '../words/operator-words.ts';
 import type { Cause } from './cause.ts';
+import { operatorWaits, regionWaits } from './disk-waits.ts';
 import { leadership } from './elections.ts';
 import { commandCause, silence } from './obstacles.ts';
 import type { Asked } from './reason.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { stageCause } from './recovery.ts';
+import { unreported } from './routes.ts';
 import { operator as operatorCause, unheardByPd } from './scheduling.ts';
 import { last, lastCommand } from './search.ts';
 
@@ -29,13 +34,45 @@ export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
       sentence: `PD moves nothing, because it ${pdOutWords(world)}.`,
       causes: pdOutages(asked, now),
     };
-  if (world.pd.regions[region] === undefined) return null;
+  const stage = isRecovering(world.recovery)
+    ? last(asked, 'pd/recovery-stage', world.at, () => true)
+    : null;
+  if (stage !== null) {
+    const own = recoveryOf(asked, region, now);
+    return {
+      sentence: 'PD moves nothing while an unsafe recovery is under way.',
+      causes: own.length > 0 ? own : [stageCause(asked, stage)],
+    };
+  }
+  if (world.pd.regions[region] === undefined) return unknown(asked, region);
   if (leaderOf(world, region) === null)
     return {
       sentence: `PD cannot move Region ${region}, because only a leader takes PD’s orders, and the Region has none.`,
       causes: leadership(asked, region, world.at),
     };
-  return moving(asked, region) ?? repairing(asked, region) ?? balancing(asked, region);
+  return (
+    moving(asked, region) ??
+    changing(asked, region) ??
+    repairing(asked, region) ??
+    balancing(asked, region)
+  );
+}
+
+function unknown(asked: Asked, region: RegionId): Inaction | null {
+  const newest = asked.records.numbered(asked.world.records - 1);
+  if (asked.world.regions[region] === undefined || newest === null) return null;
+  return {
+    sentence: `PD cannot send clients to Region ${region} until its leader has reported it.`,
+    causes: unreported(asked, region, newest),
+  };
+}
+
+/** A change goes on after PD has given up the operator that ordered it. */
+function changing(asked: Asked, region: RegionId): Inaction | null {
+  const { at } = asked.world;
+  const causes = regionWaits(asked, region, { from: at, to: at });
+  const sentence = `PD cannot change Region ${region} until the change that is under way has ended.`;
+  return causes.length === 0 ? null : { sentence, causes };
 }
 
 function moving(asked: Asked, region: RegionId): Inaction | null {
@@ -62,6 +99,7 @@ function moving(asked: Asked, region: RegionId): Inaction | null {
     causes: [
       ...(created === null ? [] : [operatorCause(asked, created)]),
       ...others.flatMap((other) => silence(asked, leader, other, span)),
+      ...operatorWaits(asked, operator),
     ],
   };
 }

@@ -1,17 +1,20 @@
 // Why a store is leader or follower, why it voted as it did, and why an entry is committed or not.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { peerName } from '../facts/region.ts';
 import { votersFor } from '../facts/vote.ts';
 import { entryAt } from '../state/log-window.ts';
 import { isAlive, leaderOf, membersIn, replicasOf } from '../facts/questions.ts';
-import { majoritiesOf } from '../state/membership.ts';
+import { majoritiesOf, membersOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey } from '../state/world.ts';
 import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
 import { clock, duration, nodeName, nodeNames, plural } from '../state/format.ts';
 import { neededWords } from '../words/quorum-words.ts';
+import { isDecision } from './entries.ts';
+import { regionAt } from './majority.ts';
+import { forceOrder } from './recovery.ts';
 import { decisive, newest, plainly, reason, type Asked, type Reason } from './reason.ts';
 
 export function whyStore(
@@ -108,10 +111,16 @@ function leads(asked: Asked, replica: Replica): Reason {
       ? ` ${nodeName(newer.store)} is already the leader of term ${newer.term}, but ${me} does not know it yet.`
       : '';
   const yes = votes.length + 1;
-  const needed = neededWords(majoritiesOf(membersIn(asked.world, region)));
   if (won === undefined) return plainly(`${me} is the leader of term ${term}.${old}`);
+  // The members may have changed since the election.
+  const then = regionAt(asked, replica, won.at);
+  const needed = neededWords(majoritiesOf(then === undefined ? replica.members : membersOf(then)));
+  const how =
+    replica.forcedTerm === term
+      ? 'an unsafe recovery made it lead without a majority, and it serves no requests until that is over'
+      : `it got ${yes === 1 ? '1 vote, its own' : `${yes} votes, its own included`}, and needed ${needed}`;
   const { sentence, ...from } = reason(
-    `${me} has been the leader of term ${term} since ${clock(won.at)}: it got ${yes} votes, its own included, and needed ${needed}`,
+    `${me} has been the leader of term ${term} since ${clock(won.at)}: ${how}`,
     won,
   );
   return { ...from, sentence: `${sentence}${old}` };
@@ -123,13 +132,22 @@ function campaigns(asked: Asked, { store, region, campaign, term }: Replica): Re
   const of = (answer: string) =>
     campaign.votes.filter((vote) => vote.answer === answer).map((vote) => vote.store);
   const yes = votersFor(campaign).length;
-  const silent = of('coming').map((other) => `${nodeName(other)} ${silence(asked, store, other)}`);
+  const order =
+    campaign.kind === 'vote' ? forceOrder(asked, { store, region }, asked.world.at) : null;
+  const failed = order?.event.failed.map(storeNode) ?? [];
+  const silent = of('coming')
+    .filter((other) => !failed.includes(other))
+    .map((other) => `${nodeName(other)} ${silence(asked, store, other)}`);
   const no = newest(asked, 'raft/voted', { region }).find(
     ({ id, event }) =>
       !event.granted && of('refused').includes(id.node) && event.term === campaign.term,
   );
   const what = campaign.kind === 'pre-vote' ? 'pre-vote' : 'vote';
-  const head = `${me} is asking for ${what}s for term ${campaign.term}. It has ${plural(yes, what)} and needs ${neededWords(campaign.majorities)}`;
+  const needs =
+    order === null
+      ? neededWords(campaign.majorities)
+      : 'that of every surviving voter, because an unsafe recovery told it to lead';
+  const head = `${me} is asking for ${what}s for term ${campaign.term}. It has ${plural(yes, what)} and needs ${needs}`;
   if (no !== undefined)
     return reason(
       `${head}; ${nodeName(no.id.node)} refused`,
@@ -144,7 +162,7 @@ function silence({ world }: Asked, from: NodeId, to: NodeId): string {
   if (world.nodes[to]?.status === 'paused') return 'is paused';
   if (world.links[linkKey(from, to)]?.cut === true) return 'is behind a cut link';
   if (world.links[linkKey(to, from)]?.cut === true) return 'cannot answer, because its link is cut';
-  return 'has not answered yet';
+  return world.nodes[to]?.diskFault.type === 'stuck' ? 'has a hung disk' : 'has not answered yet';
 }
 
 /** What rules refused to this store lately, the newest of each kind. */
@@ -252,13 +270,13 @@ export function whyEntry(
 function isCommitted(asked: Asked, region: RegionId, index: number): Reason {
   const moved = newest(asked, 'raft/committed', { region })
     .toReversed()
-    .find(({ event }) => event.by === 'quorum' && event.index >= index);
+    .find(({ event }) => isDecision(event) && event.index >= index);
   if (moved === undefined)
     return plainly(`Entry ${index} is committed. Its records are too old to be kept.`);
   const { event, id } = moved;
   const along = event.index === index ? '' : `, along with everything up to entry ${event.index}`;
   return reason(
-    `${nodeName(id.node)} committed entry ${index} at ${clock(moved.at)} in term ${event.term}${along}`,
+    `${nodeName(id.node)} committed entry ${index} at ${clock(moved.at)} in term ${event.term}${event.by === 'force' ? ' by force, for an unsafe recovery' : ''}${along}`,
     moved,
     event.verdicts.find(({ rule }) => rule === 'raft/commit-quorum') ??
       decisive(event.verdicts, true),

@@ -28,6 +28,12 @@ export interface Asked {
   readonly records: Records;
 }
 
+/** A store's replica of a Region. */
+export interface Member {
+  readonly store: NodeId;
+  readonly region: RegionId;
+}
+
 /** A reason that nothing but the present state gives. */
 export const plainly = (sentence: string): Reason => ({
   sentence,

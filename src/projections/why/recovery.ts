@@ -1,14 +1,18 @@
-// Why a survivor leads by force, and why a key lost its value.
+// Why a survivor leads by force or stops doing so, and why a key lost its value or its lock.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { storeNode } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { lostLockOn, lostWrite } from '../facts/setback.ts';
+import type { LostEntry } from '../state/clients.ts';
 import { nodeName, nodeNames, shown } from '../state/format.ts';
 import { stageWords } from '../words/recovery-words.ts';
 import { fact, type Cause } from './cause.ts';
 import { commandBehind, outages } from './obstacles.ts';
-import type { Asked, RecordOf } from './reason.ts';
-import { last } from './search.ts';
+import type { Asked, Member, RecordOf } from './reason.ts';
+import { during, last, type Limit } from './search.ts';
+
+export type Stage = RecordOf<'pd/recovery-stage'>;
 
 /** Null for an event that is no step of an unsafe recovery. */
 export function whyRecoveryStep(asked: Asked, record: JournalRecord): Cause[] | null {
@@ -32,7 +36,7 @@ export function whyRecoveryStep(asked: Asked, record: JournalRecord): Cause[] | 
 }
 
 /** The stage that was under way, the command that began the recovery, and what became of the failed stores. */
-function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
+export function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
   const stage = last(asked, 'pd/recovery-stage', before.at, ({ n }) => n <= before.n);
   const first = last(
     asked,
@@ -50,6 +54,10 @@ function whyRecovering(asked: Asked, before: JournalRecord): Cause[] {
   return stage === before ? began() : [fact(stage, stageWords(stage.event), began)];
 }
 
+/** A stage as a reason, with the command behind it. */
+export const stageCause = (asked: Asked, stage: Stage): Cause =>
+  fact(stage, stageWords(stage.event), () => whyRecovering(asked, stage));
+
 function whyEdited(asked: Asked, region: number, before: JournalRecord): Cause[] | null {
   const edited = last(
     asked,
@@ -64,20 +72,82 @@ function whyEdited(asked: Asked, region: number, before: JournalRecord): Cause[]
 
 export function forcedLeadership(asked: Asked, forced: RecordOf<'raftstore/leader-forced'>): Cause {
   const { region, failed } = forced.event;
-  const sentence = `${nodeName(forced.id.node)} forced its leadership of Region ${region} without ${nodeNames(failed.map(storeNode))}`;
+  const sentence = `${nodeName(forced.id.node)} forced its leadership of Region ${region} without ${nodeNames(failed.map(storeNode))}, for an unsafe recovery`;
   return fact(forced, sentence, () => whyRecovering(asked, forced));
 }
 
-/** Empty unless the newest recovery lost the last write of this key. */
-export function whyLost(asked: Asked, key: Bytes): Cause[] {
-  const { run, applied } = asked.world.recovery;
-  const writes = ({ before, content }: (typeof applied)[number]): boolean =>
-    before.some(([each]) => each === key) ||
-    (content.type === 'txn' && content.does === 'commit' && content.keys.includes(key));
-  const lost = run?.lost.findLast(writes);
-  if (lost === undefined || applied.some((entry) => entry.at > lost.at && writes(entry))) return [];
-  const stage = last(asked, 'pd/recovery-stage', asked.world.at, () => true);
+/** The end of a forced leadership on this store at exactly this instant. */
+export function forceEndedAt(asked: Asked, { store, region }: Member, at: Micros): Cause | null {
+  const isOurs = ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
+    id.node === store && event.region === region;
+  const ended = last(asked, 'raftstore/force-ended', at, isOurs);
+  if (ended?.at !== at) return null;
+  const forced = last(asked, 'raftstore/leader-forced', ended, isOurs);
+  return fact(ended, `${nodeName(store)} ${FORCE_ENDS[ended.event.why]}`, () => [
+    ...(forced === null || ended.event.why === 'refused' ? [] : [forcedLeadership(asked, forced)]),
+    ...whyRecovering(asked, ended),
+  ]);
+}
+
+const FORCE_ENDS: Readonly<Record<RecordOf<'raftstore/force-ended'>['event']['why'], string>> = {
+  done: 'ended its forced leadership, because the unsafe recovery had moved on',
+  'timed-out':
+    'ended its forced leadership, because the unsafe recovery had sent it no plan for too long',
+  deposed: 'lost the leadership that the unsafe recovery had forced',
+  refused: 'gave up the election that the unsafe recovery had ordered',
+};
+
+/** The stage in which PD told this store to lead the Region by force, if the store was still at it at that instant. */
+export function forceOrder(asked: Asked, { store, region }: Member, at: Micros): Stage | null {
+  const order = last(asked, 'pd/recovery-stage', at, ({ event }) =>
+    event.plans.some((plan) => storeNode(plan.store) === store && plan.force?.includes(region)),
+  );
+  if (order === null) return null;
+  const since = { from: order.at, to: at };
+  const ends = [
+    ...during(
+      asked,
+      'raftstore/force-ended',
+      since,
+      ({ id, event }) => id.node === store && event.region === region,
+    ),
+    ...during(asked, 'node/booted', since, ({ event }) => event.node === store),
+  ];
+  return ends.length === 0 ? order : null;
+}
+
+/** The newest stage before that record whose plans change the Region. */
+export const lastPlanFor = (asked: Asked, region: RegionId, limit: Limit): Stage | null =>
+  last(asked, 'pd/recovery-stage', limit, ({ event }) =>
+    event.plans.some(({ force = [], demote = [], bury = [], create = [], salvage = [] }) => {
+      const made = [...create, ...salvage.flatMap(({ regions }) => regions)];
+      return [...force, ...demote, ...bury, ...made.map(({ id }) => id)].includes(region);
+    }),
+  );
+
+/** `what` says what the lost entry did, as a clause. */
+export function whyLost(asked: Asked, what: string, { region, index, at }: LostEntry): Cause[] {
+  const stage = last(asked, 'pd/recovery-stage', at, () => true);
   if (stage === null) return [];
-  const sentence = `An unsafe recovery lost entry ${lost.index} of Region ${lost.region.id}, which wrote ${shown(key)}, because no survivor had it`;
+  const sentence = `An unsafe recovery lost entry ${index} of Region ${region}, ${what}, because no survivor had it`;
   return [fact(stage, sentence, () => whyRecovering(asked, stage))];
+}
+
+/** Empty unless a recovery lost the last write of this key, or the last lock on it. */
+export function whyKeyLost(asked: Asked, key: Bytes): Cause[] {
+  const { world } = asked;
+  const write = lostWrite(world, 'raw', key) ?? lostWrite(world, 'txn', key);
+  if (write !== null) return whyLost(asked, `which wrote ${shown(key)}`, write);
+  const lock = lostLockOn(world, key);
+  return lock === null ? [] : whyLost(asked, `which locked ${shown(key)}`, lock);
+}
+
+/** Empty unless a recovery lost an entry at this index. */
+export function whyEntryLost(asked: Asked, region: RegionId, index: number): Cause[] {
+  const loss = asked.world.recovery.losses.findLast(({ entries }) =>
+    entries.some((entry) => entry.region.id === region && entry.index === index),
+  );
+  return loss === undefined
+    ? []
+    : whyLost(asked, 'which had been committed', { region, index, at: loss.at });
 }

@@ -9,9 +9,10 @@ import { planWords, reasonWords } from '../words/operator-words.ts';
 import { fact, type Cause } from './cause.ts';
 import { commandCause, linkTroubles, outages } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
+import { lastPlanFor, stageCause } from './recovery.ts';
 import { last, lastCommand, latest } from './search.ts';
 
-/** The newest request for a change to the Region before that record: PD's operator, or a person's command to the store. */
+/** The newest request for a change to the Region before that record: PD's operator or recovery, or a person's command to the store. */
 export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
   const created = last(
     asked,
@@ -24,6 +25,9 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
     before,
     (command) => command.type === 'admin' && command.region === region,
   );
+  const plan = lastPlanFor(asked, region, before);
+  if (plan !== null && plan === latest<JournalRecord>([created, given, plan]))
+    return [stageCause(asked, plan)];
   return created !== null && created.n > (given?.n ?? -1)
     ? [operator(asked, created)]
     : commandCause(given);
@@ -32,7 +36,21 @@ export function whyOrdered(asked: Asked, region: RegionId, before: JournalRecord
 export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
   const { regionId, steps, reason } = created.event.operator;
   const sentence = `PD planned to ${planWords(regionId, steps)}, because ${reasonWords(reason)}`;
-  return fact(created, sentence, () => behindReason(asked, reason, created));
+  return fact(created, sentence, () => [
+    ...behindReason(asked, reason, created),
+    ...afterRecovery(asked, created),
+  ]);
+}
+
+/** A recovery leaves a Region short of voters, and with learners on the stores that it gave up. */
+function afterRecovery(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause[] {
+  const { regionId, reason } = created.event.operator;
+  const plan = lastPlanFor(asked, regionId, created);
+  if (plan === null) return [];
+  const isRepair =
+    reason.type === 'too-few' || ('store' in reason && plan.event.failed.includes(reason.store));
+  const sentence = `An unsafe recovery had left Region ${regionId} with only its surviving replicas`;
+  return isRepair ? [fact(plan, sentence, () => [stageCause(asked, plan)])] : [];
 }
 
 const askedOfPd = (asked: Asked, before: JournalRecord, types: RegExp): Cause[] =>

@@ -10,11 +10,13 @@ import { leaderOf } from '../facts/questions.ts';
 import { rpcName } from '../facts/rpc-name.ts';
 import { clock, nodeName } from '../state/format.ts';
 import { versionsOn } from '../state/mvcc.ts';
+import type { Replica } from '../state/raft.ts';
 import { linkKey } from '../state/world.ts';
 import { reasonedRule } from '../words/rule-words.ts';
 import { chainOf, type Cause, type Step } from './cause.ts';
 import { whyClient, whyKey, whyOperation, whyTransaction } from './client-answers.ts';
-import { lastCampaign, leadership } from './elections.ts';
+import { diskWaits, operatorWaits, regionWaits } from './disk-waits.ts';
+import { isOf, lastCampaign, leadership } from './elections.ts';
 import { entry, event, message } from './events.ts';
 import { noMajority } from './majority.ts';
 import { linkTroubles, outages } from './obstacles.ts';
@@ -26,7 +28,8 @@ import { pdInaction } from './pd-inaction.ts';
 import { whyEntry, whyStore, whyVote } from './raft-answers.ts';
 import { plainly, reason, type Asked, type Reason } from './reason.ts';
 import { requestOf } from './requests.ts';
-import { whyLost } from './recovery.ts';
+import { recoveryOf } from './recovery-waits.ts';
+import { whyEntryLost, whyKeyLost } from './recovery.ts';
 import { last, latest, withId } from './search.ts';
 import { whyLocked } from './transactions.ts';
 import { answerReason, writtenReasons } from './written-rules.ts';
@@ -60,7 +63,7 @@ type Found = readonly [reasons: readonly Reason[], causes: readonly Cause[]];
 const SUBJECTS: ByType<WhySubject, Found, [asked: Asked]> = {
   store: (subject, asked) => [whyStore(asked, subject), storeCauses(asked, subject)],
   vote: (subject, asked) => [whyVote(asked, subject), voteCauses(asked, subject)],
-  entry: (subject, asked) => [whyEntry(asked, subject), entry(asked, subject, asked.world.at)],
+  entry: (subject, asked) => [whyEntry(asked, subject), entryCauses(asked, subject)],
   region: ({ region }, asked) => {
     const { world } = asked;
     if (world.regions[region] === undefined)
@@ -70,12 +73,23 @@ const SUBJECTS: ByType<WhySubject, Found, [asked: Asked]> = {
       store === undefined
         ? [plainly(`Region ${region} has no leader.`)]
         : whyStore(asked, { store, region }).slice(0, 1);
-    return [reasons, leadership(asked, region, world.at)];
+    const now = { from: world.at, to: world.at };
+    // Without a leader, the reasons for that already name a recovery.
+    const waits =
+      store === undefined
+        ? []
+        : [...recoveryOf(asked, region, now), ...regionWaits(asked, region, now)];
+    return [reasons, [...leadership(asked, region, world.at), ...waits]];
   },
   route: ({ region }, asked) => {
     const inaction = pdInaction(asked, region);
     const more = inaction === null ? [] : [plainly(inaction.sentence)];
-    return [[...whyRoute(asked, region), ...more], inaction?.causes ?? []];
+    const ended = asked.world.pd.ended.findLast(({ plan }) => plan.regionId === region);
+    const givenUp = ended === undefined || ended.why === null ? [] : operatorWaits(asked, ended);
+    return [
+      [...whyRoute(asked, region), ...more],
+      [...(inaction?.causes ?? []), ...givenUp],
+    ];
   },
   member: ({ member }, asked) => {
     const { world } = asked;
@@ -164,7 +178,33 @@ function storeCauses(asked: Asked, member: { store: NodeId; region: RegionId }):
   const now = { from: world.at, to: world.at };
   if (world.nodes[store]?.status !== 'up') return outages(asked, store, now);
   const replica = world.replicas[store]?.[region];
-  if (replica === undefined) return [];
+  if (replica === undefined) {
+    const destroyed = last(asked, 'raftstore/peer-destroyed', world.at, isOf(member));
+    return destroyed === null ? [] : event(asked, destroyed);
+  }
+  return [
+    ...roleCauses(asked, replica),
+    ...diskWaits(asked, member, now),
+    ...recoveryOf(asked, region, now),
+  ];
+}
+
+function entryCauses(asked: Asked, which: { index: number; region: RegionId }): Cause[] {
+  const { world } = asked;
+  const { index, region } = which;
+  const isApplied = index <= (leaderOf(world, region)?.applied ?? Infinity);
+  return [
+    ...whyEntryLost(asked, region, index),
+    ...entry(asked, which, world.at),
+    ...(isApplied ? [] : regionWaits(asked, region, { from: world.at, to: world.at })),
+  ];
+}
+
+function roleCauses(asked: Asked, replica: Replica): Cause[] {
+  const { store, region } = replica;
+  const member = { store, region };
+  const { world } = asked;
+  const now = { from: world.at, to: world.at };
   if (replica.campaign !== null)
     return [
       ...lastCampaign(asked, member, world.at),
@@ -202,7 +242,7 @@ function voteCauses(asked: Asked, { store, region }: { store: NodeId; region: Re
 }
 
 function keyCauses(asked: Asked, key: Bytes): Cause[] {
-  const lost = whyLost(asked, key);
+  const lost = whyKeyLost(asked, key);
   if (lost.length > 0) return lost;
   const { world } = asked;
   const store = storeOfKey(world, key);

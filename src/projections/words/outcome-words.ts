@@ -6,8 +6,8 @@ import type { CallError, Doubt, Failure } from '../../tikv/client/failure.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
-import type { Fallback, UnseenPair } from '../state/clients.ts';
-import { commas, duration, listed, nodeName, plural, shown } from '../state/format.ts';
+import type { Fallback, Setback, UnseenPair } from '../state/clients.ts';
+import { commas, duration, listed, nodeName, nodeNames, plural, shown } from '../state/format.ts';
 import { wordOf } from './line-word.ts';
 import { doubtWords as lostWriteWords } from './region-error-words.ts';
 import { requestWords, writtenWords } from './request-words.ts';
@@ -21,6 +21,7 @@ export interface Ended {
   readonly unseen: readonly UnseenPair[];
   readonly isUnlocked?: boolean;
   readonly fallback?: Fallback;
+  readonly setback?: Setback | null;
 }
 
 /** An operation that has ended, in a sentence or two without the last full stop: `c1 wrote a = 3`, `c1 read a: not found`. */
@@ -32,7 +33,7 @@ export function endedWords(who: string, ended: Ended): string {
 /** The same in two parts: what happened, and what there is to know about it. */
 export function endedParts(
   who: string,
-  { request, outcome, unseen, isUnlocked = false, fallback }: Ended,
+  { request, outcome, unseen, isUnlocked = false, fallback, setback = null }: Ended,
 ): { readonly head: string; readonly why: string } {
   if (outcome.status === 'ok')
     return {
@@ -40,6 +41,7 @@ export function endedParts(
       why: [
         fallbackWords(request, fallback),
         waitWords(request, outcome),
+        setbackWords(setback),
         isUnlocked ? unlockedWords(request) : unseenWords(request, unseen),
       ].join(''),
     };
@@ -47,10 +49,30 @@ export function endedParts(
   if (outcome.status === 'undetermined')
     return {
       head: `Outcome unknown: ${who} tried to ${what}`,
-      why: `, but ${doubtWords(outcome.why)}`,
+      why: `, but ${whyWords(outcome, setback)}`,
     };
   const more = outcome.why.type === 'no-account' ? unseenWords(request, unseen) : '';
-  return { head: `${who} could not ${what}`, why: `: ${failureWords(outcome.why)}${more}` };
+  return { head: `${who} could not ${what}`, why: `: ${whyWords(outcome, setback)}${more}` };
+}
+
+/** A further sentence, with the full stop before it and not the one after it. */
+export function setbackWords(setback: Setback | null): string {
+  if (setback === null) return '';
+  switch (setback.type) {
+    case 'lost-lock':
+      return `. An unsafe recovery lost its lock on ${shown(setback.key)}`;
+    case 'lost-write':
+      return `. An unsafe recovery lost the last write of ${shown(setback.key)}`;
+    case 'recovery':
+      return setback.hasFailed
+        ? '. Its Region has lost its majority, and the unsafe recovery did not finish'
+        : '. Its Region has lost its majority, and an unsafe recovery is under way';
+    case 'hung-disk':
+      return setback.stores.length === 1
+        ? `. The disk of ${nodeNames(setback.stores)} hangs`
+        : `. The disks of ${nodeNames(setback.stores)} hang`;
+  }
+  return assertNever(setback);
 }
 
 function fallbackWords(request: ClientRequest, fallback: Fallback | undefined): string {
@@ -169,9 +191,9 @@ function firstOf<T>(found: readonly T[], words: (one: T) => string): string {
 }
 
 /** The answer alone, for a table that says what was asked: `written`, `a = 3`, `not found`. */
-export function answerWords(outcome: ClientOutcome): string {
+export function answerWords(outcome: ClientOutcome, setback?: Setback | null): string {
   if (outcome.status !== 'ok')
-    return `${outcome.status === 'failed' ? 'failed' : 'outcome unknown'}: ${whyWords(outcome)}`;
+    return `${outcome.status === 'failed' ? 'failed' : 'outcome unknown'}: ${whyWords(outcome, setback)}`;
   const { result } = outcome;
   switch (result.type) {
     case 'put':
@@ -207,8 +229,16 @@ export function answerWords(outcome: ClientOutcome): string {
 }
 
 /** Why an operation has no result: `S1 did not answer in time`. */
-export const whyWords = (outcome: Exclude<ClientOutcome, Ok>): string =>
-  outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
+export function whyWords(
+  outcome: Exclude<ClientOutcome, Ok>,
+  setback: Setback | null = null,
+): string {
+  // The store's error alone would put the blame on another client.
+  if (outcome.why.type === 'txn-refused' && setback?.type === 'lost-lock')
+    return `an unsafe recovery lost its lock on ${shown(setback.key)} (${outcome.why.error.kind})`;
+  const own = outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
+  return `${own}${setbackWords(setback)}`;
+}
 
 function failureWords(why: Failure): string {
   switch (why.type) {
@@ -309,12 +339,13 @@ const ERRORS: Readonly<Partial<Record<Extract<CallError, { type: 'refused' }>['e
     DiskFull: 'the disk is full',
     RegionNotInitialized: 'the replica has no data yet',
     ProposalInMergingMode: 'the Region is being merged',
+    RecoveryInProgress: 'an unsafe recovery of the Region is under way',
     ReadIndexNotReady: 'the leader cannot read yet',
     KeyIsLocked: 'another transaction holds a lock',
     TxnNotFound: 'the transaction that holds the lock is not known yet',
     WriteConflict: 'another transaction changed one of its keys first',
-    TxnLockNotFound: 'another client rolled it back',
-    PessimisticLockNotFound: 'its lock expired, and another transaction wrote the key',
+    TxnLockNotFound: 'its lock is gone',
+    PessimisticLockNotFound: 'its lock is gone, and another transaction wrote the key',
     Deadlock: 'two transactions waited for each other',
   };
 
@@ -330,4 +361,8 @@ const SHORT: Readonly<Partial<Record<BackoffKind, string>>> = {
 };
 
 /** Why it waits, for a small card: `retry: no answer`. */
-export const backOffShort = (kind: BackoffKind): string => `retry: ${SHORT[kind] ?? 'soon'}`;
+export function backOffShort(kind: BackoffKind, error: CallError): string {
+  if (error.type === 'pd-refused') return 'retry: no route';
+  if (error.type === 'refused' && error.error === 'RecoveryInProgress') return 'retry: recovery';
+  return `retry: ${SHORT[kind] ?? 'soon'}`;
+}

@@ -62,10 +62,10 @@ export const elsewhereWord = ({ request, unseen }: Pick<Operation, 'request' | '
 
 /** What the client is told, as short as a card is: `ok`, `ok: 3`, `failed: …`, `undetermined: …`. */
 export function outcomeWord(
-  { request, unseen }: Pick<Operation, 'request' | 'unseen'>,
+  { request, unseen, setback }: Pick<Operation, 'request' | 'unseen' | 'setback'>,
   outcome: ClientOutcome,
 ): string {
-  if (outcome.status !== 'ok') return `${outcome.status}: ${whyWords(outcome)}`;
+  if (outcome.status !== 'ok') return `${outcome.status}: ${whyWords(outcome, setback)}`;
   const { result } = outcome;
   const other = elsewhereWord({ request, unseen });
   switch (result.type) {

@@ -73,7 +73,7 @@ export function inspectClient(world: World, node: NodeState): Inspected {
 function toldWords(each: Operation): string {
   if (each.outcome !== null) {
     const served = servedWord(each);
-    const answer = `${answerWords(each.outcome)}${elsewhereWord(each)}`;
+    const answer = `${answerWords(each.outcome, each.setback)}${elsewhereWord(each)}`;
     return served === null ? answer : `${answer} (${served})`;
   }
   if (each.abandoned) return 'no answer: the client lost power';

@@ -201,7 +201,7 @@ function callsOf(
   if (outcome === null) return calls;
   const nth = ['first', 'second', 'third'][tries.length - 1];
   const how = `${nth === undefined ? 'After several tries' : `On the ${nth} try`}, ${tries.every(({ cached }) => cached) ? 'without' : 'after'} asking PD`;
-  const answer = answerWords(outcome);
+  const answer = answerWords(outcome, operation.setback);
   const isValue = outcome.status === 'ok' && outcome.result.type === 'get';
   const head = isValue ? `Answer: ${answer}` : capital(answer);
   return [

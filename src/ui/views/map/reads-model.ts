@@ -70,7 +70,7 @@ export function readsOf(world: World): Reads {
   const { client, request, outcome } = operation;
   const asked = replicas.find(({ store }) => store === tried?.store);
   const steps = tried && asked ? stepsOf(world, operation, tried, asked) : [];
-  const answer = outcome === null ? null : answerWords(outcome);
+  const answer = outcome === null ? null : answerWords(outcome, operation.setback);
   if (answer !== null)
     steps.push({
       text: `${client} gets its answer: ${answer}`,

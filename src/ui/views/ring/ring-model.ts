@@ -279,7 +279,7 @@ function answerOf(operation: Operation): Pick<ClientCardModel, 'tone' | 'answer'
               .join(' · '),
     };
   if (operation.waiting !== null)
-    return { tone: 'waits', answer: backOffShort(operation.waiting.kind) };
+    return { tone: 'waits', answer: backOffShort(operation.waiting.kind, operation.waiting.error) };
   return {
     tone: 'waits',
     answer:
