@@ -65,6 +65,29 @@ test('--without leaves a command out of a script, and saves and traces the chang
   expect(err).toMatch(/This run has 2 commands.*\n +1 .* kill s\d\n +2 .* get ann/);
 });
 
+test('--edition overrides a script’s header and a recording’s own edition', async () => {
+  const script = 'seed 5\nwait 3s\nbegin\nget ann --path replica --store s2\nwait 1s\n';
+  writeFileSync(file('n.loom'), `edition 2\n${script}history --x\n`);
+  expect(await lab('run', file('n.loom'), '--quiet')).toBe(1);
+  expect(err).not.toContain('name that version’s edition');
+  const saved = file('n.json');
+  expect(await lab('run', file('n.loom'), '--quiet', '--edition', '1', '--save', saved)).toBe(0);
+  expect(err).toContain('Line 7: Edition 1 accepts this line.');
+  expect(await lab('run', saved, '--quiet', '--edition', '2')).toBe(0);
+  expect(out.match(/^hash .*/gm)).toEqual(['hash 5f9a395acd39ffbc', 'hash 49126ea9e9cb5cab']);
+  expect(await lab('run', saved, '--edition', '0')).toBe(2);
+  expect(err).toContain('--edition: `0` is not an edition.');
+});
+
+test('a script that stops is told of editions, and an empty one gets a warning', async () => {
+  writeFileSync(file('stops.loom'), 'history --x\n');
+  expect(await lab('run', file('stops.loom'))).toBe(1);
+  expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);
+  writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
+  expect(await lab('run', file('empty.loom'))).toBe(0);
+  expect(err).toContain('This script has no commands');
+});
+
 test('a run is exported for Mermaid and Perfetto', async () => {
   writeFileSync(file('e.loom'), 'seed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n');
   const files = ['--mermaid', file('e.mmd'), '--perfetto', file('e.json')];

@@ -40,7 +40,8 @@ export class PlaygroundConsole {
     if (word === 'save') await this.#actions.save(rest);
     else if (word !== undefined) this.#actions.quit();
     if (word !== undefined) return null;
-    const read = readLine(line, this.#playground.lab.names());
+    const { lab } = this.#playground;
+    const read = readLine(line, lab.names(), lab.edition);
     if (!read.ok) return read.reason;
     const { action } = read;
     const { live } = this.#playground;
@@ -72,6 +73,7 @@ export class PlaygroundConsole {
     const playground = this.#playground;
     const answer = await playground.run(line);
     if (!answer.ok) return answer.reason;
+    if ('warning' in answer && answer.warning !== undefined) say(answer.warning);
     if (answer.kind === 'text') say(answer.text);
     if (answer.kind === 'link') say(answer.fragment);
     if (answer.kind !== 'command') return null;

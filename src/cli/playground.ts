@@ -4,7 +4,7 @@ import { closeSync, openSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { readScript, setSetting, stopWords, type Script } from '../lab/recording/script.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
 import { pdsProblem, withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { ExitError } from './exit-error.ts';
@@ -43,6 +43,7 @@ function readScriptFile(file: string | undefined): Script {
   if (file === '-') throw wrong('--script needs a file. Standard input is the console already.');
   const read = readScript(file === undefined ? '' : readText(file));
   if (!read.ok) throw wrong(`${file}: ${read.reason}`);
+  if (file !== undefined) for (const warning of read.script.warnings) say(warning);
   return read.script;
 }
 
@@ -83,7 +84,8 @@ function readPlan(args: string[]) {
     cluster,
     gcLifeTime,
     save,
-    lines: script.lines,
+    ...(script.edition !== null && { edition: script.edition }),
+    script,
     hasPage: !given['no-page'],
   };
 }
@@ -133,11 +135,11 @@ async function startPage(
   return serving.catch((error: Error) => `There is no page. ${error.message}`);
 }
 
-async function runScript(lines: Plan['lines'], console: PlaygroundConsole): Promise<boolean> {
-  for (const { number, text } of lines) {
+async function runScript(script: Script, console: PlaygroundConsole): Promise<boolean> {
+  for (const { number, text } of script.lines) {
     const refusal = await console.run(text);
     if (refusal === null) continue;
-    say(`The script stopped at line ${number}: ${refusal}`);
+    say(stopWords(script, `The script stopped at line ${number}: ${refusal}`));
     return false;
   }
   return true;
@@ -173,7 +175,7 @@ export async function runPlayground(args: string[]): Promise<number> {
     say('Type a console line, such as kill s1 or help. quit or Ctrl-C ends it.');
     const save = (file: string) => playground.live.inTurn(async (lab) => histories.save(lab, file));
     const console = new PlaygroundConsole(playground, { quit, save });
-    void runScript(plan.lines, console).then((isWhole) => (scriptFailed = !isWhole));
+    void runScript(plan.script, console).then((isWhole) => (scriptFailed = !isWhole));
     void readInput(console);
   });
   await playground.close();

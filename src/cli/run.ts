@@ -8,14 +8,14 @@ import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import { rebase, type Rebased } from '../sim/rebase.ts';
 import type { Recording } from '../sim/recording.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock } from '../projections/state/format.ts';
-import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import { findLinks } from '../lab/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
-import { Lab, type Linking } from '../lab/lab.ts';
+import { Lab, type LabOptions, type Linking } from '../lab/lab.ts';
 import { readLink, type Moment } from '../lab/recording/moment-link.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import {
@@ -33,16 +33,24 @@ import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
-import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import {
+  readEdition,
+  readScript,
+  setSetting,
+  stopWords,
+  warningsOf,
+  type Script,
+} from '../lab/recording/script.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
 
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
-                   [--perfetto FILE] [--mermaid FILE [--range A..B]]
+                   [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
-                stores N, clients N, pds N, seed N and set NAME VALUE. With - the file comes from standard input.
+                edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
+                With - the file comes from standard input.
   LINK          a link to a moment, as Share copies it, in quotes
   --expect E    what must be true in the end, such as "leaders('r1').length == 1"; else the exit code is 1.
                 May be given more than once.
@@ -53,6 +61,7 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   --mermaid F   writes the messages to F as a Mermaid sequence diagram
   --range A..B  limits that diagram to these seconds, such as 3..4.5
   --seed N      uses another seed
+  --edition N   uses this edition of the engine (1 to ${NEWEST_EDITION}), whichever the file names
   --set n=v     changes a setting, such as --set network.latency=40
   --without N   leaves out the Nth command, counted from 1, and says what difference that makes
   --commands    only lists the commands with their numbers
@@ -69,6 +78,7 @@ const OPTIONS = {
   trace: text,
   save: text,
   seed: text,
+  edition: text,
   without: text,
   mermaid: text,
   range: text,
@@ -88,7 +98,17 @@ function readPlan(args: readonly string[]) {
   }
   const seed = given.seed === undefined ? null : readSeed(given.seed);
   const without = given.without === undefined ? null : readWithout(given.without);
-  return { ...given, settings, seed, without, broken: (given.break ?? []).flatMap(readRules) };
+  const named = given.edition === undefined ? null : readEdition(given.edition);
+  if (named?.ok === false) throw new ExitError(2, `--edition: ${named.reason}`);
+  const edition = named?.edition ?? null;
+  return {
+    ...given,
+    settings,
+    seed,
+    edition,
+    without,
+    broken: (given.break ?? []).flatMap(readRules),
+  };
 }
 
 export function readSeed(text: string): number {
@@ -127,6 +147,13 @@ function say(text: string): void {
   process.stdout.write(`${text}\n`);
 }
 
+function warn(warnings: readonly string[]): void {
+  for (const warning of warnings) {
+    progress.clear();
+    process.stderr.write(`${warning}\n`);
+  }
+}
+
 const showReplayed = (done: Micros, of: Micros): void =>
   progress.show(
     () => `Replaying: ${Math.floor((100 * done) / of)}% (${clock(done)} of ${clock(of)} s)`,
@@ -144,6 +171,13 @@ function changedCluster(cluster: ClusterConfig, plan: Plan): ClusterConfig {
   return changed;
 }
 
+const changedRecording = (recording: Recording, plan: Plan): Recording => ({
+  ...recording,
+  cluster: changedCluster(recording.cluster, plan),
+  seed: plan.seed ?? recording.seed,
+  edition: plan.edition ?? recording.edition,
+});
+
 async function runScript(script: Script, plan: Plan, running: RunReaders): Promise<void> {
   const { lab } = running;
   let line = 0;
@@ -154,7 +188,9 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
   const cluster = changedCluster(script.cluster, plan);
   const seed = plan.seed ?? script.seed;
   lab.histories = historiesInMemory(lab, { onRecords, onReset: () => running.reset() });
-  lab.attach(await Conductor.start({ seed, cluster, hosts: memoryHosts(), onRecords }));
+  const { edition } = lab;
+  lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
+  warn(script.warnings);
   for (const { number, text } of script.lines) {
     line = number;
     const at = lab.conductor.now;
@@ -164,13 +200,10 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
         answer.from === null
           ? ''
           : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
-      throw new ExitError(
-        1,
-        `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`,
-      );
+      const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`;
+      throw new ExitError(1, stopWords(script, reason));
     }
-    const curly = quotesNote(text);
-    if (curly !== null) process.stderr.write(`Line ${number}: ${curly}\n`);
+    warn(warningsOf({ number, text }, answer));
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && answer.look?.type === 'why') {
@@ -196,8 +229,7 @@ async function runRecording(
   plan: Plan,
   { lab, onRecords }: RunReaders,
 ): Promise<readonly string[]> {
-  const cluster = changedCluster(recording.cluster, plan);
-  const changed = { ...recording, cluster, seed: plan.seed ?? recording.seed };
+  const changed = changedRecording(recording, plan);
   if (plan.quiet !== true)
     for (const { at, command } of recording.commands)
       say(`${clock(at).padStart(9)}  ${printCommand(command)}`);
@@ -210,9 +242,10 @@ async function runRecording(
 
 function fitWords({ recording, hash }: RecordingFile, rebased: Rebased): readonly string[] {
   const changed = rebased.recording;
-  // With another seed, setting or rule, another history is what was asked for.
+  // With another seed, edition, setting or rule, another history is what was asked for.
   if (
     changed.seed !== recording.seed ||
+    changed.edition !== recording.edition ||
     canonicalJson(changed.cluster) !== canonicalJson(recording.cluster)
   )
     return droppedWords(rebased.dropped).map((line) => `Left out: ${line}`);
@@ -256,22 +289,25 @@ function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
 
 type Source = RecordingFile | { readonly script: Script };
 
-function readSource(name: string): Source {
+function readSource({ name, edition }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
   const text = readText(name);
-  const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text);
+  const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, edition);
   if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
   return read;
 }
 
+/** A lab for a script reads its lines as the script's edition did. */
+function labFor(source: Source, options: Pick<LabOptions, 'onLinking'> = {}): Lab {
+  const edition = ('script' in source ? source.script.edition : null) ?? NEWEST_EDITION;
+  return new Lab({ ...options, loom: 'lab', build: __BUILD_ID__, edition });
+}
+
 /** The recording whose commands are numbered. A script has one only after it has run. */
 async function recordingOf(source: Source, plan: Plan): Promise<Recording> {
-  if ('recording' in source) {
-    const { cluster, seed } = source.recording;
-    return { ...source.recording, cluster: changedCluster(cluster, plan), seed: plan.seed ?? seed };
-  }
-  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
+  if ('recording' in source) return changedRecording(source.recording, plan);
+  const lab = labFor(source);
   await runScript(source.script, plan, new RunReaders(lab, { trace: null, quiet: true }));
   return lab.conductor.recording();
 }
@@ -299,7 +335,7 @@ async function runSource(
 
 export async function runFile(args: readonly string[]): Promise<void> {
   const plan = readPlan(args);
-  const source = readSource(plan.name);
+  const source = readSource(plan);
   if (plan.commands === true) {
     for (const line of numberedCommands(await recordingOf(source, plan))) say(line);
     return;
@@ -308,7 +344,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
   const onLinking = async (place: Linking | null) => {
     if (place !== null) showReplayed(place.done, place.of);
   };
-  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__, onLinking });
+  const lab = labFor(source, { onLinking });
   const openExports = () => new Exports(plan, openForWriting);
   const running = new RunReaders(lab, { trace, quiet: plan.quiet === true, openExports });
   try {
@@ -332,9 +368,9 @@ export async function runFile(args: readonly string[]): Promise<void> {
 /** Plays a script, a recording or a link in silence, for another subcommand. */
 export async function playQuietly(name: string): Promise<Lab> {
   const plan = readPlan(['--quiet', '--', name]);
-  const lab = new Lab({ loom: 'lab', build: __BUILD_ID__ });
-  const running = new RunReaders(lab, { trace: null, quiet: true });
-  for (const notice of await runSource(readSource(name), plan, running)) say(notice);
+  const source = readSource(plan);
+  const running = new RunReaders(labFor(source), { trace: null, quiet: true });
+  for (const notice of await runSource(source, plan, running)) say(notice);
   progress.clear();
   return running.lab;
 }

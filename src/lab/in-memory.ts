@@ -4,19 +4,24 @@ import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { historiesInMemory } from './histories-in-memory.ts';
 import { Lab } from './lab.ts';
 
 export interface InMemory {
   readonly seed?: number;
+  /** The default, and null, is the newest. */
+  readonly edition?: number | null;
   readonly cluster?: Partial<ClusterConfig> & { readonly pds?: number };
   /** Hears of every record after the lab has. After a change of history, the records begin again with the first. */
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
-export async function startInMemory({ seed = 1, cluster, onRecords }: InMemory = {}): Promise<Lab> {
+export async function startInMemory(options: InMemory = {}): Promise<Lab> {
+  const { seed = 1, cluster, onRecords } = options;
+  const edition = options.edition ?? NEWEST_EDITION;
   const { pds, settings = {}, ...rest } = cluster ?? {};
-  const lab = new Lab({ loom: 'memory', build: '' });
+  const lab = new Lab({ loom: 'memory', build: '', edition });
   const take = (records: readonly JournalRecord[]): void => {
     lab.take(records);
     onRecords?.(records);
@@ -24,6 +29,7 @@ export async function startInMemory({ seed = 1, cluster, onRecords }: InMemory =
   lab.histories = historiesInMemory(lab, { onRecords: take });
   lab.attach(
     await Conductor.start({
+      edition,
       seed,
       cluster: { stores: 3, clients: 1, settings: withPds(settings, pds), ...rest },
       hosts: memoryHosts(),

@@ -11,6 +11,7 @@ import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
 import type { Conductor } from '../sim/conductor.ts';
@@ -32,7 +33,7 @@ import { readLine } from './console/console.ts';
 import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
 import { NOTHING_TO_UNDO } from './histories/history.ts';
 import type { Upstream } from './recording/feed.ts';
-import { Gate } from './recording/gate.ts';
+import { Gate, limitProblem } from './recording/gate.ts';
 import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
 import { JournalTail } from './conditions/journal-tail.ts';
 import type { Names } from './syntax/line-args.ts';
@@ -57,6 +58,8 @@ import { answerWhatIf } from './what-if/what-if.ts';
 export interface LabOptions {
   readonly loom: string;
   readonly build: string;
+  /** The edition that a script named, whose console then reads the lines. The default is the newest. */
+  readonly edition?: number;
   /** The page runs time itself, and handles `run`, `stop` and `speed`. */
   readonly paced?: boolean;
   /** How far the recording has been run again for a link to a past moment; null: to the end. May give the thread away. */
@@ -81,6 +84,8 @@ export class Lab {
   /** Carries out the console lines about histories. Null if the cluster has only one. */
   histories: { run(request: HistoryRequest): Promise<Read<{ text: string }>> } | null = null;
   upstream: Upstream | null = null;
+  /** The edition whose console reads the lines. */
+  readonly edition: number;
   readonly #options: LabOptions;
   readonly #vocabulary: Vocabulary;
   /** What is remembered under a name, beside what the vocabulary knows. */
@@ -94,11 +99,12 @@ export class Lab {
   #cancelled = 0;
 
   constructor(options: LabOptions) {
-    const { loom, build } = options;
+    const { loom, build, edition = NEWEST_EDITION } = options;
+    this.edition = edition;
     this.version = { loom, build, recording: RECORDING_FORMAT };
     this.#options = options;
     const { world, journal } = this;
-    const known = vocabularyOf({ world, journal, now: () => this.conductor.now });
+    const known = vocabularyOf({ world, journal, edition, now: () => this.conductor.now });
     this.#vocabulary = { ...known, names: Object.assign(this.#bound, known.names) };
   }
 
@@ -198,14 +204,16 @@ export class Lab {
 
   /** One console line. See page-api.ts for what it answers. */
   async run(line: string): Promise<RunAnswer> {
-    const read = readLine(line, this.names());
+    const read = readLine(line, this.names(), this.edition);
     if (!read.ok) return { ...read, at: this.now() };
-    const { action, background } = read;
+    const { action, background, warning } = read;
     const noted = action.type === 'command' && action.note;
     const note = typeof noted === 'function' ? noted(this.world) : noted;
     const answer = await this.#act(action);
-    if (!answer.ok || answer.kind !== 'command') return answer;
-    return { ...answer, ...(background && { background }), ...(note && { note }) };
+    if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
+    const warned = { ...answer, ...(warning && { warning }) };
+    if (warned.kind === 'text') return warned;
+    return { ...warned, ...(background && { background }), ...(note && { note }) };
   }
 
   async #act(action: Action): Promise<RunAnswer> {
@@ -334,13 +342,10 @@ export class Lab {
       const command = made();
       const referee = this.#referee?.hasBegun === true ? this.#referee : null;
       const unfit =
-        referee?.refusal(command) ??
-        this.#gate.problem(
-          command,
-          this.conductor.commands,
-          Object.keys(this.world.regions).length,
-        );
+        referee?.refusal(command) ?? this.#gate.problem(command, this.conductor.commands);
       if (unfit !== null) return this.#refuse(unfit);
+      const beyond = limitProblem(command, Object.keys(this.world.regions).length);
+      if (beyond !== null && this.edition !== FIRST_EDITION) return this.#refuse(beyond);
       const { refused } = this.world.pd;
       const before = this.journal.total;
       const given = await this.conductor.give(command);
@@ -356,7 +361,10 @@ export class Lab {
         .find(({ event }) => event.type === 'command/given' && event.command.type === command.type);
       const record = must(told, 'the record of a command').n;
       const line = printCommand(command);
-      return { ok: true, kind: 'command', line, command, record, op: given.op, at };
+      const warned = beyond !== null && {
+        warning: `Edition 1 accepts this line. Later editions refuse it: ${beyond}`,
+      };
+      return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
     });
   }
 

@@ -5,11 +5,16 @@ import type { Client } from '../lab/client/client.ts';
 import type { Evaluation } from '../lab/conditions/evaluation.ts';
 import { startInMemory as start } from '../lab/in-memory.ts';
 import { Lab as WholeLab } from '../lab/lab.ts';
-import { clusterShapeProblem, seedProblem } from '../lab/recording/recording-format.ts';
+import {
+  clusterShapeProblem,
+  editionProblem,
+  seedProblem,
+} from '../lab/recording/recording-format.ts';
 import type { EventsAnswer, IdleAnswer, RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import type { World } from '../projections/state/world.ts';
 import { pdsProblem, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 
 export type { Answer, ClientError } from '../lab/client/answer.ts';
 export type { Transaction } from '../lab/client/transaction.ts';
@@ -41,6 +46,8 @@ export interface Lab {
 export interface StartOptions {
   /** A whole number below 2^32. The default is 1. */
   readonly seed?: number;
+  /** The edition of the engine and of the console, from 1 on. The default is the newest. */
+  readonly edition?: number;
   /** The default is three stores, one client, one PD member (`pds`: 1, 3 or 5) and Loom's settings. */
   readonly cluster?: Partial<Pick<ClusterConfig, 'stores' | 'clients' | 'settings'>> & {
     readonly pds?: number;
@@ -60,7 +67,13 @@ function optionsProblem(options: StartOptions): string | null {
   const example = 'Try startInMemory({ seed: 3, cluster: { stores: 5 } }).';
   if (typeof options !== 'object' || options === null)
     return `The options must be an object. ${example}`;
-  const { seed = 1, cluster = {}, onRecords = () => {}, ...others } = options;
+  const {
+    seed = 1,
+    edition = NEWEST_EDITION,
+    cluster = {},
+    onRecords = () => {},
+    ...others
+  } = options;
   const [unknown] = Object.keys(others);
   if (unknown !== undefined) return `startInMemory has no option \`${unknown}\`. ${example}`;
   if (typeof cluster !== 'object') return `cluster: must be an object. ${example}`;
@@ -68,6 +81,7 @@ function optionsProblem(options: StartOptions): string | null {
   const { pds = 1, ...rest } = { ...cluster };
   return (
     seedProblem(seed) ??
+    editionProblem(edition) ??
     pdsProblem(pds) ??
     clusterShapeProblem({ stores: 1, clients: 1, settings: {}, ...rest })
   );

@@ -2,8 +2,7 @@
 
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { readScript } from '../lab/recording/script.ts';
-import { quotesNote } from '../lab/syntax/curly-quotes.ts';
+import { readScript, stopWords, warningsOf } from '../lab/recording/script.ts';
 
 /** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
 export const SCRIPT_TIME_MAX = 600_000_000;
@@ -14,10 +13,11 @@ export async function recordingOfScript(
 ): Promise<Read<{ readonly recording: string; readonly notes: readonly string[] }>> {
   const read = readScript(text);
   if (!read.ok) return read;
-  const { seed, cluster, lines } = read.script;
+  const { edition, seed, cluster, lines, warnings } = read.script;
   if (lines.length === 0) return refuse('This is neither a recording nor a script with commands.');
   let isLong = false;
   const lab = await startInMemory({
+    edition,
     seed,
     cluster,
     onRecords: (records) => {
@@ -25,13 +25,13 @@ export async function recordingOfScript(
       if (isLong) throw new RangeError('the script runs too long');
     },
   });
-  const notes: string[] = [];
-  for (const { number, text: line } of lines) {
-    const answer = await lab.run(line).catch((error: Error) => refuse(error.message));
+  const notes = [...warnings];
+  for (const line of lines) {
+    const answer = await lab.run(line.text).catch((error: Error) => refuse(error.message));
     if (isLong) return refuse(TOO_LONG);
-    if (!answer.ok) return refuse(`Line ${number} of the script: ${answer.reason}`);
-    const note = quotesNote(line);
-    if (note !== null) notes.push(`Line ${number}: ${note}`);
+    if (!answer.ok)
+      return refuse(stopWords(read.script, `Line ${line.number} of the script: ${answer.reason}`));
+    notes.push(...warningsOf(line, answer));
   }
   return { ok: true, recording: lab.export(), notes };
 }

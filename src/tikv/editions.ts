@@ -40,7 +40,7 @@ const ADDED = {
 export type Correction = (typeof ADDED)[keyof typeof ADDED][number];
 
 export const FIRST_EDITION = 1;
-/** The edition that scripts, scenes and new clusters run. */
+/** The edition of scenes, of new clusters, and of scripts that name no other. */
 export const NEWEST_EDITION: number = Math.max(FIRST_EDITION, ...Object.keys(ADDED).map(Number));
 
 /** The rules that `edition` lacks, because a later edition added them. */

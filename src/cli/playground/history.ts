@@ -25,7 +25,7 @@ const FIRST_ELECTIONS: Micros = 600_000_000;
 const REELECTIONS: Micros = 5_000_000;
 
 export async function startHistory(plan: Plan, onRecords: OnRecords): Promise<History> {
-  const lab = new Lab({ loom: 'playground', build: __BUILD_ID__ });
+  const lab = new Lab({ loom: 'playground', build: __BUILD_ID__, edition: plan.edition });
   const hosts = memoryHosts({ images: plan.base ?? [] });
   if (plan.base !== undefined) lab.begin(plan.base);
   const take: OnRecords = (records) => {

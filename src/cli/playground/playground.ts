@@ -19,6 +19,8 @@ import { Codec } from './wire/codec.ts';
 export interface PlaygroundOptions extends Omit<LiveOptions, 'onTick'> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
+  /** The default is the newest. */
+  readonly edition?: number;
   readonly host: string;
   readonly port: number;
   readonly gcLifeTime: Micros;
@@ -56,7 +58,8 @@ export class Playground implements Steering {
    * @throws the socket's error if PD's port cannot be opened.
    */
   static async start(options: PlaygroundOptions): Promise<Playground | null> {
-    const plan = { edition: NEWEST_EDITION, seed: options.seed, cluster: options.cluster };
+    const { edition = NEWEST_EDITION, seed, cluster } = options;
+    const plan = { edition, seed, cluster };
     // The first election runs faster than the wall clock. A rehearsal tells by how much, so that PD's clock ends up right.
     const rehearsal = await startHistory(plan, () => undefined);
     if (!(await getReady(rehearsal))) return null;

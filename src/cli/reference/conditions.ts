@@ -36,7 +36,8 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       leader: 'the leader’s store, or null',
       'term commit applied lastIndex': 'the highest of each among its replicas',
       candidates: 'the stores that are campaigning',
-      stores: 'the stores that have a replica',
+      stores:
+        'the stores that have a replica. A store that is gone for good counts until its replica is removed',
       voters: 'the stores whose replicas are voters, whether they run or not',
       keys: 'how many raw keys it holds',
       'version confVer': 'its epoch. Splits raise the first, membership changes the second',

@@ -206,7 +206,8 @@ function readPath(args: Args): ReadPath | null {
 }
 
 function pathOf(args: Args): { readonly read?: ReadPath } {
-  const read = readPath(args);
+  // In edition 1 these words were keys, because a transaction could not choose its read path.
+  const read = args.isFirstEdition ? null : readPath(args);
   return read === null ? {} : { read };
 }
 
@@ -243,8 +244,10 @@ export const DATA_VERBS: readonly Verb[] = [
     example: 'scan a z limit 10',
     read: asks((args) => {
       const read = readPath(args);
-      const reverse = args.flag('reverse') && { reverse: true as const };
-      const keyOnly = args.flag('keys-only') && { keyOnly: true as const };
+      // In edition 1 these two words were keys.
+      const has = (flag: string): boolean => !args.isFirstEdition && args.flag(flag);
+      const reverse = has('reverse') && { reverse: true as const };
+      const keyOnly = has('keys-only') && { keyOnly: true as const };
       return {
         ...scanOf(args),
         type: 'scan',
@@ -327,7 +330,7 @@ export const TXN_VERBS: readonly Verb[] = [
       const limit = args.option('wait', { type: 'duration' });
       const only = args.flag('if-exists') && { onlyIfExists: true as const };
       if (nowait && limit !== null)
-        throw new LineProblem('Use either --nowait or --wait, not both.', limit);
+        args.refuseMisleading('Use either --nowait or --wait, not both.', limit);
       args.refuseOptions(['path', 'store'], 'Only a leader can lock keys.');
       const wait = nowait ? 0 : limit === null ? null : waitOf(limit);
       return { type: 'lock', keys: args.keys(), wait, ...only };

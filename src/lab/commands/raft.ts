@@ -263,7 +263,7 @@ function split(args: Args): Action {
   const keys: Bytes[] = [];
   while (!args.done && !args.isWord('at')) keys.push(boundOf(named, args.optionalKey().bytes));
   if (named === 'txn' && keys.length === 0)
-    throw new LineProblem('--space applies to keys. Leave it out, or name a key.', space);
+    args.refuseMisleading('--space applies to keys. Leave it out, or name a key.', space);
   const policy = keys.length === 0 ? 'approximate' : 'usekey';
   return asked(args, region, { type: 'split', policy, keys });
 }

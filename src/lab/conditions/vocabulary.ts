@@ -49,6 +49,8 @@ import {
 export interface Seen {
   readonly world: World;
   readonly journal: JournalTail;
+  /** The edition that a script named. The default is the newest. */
+  readonly edition?: number;
   now(): Micros;
 }
 
@@ -72,9 +74,9 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
   const { world } = seen;
   const store = (given: CallArgument | undefined) => nodeId(world, given, 'store');
   return {
-    region: fn('region(id)', ([id]) => regionView(world, regionId(id))),
+    region: fn('region(id)', ([id]) => regionView(seen, regionId(id))),
     regions: fn('regions()', () =>
-      Object.keys(world.regions).map((id) => regionView(world, Number(id))),
+      Object.keys(world.regions).map((id) => regionView(seen, Number(id))),
     ),
     store: fn('store(id)', ([id]) => storeView(world, store(id))),
     stores: fn('stores()', () => storesOf(world).map((each) => storeView(world, each))),
@@ -197,7 +199,19 @@ function eventType(journal: JournalTail, value: CallArgument | undefined): strin
 
 const peerStore = (replica: Replica) => replica.store;
 
-function regionView(world: World, id: number): Value {
+/** Up to this edition `stores` counted every replica that a store ever had, and scripts may wait for that number. */
+const LAST_EDITION_WITH_GHOSTS = 2;
+
+/** A store that never runs again cannot learn that its replica was removed, so the world still holds that replica. */
+function isGhost(world: World, { store, region }: Replica): boolean {
+  const id = parseNodeId(store)?.number ?? 0;
+  const isGone =
+    world.nodes[store]?.status === 'destroyed' ||
+    (world.nodes[store]?.status === 'down' && world.pd.stores[id]?.state === 'Tombstone');
+  return isGone && !world.regions[region]?.region.peers.some(({ storeId }) => storeId === id);
+}
+
+function regionView({ world, edition = Infinity }: Seen, id: number): Value {
   const state = world.regions[id];
   if (state === undefined) return null;
   const leader = leaderOf(world, id);
@@ -210,7 +224,9 @@ function regionView(world: World, id: number): Value {
     applied: state.applied,
     lastIndex: Math.max(0, ...replicas.map((replica) => replica.log.lastIndex)),
     candidates: candidatesOf(world, id).map(peerStore),
-    stores: replicas.map(peerStore),
+    stores: replicas
+      .filter((replica) => edition <= LAST_EDITION_WITH_GHOSTS || !isGhost(world, replica))
+      .map(peerStore),
     voters: state.region.peers
       .filter(({ role }) => role !== 'Learner')
       .map(({ storeId }) => `s${storeId}`),
@@ -350,7 +366,8 @@ function operationView(operation: Operation | null): Value {
         : null,
     sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
-    reason: outcome !== null && outcome.status !== 'ok' ? whyWords(outcome) : null,
+    reason:
+      outcome !== null && outcome.status !== 'ok' ? whyWords(outcome, operation.setback) : null,
   };
 }
 

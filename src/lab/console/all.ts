@@ -64,6 +64,8 @@ const MEANT: ReadonlyMap<string, string> = new Map([
 
 /** `` `kil` is not a command. Did you mean `kill`? `` */
 export function unknownWord(word: string): string {
+  if (word.toLowerCase() === 'edition')
+    return 'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.';
   const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
   const meant = near === null ? 'Type `help` to see all commands.' : `Did you mean \`${near}\`?`;
   const shown = word.length <= LONGEST ? word : `${word.slice(0, LONGEST - 1)}…`;

@@ -2,7 +2,9 @@
 //
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { printCommand } from '../commands/print-command.ts';
 import { CURLY, straightened } from '../syntax/curly-quotes.ts';
 import { Args, durationOf, nodeOf, type Names } from '../syntax/line-args.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
@@ -11,7 +13,13 @@ import { unknownWord, verbOf } from './all.ts';
 import type { Action } from '../verbs/verb.ts';
 
 export type LineRead =
-  | { readonly ok: true; readonly action: Action; readonly background: boolean }
+  | {
+      readonly ok: true;
+      readonly action: Action;
+      readonly background: boolean;
+      /** It says that later editions refuse the line, or read it differently. */
+      readonly warning?: string;
+    }
   | Omit<Extract<RunAnswer, { ok: false }>, 'at'>;
 
 export const LONGEST = 100_000;
@@ -28,19 +36,38 @@ export const withoutTools = (line: string): string =>
   line.replace(TOOLS, (tools) => ' '.repeat(tools.length));
 
 /** Reads a line over the names that exist. Never throws for bad input. */
-export function readLine(line: string, names: Names): LineRead {
+export function readLine(line: string, names: Names, edition = NEWEST_EDITION): LineRead {
   if (line.length > LONGEST)
     return { ok: false, reason: `A line has at most ${LONGEST} characters.`, from: null, to: null };
   const read = readAsTyped(line, names);
   const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
-  return again.ok ? again : read;
+  const today = again.ok ? again : read;
+  return edition === FIRST_EDITION ? asFirstEdition(line, names, today) : today;
 }
 
-function readAsTyped(line: string, names: Names): LineRead {
+/** A line that edition 1 accepted keeps its meaning. Any other line means what it means today. */
+function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
+  const then = readAsTyped(line, names, true);
+  if (!then.ok) return today;
+  const meant = commandLine(then.action);
+  const head = `Edition 1 ${meant === null ? 'accepts this line' : `reads this line as \`${meant}\``}.`;
+  if (!today.ok) return { ...then, warning: `${head} Later editions refuse it: ${today.reason}` };
+  const now = commandLine(today.action);
+  return now === meant ? today : { ...then, warning: `${head} Later editions read \`${now}\`.` };
+}
+
+const commandLine = (action: Action): string | null =>
+  action.type === 'command' ? printCommand(action.command) : null;
+
+function readAsTyped(line: string, names: Names, isFirstEdition = false): LineRead {
   const { text, typedAt } = withBraces(withoutTools(line));
   try {
     const { tokens, background } = readWords(text);
-    const action = actionOf(tokens, names, { end: text.length, isPdCtl: PD_CTL.test(line) });
+    const action = actionOf(tokens, names, {
+      end: text.length,
+      isPdCtl: PD_CTL.test(line),
+      isFirstEdition,
+    });
     const placed = action.type === 'until' ? { ...action, from: typedAt(action.from) } : action;
     return { ok: true, action: placed, background };
   } catch (thrown) {
@@ -74,7 +101,7 @@ export function withBraces(line: string): { text: string; typedAt: (at: number) 
 function actionOf(
   tokens: readonly Token[],
   names: Names,
-  line: { readonly end: number; readonly isPdCtl: boolean },
+  line: { readonly end: number; readonly isPdCtl: boolean; readonly isFirstEdition: boolean },
 ): Action {
   const words = [...tokens];
   const client = takeClient(words, names);

@@ -18,16 +18,21 @@ export class Gate {
   #characters = 0;
 
   /** Why this command cannot be taken after those that are `recorded`; null if it can. */
-  problem(command: Command, recorded: readonly TimedCommand[], regions = 1): string | null {
+  problem(command: Command, recorded: readonly TimedCommand[]): string | null {
     const checked = v.safeParse(COMMANDS.schema, command, { abortEarly: true });
     if (!checked.success) return fieldWords(checked.issues[0]);
-    if (hasLongKey(command)) return LONG_KEY;
-    if (regions >= SPLIT_REGIONS_MAX && JSON.stringify(command).includes('"type":"split'))
-      return MANY_REGIONS;
     for (; this.#count < recorded.length; this.#count += 1)
       this.#characters += JSON.stringify(recorded[this.#count]).length;
     return this.#characters + JSON.stringify(command).length <= ROOM ? null : FULL;
   }
+}
+
+/** The limit that this command exceeds in a cluster of so many Regions, or null. Edition 1 had neither limit. */
+export function limitProblem(command: Command, regions: number): string | null {
+  if (hasLongKey(command)) return LONG_KEY;
+  return regions >= SPLIT_REGIONS_MAX && JSON.stringify(command).includes('"type":"split')
+    ? MANY_REGIONS
+    : null;
 }
 
 const KEY_FIELDS: ReadonlySet<string> = new Set(['key', 'keys', 'from', 'to']);

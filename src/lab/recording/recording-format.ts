@@ -235,6 +235,15 @@ export const seedProblem = (seed: number): string | null =>
     ? null
     : `A seed must be a whole number from 0 to ${SEED_MAX}, not ${seed}.`;
 
+/** Why this version of Loom cannot run an edition; null if it can. */
+export function editionProblem(given: unknown): string | null {
+  if (typeof given === 'number' && isWhole(given, FIRST_EDITION, NEWEST_EDITION)) return null;
+  const known = `Use a whole number from ${FIRST_EDITION} to ${NEWEST_EDITION}`;
+  return typeof given === 'number' && given > NEWEST_EDITION
+    ? `This version of Loom has no edition ${given}. ${known}, or a newer version.`
+    : `\`${String(given).slice(0, 40)}\` is not an edition. ${known}.`;
+}
+
 const isWhole = (value: number, min: number, max: number): boolean =>
   Number.isSafeInteger(value) && value >= min && value <= max;
 

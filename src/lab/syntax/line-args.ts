@@ -38,6 +38,8 @@ const KIND_WORDS: Readonly<Record<NodeKind, readonly [one: string, many: string]
   pd: ['placement driver', 'Placement drivers'],
 };
 
+type LinePlace = Pick<Token, 'from' | 'to'>;
+
 export class Args {
   readonly #tokens: Token[];
   readonly #end: number;
@@ -45,6 +47,8 @@ export class Args {
   readonly names: Names;
   /** The line begins with `pd-ctl`: it wants what pd-ctl prints. */
   readonly isPdCtl: boolean;
+  /** The line is read as edition 1 read it: that console had fewer options, and it took an unknown one for a key. */
+  readonly isFirstEdition: boolean;
   readonly #wants: Want[] | null;
   #next = 0;
   /** The Region that a bare `leader` leads: the one that the command is about, else the first. */
@@ -55,7 +59,14 @@ export class Args {
   /** With `wants`, the line is being completed, and what may come at its end is collected there. */
   constructor(
     tokens: readonly Token[],
-    options: { end: number; usage: string; names: Names; wants?: Want[]; isPdCtl?: boolean },
+    options: {
+      end: number;
+      usage: string;
+      names: Names;
+      wants?: Want[];
+      isPdCtl?: boolean;
+      isFirstEdition?: boolean;
+    },
   ) {
     this.#tokens = tokens.flatMap(optionParts);
     this.#end = options.end;
@@ -63,6 +74,7 @@ export class Args {
     this.#usage = usageFor(options.usage, words);
     this.names = options.names;
     this.isPdCtl = options.isPdCtl === true;
+    this.isFirstEdition = options.isFirstEdition === true;
     this.#wants = options.wants ?? null;
   }
 
@@ -97,7 +109,7 @@ export class Args {
 
   /** A number that was just taken, with the word at `place` if that is its unit: `5 s`, `30 %`. */
   withUnit(token: Token, place = this.#next): Token {
-    const unit = this.#tokens[place];
+    const unit = this.isFirstEdition ? undefined : this.#tokens[place];
     if (unit?.type !== 'word' || !/^-?[\d.]+$/.test(token.text)) return token;
     if (unit.text !== '%' && durationOf(`1 ${unit.text}`) === null) return token;
     this.#tokens.splice(place, 1);
@@ -171,7 +183,7 @@ export class Args {
   }
 
   /** The position of the next word, or the end of the line. */
-  place(): { readonly from: number; readonly to: number } {
+  place(): LinePlace {
     return this.#tokens[this.#next] ?? { from: this.#end, to: this.#end };
   }
 
@@ -180,6 +192,11 @@ export class Args {
     const place = this.#placeOf(name);
     if (place >= 0) this.#tokens.splice(place, 1);
     return place >= 0;
+  }
+
+  /** Refuses words that would have no effect, or not the one that they seem to have. Edition 1 let them pass. */
+  refuseMisleading(message: string, place: LinePlace | null): void {
+    if (!this.isFirstEdition) throw new LineProblem(message, place);
   }
 
   /** For a command with a list of keys, which would take another command's option for one more key. */
@@ -191,7 +208,7 @@ export class Args {
           type === 'word' && names.some((name) => text.toLowerCase() === `--${name}`),
       );
     if (token !== undefined)
-      throw new LineProblem(`\`${token.text}\` does not apply here. ${remedy}`, token);
+      this.refuseMisleading(`\`${token.text}\` does not apply here. ${remedy}`, token);
   }
 
   /** The index of `--name` among the remaining words. If it is absent, returns −1 and offers it for completion. */
@@ -225,14 +242,22 @@ export class Args {
     return this.take(what, { type: 'key' });
   }
 
+  /** A key, and whether `--txn` comes with it. Edition 1 took the first word for the key, even if it was `--txn`. */
+  keyInSpace(what = 'a key'): { readonly token: Token; readonly isTxn: boolean } {
+    const first = this.isFirstEdition ? this.key(what) : null;
+    const isTxn = this.flag('txn');
+    return { token: first ?? this.key(what), isTxn };
+  }
+
   /** A key that the line could do without. A word such as `--reverse` is far more likely to be meant as an option there. */
   optionalKey(what = 'a key'): Token {
     const token = this.key(what);
-    if (token.type !== 'word' || !/^--[a-z]/i.test(token.text)) return token;
-    throw new LineProblem(
-      `Unexpected \`${token.text}\`: ${this.#usage}. If you mean a key, put it in quotes.`,
-      token,
-    );
+    if (token.type === 'word' && /^--[a-z]/i.test(token.text))
+      this.refuseMisleading(
+        `Unexpected \`${token.text}\`: ${this.#usage}. If you mean a key, put it in quotes.`,
+        token,
+      );
+    return token;
   }
 
   node(kinds: readonly NodeKind[], what = 'a node'): NodeId {

@@ -26,6 +26,8 @@ export type RunAnswer =
       readonly background?: boolean;
       /** How the command differs from what the line seems to ask for. */
       readonly note?: string;
+      /** The cluster runs an earlier edition, and later ones refuse this line or read it differently. */
+      readonly warning?: string;
       readonly at: number;
     }
   /** Time now runs, is stopped, or has another speed. */
@@ -47,6 +49,7 @@ export type RunAnswer =
       readonly kind: 'text';
       readonly text: string;
       readonly look?: Look;
+      readonly warning?: string;
       readonly at: number;
     }
   /** An empty line or a remark. */

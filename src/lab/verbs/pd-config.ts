@@ -91,7 +91,7 @@ function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
   if (from !== null && to !== null && from >= to)
     throw new LineProblem('--from must name a key before the one of --to.', place);
   if (space === 'txn' && from === null && to === null)
-    throw new LineProblem(
+    args.refuseMisleading(
       '--txn applies to the keys of --from and --to. Add one of them, or leave out --txn to cover all keys.',
       place,
     );

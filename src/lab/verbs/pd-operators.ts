@@ -93,16 +93,22 @@ function splitRegion(args: Args, region: RegionId): Action {
   if (policy === 'usekey' && keys.length === 0)
     throw new LineProblem('The policy usekey needs a key: --keys m', token);
   if (policy !== 'usekey' && keys.length > 0)
-    throw new LineProblem(
+    args.refuseMisleading(
       `The policy ${policy} finds its own key. Leave out --keys, or use --policy usekey.`,
       token,
     );
   if (space === 'txn' && keys.length === 0)
-    throw new LineProblem(
+    args.refuseMisleading(
       '--txn applies to keys. Leave it out, or add one: --keys m',
       args.place(),
     );
-  return asks({ type: 'split-region', region, policy, keys, space });
+  return asks({
+    type: 'split-region',
+    region,
+    policy: keys.length > 0 ? 'usekey' : policy,
+    keys,
+    space,
+  });
 }
 
 const SHORT_NAMES = SCHEDULER_NAMES.map((name) => name.replace('-scheduler', ''));

@@ -140,8 +140,7 @@ const limit = (args: Args, usual: number): number =>
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
 function regionOf(args: Args): Action {
-  const isTxn = args.flag('txn');
-  const token = args.key();
+  const { token, isTxn } = args.keyInSpace();
   const key = encoded(token.bytes, isTxn);
   return knows((world) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
@@ -243,21 +242,21 @@ function join(args: Args): Action {
 }
 
 function split(args: Args): Action {
-  const space = args.flag('txn') ? 'txn' : 'raw';
-  const token = args.take('a Region or a key', { type: 'key' });
+  const { token, isTxn } = args.keyInSpace('a Region or a key');
+  const space = isTxn ? 'txn' : 'raw';
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
   if (region === null) {
     if (token.bytes === '') throw new LineProblem('A key has at least one byte.', token);
     return asks({ type: 'split-region', region, policy: 'usekey', keys: [token.bytes], space });
   }
-  if (space === 'txn')
-    throw new LineProblem(
+  if (isTxn)
+    args.refuseMisleading(
       `--txn applies to a key, and \`${token.text}\` names a Region. Leave out --txn, or put the key in quotes.`,
       token,
     );
   if (args.names.regions.includes(region))
-    return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space });
+    return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space: 'raw' });
   throw new LineProblem(
     `There is no Region ${token.text}. Regions: ${listedRegions(args.names)}. If you mean a key, put it in quotes.`,
     token,
