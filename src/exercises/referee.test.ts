@@ -153,6 +153,12 @@ describe('the referee', () => {
   });
 });
 
+test('a rule that does no harm, but answers a case wrongly, is not called right', async () => {
+  expect(await judgeRule(vote, `(${vote.answer}) && myIndex != 5000`)).toMatchObject({
+    verdict: { kind: 'differs', wrongCase: expect.anything() },
+  });
+});
+
 describe('an exercise in YAML', () => {
   const HEAD = 'format: loom-rule/1\nname: mine\ntitle: Mine\n';
 

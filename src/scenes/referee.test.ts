@@ -7,6 +7,7 @@ import { replay } from '../sim/replay.ts';
 import { checkScene } from './check-scene.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
+import { readSceneLink, writeSceneLink } from './scene-link.ts';
 import { readScene } from './scene-reader.ts';
 import type { ChallengeSource, Scene, SceneSource } from '../lab/scene-format.ts';
 
@@ -69,6 +70,21 @@ test('the referee refuses what is not allowed, and counts what is done', async (
   expect(await reasonOf('kill s2')).toBe(
     'This attempt is over: A store was destroyed. Start again.',
   );
+});
+
+test('the budget of actions ends after the last one that it allows', async () => {
+  const { lab, referee } = await playScene(sceneOf(SOURCE));
+  const taken = [];
+  for (const line of ['put a 1', 'put b 1', 'put c 1']) taken.push((await lab.run(line)).ok);
+  expect(taken).toEqual([true, true, false]);
+  expect(referee?.attempt).toMatchObject({ actions: 2, failed: null });
+});
+
+test('a challenge’s link does not carry its solution', () => {
+  const link = writeSceneLink(sceneOf(SOURCE));
+  expect(link.ok && readSceneLink(link.fragment)).toMatchObject({
+    scene: { challenge: { task: SOURCE.challenge?.task, solution: [] } },
+  });
 });
 
 test('the referee says when the time ends, and why an attempt is over in whole sentences', async () => {
