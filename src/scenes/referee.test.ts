@@ -83,7 +83,7 @@ test('the budget of actions ends after the last one that it allows', async () =>
 test('a challenge’s link does not carry its solution', () => {
   const link = writeSceneLink(sceneOf(SOURCE));
   expect(link.ok && readSceneLink(link.fragment)).toMatchObject({
-    scene: { challenge: { task: SOURCE.challenge?.task, solution: [] } },
+    scene: { challenge: { task: SOURCE.challenge?.task, solution: [[]] } },
   });
 });
 
