@@ -1,8 +1,11 @@
 // A lab after a short script, for tests that compare a run with the same run without a rule.
 
 import type { Lab } from '../../lab/lab.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
+
+export type { Lab };
 
 /** A console line, or a wait in seconds. */
 export type ScriptStep = string | number;
@@ -33,3 +36,7 @@ export const membersOf = ({ world }: Lab, region = 1): string =>
     .map(({ storeId, role }) => `${storeId}${role[0]}`)
     .toSorted()
     .join(' ');
+
+/** The names of the invariants that the run has broken. */
+export const problemsOf = (lab: Lab): string[] =>
+  new InvariantMonitor().observe(lab.journal.since(0)).map(({ name }) => name);

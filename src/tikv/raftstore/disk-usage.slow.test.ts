@@ -1,8 +1,7 @@
 // A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
 import { runAll } from '../../storm/lab-of.ts';
-import { labAfter } from '../../testing/harness/lab-after.ts';
+import { type Lab, labAfter } from '../../testing/harness/lab-after.ts';
 
 const ANSWERING = 'raftstore/room-among-answering';
 const FORCE = 'raftstore/force-feeds-survivors';

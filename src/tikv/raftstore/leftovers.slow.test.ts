@@ -1,8 +1,6 @@
 // Replicas of Regions that no longer exist. pd/leftovers.test.ts has the cases in which PD says that one must stay.
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
-import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
-import { labAfter, membersOf } from '../../testing/harness/lab-after.ts';
+import { type Lab, labAfter, membersOf, problemsOf } from '../../testing/harness/lab-after.ts';
 
 const SETTINGS = {
   'replication.max-replicas': 3,
@@ -78,5 +76,5 @@ test('a member that was dropped because PD was behind comes back and gets its da
   expect(regionsOn(await labAfter(steps, [], settings), 's4')).toEqual([]);
   const lab = await labAfter([...steps, 'release all', 'heal', 5], [], settings);
   expect(lab.world.replicas.s4?.[1]?.initialized).toBe(true);
-  expect(new InvariantMonitor().observe(lab.journal.since(0))).toEqual([]);
+  expect(problemsOf(lab)).toEqual([]);
 });

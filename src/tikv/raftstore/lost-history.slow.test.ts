@@ -1,10 +1,14 @@
 // What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import type { Lab } from '../../lab/lab.ts';
-import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import { runAll } from '../../storm/lab-of.ts';
 import { withSaves } from '../../storm/replays.ts';
-import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/lab-after.ts';
+import {
+  type Lab,
+  labAfter,
+  membersOf,
+  problemsOf,
+  type ScriptStep,
+} from '../../testing/harness/lab-after.ts';
 
 const ANN = ['put ann 1', 0.5];
 const ON_THREE = { 'replication.max-replicas': 3 };
@@ -31,9 +35,6 @@ async function read(lab: Lab, key: string): Promise<unknown> {
   const outcome = open.length > 0 ? null : ended.at(-1)?.outcome;
   return outcome?.status === 'ok' && 'value' in outcome.result ? outcome.result.value : 'no answer';
 }
-
-const problemsOf = (lab: Lab): string[] =>
-  new InvariantMonitor().observe(lab.journal.since(0)).map(({ name }) => name);
 
 const lastStage = ({ world }: Lab) => world.recovery.run?.stages.at(-1);
 

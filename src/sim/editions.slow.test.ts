@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { Conductor } from '../sim/conductor.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import { rebase } from '../sim/rebase.ts';
+import { Conductor } from './conductor.ts';
+import { memoryHosts } from './memory-hosts.ts';
+import { rebase } from './rebase.ts';
 
 /** Whether a write succeeds beside a dead store and an almost full one, after these upgrades of edition 1. */
 async function commitsAfter(upgrades: readonly number[]): Promise<boolean> {
