@@ -82,6 +82,12 @@ function roleOf(asked: Asked, replica: Replica): Reason {
       `${me} is a follower of ${nodeName(leader.store)}, the leader of term ${term}.${heard}${sleeps}`,
     );
   }
+  if (
+    replica.described?.peers.some(({ id, role: its }) => id === replica.peer && its === 'Learner')
+  )
+    return plainly(
+      `${me} is a learner that hears from no leader, and a learner cannot start an election.`,
+    );
   const [refused] = newest(asked, 'raft/campaign-refused', { store, region });
   if (refused !== undefined && refused.event.term === term)
     return reason(`${me} cannot start an election`, refused, refused.event.verdict);
