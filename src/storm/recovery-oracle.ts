@@ -217,7 +217,8 @@ function listsProblem(
   named: TxnForecast | undefined,
 ): string | null {
   const { kept = [], lost = [], undecided = [] } = named ?? {};
-  const standing = txn.ended >= place ? 'open' : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
+  const whileOpen = txn.prewriting < place ? 'committing' : 'open';
+  const standing = txn.ended >= place ? whileOpen : txn.isConfirmed ? 'confirmed' : 'unconfirmed';
   if (named !== undefined && named.standing !== standing) return `was ${standing}`;
   const covered = text([...kept, ...lost, ...undecided].toSorted());
   if (named !== undefined && txn.prewriting < place)

@@ -71,6 +71,17 @@ export const lostWritesOf = ({ regions, lostElsewhere }: RecoveryForecast): Lost
   ...lostElsewhere,
 ];
 
+/** The transactions that will or may lose a write or a lock on the Region's keys. */
+export const transactionsHarmedIn = (
+  { transactions }: RecoveryForecast,
+  region: Region,
+): TxnForecast[] =>
+  transactions.filter(({ lost, undecided, lostLocks, standing }) =>
+    [...lost, ...lostLocks, ...(standing === 'confirmed' ? undecided : [])].some((key) =>
+      regionHolds(region, boundOf('txn', key)),
+    ),
+  );
+
 const holds = ({ region }: Rescue, space: KeySpace, key: Bytes): boolean =>
   regionHolds(region, boundOf(space, key));
 

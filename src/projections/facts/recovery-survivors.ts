@@ -14,6 +14,7 @@ import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { afterPrepare } from '../../tikv/raftstore/merge.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { entryAt } from '../state/log-window.ts';
 import { lacks, type SurvivingLog } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 
@@ -34,23 +35,17 @@ function survivorsIn(world: World, failed: readonly StoreId[]): Survivor[] {
       ({ kind, number, status }) =>
         kind === 'store' && status !== 'destroyed' && !failed.includes(number),
     )
-    .flatMap(({ id, number: store }) =>
-      Object.values(world.replicas[id] ?? {}).flatMap(
-        ({ described: region, term, log, disk, applied }): Survivor[] => {
-          const lastTerm = log.entries.at(-1)?.term ?? disk.lastTerm;
-          const { lastIndex } = log;
-          const state = {
-            store,
-            term,
-            lastTerm,
-            lastIndex,
-            applied,
-            isForced: false,
-            hasCommitMerge: false,
-          };
-          return region === null || region.peers.length === 0 ? [] : [{ ...state, region }];
-        },
-      ),
+    .flatMap(({ id, number: store, status }) =>
+      Object.values(world.replicas[id] ?? {}).flatMap((replica): Survivor[] => {
+        const { described: region, term, log, disk } = replica;
+        if (region === null || region.peers.length === 0) return [];
+        // A store that is down comes back with what its disk has.
+        const lastIndex = status === 'down' ? disk.lastIndex : log.lastIndex;
+        const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
+        const applied = status === 'down' ? Math.min(replica.applied, lastIndex) : replica.applied;
+        const place = { term, lastTerm, lastIndex, applied };
+        return [{ ...place, store, region, isForced: false, hasCommitMerge: false }];
+      }),
     );
 }
 
@@ -65,9 +60,9 @@ interface Tail {
 }
 
 /** What the entries that the survivor has not applied will do. */
-function tailOf(world: World, { region, store, applied }: Survivor): Tail {
+function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): Tail {
   const { entries = [] } = world.replicas[storeNode(store)]?.[region.id]?.log ?? {};
-  const unapplied = entries.filter(({ index }) => index > applied);
+  const unapplied = entries.filter(({ index }) => index > applied && index <= lastIndex);
   const history = world.recovery.applied.filter((entry) => entry.region.id === region.id);
   const forgotten = world.recovery.dropped[region.id]?.index ?? 0;
   const pending: EntryContent[] = [];

@@ -7,7 +7,7 @@ import type { NodeId } from '../../tikv/ids.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds } from '../../tikv/raftstore/region.ts';
-import type { Transaction, TxnCall } from '../state/mvcc.ts';
+import type { Transaction, TxnCall, TxnPhase } from '../state/mvcc.ts';
 import { lacks, type AppliedEntry } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import type { Rescue } from './recovery-survivors.ts';
@@ -17,8 +17,8 @@ export interface TxnForecast {
   readonly name: string;
   readonly client: NodeId;
   readonly startTs: number;
-  /** What its client knows. `unconfirmed`: the client is dead, or got an answer other than "committed". */
-  readonly standing: 'confirmed' | 'open' | 'unconfirmed';
+  /** `open`: its commit has not begun. `unconfirmed`: its client is dead, or got an answer other than "committed". */
+  readonly standing: 'open' | 'committing' | 'confirmed' | 'unconfirmed';
   /** Keys that will have its value, whatever happens next. */
   readonly kept: readonly Bytes[];
   /** Keys that will not have its value, whatever happens next. */
@@ -170,13 +170,23 @@ const isUnderWay = ({ flights, nodes }: World, { startTs }: Transaction): boolea
       message.request.startTs === startTs,
   );
 
+const STANDINGS: Readonly<Record<TxnPhase, TxnForecast['standing']>> = {
+  open: 'open',
+  prewriting: 'committing',
+  committing: 'committing',
+  committed: 'confirmed',
+  'rolled-back': 'unconfirmed',
+  failed: 'unconfirmed',
+  undetermined: 'unconfirmed',
+  abandoned: 'unconfirmed',
+};
+
 type Fate = 'kept' | 'lost' | 'undecided';
 
 /** Null if the transaction ends as it could have without the recovery, and loses no lock that it counts on. */
 function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): TxnForecast | null {
   const { name, client, startTs, phase } = txn;
-  const standing =
-    phase === 'committed' ? 'confirmed' : txn.endedAt === null ? 'open' : 'unconfirmed';
+  const standing = STANDINGS[phase];
   const fateOf = fatesIn(world, txn, states);
   const written = states.filter(({ key }) => txn.buffer.some(([each]) => each === key));
   const having = (fate: Fate) =>
@@ -189,19 +199,18 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
     ({ before, after }) =>
       (before === 'pessimistic' || before === 'prewritten') && rank(after) < rank(before),
   );
-  // An open transaction sends a prewrite again until it hears that it succeeded.
+  // A commit sends a prewrite again until it hears that it succeeded.
   const isCountedOn = ({ key, before }: KeyState): boolean =>
-    standing !== 'open' ||
-    (before === 'pessimistic'
-      ? phase === 'open'
-      : answerTo(world, txn, 'prewrite', key) !== 'none');
+    standing !== 'committing' ||
+    before === 'pessimistic' ||
+    answerTo(world, txn, 'prewrite', key) !== 'none';
   const lostLocks = withoutLock.filter(isCountedOn).map(({ key }) => key);
   const isRolledBack = states.some(({ before }) => before === 'rolled-back');
   const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
   const wasCommitted = txn.committedAt !== null && !isOver;
   const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);
   const isHarmed = mayTear || wasCommitted || (lostLocks.length > 0 && !isOver);
-  if (!isHarmed || (written.length === 0 && standing !== 'open')) return null;
+  if (!isHarmed || (written.length === 0 && txn.endedAt !== null)) return null;
   return { name, client, startTs, standing, kept, lost, undecided, lostLocks };
 }
 
@@ -229,10 +238,15 @@ function fatesIn(
     txn.path === '2pc' && isPrimaryGone && answerTo(world, txn, 'commit', primary.key) === 'none';
   const mayGoOn = isMoving && !isDoomed;
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
+  const mayStillCommit = (key: Bytes): boolean =>
+    txn.phase === 'committed' && isAlive && !hasHeard('commit', key);
+  // A new commit record decides the other locks too, if it is the primary's or belongs to an async commit.
+  const mayBeDecided = states.some(
+    ({ key, after }) =>
+      after === 'prewritten' && (key === txn.primary || txn.path !== '2pc') && mayStillCommit(key),
+  );
   const mayBeCommitted = (key: Bytes): boolean =>
-    mayGoOn ||
-    isKnownCommitted ||
-    (txn.phase === 'committed' && isAlive && !hasHeard('commit', key));
+    mayGoOn || isKnownCommitted || mayBeDecided || mayStillCommit(key);
   const mayBeRolledBack =
     txn.phase === 'failed' || states.some(({ before }) => before === 'rolled-back');
   return ({ key, after }) => {

@@ -3,27 +3,42 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
-import type { LostWrite, RecoveryForecast, RegionForecast } from '../facts/recovery-forecast.ts';
+import {
+  lostWritesOf,
+  transactionsHarmedIn,
+  type LostWrite,
+  type RecoveryForecast,
+  type RegionForecast,
+} from '../facts/recovery-forecast.ts';
 import { clock, counted, listed, nodeName, plural, shown } from '../state/format.ts';
 import type { StageMark } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { rangeWords } from './operator-words.ts';
+import { harmHeadline, harmWords } from './recovery-txn-words.ts';
 
 /** `ann = 60`, or `the deletion of ann` */
 export const writeWords = (key: Bytes, value: Bytes | null): string =>
   value === null ? `the deletion of ${shown(key)}` : `${shown(key)} = ${shown(value)}`;
 
+/** Whether more confirmed writes may be lost than the forecast lists. */
+export const mayLoseMore = ({ regions, transactions }: RecoveryForecast): boolean =>
+  regions.some(({ hasMore }) => hasMore) ||
+  transactions.some(({ standing, undecided }) => standing === 'confirmed' && undecided.length > 0);
+
 /** `Recovery will lose two confirmed writes.` */
-export function forecastHeadline({ regions }: RecoveryForecast): string {
+export function forecastHeadline(forecast: RecoveryForecast): string {
+  const { regions, transactions } = forecast;
   if (regions.length === 0)
     return 'Every Region still has a majority, so recovery will change nothing.';
-  const count = regions.flatMap(({ lost }) => lost).length;
-  const hasMore = regions.some((region) => region.hasMore);
-  if (count === 0)
-    return hasMore
-      ? 'Recovery will lose writes that Loom can no longer name.'
-      : 'Recovery will lose nothing this time.';
-  return `Recovery will lose ${hasMore ? 'at least ' : ''}${counted(count)} confirmed ${count === 1 ? 'write' : 'writes'}.`;
+  const count = lostWritesOf(forecast).length;
+  if (count > 0)
+    return `Recovery will lose ${mayLoseMore(forecast) ? 'at least ' : ''}${counted(count)} confirmed ${count === 1 ? 'write' : 'writes'}.`;
+  if (regions.some(({ hasMore }) => hasMore))
+    return 'Recovery will lose writes that Loom can no longer name.';
+  if (transactions.length > 0) return harmHeadline(transactions);
+  const unconfirmed = regions.flatMap((region) => region.unconfirmed).length;
+  if (unconfirmed === 0) return 'Recovery will lose nothing this time.';
+  return `Recovery will lose ${counted(unconfirmed)} unconfirmed ${unconfirmed === 1 ? 'write' : 'writes'}.`;
 }
 
 /** Writes that the text lists for one Region. The rest are counted. */
@@ -32,16 +47,36 @@ const WRITES_LISTED = 20;
 const lostLine = ({ key, value, client, confirmedAt, txn }: LostWrite): string =>
   `  ${writeWords(key, value)} will be lost. It was confirmed to ${client} at ${clock(confirmedAt)} s${txn === null ? '' : `, in transaction ${txn}`}.`;
 
-function regionLines({ region, survivor, lost, appearing, hasMore }: RegionForecast): string[] {
-  const keys = region.startKey + region.endKey === '' ? 'all keys' : rangeWords(region);
+function lostLines(lost: readonly LostWrite[]): string[] {
   const more = lost.length - WRITES_LISTED;
   return [
-    survivor === null
-      ? `No replica is left for ${keys}, so PD will create an empty Region.`
-      : `Region ${region.id} (${keys}) will go on from ${nodeName(survivor)}${lost.length > 0 || hasMore ? '' : ', which has every confirmed write'}.`,
     ...lost.slice(0, WRITES_LISTED).map(lostLine),
     ...(more > 0 ? [`  So will ${plural(more, 'more write')}.`] : []),
+  ];
+}
+
+function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
+  const { region, survivor, mergesInto, lost, unconfirmed, hasMore } = own;
+  const keys = region.startKey + region.endKey === '' ? 'all keys' : rangeWords(region);
+  if (survivor === null)
+    return `No replica is left for ${keys}, so PD will create an empty Region.`;
+  const harms = lost.length + unconfirmed.length + transactionsHarmedIn(forecast, region).length;
+  const future = mergesInto === null ? 'go on from' : `be merged into Region ${mergesInto} on`;
+  return `Region ${region.id} (${keys}) will ${future} ${nodeName(survivor)}${harms > 0 || hasMore ? '' : ', which has every confirmed write'}.`;
+}
+
+function regionLines(forecast: RecoveryForecast, own: RegionForecast): string[] {
+  const { lost, unconfirmed, appearing, hasMore } = own;
+  return [
+    regionLine(forecast, own),
+    ...lostLines(lost),
     ...(hasMore ? ['  It also lacks writes that Loom can no longer name.'] : []),
+    ...unconfirmed
+      .slice(0, WRITES_LISTED)
+      .map(
+        ([key, value]) =>
+          `  ${writeWords(key, value)} will be lost. It took effect, but its client has no confirmation so far.`,
+      ),
     ...appearing
       .slice(0, WRITES_LISTED)
       .map(
@@ -52,11 +87,16 @@ function regionLines({ region, survivor, lost, appearing, hasMore }: RegionForec
 }
 
 export function forecastText(forecast: RecoveryForecast): string {
-  const torn = forecast.torn.map(
-    ({ name, kept, lost }) =>
-      `Part of transaction ${name} will be lost: it stays on ${listed(kept.map(shown))}, but not on ${listed(lost.map(shown))}.`,
-  );
-  return [forecastHeadline(forecast), ...forecast.regions.flatMap(regionLines), ...torn].join('\n');
+  const { regions, lostElsewhere, transactions } = forecast;
+  return [
+    forecastHeadline(forecast),
+    ...regions.flatMap((region) => regionLines(forecast, region)),
+    ...(lostElsewhere.length === 0
+      ? []
+      : ['Other Regions keep their majority, but will roll back locks whose commit is lost.']),
+    ...lostLines(lostElsewhere),
+    ...transactions.flatMap((txn) => harmWords(txn)?.join(' ') ?? []),
+  ].join('\n');
 }
 
 const STAGES: Readonly<Record<RecoveryStage, string>> = {

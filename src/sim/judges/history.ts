@@ -6,7 +6,7 @@ import type { OutsideEvent, OutsideMessage } from '../../tikv/client/outside.ts'
 import type { JournalRecord } from '../record.ts';
 import type { HistoryEntry, Timed } from './history-entry.ts';
 import { withoutLost } from './history-loss.ts';
-import { noteApplied, noteLoss, type AppliedOrder, type Loss } from './losses.ts';
+import { newAppliedOrder, noteApplied, noteLosses, type Loss } from './losses.ts';
 import type { RecordOf } from './record-of.ts';
 import { operationOf, resultOf } from './outside-history.ts';
 
@@ -24,7 +24,7 @@ export class ClientHistory {
   readonly #entries: HistoryEntry[] = [];
   /** By client and operation. */
   readonly #open = new Map<string, Open>();
-  readonly #order: AppliedOrder = new Map();
+  readonly #order = newAppliedOrder();
   readonly #losses: Loss[] = [];
 
   observe(records: readonly JournalRecord[]): void {
@@ -77,10 +77,8 @@ export class ClientHistory {
           this.#entries.push(...entriesOf(open, NO_END, null));
         }
         return;
-      default: {
-        const loss = noteLoss(this.#order, record);
-        if (loss !== null) this.#losses.push(loss);
-      }
+      default:
+        for (const loss of noteLosses(this.#order, record)) this.#losses.push(loss);
     }
   }
 

@@ -2,19 +2,26 @@
 // that a survivor lacks was applied after one place in the journal. The judges excuse that, and nothing else.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordOf } from './record-of.ts';
+import {
+  newSurvivingKeys,
+  noteReplicas,
+  partsOutside,
+  type SurvivingKeys,
+} from './surviving-keys.ts';
 
 /** Everything that was applied to the keys of `region` after record `since` and before record `until` is gone. */
 export interface Loss {
   readonly region: Region;
   readonly since: number;
   readonly until: number;
-  /** The last entry that survives. */
-  readonly kept: number;
+  /** The last entry that survives. Null if these keys do not go by the log of the Region that was forced. */
+  readonly kept: number | null;
   /** False if the survivor is further behind than anybody remembers. Then `since` is 0, and some of it may survive. */
   readonly isExact: boolean;
 }
@@ -29,10 +36,34 @@ interface Firsts {
   readonly records: number[];
   /** The record at which another Region took over its keys. */
   mergedAt: number | null;
+  /** What the Region became with each split and merge among these entries. */
+  shapes: { readonly index: number; readonly region: Region }[];
+  /** Its newest PrepareMerge: the Region that it left, and the record of its first application. */
+  frozen: { readonly region: Region; readonly record: number } | null;
+  /** The CommitMerge entries that its leaders have proposed, applied or not. */
+  merges: { readonly index: number; readonly term: number; readonly source: RegionId }[];
 }
 
 /** Plain data, so that a structured clone can copy it. */
-export type AppliedOrder = Map<RegionId, Firsts>;
+export interface AppliedOrder {
+  readonly regions: Map<RegionId, Firsts>;
+  readonly keys: SurvivingKeys;
+}
+
+export const newAppliedOrder = (): AppliedOrder => ({
+  regions: new Map(),
+  keys: newSurvivingKeys(),
+});
+
+const firstsFrom = (base: number, record: number): Firsts => ({
+  base,
+  terms: [0],
+  records: [record],
+  mergedAt: null,
+  shapes: [],
+  frozen: null,
+  merges: [],
+});
 
 /** Entries remembered per Region: between this many and twice as many. */
 const KEPT = 2048;
@@ -41,7 +72,7 @@ export function noteApplied(
   order: AppliedOrder,
   { event, n }: RecordOf<'raftstore/applied'>,
 ): void {
-  const firsts = order.get(event.region);
+  const firsts = order.regions.get(event.region);
   if (firsts === undefined || event.index !== firsts.base + firsts.terms.length) return;
   firsts.terms.push(event.term);
   firsts.records.push(n);
@@ -49,44 +80,66 @@ export function noteApplied(
   firsts.base += KEPT;
   firsts.terms.splice(0, KEPT);
   firsts.records.splice(0, KEPT);
+  firsts.shapes = firsts.shapes.filter(({ index }) => index > firsts.base);
+  firsts.merges = firsts.merges.filter(({ index }) => index > firsts.base);
 }
 
-/** Takes any record but `raftstore/applied`. Returns the loss that it causes, or null. */
-export function noteLoss(order: AppliedOrder, { event, n }: JournalRecord): Loss | null {
+/** Takes any record but `raftstore/applied`. Returns the losses that it causes. */
+export function noteLosses(order: AppliedOrder, record: JournalRecord): readonly Loss[] {
+  const { event, n } = record;
+  const { regions } = order;
+  noteReplicas(order.keys, record);
   switch (event.type) {
     case 'raftstore/peer-started': {
-      const known = order.get(event.region.id);
+      const known = regions.get(event.region.id);
       if (known === undefined || event.applied >= known.base + known.terms.length)
-        order.set(event.region.id, {
-          base: event.applied,
-          terms: [0],
-          records: [n],
-          mergedAt: null,
-        });
-      return null;
+        regions.set(event.region.id, firstsFrom(event.applied, n));
+      return NONE;
+    }
+    case 'raftstore/region-split': {
+      const part = event.regions.find(({ id }) => id === event.region);
+      if (part !== undefined) noteShape(order, event.index, part);
+      return NONE;
+    }
+    case 'raftstore/merge-prepared': {
+      const source = regions.get(event.region);
+      if (
+        source !== undefined &&
+        event.to.epoch.version > (source.frozen?.region.epoch.version ?? 0)
+      )
+        source.frozen = { region: event.to, record: n };
+      return NONE;
+    }
+    case 'raftstore/admin-proposed': {
+      const { region, command, index, term, detail } = event;
+      if (command === 'commit-merge')
+        regions.get(region)?.merges.push({ index, term, source: Number(detail.slice(1)) });
+      return NONE;
     }
     case 'raftstore/region-merged': {
-      const source = order.get(event.source.id);
+      const source = regions.get(event.source.id);
       if (source !== undefined) source.mergedAt ??= n;
-      return null;
+      noteShape(order, event.index, event.to);
+      return NONE;
     }
     case 'raftstore/region-recreated':
-      return { region: event.described, since: 0, until: n, kept: 0, isExact: true };
-    case 'raftstore/region-salvaged': {
-      const firsts = order.get(event.from.id);
-      const since = firsts?.records[lastKept(firsts, event) - firsts.base];
-      return {
-        region: event.described,
-        since: since ?? 0,
+      return lostWithoutSurvivor(order, event.described).map((region) => ({
+        region,
+        since: 0,
         until: n,
-        kept: 0,
-        isExact: since !== undefined,
-      };
+        kept: null,
+        isExact: true,
+      }));
+    case 'raftstore/region-salvaged': {
+      const { described: region, from } = event;
+      const firsts = regions.get(from.id);
+      const since = firsts?.records[lastKept(firsts, event) - firsts.base];
+      return [{ region, since: since ?? 0, until: n, kept: null, isExact: since !== undefined }];
     }
     case 'raftstore/leader-forced':
       return forced(order, event, n);
     default:
-      return null;
+      return NONE;
   }
 }
 
@@ -100,21 +153,43 @@ function lastKept(
   return kept;
 }
 
+/** The parts of an empty Region whose keys no survivor had when the recovery began. */
+export const lostWithoutSurvivor = ({ keys }: AppliedOrder, empty: Region): Region[] =>
+  partsOutside(empty, keys.survived);
+
+function noteShape({ regions }: AppliedOrder, index: number, region: Region): void {
+  const { shapes } = regions.get(region.id) ?? {};
+  if (shapes !== undefined && index > (shapes.at(-1)?.index ?? 0)) shapes.push({ index, region });
+}
+
 function forced(
-  order: AppliedOrder,
-  { described: region, applied, tail }: RecordOf<'raftstore/leader-forced'>['event'],
+  { regions }: AppliedOrder,
+  { described, applied, tail }: RecordOf<'raftstore/leader-forced'>['event'],
   until: number,
-): Loss | null {
-  const firsts = order.get(region.id);
-  if (firsts === undefined) return null;
-  const { base, terms, records, mergedAt } = firsts;
+): Loss[] {
+  const firsts = regions.get(described.id);
+  if (firsts === undefined) return [];
+  const { base, terms, records, mergedAt, merges } = firsts;
   firsts.mergedAt = null;
   if (applied < base) {
-    order.set(region.id, { base: applied, terms: [0], records: [until], mergedAt: null });
-    return { region, since: 0, until, kept: applied, isExact: false };
+    regions.set(described.id, firstsFrom(applied, until));
+    return [{ region: described, since: 0, until, kept: applied, isExact: false }];
   }
   const kept = lastKept(firsts, { applied, tail });
   const since = kept + 1 - base < terms.length ? (records[kept - base] ?? 0) : mergedAt;
   terms.length = records.length = Math.min(terms.length, kept + 1 - base);
-  return since === null ? null : { region, since, until, kept, isExact: true };
+  firsts.shapes = firsts.shapes.filter(({ index }) => index <= kept);
+  // A CommitMerge that only the survivor has brings the source's whole log up to PrepareMerge with it.
+  const ofSources = merges
+    .filter(({ index, term }) => index > kept && tail[index - applied - 1] === term)
+    .flatMap(({ source }) => regions.get(source)?.frozen ?? [])
+    .map(({ region, record }) => ({ region, since: record, until, kept: null, isExact: true }));
+  if (since === null) return ofSources;
+  // The keys that a surviving split takes away go by the logs of their new Regions.
+  const own = firsts.shapes.findLast(({ index }) => index > applied)?.region ?? described;
+  const parts = partsOutside(
+    own,
+    ofSources.map(({ region }) => region),
+  );
+  return [...parts.map((region) => ({ region, since, until, kept, isExact: true })), ...ofSources];
 }

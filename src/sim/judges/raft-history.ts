@@ -5,10 +5,17 @@ import { newList, NONE, pushed } from '../../base/lists.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import { forgetVersions } from './excuses.ts';
-import { noteApplied, noteLoss, type AppliedOrder } from './losses.ts';
+import {
+  lostWithoutSurvivor,
+  newAppliedOrder,
+  noteApplied,
+  noteLosses,
+  type AppliedOrder,
+} from './losses.ts';
 import { Indexed } from './indexed.ts';
 import type { RecordOf } from './record-of.ts';
 import { PeerPast, sameEntry, type Entry, type Voters } from './peer-past.ts';
@@ -181,7 +188,7 @@ export interface SavedRaftHistory {
 
 export class RaftHistory {
   txns: TxnsPast = newTxnsPast();
-  #order: AppliedOrder = new Map();
+  #order = newAppliedOrder();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
   /** The last one that was asked for: several judges ask for the same at each record. */
@@ -230,6 +237,11 @@ export class RaftHistory {
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
   }
 
+  /** Whether some keys of this empty Region had no replica on any survivor when the recovery began. */
+  hadNoSurvivor(empty: Region): boolean {
+    return lostWithoutSurvivor(this.#order, empty).length > 0;
+  }
+
   /** Takes a record in. Reading `type` is slow where events of every shape pass, so a caller that has it hands it over. */
   take(record: JournalRecord, type = record.event.type): void {
     const { id } = record;
@@ -275,8 +287,8 @@ export class RaftHistory {
 
   #takeRare(record: JournalRecord): void {
     const { event, id } = record;
-    const loss = noteLoss(this.#order, record);
-    if (loss !== null) forgetVersions(this.txns, loss);
+    const losses = noteLosses(this.#order, record);
+    for (const loss of losses) forgetVersions(this.txns, loss);
     switch (event.type) {
       case 'raftstore/leader-forced': {
         const region = this.region(event.region);
@@ -284,7 +296,7 @@ export class RaftHistory {
         if (region === undefined || survivor === undefined) return;
         region.forcedWithout = event.failed.map(storeNode);
         for (const node of region.forcedWithout) this.#leave(region.id, node);
-        return region.goOnFrom(survivor, loss?.kept ?? region.reached);
+        return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
       }
       case 'raftstore/peer-started':
         return this.#start(record as RecordOf<'raftstore/peer-started'>);

@@ -69,6 +69,8 @@ export function readIndex(): Judge {
           // A read that is under way may miss the entries that the recovery loses.
           for (const asks of [rounds, calls])
             for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);
+          if (event.type === 'raftstore/region-recreated' && !past.hadNoSurvivor(event.described))
+            return null;
           if (registers !== null) excuseLoss(registers, record.n);
           return null;
         case 'client/outside-unanswered':

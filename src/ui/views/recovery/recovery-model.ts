@@ -3,13 +3,16 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import {
   forecastRecovery,
+  transactionsHarmedIn,
   type LostWrite,
   type RecoveryForecast,
   type RegionForecast,
 } from '../../../projections/facts/recovery-forecast.ts';
+import type { TxnForecast } from '../../../projections/facts/recovery-transactions.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
-import { listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
+import { capital, listed, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { transactionNames } from '../../../projections/words/recovery-txn-words.ts';
 import { writeWords } from '../../../projections/words/recovery-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../../../tikv/ids.ts';
@@ -63,7 +66,9 @@ export function recoveryModel(
   stores: readonly StoreId[],
 ): RecoveryModel {
   const forecast = forecastRecovery(world, stores);
-  const harm = ({ lost, hasMore }: RegionForecast) => lost.length + Number(hasMore);
+  const harmedIn = ({ region }: RegionForecast) => transactionsHarmedIn(forecast, region);
+  const harm = (each: RegionForecast) =>
+    each.lost.length + Number(each.hasMore || each.unconfirmed.length + harmedIn(each).length > 0);
   const worstFirst = forecast.regions.toSorted((a, b) => harm(b) - harm(a));
   const regions = worstFirst.length > COLUMNS_SHOWN ? worstFirst : forecast.regions;
   const failed = stores.map(storeNode);
@@ -74,7 +79,7 @@ export function recoveryModel(
   const { from, to } = stretchOf(whole, times, now);
   return {
     forecast,
-    columns: regions.map((each) => columnOf(world, each, stores)),
+    columns: regions.map((each) => columnOf(world, each, harmedIn(each), stores)),
     survivors: [...new Set(regions.flatMap(({ survivor }) => survivor ?? []))].toSorted(),
     restartable: failed.filter(
       (node) =>
@@ -99,8 +104,13 @@ function stretchOf(lanes: readonly Band[][], writes: readonly Micros[], now: Mic
   return { from: Math.max(0, first - margin), to: Math.min(now, last + margin) };
 }
 
-function columnOf(world: World, forecast: RegionForecast, failed: readonly StoreId[]): Column {
-  const { region, survivor, lost, reverts, hasMore } = forecast;
+function columnOf(
+  world: World,
+  forecast: RegionForecast,
+  harmed: readonly TxnForecast[],
+  failed: readonly StoreId[],
+): Column {
+  const { region, survivor, lost, unconfirmed, reverts, hasMore } = forecast;
   const { from, to } = mapped(region);
   const data = Object.values(world.regions).flatMap((each) =>
     each.data.filter(([key]) => regionHolds(region, boundOf('raw', key))),
@@ -127,16 +137,23 @@ function columnOf(world: World, forecast: RegionForecast, failed: readonly Store
         : `${alive} of ${plural(region.peers.length, 'replica')}`,
     kept: survivor === null ? [] : kept.slice(0, CELLS),
     lost,
-    isHarmed: lost.length > 0 || hasMore || survivor === null,
-    outcome: outcomeOf(forecast),
-    why: whyOf(forecast),
+    isHarmed: lost.length + unconfirmed.length + harmed.length > 0 || hasMore || survivor === null,
+    outcome: outcomeOf(forecast, harmed),
+    why: whyOf(forecast, harmed),
   };
 }
 
-function outcomeOf({ survivor, lost, reverts, hasMore }: RegionForecast): string {
+function outcomeOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string {
+  const { survivor, lost, unconfirmed, reverts, hasMore } = forecast;
   const [first] = lost;
   if (survivor === null) return 'These keys start empty';
-  if (first === undefined) return hasMore ? 'Writes are lost' : 'Nothing is lost';
+  if (first === undefined) {
+    if (hasMore) return 'Writes are lost';
+    if (harmed.length > 0)
+      return `${capital(transactionNames(harmed))} ${harmed.length === 1 ? 'is' : 'are'} affected`;
+    if (unconfirmed.length === 0) return 'Nothing is lost';
+    return `${plural(unconfirmed.length, 'unconfirmed write')} ${unconfirmed.length === 1 ? 'is' : 'are'} lost`;
+  }
   if (hasMore || lost.some(({ key }) => key !== first.key))
     return `${hasMore ? 'At least ' : ''}${plural(lost.length, 'write')} ${lost.length === 1 ? 'is' : 'are'} lost`;
   if (first.space === 'txn') return `${shown(first.key)} loses its newest value`;
@@ -146,7 +163,28 @@ function outcomeOf({ survivor, lost, reverts, hasMore }: RegionForecast): string
     : `${shown(first.key)} goes back to ${shown(before)}`;
 }
 
-function whyOf({ survivor, lost, appearing, hasMore }: RegionForecast): string[] {
+/** Why a Region that loses no confirmed write is harmed all the same, or that it is not. */
+function whyNoneLost(
+  { region, survivor, unconfirmed, hasMore }: RegionForecast,
+  harmed: readonly TxnForecast[],
+): string {
+  const who = survivor === null ? 'No survivor' : nodeName(survivor);
+  if (hasMore) return `${who} lacks writes that Loom can no longer name.`;
+  const locked = harmed
+    .flatMap(({ lostLocks }) => lostLocks)
+    .filter((key) => regionHolds(region, boundOf('txn', key)));
+  const lacks = survivor === null ? 'No replica has' : `${who} never received`;
+  if (locked.length > 0) return `${lacks} the lock on ${listed([...new Set(locked)].map(shown))}.`;
+  if (harmed.length > 0) return `A survivor lacks a part of ${transactionNames(harmed)}.`;
+  const last = unconfirmed.at(-1);
+  if (last !== undefined) return `${lacks} ${writeWords(...last)}.`;
+  return survivor === null
+    ? 'No confirmed write is known here.'
+    : `${who} has every confirmed write in this Region.`;
+}
+
+function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string[] {
+  const { survivor, lost, appearing } = forecast;
   const last = lost.at(-1);
   const who = survivor === null ? 'No survivor' : nodeName(survivor);
   const unconfirmed = listed(
@@ -155,13 +193,7 @@ function whyOf({ survivor, lost, appearing, hasMore }: RegionForecast): string[]
   const more = appearing.length > CELLS ? `, among ${plural(appearing.length, 'write')},` : '';
   const said =
     last === undefined
-      ? [
-          hasMore
-            ? `${who} lacks writes that Loom can no longer name.`
-            : survivor === null
-              ? 'No confirmed write is known here.'
-              : `${who} has every confirmed write in this Region.`,
-        ]
+      ? [whyNoneLost(forecast, harmed)]
       : [
           `${last.client} ${last.value === null ? `deleted ${shown(last.key)}` : `wrote ${writeWords(last.key, last.value)}`} and got OK.`,
           survivor === null

@@ -1,8 +1,9 @@
 // Unsafe recovery: it says what will be lost, asks, and then follows PD's stages. Time waits while it asks.
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import type { LostWrite } from '../../../projections/facts/recovery-forecast.ts';
+import { lostWritesOf, type LostWrite } from '../../../projections/facts/recovery-forecast.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import {
   capital,
@@ -10,12 +11,13 @@ import {
   listed,
   nodeName,
   nodeNames,
-  shown,
 } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { harmWords, transactionNames } from '../../../projections/words/recovery-txn-words.ts';
 import {
   forecastHeadline,
+  mayLoseMore,
   stageWords,
   writeWords,
 } from '../../../projections/words/recovery-words.ts';
@@ -200,10 +202,19 @@ function progressOf(world: World, startedAt: Micros | null) {
   };
 }
 
-const lostOf = ({ forecast }: RecoveryModel): LostWrite[] =>
-  forecast.regions.flatMap(({ lost }) => lost);
+const lostOf = ({ forecast }: RecoveryModel): LostWrite[] => lostWritesOf(forecast);
 const hasMore = ({ forecast }: RecoveryModel): boolean =>
   forecast.regions.some((region) => region.hasMore);
+const unconfirmedOf = ({ forecast }: RecoveryModel) =>
+  forecast.regions.flatMap(({ unconfirmed }) => unconfirmed);
+const harmsUnconfirmed = (model: RecoveryModel): boolean =>
+  model.forecast.transactions.length + unconfirmedOf(model).length > 0;
+
+/** `ann = 60, bob = 7 and 2 more` */
+function someWrites(writes: readonly (readonly [Bytes, Bytes | null])[]): string {
+  const named = writes.slice(0, LISTED).map(([key, value]) => writeWords(key, value));
+  return listed(writes.length > LISTED ? [...named, `${writes.length - LISTED} more`] : named);
+}
 
 function questionOf({ restartable, forecast }: RecoveryModel): string {
   if (restartable.length === 0) return forecastHeadline(forecast);
@@ -215,7 +226,8 @@ function questionOf({ restartable, forecast }: RecoveryModel): string {
 function offerOf(model: RecoveryModel): string {
   const { length } = lostOf(model);
   if (hasMore(model)) return 'Recover and lose these writes';
-  return length === 0 ? 'Recover' : `Recover and lose ${some(length, 'write')}`;
+  if (length === 0) return harmsUnconfirmed(model) ? 'Recover anyway' : 'Recover';
+  return `Recover and lose ${mayLoseMore(model.forecast) ? 'at least ' : ''}${some(length, 'write')}`;
 }
 
 function resultOf(model: RecoveryModel): string {
@@ -225,16 +237,21 @@ function resultOf(model: RecoveryModel): string {
     survivors.length === 0
       ? 'The cluster is'
       : `${nodeNames(survivors)} ${survivors.length === 1 ? 'is' : 'are'}`;
-  const count = `${hasMore(model) ? 'at least ' : ''}${some(length, 'confirmed write')} ${length === 1 ? 'is' : 'are'}`;
-  const lost = length > 0 ? capital(count) : hasMore(model) ? 'Writes are' : 'Nothing is';
-  return `${serving} serving again. ${lost} lost.`;
+  const count = `${mayLoseMore(model.forecast) ? 'at least ' : ''}${some(length, 'confirmed write')} ${length === 1 ? 'is' : 'are'}`;
+  const { transactions } = model.forecast;
+  if (length > 0) return `${serving} serving again. ${capital(count)} lost.`;
+  if (hasMore(model)) return `${serving} serving again. Writes are lost.`;
+  if (transactions.length > 0)
+    return `${serving} serving again. Check ${transactionNames(transactions)}.`;
+  return `${serving} serving again. ${harmsUnconfirmed(model) ? 'Only unconfirmed writes are' : 'Nothing is'} lost.`;
 }
 
 function Cost({ model }: { readonly model: RecoveryModel }) {
   const { forecast, survivors, restartable, columns } = model;
   const failed = forecast.failed.map(storeNode);
   const lost = lostOf(model);
-  const named = lost.slice(0, LISTED).map(({ key, value }) => writeWords(key, value));
+  const unconfirmed = unconfirmedOf(model);
+  const harms = forecast.transactions.map(harmWords).filter((words) => words !== null);
   const [only] = survivors;
   const carries =
     only === undefined
@@ -258,17 +275,19 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
         )}
         {lost.length > 0 && (
           <Fact icon="close">
-            <strong>
-              {listed(lost.length > LISTED ? [...named, `${lost.length - LISTED} more`] : named)}{' '}
-              will be lost.
-            </strong>{' '}
+            <strong>{someWrites(lost.map(({ key, value }) => [key, value]))} will be lost.</strong>{' '}
             No client will be told.
           </Fact>
         )}
-        {forecast.torn.map(({ name, kept, lost: gone }) => (
-          <Fact key={name} icon="close">
-            <strong>Part of transaction {name} will be lost.</strong> It stays on{' '}
-            {listed(kept.map(shown))}, but not on {listed(gone.map(shown))}.
+        {unconfirmed.length > 0 && (
+          <Fact icon="close">
+            <strong>{someWrites(unconfirmed)} will be lost.</strong> No client has a confirmation so
+            far, but others may have read {unconfirmed.length === 1 ? 'it' : 'them'}.
+          </Fact>
+        )}
+        {harms.map(([what, how], i) => (
+          <Fact key={i} icon="close">
+            <strong>{what}</strong> {how}
           </Fact>
         ))}
         {columns.length > 0 && (

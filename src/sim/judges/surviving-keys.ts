@@ -1,0 +1,64 @@
+// Which keys the surviving stores had when an unsafe recovery began. An empty Region in their place is no loss that the
+// judges excuse: the recovery threw that data away.
+
+import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import type { JournalRecord } from '../record.ts';
+
+/** Plain data, so that a structured clone can copy it. */
+export interface SurvivingKeys {
+  /** The replicas with data, by store. */
+  readonly replicas: Map<NodeId, Map<RegionId, Region>>;
+  /** Those of the stores that the newest recovery did not give up, as they were when it began. */
+  survived: readonly Region[];
+}
+
+export const newSurvivingKeys = (): SurvivingKeys => ({ replicas: new Map(), survived: [] });
+
+export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord): void {
+  const { replicas } = keys;
+  const hold = (region: Region | undefined): void => {
+    if (region === undefined || region.peers.length === 0) return;
+    const held = replicas.get(id.node) ?? new Map<RegionId, Region>();
+    replicas.set(id.node, held.set(region.id, region));
+  };
+  switch (event.type) {
+    case 'raftstore/peer-started':
+      return hold(event.region);
+    case 'raftstore/snapshot-installed':
+    case 'raftstore/region-merged':
+      return hold(event.to);
+    case 'raftstore/region-split':
+      return hold(event.regions.find((part) => part.id === event.region));
+    case 'raftstore/peer-destroyed':
+      return void replicas.get(id.node)?.delete(event.region);
+    case 'raftstore/store-started':
+      for (const region of replicas.get(id.node)?.keys() ?? [])
+        if (!event.regions.includes(region)) replicas.get(id.node)?.delete(region);
+      return;
+    case 'node/destroyed':
+      return void replicas.delete(event.node);
+    case 'pd/recovery-stage':
+      if (event.stage !== 'CollectReport') return;
+      for (const store of event.failed) replicas.delete(storeNode(store));
+      keys.survived = [...replicas.values()].flatMap((held) => [...held.values()]);
+      return;
+    default:
+  }
+}
+
+/** What is left of `region` without the keys of `others`, in key order. */
+export function partsOutside(region: Region, others: readonly Region[]): Region[] {
+  return others.reduce(
+    (parts, other) =>
+      parts.flatMap((part) => {
+        if (!regionsOverlap(part, other)) return [part];
+        const goesOn = other.endKey !== '' && (part.endKey === '' || other.endKey < part.endKey);
+        return [
+          ...(part.startKey < other.startKey ? [{ ...part, endKey: other.startKey }] : []),
+          ...(goesOn ? [{ ...part, startKey: other.endKey }] : []),
+        ];
+      }),
+    [region],
+  );
+}
