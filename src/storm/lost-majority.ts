@@ -25,6 +25,7 @@ import { operationsLeft, servingStores } from './progress.ts';
 import {
   leftoversOnDisks,
   placementProblems,
+  projectionProblems,
   promiseOf,
   recoveryProblem,
   resolvedRemains,
@@ -448,7 +449,7 @@ class LostMajority {
     if (typeof remains === 'string') return [...stuck, remains];
     const trial = { ledger, promised, remains };
     onTrial?.(trial);
-    const left = leftoversOnDisks(storm);
+    const left = [...leftoversOnDisks(storm), ...projectionProblems(world, remains)];
     return [...forecastProblems(trial), ...stuck, ...left, ...(await this.#unserved(txnKeys))];
   }
 

@@ -138,3 +138,19 @@ export function leftoversOnDisks(storm: Storm): Breach[] {
       .map(({ id }) => `recovery:leftover: the disk of S${store} still has Region ${id}`),
   );
 }
+
+/** The page, and the forecast of the next recovery, read the Regions and their raw keys from a projection. */
+export function projectionProblems(world: World, { raw }: Remains): Breach[] {
+  const projected = Object.values(world.regions);
+  const rangesOf = (regions: readonly { readonly region: Region }[]): string[] =>
+    regions.map(({ region: { id, startKey, endKey } }) => `${id} ${startKey} ${endKey}`).toSorted();
+  if (rangesOf(projected).join() !== rangesOf(ledRegions(world)).join())
+    return ['recovery:projection: the Regions are not those that the leaders have'];
+  const data = new Map(projected.flatMap((region) => region.data));
+  const wrong = [...new Set([...data.keys(), ...raw.keys()])].filter(
+    (key) => data.get(key) !== raw.get(key),
+  );
+  return wrong.map(
+    (key) => `recovery:projection: ${key} is ${data.get(key)}, and ${raw.get(key)} on the disks`,
+  );
+}

@@ -89,6 +89,7 @@ export class RecoveryLedger {
         return;
       }
       case 'raftstore/leader-forced':
+      case 'raftstore/region-salvaged':
         return void this.restarts.push({ region: event.described, from: id.node });
       case 'raftstore/region-recreated':
         return void this.restarts.push({ region: event.described, from: null });

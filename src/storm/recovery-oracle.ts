@@ -72,7 +72,11 @@ function rangeProblems({ ledger: { restarts }, promised: { forecast } }: Trial):
       problems.add(`Region ${last.region.id} was created empty, and the forecast did not say so`);
     else if (named?.survivor === null && last?.from !== null)
       problems.add('the forecast named an empty Region that was not created');
-    else if (named !== undefined && first?.region.id === named.region.id)
+    else if (
+      named !== undefined &&
+      first !== undefined &&
+      (first.region.id === named.region.id || named.isSalvaged)
+    )
       if (first.from !== named.survivor)
         problems.add(`Region ${first.region.id} went on from ${first.from}, not ${named.survivor}`);
   }

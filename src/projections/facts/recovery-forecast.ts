@@ -35,6 +35,8 @@ export interface RegionForecast {
   readonly survivor: NodeId | null;
   /** The Region that it will be merged into, because the survivor's log holds the CommitMerge. */
   readonly mergesInto: RegionId | null;
+  /** Only an outdated replica has these keys, so they will get a new Region with its data. */
+  readonly isSalvaged: boolean;
   /** The confirmed writes that will be lost, oldest first. */
   readonly lost: readonly LostWrite[];
   /** Raw writes that took effect and will be lost, but that no client has had confirmed so far. */
@@ -106,7 +108,7 @@ function forecastRegion(
   rescue: Rescue,
   ofTxns: readonly LostWrite[],
 ): RegionForecast {
-  const { region, store, log, pending, mergesInto } = rescue;
+  const { region, store, log, pending, mergesInto, isSalvaged } = rescue;
   const operations = Object.values(world.clients).flatMap(({ ended, open }) => [...ended, ...open]);
   const isInside = ([key]: Write): boolean => holds(rescue, 'raw', key);
   const entries = world.recovery.applied.filter(
@@ -136,6 +138,7 @@ function forecastRegion(
     region,
     survivor: store,
     mergesInto,
+    isSalvaged,
     lost: [...raw, ...ofTxns.filter(({ key }) => holds(rescue, 'txn', key))].toSorted(
       (a, b) => a.confirmedAt - b.confirmedAt,
     ),

@@ -4,16 +4,16 @@
 import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import {
   bestSurvivor,
-  holesIn,
+  lostRegions,
   newestRegions,
-  removedFrom,
+  remnantsOf,
   type Survivor,
 } from '../../tikv/pd/recovery-plan.ts';
 import { unknownRegion } from '../../tikv/raftstore/bootstrap.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { afterPrepare } from '../../tikv/raftstore/merge.ts';
 import { canElect } from '../../tikv/raftstore/recovery.ts';
-import { peerOn, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import { partsOutside, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import { entryAt } from '../state/log-window.ts';
 import { lacks, type SurvivingLog } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
@@ -27,26 +27,22 @@ export interface Rescue {
   readonly pending: readonly EntryContent[];
   /** The Region whose surviving log holds the CommitMerge of this one. */
   readonly mergesInto: RegionId | null;
+  /** Only an outdated replica of `region` has these keys, so they get a new Region with the data that it has applied. */
+  readonly isSalvaged: boolean;
 }
 
-function survivorsIn(world: World, failed: readonly StoreId[]): Survivor[] {
-  return Object.values(world.nodes)
-    .filter(
-      ({ kind, number, status }) =>
-        kind === 'store' && status !== 'destroyed' && !failed.includes(number),
-    )
-    .flatMap(({ id, number: store, status }) =>
-      Object.values(world.replicas[id] ?? {}).flatMap((replica): Survivor[] => {
-        const { described: region, term, log, disk } = replica;
-        if (region === null || region.peers.length === 0) return [];
-        // A store that is down comes back with what its disk has.
-        const lastIndex = status === 'down' ? disk.lastIndex : log.lastIndex;
-        const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
-        const applied = status === 'down' ? Math.min(replica.applied, lastIndex) : replica.applied;
-        const place = { term, lastTerm, lastIndex, applied };
-        return [{ ...place, store, region, isForced: false, hasCommitMerge: false }];
-      }),
-    );
+function survivorsOn(world: World, store: StoreId): Survivor[] {
+  // A store that is down comes back with what its disk has.
+  const isDown = world.nodes[storeNode(store)]?.status === 'down';
+  return Object.values(world.replicas[storeNode(store)] ?? {}).flatMap((replica): Survivor[] => {
+    const { described: region, term, log, disk } = replica;
+    if (region === null || region.peers.length === 0) return [];
+    const lastIndex = isDown ? disk.lastIndex : log.lastIndex;
+    const lastTerm = entryAt(log, lastIndex)?.term ?? disk.lastTerm;
+    const applied = isDown ? Math.min(replica.applied, lastIndex) : replica.applied;
+    const place = { term, lastTerm, lastIndex, applied };
+    return [{ ...place, store, region, isForced: false, hasCommitMerge: false }];
+  });
 }
 
 /** A write that follows one of these in the log was proposed in the epoch before it, and is refused. */
@@ -81,52 +77,87 @@ function tailOf(world: World, { region, store, applied, lastIndex }: Survivor): 
   return { terms: unapplied.map(({ term }) => term), pending, sources };
 }
 
+/** What the surviving stores would report to PD. */
+function reportsOf(world: World, failed: readonly StoreId[]) {
+  const stores = Object.values(world.nodes)
+    .filter(({ kind, status }) => kind === 'store' && status !== 'destroyed')
+    .map(({ number }) => number)
+    .filter((store) => !failed.includes(store));
+  const survivors = stores.flatMap((store) => survivorsOn(world, store));
+  // A voter without any replica of its Region has been removed from it, or can be given no data for lack of a leader.
+  const tombstones = newestRegions(survivors).flatMap(({ id }) =>
+    stores
+      .filter((store) => world.replicas[storeNode(store)]?.[id] === undefined)
+      .map((store) => ({ id, store })),
+  );
+  return { survivors, tombstones, stores, failed, broken: world.broken };
+}
+
 /** The key ranges that a recovery has to bring back, in key order. */
 export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
-  const survivors = survivorsIn(world, failed);
-  const newest = newestRegions(survivors);
+  const reports = reportsOf(world, failed);
+  const newest = newestRegions(reports.survivors);
+  const lost = lostRegions(reports);
   const chosen = newest.flatMap((region) => {
-    const best = bestSurvivor(region, survivors);
+    const best = bestSurvivor(region, reports.survivors, world.broken);
     return best === undefined ? [] : [{ region, best, tail: tailOf(world, best) }];
   });
-  const rescues = chosen.map((own): Rescue => {
+  /** `logged` has the id of the log that the keys go by, and the last version in which they got writes that survive. */
+  const from = (
+    { best, tail }: (typeof chosen)[number],
+    region: Region,
+    logged: Region,
+  ): Rescue => ({
+    region,
+    store: storeNode(best.store),
+    log: { region: logged, applied: best.applied, tail: tail.terms },
+    pending: tail.pending,
+    mergesInto: null,
+    isSalvaged: false,
+  });
+  const whole = chosen.map((own): Rescue => {
     const { region } = own;
     const target = chosen.find(({ tail }) => tail.sources.includes(region.id));
-    const { best, tail } = target ?? own;
+    if (target === undefined) return from(own, region, region);
     // CommitMerge carries the source's log up to PrepareMerge. From there on, its keys go by the target's log.
-    const logged = target === undefined ? region : { ...afterPrepare(region), id: best.region.id };
-    return {
-      region,
-      store: storeNode(best.store),
-      log: { region: logged, applied: best.applied, tail: tail.terms },
-      pending: tail.pending,
-      mergesInto: target?.region.id ?? null,
-    };
+    const { id } = target.region;
+    return { ...from(target, region, { ...afterPrepare(region), id }), mergesInto: id };
   });
-  const empty = holesIn(newest).map((hole): Rescue => ({
-    region: { ...unknownRegion(0), ...hole },
-    store: null,
-    log: null,
-    pending: [],
-    mergesInto: null,
-  }));
-  const isLost = (region: Region): boolean => {
-    const tombstones = region.peers
-      .filter(({ storeId }) => world.replicas[storeNode(storeId)]?.[region.id] === undefined)
-      .map(({ storeId: store }) => ({ id: region.id, store }));
-    return !canElect(region, [...failed, ...removedFrom(region, tombstones)]);
-  };
-  const isStranded = ({ id }: Region): boolean =>
-    survivors
-      .filter(({ region, store }) => region.id === id && peerOn(region, store)?.role !== 'Learner')
-      .every(({ region }) => isLost(region));
-  // The survivors may still count on members that a change in their logs takes away.
-  const isBehind = ({ region, log }: Rescue): boolean =>
+  const needed = whole.filter(
+    (rescue) => lost.some(({ id }) => id === rescue.region.id) || isOutrun(world, rescue, failed),
+  );
+  const { remnants, holes } = remnantsOf(reports);
+  const salvaged = remnants.flatMap(({ holder, ranges, mayCatchUp }) =>
+    ranges.map((range): Rescue => {
+      const region = { ...holder.region, ...range };
+      const leading = chosen.find((each) => each.region.id === region.id);
+      if (mayCatchUp && leading !== undefined) return from(leading, region, holder.region);
+      const log = { region: holder.region, applied: holder.applied, tail: [] };
+      const store = storeNode(holder.store);
+      return { region, store, log, pending: [], mergesInto: null, isSalvaged: true };
+    }),
+  );
+  const empty = holes.map((hole): Rescue => {
+    const region = { ...unknownRegion(0), ...hole };
+    return { region, store: null, log: null, pending: [], mergesInto: null, isSalvaged: false };
+  });
+  // What is left belongs to a chosen survivor that has yet to apply the split that takes these keys away.
+  const placed = [...whole, ...salvaged, ...empty].map(({ region }) => region);
+  const unsplit = chosen.flatMap((own) =>
+    partsOutside(own.best.region, placed).map((part) => from(own, part, own.best.region)),
+  );
+  return [...needed, ...salvaged, ...unsplit, ...empty].toSorted((a, b) =>
+    a.region.startKey < b.region.startKey ? -1 : 1,
+  );
+}
+
+/** The survivors may still count on a majority that a change of members in their logs takes away. */
+function isOutrun(world: World, { region, log }: Rescue, failed: readonly StoreId[]): boolean {
+  const current = world.regions[region.id]?.region;
+  return (
+    (current !== undefined && !canElect(current, failed)) ||
     world.recovery.applied.some(
       (entry) => regionsOverlap(entry.region, region) && lacks(log, entry),
-    );
-  const needed = rescues.filter(
-    (rescue) => isLost(rescue.region) || isStranded(rescue.region) || isBehind(rescue),
+    )
   );
-  return [...needed, ...empty].toSorted((a, b) => (a.region.startKey < b.region.startKey ? -1 : 1));
 }

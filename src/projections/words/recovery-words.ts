@@ -10,7 +10,7 @@ import {
   type RecoveryForecast,
   type RegionForecast,
 } from '../facts/recovery-forecast.ts';
-import { clock, counted, listed, nodeName, plural, shown } from '../state/format.ts';
+import { capital, clock, counted, listed, nodeName, plural, shown } from '../state/format.ts';
 import type { StageMark } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { rangeWords } from './operator-words.ts';
@@ -60,6 +60,8 @@ function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
   const keys = region.startKey + region.endKey === '' ? 'all keys' : rangeWords(region);
   if (survivor === null)
     return `No replica is left for ${keys}, so PD will create an empty Region.`;
+  if (own.isSalvaged)
+    return `${capital(keys)} will get a new Region from ${nodeName(survivor)}’s outdated replica of Region ${region.id}.`;
   const harms = lost.length + unconfirmed.length + transactionsHarmedIn(forecast, region).length;
   const future = mergesInto === null ? 'go on from' : `be merged into Region ${mergesInto} on`;
   return `Region ${region.id} (${keys}) will ${future} ${nodeName(survivor)}${harms > 0 || hasMore ? '' : ', which has every confirmed write'}.`;

@@ -5,15 +5,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
-import { regionHolds, type Region } from '../../tikv/raftstore/region.ts';
+import { partsOutside, regionHolds, type Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordOf } from './record-of.ts';
-import {
-  newSurvivingKeys,
-  noteReplicas,
-  partsOutside,
-  type SurvivingKeys,
-} from './surviving-keys.ts';
+import { newSurvivingKeys, noteReplicas, type SurvivingKeys } from './surviving-keys.ts';
 
 /** Everything that was applied to the keys of `region` after record `since` and before record `until` is gone. */
 export interface Loss {

@@ -2,7 +2,7 @@
 // judges excuse: the recovery threw that data away.
 
 import { storeNode, type NodeId, type RegionId } from '../../tikv/ids.ts';
-import { regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 
 /** Plain data, so that a structured clone can copy it. */
@@ -45,20 +45,4 @@ export function noteReplicas(keys: SurvivingKeys, { event, id }: JournalRecord):
       return;
     default:
   }
-}
-
-/** What is left of `region` without the keys of `others`, in key order. */
-export function partsOutside(region: Region, others: readonly Region[]): Region[] {
-  return others.reduce(
-    (parts, other) =>
-      parts.flatMap((part) => {
-        if (!regionsOverlap(part, other)) return [part];
-        const goesOn = other.endKey !== '' && (part.endKey === '' || other.endKey < part.endKey);
-        return [
-          ...(part.startKey < other.startKey ? [{ ...part, endKey: other.startKey }] : []),
-          ...(goesOn ? [{ ...part, startKey: other.endKey }] : []),
-        ];
-      }),
-    [region],
-  );
 }

@@ -62,3 +62,19 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
 /** Grows with every change of a peer's term or of its Region. */
 export const standingOf = ({ term, region: { epoch } }: { term: number; region: Region }): number =>
   term + epoch.confVer + epoch.version;
+
+/** What is left of `region` without the keys of `others`, in key order. */
+export function partsOutside(region: Region, others: readonly Region[]): Region[] {
+  return others.reduce(
+    (parts, other) =>
+      parts.flatMap((part) => {
+        if (!regionsOverlap(part, other)) return [part];
+        const goesOn = other.endKey !== '' && (part.endKey === '' || other.endKey < part.endKey);
+        return [
+          ...(part.startKey < other.startKey ? [{ ...part, endKey: other.startKey }] : []),
+          ...(goesOn ? [{ ...part, startKey: other.endKey }] : []),
+        ];
+      }),
+    [region],
+  );
+}
