@@ -6,7 +6,8 @@ import type { JournalRecord } from '../sim/record.ts';
 import type { ClientOutcome, ClientRequest } from '../tikv/client/request.ts';
 import type { NodeId } from '../tikv/ids.ts';
 import type { DescribedEntry, EntryContent } from '../tikv/raftstore/event.ts';
-import type { Region } from '../tikv/raftstore/region.ts';
+import { boundOf } from '../tikv/raftstore/key-space.ts';
+import { regionHolds, type Region } from '../tikv/raftstore/region.ts';
 import { traceOf, type Trace } from './store-data.ts';
 
 export type RawWrite = readonly [key: Bytes, value: Bytes | null];
@@ -61,6 +62,8 @@ export class RecoveryLedger {
   safePoint = 0;
   /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
   readonly #entries = new Map<string, { writes: readonly RawWrite[]; readonly logged: number }>();
+  /** Which entry each replica has at each index. */
+  readonly #inLogs = new Map<string, string>();
   readonly #started = new Map<number, number>();
   /** Whose lock each store last wrote on a key. */
   readonly #holders = new Map<string, LedgerTxn>();
@@ -68,16 +71,17 @@ export class RecoveryLedger {
   note({ event, id, n }: JournalRecord): void {
     switch (event.type) {
       case 'raftstore/entries-taken':
-        return this.#log(event.region, event.entries, n);
-      case 'raftstore/applied': {
-        const entry = this.#entries.get(`${event.region} ${event.index} ${event.digest}`);
-        if (entry === undefined || event.refused === true) return;
-        for (const [key, value] of entry.writes) {
-          const write = { value, logged: entry.logged, applied: n };
-          this.applied.set(key, [...(this.applied.get(key) ?? []), write]);
-        }
-        entry.writes = [];
+        return this.#log(id.node, event.region, event.entries, n);
+      case 'raftstore/applied':
+        if (event.refused !== true)
+          this.#apply(`${event.region} ${event.index} ${event.digest}`, n);
         return;
+      case 'raftstore/region-salvaged': {
+        // The writes in the outdated replica's log go straight into the data.
+        const { from, applied, tail, described: region } = event;
+        for (let index = applied + 1; index <= applied + tail.length; index++)
+          this.#apply(this.#inLogs.get(`${id.node} ${from.id} ${index}`) ?? '', n, region);
+        return void this.restarts.push({ region, from: id.node });
       }
       case 'client/op-started':
         return void this.#started.set(event.op, n);
@@ -89,7 +93,6 @@ export class RecoveryLedger {
         return;
       }
       case 'raftstore/leader-forced':
-      case 'raftstore/region-salvaged':
         return void this.restarts.push({ region: event.described, from: id.node });
       case 'raftstore/region-recreated':
         return void this.restarts.push({ region: event.described, from: null });
@@ -103,13 +106,25 @@ export class RecoveryLedger {
     }
   }
 
-  #log(region: number, entries: readonly DescribedEntry[], logged: number): void {
+  #log(store: NodeId, region: number, entries: readonly DescribedEntry[], logged: number): void {
     for (const { index, digest, content } of entries) {
       const writes = writesLogged(content);
-      if (writes.length === 0) continue;
-      const place = `${region} ${index} ${digest}`;
-      if (!this.#entries.has(place)) this.#entries.set(place, { writes, logged });
+      const name = `${region} ${index} ${digest}`;
+      this.#inLogs.set(`${store} ${region} ${index}`, name);
+      if (writes.length > 0 && !this.#entries.has(name))
+        this.#entries.set(name, { writes, logged });
     }
+  }
+
+  #apply(name: string, applied: number, within?: Region): void {
+    const entry = this.#entries.get(name);
+    if (entry === undefined) return;
+    const isMeant = ([key]: RawWrite) => !within || regionHolds(within, boundOf('raw', key));
+    for (const [key, value] of entry.writes.filter(isMeant)) {
+      const write = { value, logged: entry.logged, applied };
+      this.applied.set(key, [...(this.applied.get(key) ?? []), write]);
+    }
+    entry.writes = entry.writes.filter((write) => !isMeant(write));
   }
 
   #noteTxn({ event, id, n }: Pick<JournalRecord, 'event' | 'id' | 'n'>): void {

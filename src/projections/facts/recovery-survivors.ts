@@ -27,7 +27,7 @@ export interface Rescue {
   readonly pending: readonly EntryContent[];
   /** The Region whose surviving log holds the CommitMerge of this one. */
   readonly mergesInto: RegionId | null;
-  /** Only an outdated replica of `region` has these keys, so they get a new Region with the data that it has applied. */
+  /** Only an outdated replica of `region` has these keys, so they get a new Region with its data. */
   readonly isSalvaged: boolean;
 }
 
@@ -132,9 +132,8 @@ export function rescuesOf(world: World, failed: readonly StoreId[]): Rescue[] {
       const region = { ...holder.region, ...range };
       const leading = chosen.find((each) => each.region.id === region.id);
       if (mayCatchUp && leading !== undefined) return from(leading, region, holder.region);
-      const log = { region: holder.region, applied: holder.applied, tail: [] };
-      const store = storeNode(holder.store);
-      return { region, store, log, pending: [], mergesInto: null, isSalvaged: true };
+      const own = { region, best: holder, tail: tailOf(world, holder) };
+      return { ...from(own, region, holder.region), isSalvaged: true };
     }),
   );
   const empty = holes.map((hole): Rescue => {
