@@ -22,6 +22,14 @@ const FEATURES = {
   balancing: 10,
   'dying-clients': 25,
   'healed-first': 35,
+  // The survivor misses several whole changes, which leave tombstones and Regions that it has never heard of.
+  'far-behind': 25,
+  // What the failed stores sent last arrives after the recovery.
+  'late-messages': 20,
+  // The survivor is a leader that applied ahead of its disk, and then lost its power.
+  'applied-ahead': 6,
+  // The stores die as soon as a survivor has stored a membership change.
+  'change-in-tail': 25,
 } as const;
 
 export type Feature = keyof typeof FEATURES;

@@ -280,18 +280,77 @@ class LostMajority {
     if (this.#has('gc') && this.#space === 'txn') await this.#collectGarbage();
     await this.#passSteps(between(rng, 1, steps * Math.max(1, changes)), 3_000_000);
     await this.#pass(pick(rng, [0, 0, between(rng, 1, 120_000), between(rng, 1, 1_500_000)]));
+    if (this.#has('far-behind')) await this.#changeMore();
     if (this.#has('healed-first')) {
       await this.#heal(luck(rng, 500_000) ? this.#leader() : null);
       await this.#pass(between(rng, 20_000, pick(rng, [150_000, 1_500_000])));
     }
     this.#clients.holdsCommits = luck(rng, 300_000);
     this.#changesLeft = 0;
+    const restarts = this.#has('applied-ahead') ? await this.#applyAhead() : [];
+    const isExact = this.#has('change-in-tail') && (await this.#leaveChangeInTail());
     const failed = this.#doomed();
+    if (this.#has('late-messages') && !isExact) await this.#delayMessages(failed);
     for (const id of failed) await this.#give({ type: 'destroy', node: storeNode(id) });
+    await this.#give(...restarts);
     await this.#pass(between(rng, 0, 200_000));
     this.#clients.begins = false;
     await this.#waitForPd(failed);
     return failed;
+  }
+
+  /** Lets PD finish a few more changes of any kind, most of them moves. */
+  async #changeMore(): Promise<void> {
+    const rng = this.#rng;
+    this.#changesLeft = 0;
+    for (let left = between(rng, 2, 4); left > 0; left--) {
+      await this.#ask(this.#change(pick<Moment>(rng, ['move', 'move', 'move', 'split', 'merge'])));
+      await this.#pass(150_000);
+      await this.#pass(2_000_000, () => this.#isPdIdle());
+    }
+  }
+
+  /** Spares the leader instead, and cuts its power. Returns the command that starts it again. */
+  async #applyAhead(): Promise<Command[]> {
+    const node = this.#leader();
+    if (node === null) return [];
+    await this.#give({ type: 'disk', node, fault: { type: 'slow', by: 3_000_000 } });
+    await this.#pass(between(this.#rng, 700_000, 1_200_000));
+    await this.#give({ type: 'kill', node }, { type: 'disk', node, fault: { type: 'none' } });
+    this.#spared = [...this.#spared, this.#storm.world.nodes[node]?.number ?? 0];
+    return [{ type: 'restart', node }];
+  }
+
+  /** Spares the followers that hold a membership change that they have not applied. False if none came to that. */
+  async #leaveChangeInTail(): Promise<boolean> {
+    const { world } = this.#storm;
+    const { id } = this.#region();
+    const holders = (): StoreId[] =>
+      servingStores(world).filter((store) => {
+        const replica = world.replicas[storeNode(store)]?.[id];
+        const last = replica?.log.entries.at(-1);
+        if (replica === undefined || last === undefined || replica.role === 'leader') return false;
+        const isChange = last.content.type === 'admin' && last.content.command === 'change-peer';
+        return isChange && last.index > replica.commit;
+      });
+    await this.#ask(this.#move(this.#region()));
+    await this.#pass(pick(this.#rng, [0, between(this.#rng, 1, 1_200_000)]));
+    await this.#pass(1_000_000, () => holders().length > 0, true);
+    if (holders().length === 0) return false;
+    this.#spared = [...this.#spared, pick(this.#rng, holders())];
+    return true;
+  }
+
+  /** The doomed stores live on for a moment, but what they tell the others is held. */
+  async #delayMessages(failed: readonly StoreId[]): Promise<void> {
+    const others = servingStores(this.#storm.world).filter((id) => !failed.includes(id));
+    for (const from of failed.map(storeNode)) {
+      await this.#give({ type: 'hold-kind', kind: 'region-heartbeat', from, to: null });
+      for (const to of others.map(storeNode))
+        await this.#give({ type: 'hold-kind', kind: null, from, to });
+    }
+    await this.#give({ type: 'heal', node: null });
+    await this.#pass(between(this.#rng, 300_000, 2_200_000));
   }
 
   /** Chooses a minority of the Region's voters, and often its learners. */
@@ -438,6 +497,7 @@ class LostMajority {
     const storm = this.#storm;
     const { world } = storm;
     this.#clients.holdsCommits = false;
+    if (this.#has('late-messages')) await this.#give({ type: 'release', message: null });
     await this.#refill();
     const unrest = () => [...operationsLeft(world), ...this.#misplaced()];
     const isAtRest = () => this.#clients.isDone && this.#isPdIdle() && unrest().length === 0;
