@@ -8,6 +8,7 @@ import { areAdjacent } from '../raftstore/merge.ts';
 import { cancelsOwnRemoval, salvagesKeys } from '../raftstore/recovery-rules.ts';
 import {
   canElect,
+  type Amendment,
   type PeerReport,
   type RecoveryPlan,
   type Salvage,
@@ -128,6 +129,8 @@ export function bestSurvivor(
 export interface Tombstone {
   readonly id: RegionId;
   readonly store: StoreId;
+  /** The Region as the tombstone describes it, if the store has reported that. */
+  readonly region?: Region | undefined;
 }
 
 /**
@@ -142,8 +145,6 @@ export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): S
 export interface Planning {
   readonly survivors: readonly Survivor[];
   readonly tombstones: readonly Tombstone[];
-  /** The Regions as the tombstones describe them. */
-  readonly buried?: readonly Region[];
   /** The stores that reported. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];
@@ -262,7 +263,7 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Hole
 
 /** The first stage that still has something to do, or the reason why there is no way on. */
 export function nextStage(planning: Planning): Planned | string {
-  const { survivors, stores, buried = [], broken } = planning;
+  const { survivors, stores, tombstones, broken } = planning;
   const stage = (name: RecoveryStage, planOf: (store: StoreId) => RecoveryPlan): Planned => ({
     stage: name,
     plans: stores.map((store) => ({ store, ...planOf(store) })),
@@ -304,17 +305,13 @@ export function nextStage(planning: Planning): Planned | string {
   );
   if (demoting.length + stale.length > 0)
     return stage('DemoteFailedVoter', (store) => {
-      const floors = demoting
+      const amends = demoting
         .filter((one) => one.store === store)
-        .map(({ region }) => [region.id, epochAbove(region, buried)] as const)
-        .filter(
-          ([id, epoch]) =>
-            !demoting.some(({ region }) => region.id === id && sameEpoch(region.epoch, epoch)),
-        );
+        .flatMap(({ region }) => amendmentOf(region, tombstones) ?? []);
       return {
         demote: idsOn(store, demoting),
         bury: idsOn(store, stale),
-        ...(floors.length > 0 && { floors }),
+        ...(amends.length > 0 && { amends }),
       };
     });
   const empty = emptyRegions(holes, planning);
@@ -332,9 +329,9 @@ const idsOn = (store: StoreId, survivors: readonly Survivor[]): RegionId[] =>
   survivors.filter((one) => one.store === store).map(({ region }) => region.id);
 
 /** The Region's epoch, raised above every later one that a tombstone has for it or for its keys. */
-function epochAbove(region: Region, buried: readonly Region[]): RegionEpoch {
+function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpoch {
   let { epoch } = region;
-  for (const other of buried) {
+  for (const other of tombstones.flatMap((each) => each.region ?? [])) {
     const { confVer, version } = other.epoch;
     if (other.id === region.id && epochStale(region.epoch, other.epoch))
       epoch = highestEpoch(epoch, {
@@ -347,6 +344,21 @@ function epochAbove(region: Region, buried: readonly Region[]): RegionEpoch {
   return epoch;
 }
 
+/** Null if no tombstone stands in the Region's way. */
+function amendmentOf(region: Region, tombstones: readonly Tombstone[]): Amendment | null {
+  const floor = epochAbove(region, tombstones);
+  // A tombstone refuses the peer that it names, and every older one, for good.
+  const isRefused = ({ id, storeId }: Peer): boolean =>
+    tombstones.some(
+      ({ store, region: last }) =>
+        store === storeId && last?.id === region.id && (peerOn(last, store)?.id ?? 0) >= id,
+    );
+  const gone = region.peers.filter(isRefused).map(({ id }) => id);
+  return sameEpoch(floor, region.epoch) && gone.length === 0
+    ? null
+    : { region: region.id, floor, gone };
+}
+
 const NO_IDS = 'PD has no ids left on its disk';
 
 /** A Region with one voter. Null if PD has no ids left. */
@@ -354,14 +366,14 @@ function newRegion(
   range: Hole,
   storeId: StoreId,
   version: number,
-  { newId, buried = [] }: Planning,
+  { newId, tombstones }: Planning,
 ): Region | null {
   const id = newId();
   const peerId = newId();
   if (id === null || peerId === null) return null;
   const peers = [{ id: peerId, storeId, role: 'Voter' } as const];
   const region = { id, ...range, epoch: { confVer: 1, version }, peers };
-  return { ...region, epoch: epochAbove(region, buried) };
+  return { ...region, epoch: epochAbove(region, tombstones) };
 }
 
 function salvagesOf(remnants: readonly Remnant[], planning: Planning): Salvage[] | null {

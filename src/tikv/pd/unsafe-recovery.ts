@@ -118,15 +118,17 @@ export class UnsafeRecovery {
       (reports[id]?.peers ?? []).map((peer): Survivor => ({ ...peer, store: id })),
     );
     const tombstones = stores.flatMap((from) =>
-      (reports[from]?.tombstones ?? []).map((id) => ({ id, store: from })),
+      (reports[from]?.tombstones ?? []).map((id) => ({
+        id,
+        store: from,
+        region: reports[from]?.buried?.find((each) => each.id === id),
+      })),
     );
-    const buried = stores.flatMap((id) => reports[id]?.buried ?? []);
     this.#forgetLost(survivors, failed);
     const { newId, broken } = this.#parts;
     const next = nextStage({
       survivors,
       tombstones,
-      buried,
       stores,
       failed,
       newId,

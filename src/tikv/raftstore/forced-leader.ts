@@ -18,12 +18,13 @@ import type { PeerFsm } from './peer.ts';
 import {
   canElect,
   survivorsOf,
+  type Amendment,
   type Force,
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
 import { cancelsOwnRemoval, countsComingVoters, forcesFromApplied } from './recovery-rules.ts';
-import { peerById, type Region, type RegionEpoch } from './region.ts';
+import { peerById, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
 /** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
@@ -177,15 +178,17 @@ export const hasCaughtUp = (peer: PeerFsm): boolean =>
   peer.appliedOwnTerm && peer.settled && peer.applied >= peer.raw.raft.log.lastIndex();
 
 /** Proposes the next step toward a configuration that needs no failed store. True once it is reached. */
-export function demoteFailed(peer: PeerFsm, { failed }: Force, floor?: RegionEpoch): boolean {
+export function demoteFailed(peer: PeerFsm, { failed }: Force, amendment?: Amendment): boolean {
   if (!hasCaughtUp(peer) || hasPendingConf(peer.raw.raft)) return false;
   const { region, admin, merge } = peer;
   const change = (changes: readonly PeerChange[]) =>
-    admin.propose({ type: 'change-peer', changes, ...(floor && { floor }) });
+    admin.propose({ type: 'change-peer', changes, ...(amendment && { floor: amendment.floor }) });
+  const gone = region.peers.find(({ id }) => amendment?.gone.includes(id));
   if (merge.state !== null) admin.propose({ type: 'rollback-merge', commit: merge.state.commit });
   else if (isJoint(region)) change([]);
-  else if (canElect(region, failed)) return true;
-  else change(demotions(peer, failed));
+  else if (!canElect(region, failed)) change(demotions(peer, failed));
+  else if (gone !== undefined) change([{ type: 'RemoveNode', peer: gone }]);
+  else return true;
   return false;
 }
 

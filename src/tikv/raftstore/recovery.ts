@@ -1,7 +1,7 @@
 // What PD and the stores tell each other during unsafe recovery, and the rules that both follow.
 // (kvproto: pdpb.proto RecoveryPlan, StoreReport)
 
-import type { Micros, RegionId, StoreId } from '../ids.ts';
+import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { Peer, Region, RegionEpoch } from './region.ts';
 
 /** The state of one replica that has data. */
@@ -27,6 +27,15 @@ export interface StoreReport {
   readonly buried?: readonly Region[];
 }
 
+/** What a demotion must do besides, because surviving stores have tombstones from the lost history. */
+export interface Amendment {
+  readonly region: RegionId;
+  /** The least epoch that the Region has afterward. */
+  readonly floor: RegionEpoch;
+  /** Members that can never come back. They are removed, so that PD can give their stores new peers. */
+  readonly gone: readonly PeerId[];
+}
+
 /** New Regions that take their data from an outdated replica, which ends. */
 export interface Salvage {
   readonly from: Region;
@@ -40,8 +49,7 @@ export interface RecoveryPlan {
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
   /** Regions in which the forced leader turns the failed voters into learners. */
   readonly demote?: readonly RegionId[];
-  /** For a Region in `demote`: the least epoch that it must have afterward. */
-  readonly floors?: readonly (readonly [RegionId, RegionEpoch])[];
+  readonly amends?: readonly Amendment[];
   readonly salvage?: readonly Salvage[];
   /** Replicas whose keys a newer Region holds. */
   readonly bury?: readonly RegionId[];

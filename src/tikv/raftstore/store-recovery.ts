@@ -250,7 +250,7 @@ export class StoreRecovery {
   #carryOut({
     force,
     demote = [],
-    floors = [],
+    amends = [],
     salvage = [],
     bury = [],
     failed,
@@ -261,11 +261,11 @@ export class StoreRecovery {
     const left = this.#forced().filter((peer) => {
       if (peer.force === null) return false;
       if (force !== undefined) return !hasCaughtUp(peer) || !peer.force.isLeading;
-      const floor = floors.find(([id]) => id === peer.regionId)?.[1];
+      const amendment = amends.find(({ region }) => region === peer.regionId);
       return (
         demote.includes(peer.regionId) &&
         peer.force.isLeading &&
-        !demoteFailed(peer, peer.force, floor)
+        !demoteFailed(peer, peer.force, amendment)
       );
     });
     const isBuried = bury.every((id) => !this.#store.peers.has(id));

@@ -1,14 +1,14 @@
 // What an unsafe recovery discards must not act on what it saves. Each case also runs with its rule off, where it goes wrong.
 import { expect, test } from 'vitest';
-import { runAll } from '../../storm/lab-of.ts';
-import { withSaves } from '../../storm/replays.ts';
+import { runAll } from '../storm/lab-of.ts';
+import { withSaves } from '../storm/replays.ts';
 import {
   type Lab,
   labAfter,
   membersOf,
   problemsOf,
   type ScriptStep,
-} from '../../testing/harness/lab-after.ts';
+} from '../testing/harness/lab-after.ts';
 
 const ANN = ['put ann 1', 0.5];
 const ON_THREE = { 'replication.max-replicas': 3 };
@@ -233,6 +233,27 @@ test('a store with the tombstone of a source takes a replica of it, once the mer
   const steps = [...merged, ...destroy(1, 2, 5), 'restart s3', 3.5, recover(1, 2, 5), 14];
   const { lab } = await compare('raftstore/outrank-tombstones', steps, { ...ON_THREE, stores: 5 });
   expect([membersOf(lab, 1), membersOf(lab, 1001)]).toEqual(['3V 4V', '3V 4V']);
+});
+
+test('a member whose store has merged it away gets a new replica there', async () => {
+  const merged = [
+    ...ANN,
+    'split m',
+    3,
+    'cut s1 s3',
+    'merge r1001 r1',
+    0.1,
+    'isolate s3',
+    2,
+    ...move(1, 2, 4),
+  ];
+  const steps = [...merged, ...destroy(1, 4), 3.5, recover(1, 4), 1.5, 'heal', 8];
+  const lab = await labAfter(steps, [], { ...ON_THREE, stores: 4 });
+  expect([membersOf(lab, 1001), await read(lab, 'ann'), problemsOf(lab)]).toEqual([
+    '2V 3V',
+    '1',
+    [],
+  ]);
 });
 
 test.each([
