@@ -17,6 +17,7 @@ import { confStateOf, isJoint } from './peer-storage.ts';
 import type { PeerFsm } from './peer.ts';
 import {
   canElect,
+  recoversThroughLog,
   survivorsOf,
   type Amendment,
   type Force,
@@ -83,7 +84,8 @@ export function lacksMajority(
 
 /** Its Region after the membership changes that it has not applied. Null if there are none. */
 function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
-  if (!countsComingVoters(broken.rules)) return null;
+  // Survivors that edit their own lists take no notice of their logs.
+  if (!countsComingVoters(broken.rules) || !recoversThroughLog(broken.rules)) return null;
   let { region } = peer;
   for (const changes of unapplied(peer).map(changesIn)) {
     const next = changes === null ? region : regionAfter(region, changes);
