@@ -3,11 +3,10 @@
 
 import { isInRange, textOf, type Bytes } from '../../base/bytes.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
-import { encodeKey } from '../../tikv/mvcc/key.ts';
-import { regionHolds } from '../../tikv/raftstore/region.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftHistory } from './raft-history.ts';
 import { judgeOf, type Judge } from './judge.ts';
+import { isLostKey } from './losses.ts';
 import { isData } from './txn-past.ts';
 import { isRewrite, txnWords } from './txns.ts';
 
@@ -43,9 +42,10 @@ export function sameTotal(): Judge {
     says: 'Transactions never change the total of the accounts that a scene names.',
     reads: ['world/started', 'mvcc/write-written', 'mvcc/range-deleted', 'raftstore/applied'],
     memory,
-    // The total counts again once every account has been written since the recovery.
-    forget(region) {
-      if (![...accounts.keys()].some((key) => regionHolds(region, encodeKey(key)))) return;
+    // After a loss, the total counts again once every account has been written.
+    forget(_, losses) {
+      const isLost = (key: Bytes) => losses.some((loss) => isLostKey(loss, 'txn', key));
+      if (![...accounts.keys()].some(isLost)) return;
       for (const key of accounts.keys()) accounts.set(key, null);
       memory.total = null;
     },

@@ -184,7 +184,7 @@ export class InvariantMonitor {
       this.#past.take(record, type);
       if (isReset(type))
         for (const judge of this.#judges)
-          judge.forget?.((record as RecordOf<typeof type>).event.described);
+          judge.forget?.((record as RecordOf<typeof type>).event.described, this.#past.losses);
     }
     return found;
   }

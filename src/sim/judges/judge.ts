@@ -6,6 +6,7 @@ import { nodeRank, type Micros, type NodeId, type RegionId } from '../../tikv/id
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
+import type { Loss } from './losses.ts';
 import type { RaftHistory } from './raft-history.ts';
 import type { EventType, RecordOf } from './record-of.ts';
 
@@ -21,8 +22,8 @@ export interface Judge {
   readonly skipsReplication?: true;
   /** What it remembers beside `past`: plain data, maps and sets. */
   readonly memory?: Memory;
-  /** An unsafe recovery has taken these keys back to this Region, so what came after it may now happen differently. */
-  readonly forget?: (region: Region) => void;
+  /** An unsafe recovery has taken these keys back to this Region, so what came after it may now happen differently. `losses` is empty if the survivor had everything. */
+  readonly forget?: (region: Region, losses: readonly Loss[]) => void;
   /**
    * Returns null if nothing is wrong. `past` covers everything before this record, because the monitor adds the record
    * only after all judges have seen it. A judge may have its own memory, so each serves one journal.

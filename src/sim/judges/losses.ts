@@ -149,7 +149,7 @@ function lastKept(
 }
 
 /** The parts of an empty Region whose keys no survivor had when the recovery began. */
-export const lostWithoutSurvivor = ({ keys }: AppliedOrder, empty: Region): Region[] =>
+const lostWithoutSurvivor = ({ keys }: AppliedOrder, empty: Region): Region[] =>
   partsOutside(empty, keys.survived);
 
 function noteShape({ regions }: AppliedOrder, index: number, region: Region): void {

@@ -5,16 +5,15 @@ import { newList, NONE, pushed } from '../../base/lists.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import { isReplication, type StateRole } from '../../tikv/raft/message.ts';
 import type { RaftMessage } from '../../tikv/raftstore/message.ts';
-import type { Region } from '../../tikv/raftstore/region.ts';
 import type { JournalRecord } from '../record.ts';
 import type { RecordId } from '../record-id.ts';
 import { forgetVersions } from './excuses.ts';
 import {
-  lostWithoutSurvivor,
   newAppliedOrder,
   noteApplied,
   noteLosses,
   type AppliedOrder,
+  type Loss,
 } from './losses.ts';
 import { Indexed } from './indexed.ts';
 import type { RecordOf } from './record-of.ts';
@@ -188,6 +187,8 @@ export interface SavedRaftHistory {
 
 export class RaftHistory {
   txns: TxnsPast = newTxnsPast();
+  /** What the newest step of a recovery has lost. It is read right after that step, so it is not saved. */
+  losses: readonly Loss[] = NONE;
   #order = newAppliedOrder();
   readonly #regions = new Map<RegionId, RegionPast>();
   readonly #onNode = new Map<NodeId, PeerPast[]>();
@@ -237,11 +238,6 @@ export class RaftHistory {
     return known !== undefined && peer !== undefined && peer.applied >= known.reached;
   }
 
-  /** Whether some keys of this empty Region had no replica on any survivor when the recovery began. */
-  hadNoSurvivor(empty: Region): boolean {
-    return lostWithoutSurvivor(this.#order, empty).length > 0;
-  }
-
   /** Takes a record in. Reading `type` is slow where events of every shape pass, so a caller that has it hands it over. */
   take(record: JournalRecord, type = record.event.type): void {
     const { id } = record;
@@ -288,6 +284,7 @@ export class RaftHistory {
   #takeRare(record: JournalRecord): void {
     const { event, id } = record;
     const losses = noteLosses(this.#order, record);
+    this.losses = losses;
     for (const loss of losses) forgetVersions(this.txns, loss);
     switch (event.type) {
       case 'raftstore/leader-forced': {

@@ -55,6 +55,10 @@ export function readIndex(): Judge {
     ],
     skipsReplication: true,
     memory,
+    forget(_, losses) {
+      const { registers } = memory;
+      if (registers !== null) for (const loss of losses) excuseLoss(registers, loss);
+    },
     find(record, past) {
       const { event } = record;
       const { node } = record.id;
@@ -69,9 +73,6 @@ export function readIndex(): Judge {
           // A read that is under way may miss the entries that the recovery loses.
           for (const asks of [rounds, calls])
             for (const [key, { region }] of asks) if (region === event.region) asks.delete(key);
-          if (event.type === 'raftstore/region-recreated' && !past.hadNoSurvivor(event.described))
-            return null;
-          if (registers !== null) excuseLoss(registers, record.n);
           return null;
         case 'client/outside-unanswered':
           if (registers !== null && event.why === 'unreachable')

@@ -4,11 +4,18 @@ import { expect, test } from 'vitest';
 import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RawRequest, RawResponse } from '../../tikv/raftstore/message.ts';
+import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import type { JournalRecord } from '../record.ts';
 import { historyOf } from './history.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 import { checkLinearizable } from './linearizable.ts';
-import { checkAnswer, newRegisters, noteCall, REGISTERS_MAX } from './wire-registers.ts';
+import {
+  checkAnswer,
+  excuseLoss,
+  newRegisters,
+  noteCall,
+  REGISTERS_MAX,
+} from './wire-registers.ts';
 
 const violations = ({ records }: OutsideProgram) => new InvariantMonitor().observe(records);
 
@@ -39,6 +46,16 @@ function wire() {
   };
   return { registers, call };
 }
+
+test('a recovery excuses only the keys of the range that lost something', () => {
+  const { registers, call } = wire();
+  for (const key of ['a', 'z']) call(put(key, '1'))();
+  const epoch = { version: 1, confVer: 1 };
+  const region = { id: 1, startKey: '', endKey: boundOf('raw', 'm'), epoch, peers: [] };
+  excuseLoss(registers, { region, since: 0, until: 4, kept: null, isExact: true });
+  expect(call(get('a'))({ value: null })).toBeNull();
+  expect(call(get('z'))({ value: null })).not.toBeNull();
+});
 
 test('a read may return a concurrent write, but never an older value after that', () => {
   const { call } = wire();

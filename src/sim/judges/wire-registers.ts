@@ -12,6 +12,7 @@ import type {
 import type { RecordId } from '../record-id.ts';
 import type { JournalRecord } from '../record.ts';
 import { called, type Finding } from './judge.ts';
+import { isLostKey, type Loss } from './losses.ts';
 import type { Value } from './register.ts';
 
 /** Times are positions in the journal. Infinity means not yet, or never. */
@@ -157,9 +158,10 @@ export function noteFailure(registers: Registers, call: string): void {
     register.writes = register.writes.filter((write) => write.call !== call);
 }
 
-/** An unsafe recovery loses confirmed writes, so from here on each key may hold anything. */
-export function excuseLoss({ keys }: Registers, n: number): void {
-  for (const register of keys.values()) add(register, newWrite('', undefined, -1, n));
+/** An unsafe recovery loses confirmed writes, so from here on each key of that range may hold anything. */
+export function excuseLoss({ keys }: Registers, loss: Loss): void {
+  for (const [key, register] of keys)
+    if (isLostKey(loss, 'raw', key)) add(register, newWrite('', undefined, -1, loss.until));
 }
 
 /** A store sends an answer, so the call has taken effect by now. */
