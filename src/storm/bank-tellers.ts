@@ -68,7 +68,7 @@ export class Tellers {
     return [...this.#counters.keys()];
   }
 
-  /** An unsafe recovery has lost payments, so from now on only the locks are checked. */
+  /** The disks show that an unsafe recovery has lost a payment, so only the locks are checked. */
   excuse(): void {
     this.#isExcused = true;
     this.wrong.length = 0;

@@ -39,6 +39,8 @@ export interface LedgerTxn {
   /** When its client had the outcome, or died. Infinity: it is open. */
   ended: number;
   isConfirmed: boolean;
+  /** Another client has found it committed. */
+  isSeenCommitted: boolean;
   /** Each lock and record of it, with the place at which a replica first applied it. */
   readonly traces: (Trace & { readonly applied: number })[];
   /** When a replica first removed its lock from a key. */
@@ -58,8 +60,8 @@ export class RecoveryLedger {
   readonly confirmed: ConfirmedWrite[] = [];
   readonly txns = new Map<number, LedgerTxn>();
   readonly restarts: Restart[] = [];
-  /** Garbage collection may have removed versions up to this timestamp. */
-  safePoint = 0;
+  /** The records that garbage collection has removed from some store, as `key commitTs`. */
+  readonly collected = new Set<string>();
   /** Entries with raw writes. `writes` is emptied when the first replica applies them. */
   readonly #entries = new Map<string, { writes: readonly RawWrite[]; readonly logged: number }>();
   /** Which entry each replica has at each index. */
@@ -140,6 +142,7 @@ export class RecoveryLedger {
           prewriting: Infinity,
           ended: Infinity,
           isConfirmed: false,
+          isSeenCommitted: false,
           traces: [],
           unlocked: new Map(),
         });
@@ -166,12 +169,11 @@ export class RecoveryLedger {
         if (unlocked?.has(event.key) === false) unlocked.set(event.key, n);
         return;
       }
-      case 'network/sent': {
-        const { message } = event;
-        if (message.type === 'txn-request' && message.request.type === 'gc')
-          this.safePoint = Math.max(this.safePoint, message.request.safePoint);
+      case 'mvcc/write-removed':
+        return void this.collected.add(`${event.key} ${event.commitTs}`);
+      case 'client/lock-settled':
+        if (event.status === 'committed') this.#change(event.lockTs, { isSeenCommitted: true });
         return;
-      }
       default:
     }
   }

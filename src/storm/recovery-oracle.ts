@@ -152,29 +152,31 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
 // ---- transactions --------------------------------------------------------------------------------------------
 
 /** The keys on which a transaction has taken effect, and those on which it has not. */
-export function effectOf(
+function effectOf(
   { startTs, written, traces }: LedgerTxn,
-  { safePoint }: RecoveryLedger,
+  { collected }: RecoveryLedger,
   remains: Remains,
 ): { readonly stays: Bytes[]; readonly missing: Bytes[] } {
   const commitsOn = (key: Bytes) =>
     remains.traces.filter((trace) => trace.key === key && trace.kind === 'commit');
   const stays = [...written].filter((key) => commitsOn(key).some((c) => c.startTs === startTs));
-  // A version under a newer one that is old enough may have been collected, so its absence proves nothing.
-  const mayBeCollected = (key: Bytes): boolean =>
+  // A version that was collected under a newer one is rightly absent.
+  const isCollected = (key: Bytes): boolean =>
     traces.some(
       (own) =>
         own.key === key &&
         own.kind === 'commit' &&
-        commitsOn(key).some(({ commitTs }) => commitTs > own.commitTs && commitTs <= safePoint),
+        collected.has(`${key} ${own.commitTs}`) &&
+        commitsOn(key).some(({ commitTs }) => commitTs > own.commitTs),
     );
-  const missing = [...written].filter((key) => !stays.includes(key) && !mayBeCollected(key));
+  const missing = [...written].filter((key) => !stays.includes(key) && !isCollected(key));
   return { stays, missing };
 }
 
-/** Whether the transaction is not wholly there, although its client or some replica had it as committed. */
+/** Whether the transaction is not wholly there, although a client or a replica had it as committed. */
 export function isDamaged(txn: LedgerTxn, ledger: RecoveryLedger, remains: Remains): boolean {
-  const wasCommitted = txn.isConfirmed || txn.traces.some(({ kind }) => kind === 'commit');
+  const wasCommitted =
+    txn.isConfirmed || txn.isSeenCommitted || txn.traces.some(({ kind }) => kind === 'commit');
   return wasCommitted && effectOf(txn, ledger, remains).missing.length > 0;
 }
 

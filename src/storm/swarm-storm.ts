@@ -180,6 +180,7 @@ class SwarmStorm implements StormKind {
       this.#strikes.note(record);
       this.#tellers?.note(record);
       this.#merges?.note(record);
+      this.#disaster?.note(record);
       const wrong = this.#replicaReads.find(record);
       if (wrong !== null) this.#misrouted.push(wrong);
     }
@@ -206,7 +207,6 @@ class SwarmStorm implements StormKind {
     await shrinks?.act(storm);
     await this.#replacement?.act(storm, strikes);
     await this.#disaster?.act(storm);
-    if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const command of this.#merges?.due(conductor.now, () => this.#sceneAt(world, null)) ?? [])
       await conductor.give(command);
     for (const command of this.#comebacks?.due(conductor.now, world) ?? [])
@@ -218,7 +218,10 @@ class SwarmStorm implements StormKind {
     await strikes.endDue(conductor);
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
-    storm.breaches.push(...this.#misrouted.splice(0), ...(this.#tellers?.wrong.splice(0) ?? []));
+    storm.breaches.push(...this.#misrouted.splice(0));
+    // Only the disks at the end tell whether a recovery has lost a payment, and so whether a wrong total is excused.
+    if (this.#disaster?.hasRecovered !== true)
+      storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
   }
 
   async #strikeIfDue(storm: Storm, reached: JournalRecord | null): Promise<void> {
@@ -345,7 +348,6 @@ class SwarmStorm implements StormKind {
       disaster: this.#disaster,
       full: this.#full,
     });
-    if (this.#disaster?.hasTorn === true) this.#tellers?.excuse();
     for (const [node, { trap }] of Object.entries(storm.world.clients))
       if (trap !== null) await storm.conductor.give({ type: 'kill-at', node, step: null });
     this.#calmSince = storm.conductor.now;
@@ -356,7 +358,10 @@ class SwarmStorm implements StormKind {
   async afterwards(storm: Storm): Promise<readonly Breach[]> {
     const stuck = await comeToRest(storm, this.#calmSince);
     if (stuck.length > 0) return stuck;
+    const audit = await this.#disaster?.audit(storm);
+    if (audit?.hasTorn === true) this.#tellers?.excuse();
     return [
+      ...(audit?.breaches ?? []),
       ...((await this.#tellers?.afterwards(storm)) ?? []),
       ...(this.#rawClients.length === 0 ? [] : await unreadable(storm, KEYS)),
     ];

@@ -28,6 +28,13 @@ export function foldRecoveryStage(
   const before = stage === 'CollectReport' ? null : recovery.run;
   const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
+  // Every key has been taken back by now, so the next recovery cannot lose these entries again.
+  if (stage === 'Finished' && before !== null && before.lost.length > 0) {
+    const nameOf = ({ region, index, at: appliedAt }: AppliedEntry) =>
+      `${region.id} ${index} ${appliedAt}`;
+    const lost = new Set(before.lost.map(nameOf));
+    recovery.applied = recovery.applied.filter((entry) => !lost.has(nameOf(entry)));
+  }
   // A buried store never starts again, so the versions on its disk count for nothing.
   if (before === null) for (const id of failed) foldDestroyed(world, storeNode(id));
 }
@@ -44,7 +51,11 @@ export function foldForced(world: World, store: NodeId, region: RegionId): void 
   if (replica !== undefined) replica.forcedTerm = replica.term;
 }
 
-export function foldLoss(world: World, event: Extract<RecoveryEvent, { described: Region }>): void {
+export function foldLoss(
+  world: World,
+  store: NodeId,
+  event: Extract<RecoveryEvent, { described: Region }>,
+): void {
   const { described: region } = event;
   const known = world.regions[region.id];
   if (event.type === 'raftstore/members-edited') {
@@ -52,26 +63,36 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
     return;
   }
   const survivor = survivorIn(event);
+  // A CommitMerge in the survivor's log brings the source's entries with it, whatever their version.
+  const sources = Object.values(world.replicas[store] ?? {})
+    .flatMap(({ described }) => described ?? [])
+    .filter((other) => other.id !== region.id && other.peers.length > 0 && covers(region, other));
+  const isCarried = ({ region: of }: AppliedEntry): boolean =>
+    event.type === 'raftstore/leader-forced' &&
+    of.id !== region.id &&
+    sources.some((each) => regionsOverlap(each, of) && of.epoch.version <= each.epoch.version);
   const isLost = (entry: AppliedEntry) =>
-    regionsOverlap(entry.region, region) && lacks(survivor, entry);
+    regionsOverlap(entry.region, region) && lacks(survivor, entry) && !isCarried(entry);
   const lost = world.recovery.applied.filter(isLost);
   const isWhole = !Object.values(world.recovery.dropped).some(
     (place) => regionsOverlap(place.region, region) && lacks(survivor, place),
   );
   const parts = Object.values(world.regions).filter((part) => regionsOverlap(part.region, region));
   const isInside = ([key]: readonly [Bytes, unknown]) => regionHolds(region, boundOf('raw', key));
-  const data = new Map<Bytes, Bytes | null>(parts.flatMap((part) => part.data.filter(isInside)));
+  const pairs = [...world.recovery.unplaced, ...parts.flatMap((part) => part.data)];
+  const data = new Map<Bytes, Bytes | null>(pairs.filter(isInside));
   for (const { before } of lost.toReversed())
     for (const [key, value] of before.filter(isInside)) data.set(key, value);
   const regions = own(world, world, 'regions');
-  for (const part of parts)
-    if (covers(region, part.region)) delete regions[part.region.id];
-    else
-      regions[part.region.id] = {
-        ...part,
-        region: without(part.region, region),
-        data: part.data.filter((pair) => !isInside(pair)),
-      };
+  let unplaced = pairs.filter((pair) => !isInside(pair));
+  for (const part of parts) {
+    delete regions[part.region.id];
+    if (covers(region, part.region) || part.region.id === region.id) continue;
+    const rest = without(part.region, region);
+    const stays = ([key]: readonly [Bytes, Bytes]) => regionHolds(rest, boundOf('raw', key));
+    regions[rest.id] = { ...part, region: rest, data: part.data.filter(stays) };
+    unplaced = unplaced.filter((pair) => !stays(pair));
+  }
   const firstLost = lost.find((entry) => entry.region.id === region.id)?.index ?? Infinity;
   const lastIndex =
     event.type === 'raftstore/leader-forced'
@@ -86,6 +107,7 @@ export function foldLoss(world: World, event: Extract<RecoveryEvent, { described
     whole: survivor === null || (isWhole && parts.every(({ whole }) => whole)),
   };
   const recovery = own(world, world, 'recovery');
+  recovery.unplaced = unplaced;
   // An entry of a merged Region may also have keys of another survivor, which has yet to take them back.
   recovery.applied = recovery.applied.filter(
     (entry) =>

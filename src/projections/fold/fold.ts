@@ -79,7 +79,7 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     if (type === 'raftstore/region-merged' || type === 'raftstore/merge-rolled-back')
       noteMerge(world, at, event);
     foldMerge(world, at, node, event);
-    if ('described' in event) foldLoss(world, event);
+    if ('described' in event) foldLoss(world, node, event);
     if (event.type === 'raftstore/leader-forced') foldForced(world, node, event.region);
     foldRaftstore(world, at, node, event);
     if (type === 'raftstore/read-served') foldServed(world, node, event);

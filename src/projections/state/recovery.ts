@@ -56,6 +56,8 @@ export interface RecoveryState {
   readonly losses: readonly Loss[];
   /** The newest entries of all Regions, oldest first. */
   readonly applied: readonly AppliedEntry[];
+  /** Raw keys that a recovery has taken from a merged Region, until the survivor of their old Region is forced too. */
+  readonly unplaced: readonly (readonly [Bytes, Bytes])[];
   /** For each Region, the newest entry that is no longer in `applied`. */
   readonly dropped: Readonly<Record<RegionId, EntryPlace>>;
 }
@@ -69,6 +71,7 @@ export const newRecoveryState = (): RecoveryState => ({
   run: null,
   losses: [],
   applied: [],
+  unplaced: [],
   dropped: {},
 });
 
