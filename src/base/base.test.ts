@@ -117,6 +117,13 @@ test('a heap gives its items in order, whatever came first', () => {
   );
 });
 
+test('a heap that was only pushed to gives its items in order', () => {
+  const heap = new Heap<{ at: number }>(() => 0);
+  const times = Array.from({ length: 50 }, (_, i) => (i * 37) % 50);
+  for (const at of times) heap.push({ at });
+  expect(times.map(() => heap.pop()?.at)).toEqual(times.toSorted((a, b) => a - b));
+});
+
 test('a sorted map walks both ways and its snapshots stand still', () => {
   const map = SortedMap.of([
     ['b', 2],
