@@ -235,6 +235,13 @@ test('a store with the tombstone of a source takes a replica of it, once the mer
   expect([membersOf(lab, 1), membersOf(lab, 1001)]).toEqual(['3V 4V', '3V 4V']);
 });
 
+test('a learner whose removal the survivor missed does not come back with its old id', async () => {
+  const removed = [...ANN, 'add-learner r1 s4', 1, 'isolate s3', 'remove-peer r1 s4', 1];
+  const steps = [...removed, ...lose(1, 2), 1.5, 'heal', 4];
+  const lab = await labAfter(steps, [], { ...BY_HAND, stores: 4 });
+  expect([membersOf(lab), await read(lab, 'ann'), problemsOf(lab)]).toEqual(['1L 2L 3V', '1', []]);
+});
+
 test('a member whose store has merged it away gets a new replica there', async () => {
   const merged = [
     ...ANN,

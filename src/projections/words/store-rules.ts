@@ -91,7 +91,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) => (holds ? 'the replica stays' : 'the replica goes'),
   },
   'raftstore/outrank-tombstones': {
-    rule: 'Unsafe recovery raises a Region’s epoch above those of the tombstones on surviving stores, and removes the members that those tombstones name.',
+    rule: 'Unsafe recovery raises a Region’s epoch above those of the tombstones on surviving stores, and removes the members that ended there.',
     found: (_, holds) => (holds ? 'the tombstones are outdated' : 'a tombstone may look newer'),
   },
   'raftstore/ignore-failed-stores': {

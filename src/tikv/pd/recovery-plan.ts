@@ -195,14 +195,26 @@ function withoutReplica(
     .filter((store) => !survivors.some((one) => one.store === store && one.region.id === id));
 }
 
+/** The members that a tombstone has outlived: it has a later epoch, or names that peer or a newer one. */
+function endedPeers(region: Region, tombstones: readonly Tombstone[]): Peer[] {
+  return region.peers.filter(({ id, storeId }) =>
+    tombstones.some(
+      ({ store, region: last }) =>
+        store === storeId &&
+        last?.id === region.id &&
+        (epochStale(region.epoch, last.epoch) || (peerOn(last, store)?.id ?? 0) >= id),
+    ),
+  );
+}
+
 const votersOf = ({ peers }: Region): Peer[] => peers.filter(({ role }) => role !== 'Learner');
 
 /** The running stores that a forced leader must not wait for, because they cannot answer it. */
 function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreId[] {
-  if (ahead === undefined) return withoutReplica(region.id, votersOf(region), reports);
   // One that cancels its own removal waits for learners too.
-  const awaited = (peerOn(ahead, store) === undefined ? region.peers : votersOf(region)).concat(
-    votersOf(ahead),
+  const isLeaving = ahead !== undefined && peerOn(ahead, store) === undefined;
+  const awaited = (isLeaving ? region.peers : votersOf(region)).concat(
+    ahead ? votersOf(ahead) : [],
   );
   const isReplaced = ({ id, storeId }: Peer): boolean =>
     reports.survivors.some(
@@ -211,8 +223,10 @@ function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreI
         one.region.id === region.id &&
         (peerOn(one.region, storeId)?.id ?? 0) > id,
     );
-  const replaced = awaited.filter(isReplaced).map(({ storeId }) => storeId);
-  return [...new Set(withoutReplica(region.id, awaited, reports).concat(replaced))];
+  const replaced = ahead === undefined ? [] : awaited.filter(isReplaced);
+  const ended = [region, ahead ?? region].flatMap((each) => endedPeers(each, reports.tombstones));
+  const gone = replaced.concat(ended).map(({ storeId }) => storeId);
+  return [...new Set(withoutReplica(region.id, awaited, reports).concat(gone))];
 }
 
 /** Keys that no newest Region holds, and the outdated replica that has the newest data for them. */
@@ -347,13 +361,7 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
 /** Null if no tombstone stands in the Region's way. */
 function amendmentOf(region: Region, tombstones: readonly Tombstone[]): Amendment | null {
   const floor = epochAbove(region, tombstones);
-  // A tombstone refuses the peer that it names, and every older one, for good.
-  const isRefused = ({ id, storeId }: Peer): boolean =>
-    tombstones.some(
-      ({ store, region: last }) =>
-        store === storeId && last?.id === region.id && (peerOn(last, store)?.id ?? 0) >= id,
-    );
-  const gone = region.peers.filter(isRefused).map(({ id }) => id);
+  const gone = endedPeers(region, tombstones).map(({ id }) => id);
   return sameEpoch(floor, region.epoch) && gone.length === 0
     ? null
     : { region: region.id, floor, gone };

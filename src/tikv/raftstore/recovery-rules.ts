@@ -16,7 +16,7 @@ export const forcesFromApplied = (broken: Broken): boolean =>
 export const distrustsNews = (broken: Broken): boolean =>
   inForce('raftstore/distrust-lost-news', broken);
 
-/** Whether a recovered Region gets an epoch above those of its tombstones, and drops the members that they name. */
+/** Whether a recovered Region gets an epoch above those of its tombstones, and drops the members that ended there. */
 export const outranksTombstones = (broken: Broken): boolean =>
   inForce('raftstore/outrank-tombstones', broken);
 

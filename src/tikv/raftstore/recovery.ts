@@ -32,7 +32,7 @@ export interface Amendment {
   readonly region: RegionId;
   /** The least epoch that the Region has afterward. */
   readonly floor: RegionEpoch;
-  /** Members that can never come back. They are removed, so that PD can give their stores new peers. */
+  /** Members that ended in the lost history. They are removed, so that PD can give their stores new peers. */
   readonly gone: readonly PeerId[];
 }
 
