@@ -416,8 +416,12 @@ class LostMajority {
   async #collectGarbage(): Promise<void> {
     await this.#pass(between(this.#rng, 0, 800_000));
     const { list } = this.#storm.world.transactions;
-    const oldest = list.find(({ endedAt }) => endedAt === null) ?? list.at(-1);
-    const request = { type: 'gc', safePoint: (oldest?.startTs ?? 1) - 1 } as const;
+    // Transactions are listed as their timestamps arrive, which is not always the order of those timestamps.
+    const open = list.filter(({ endedAt }) => endedAt === null).map(({ startTs }) => startTs);
+    const request = {
+      type: 'gc',
+      safePoint: Math.min(list.at(-1)?.startTs ?? 1, ...open) - 1,
+    } as const;
     await this.#give({ type: 'request', client: RAW_CLIENT, request });
     // A round waits for two seconds before it deletes anything.
     await this.#pass(between(this.#rng, 1_500_000, 2_800_000));

@@ -26,6 +26,13 @@ describe('M7 version stays', () => {
     journal.write('a', [25, 30]);
     expect(judged(versionStays(), journal)?.facts).toMatchObject({ startTs: 25, stood: 30 });
   });
+
+  test('a commit record may replace the rollback of a primary if it carries that rollback', () => {
+    const journal = new TxnJournal();
+    journal.write('a', [30, 30], { writeType: 'Rollback', protected: true });
+    journal.write('a', [25, 30], { overlappedRollback: true });
+    expect(judged(versionStays(), journal)).toBeNull();
+  });
 });
 
 describe('M8 no lost update', () => {

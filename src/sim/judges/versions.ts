@@ -8,16 +8,16 @@ import { judgeOf, type Judge } from './judge.ts';
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
-/** A computed commit_ts may meet a rollback that nobody needs to keep. */
+/** A computed commit_ts may meet a rollback that nobody needs to keep, or that the commit record carries on. */
 export const versionStays = (): Judge =>
   judgeOfWrites({
     id: 'inv:M7',
     name: 'version-stays',
     says: 'A version of a key is never overwritten.',
-    find({ key, ts, startTs, on, txn }, past) {
+    find({ key, ts, startTs, hasRollback, on, txn }, past) {
       const stood = on?.writes.find((write) => write.ts === ts);
       if (stood === undefined || stood.startTs === startTs) return null;
-      if (stood.type === 'Rollback' && !stood.isProtected) return null;
+      if (stood.type === 'Rollback' && (!stood.isProtected || hasRollback)) return null;
       return {
         text: `${txnWords(past, startTs)} overwrites the version of ${textOf(key)} at ${ts}, which ${txnWords(past, stood.startTs)} wrote.`,
         facts: {
