@@ -16,7 +16,7 @@ export const removes = (entry: Entry, id: PeerId): boolean =>
   changesIn(entry)?.some(({ type, peer }) => type === 'RemoveNode' && peer.id === id) === true;
 
 /** The context of the empty entry that cancels entry `index`. */
-export const cancellationOf = (index: number): string => `cancel ${index}`;
+export const cancellationOf = (index: number): string => `cancel:${index}`;
 
 export function isCanceled(log: readonly Entry[], index: number): boolean {
   const cancellation = cancellationOf(index);
