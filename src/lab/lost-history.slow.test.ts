@@ -182,6 +182,21 @@ test('a store with a tombstone from the lost history takes a new replica', async
   expect([membersOf(lab), without]).toEqual(['3V 4V', 'no answer']);
 });
 
+test('PD does not tell the last copy that it was removed', async () => {
+  const steps = [
+    ...ANN,
+    'kill s3',
+    ...move(1, 3, 4),
+    ...destroy(1, 2, 4),
+    'restart s3',
+    16,
+    recover(1, 2, 4),
+    3,
+  ];
+  const { without } = await compare('pd/keep-last-copy', steps, { ...ON_THREE, stores: 4 });
+  expect(without).toBe(null);
+});
+
 test('a late word of a failed store destroys nothing, even after a restart', async () => {
   const held = [...LATER_TOMBSTONE, 'hold all from s1 to s3', 'cut s2 s3', 'restart s3', 3];
   const steps = [...held, ...lose(1, 2, 4, 5), 3, 'kill s3', 'restart s3', 1, 'release all', 1];

@@ -30,6 +30,7 @@ const ADDED = {
     'raftstore/distrust-lost-news',
     'raftstore/outrank-tombstones',
     'raftstore/ignore-failed-stores',
+    'pd/keep-last-copy',
     'pd/count-coming-voters',
     'pd/forget-unheld-regions',
     'pd/salvage-keys',

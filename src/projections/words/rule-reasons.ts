@@ -59,6 +59,7 @@ export const REASONS: Readonly<Record<string, string>> = {
     'A tombstone from the discarded history would otherwise destroy the recovered Region, or refuse its new replica.',
   'raftstore/ignore-failed-stores':
     'A late message may carry a term, an epoch or a snapshot from the discarded history.',
+  'pd/keep-last-copy': 'That replica may hold the last copy of the Region.',
   'pd/count-coming-voters':
     'A membership change that is not applied yet can take the majority away, or add a voter that will never answer.',
   'pd/forget-unheld-regions':

@@ -98,6 +98,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'Stores and PD drop messages from a store that an unsafe recovery has given up.',
     found: (_, holds) => (holds ? 'the message is dropped' : 'the message counts'),
   },
+  'pd/keep-last-copy': {
+    rule: 'PD does not tell a replica of its removal while the Region has no majority, or an unsafe recovery is running.',
+    found: (_, holds) => (holds ? 'PD does not answer' : 'PD answers'),
+  },
   'pd/count-coming-voters': {
     rule: 'Unsafe recovery also counts the voters that a Region will have once its survivor has applied its whole log.',
     found: (_, holds) =>

@@ -180,7 +180,9 @@ export class PlacementDriver {
         return now({ type: call.type, stores: this.#cluster.stores.all().map(infoOf) });
       case 'get-region':
       case 'get-region-by-id':
-        return now(this.#answerRegion(from, call));
+        return this.#cluster.recovery.mayNeedReplica(from, call.regionId)
+          ? refused('an unsafe recovery may need this replica')
+          : now(this.#answerRegion(from, call));
       case 'check-leftover':
         return now(this.#checkLeftover(call));
       case 'scan-regions':

@@ -3,10 +3,10 @@
 // (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
 
 import { clonePlain } from '../../base/plain.ts';
-import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
-import { forgetsUnheldRegions } from '../raftstore/recovery-rules.ts';
-import { sameEpoch } from '../raftstore/region.ts';
+import { forgetsUnheldRegions, keepsLastCopy } from '../raftstore/recovery-rules.ts';
+import { peerOn, sameEpoch } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
@@ -51,6 +51,25 @@ export class UnsafeRecovery {
   /** Meanwhile PD schedules nothing and allows no split. */
   get isRunning(): boolean {
     return this.#running !== null;
+  }
+
+  /**
+   * Whether PD must not tell this node's replica that it was removed. While the Region has no majority, that replica may
+   * hold the last copy. During a recovery, the forecast has already counted on it.
+   */
+  mayNeedReplica(node: NodeId, regionId: RegionId): boolean {
+    const asker = parseNodeId(node);
+    if (asker?.kind !== 'store' || !keepsLastCopy(this.#parts.broken.rules)) return false;
+    const known = this.#parts.regions().find(({ region }) => region.id === regionId);
+    if (known === undefined || peerOn(known.region, asker.number)?.role === 'Voter') return false;
+    return this.isRunning || !canElect(known.region, this.#silentStores());
+  }
+
+  #silentStores(): StoreId[] {
+    return this.#parts
+      .stores()
+      .filter(({ membership, liveness }) => membership === 'Removed' || liveness !== 'Connected')
+      .map(({ id }) => id);
   }
 
   /** Null, or why not. */
@@ -169,12 +188,12 @@ export class UnsafeRecovery {
 
   /** The stores that have not reported. One that is up and waits for others is not to blame, but they are. */
   #holdups({ plans, reports, heldUpBy }: Running): StoreId[] {
-    const up = this.#parts.stores().filter(isUp);
+    const silent = this.#silentStores();
     const stores = plans.map(({ store }) => store);
     const blamed = stores
       .filter((store) => !(store in reports))
       .flatMap((store) => {
-        const others = up.some(({ id }) => id === store) ? (heldUpBy[store] ?? []) : [];
+        const others = silent.includes(store) ? [] : (heldUpBy[store] ?? []);
         return others.length > 0 ? others : [store];
       });
     return stores.filter((store) => blamed.includes(store));

@@ -62,10 +62,11 @@ test.each([[[]], [[RULE]]])(
   },
 );
 
+// PD would not answer while the only voter is down, so that guard is off in both runs.
 test.each([[[]], [[RULE]]])(
   'a new peer asks a PD that has not heard of it (off: %j)',
   async (broken) => {
-    const lab = await ledByS1(1, broken);
+    const lab = await ledByS1(1, [...broken, 'pd/keep-last-copy']);
     await runAll(lab, [
       'join s2',
       'wait 1s',

@@ -332,7 +332,9 @@ export class Store {
   }
 
   #tell({ fromPeer }: RaftMessage, answer: RaftMessage | undefined): void {
-    if (answer !== undefined) this.#options.sink.send(storeNode(fromPeer.storeId), answer);
+    // The receiver may not have heard of the recovery yet.
+    if (answer === undefined || this.recovery.sparesReplicas) return;
+    this.#options.sink.send(storeNode(fromPeer.storeId), answer);
   }
 
   /** What peers have left for their store to do. */
