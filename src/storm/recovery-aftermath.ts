@@ -71,14 +71,16 @@ export async function resolvedRemains(
   const { conductor, world } = storm;
   const limit = conductor.now + LOCKS_GONE_WITHIN;
   for (let keys = txnKeys; ;) {
-    const read = keys.length === 0 ? null : await unserved(storm, { type: 'read', keys, at: null });
+    // A read of one key passes a primary's lock without resolving it, so there is always a second one.
+    const request = { type: 'read', keys: [...keys, 'nothing'], at: null } as const;
+    const read = keys.length === 0 ? null : await unserved(storm, request);
     if (read !== null) return read;
     await conductor.advance(conductor.now + FLUSHED);
     const tiling = () => tilingOf(ledRegions(world).map(({ region }) => region));
     if ((await storm.settle('', () => tiling() === null)) !== null)
       return `progress:leaders: ${tiling()}`;
     const remains = remainsOn(storm.disks(), ledRegions(world));
-    keys = remains.traces.filter(({ kind }) => kind === 'prewrite').map(({ key }) => key);
+    keys = remains.traces.filter(({ blocksReads }) => blocksReads === true).map(({ key }) => key);
     if (keys.length === 0) return remains;
     if (conductor.now >= limit) return `recovery:served: ${keys.join(', ')} stayed locked`;
   }

@@ -108,8 +108,11 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
   const now = remains.raw.get(key) ?? null;
   const appearing = valuesIn(forecast.regions.flatMap((region) => region.appearing));
   // In a Region that keeps its majority, a write that is under way is none of the recovery's doing.
+  const isConcerned = [...ledger.restarts, ...forecast.regions].some(({ region }) =>
+    regionHolds(region, boundOf('raw', key)),
+  );
   const appeared = after
-    .filter(({ logged }) => logged < place && restartOf(ledger, 'raw', key) !== undefined)
+    .filter(({ logged }) => logged < place && isConcerned)
     .map(({ value }) => value);
   if (text(appeared) !== text(appearing))
     return `${key} got ${text(appeared)} from a survivor's log, and the forecast named ${text(appearing)}`;

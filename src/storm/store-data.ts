@@ -18,6 +18,8 @@ export interface Trace {
   readonly kind: 'pessimistic' | 'prewrite' | 'rollback' | 'commit';
   /** 0 for a lock. */
   readonly commitTs: number;
+  /** It is a lock that readers run into, and so resolve. */
+  readonly blocksReads?: boolean;
 }
 
 export function traceOf(event: MvccEvent): Trace | null {
@@ -26,7 +28,8 @@ export function traceOf(event: MvccEvent): Trace | null {
   const startTs = Number(event.startTs);
   if (event.type === 'mvcc/lock-written') {
     const kind = event.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite';
-    return { key, startTs, kind, commitTs: 0 };
+    const blocksReads = event.lockType === 'Put' || event.lockType === 'Delete';
+    return { key, startTs, kind, commitTs: 0, blocksReads };
   }
   const kind = event.writeType === 'Rollback' ? 'rollback' : 'commit';
   return { key, startTs, kind, commitTs: Number(event.commitTs) };

@@ -53,6 +53,8 @@ interface KeyState {
   readonly before: Mark;
   /** What the survivors will have applied. */
   readonly after: Mark;
+  /** The survivors never got its lock. One that an entry in their log releases is not lost. */
+  readonly lacksLock: boolean;
   /** Garbage collection has removed its commit record, so the key no longer tells the outcome. */
   readonly isCollected: boolean;
 }
@@ -95,13 +97,15 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
     }, first);
   const first = forgottenMark(world, txn, key);
   const contents = (some: readonly AppliedEntry[]) => some.map(({ content }) => content);
+  const before = markAfter(contents(onKey), first);
+  const kept = markAfter(contents(surviving), rescue?.log === null ? 'none' : first);
+  const after = markAfter(rescue?.pending ?? [], kept);
+  const wasLocked = before === 'pessimistic' || before === 'prewritten';
   return {
     key,
-    before: markAfter(contents(onKey), first),
-    after: markAfter(
-      [...contents(surviving), ...(rescue?.pending ?? [])],
-      rescue?.log === null ? 'none' : first,
-    ),
+    before,
+    after,
+    lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(before),
     isCollected: surviving.some(({ at }) => at === known?.collectedAt),
   };
 }
@@ -195,10 +199,7 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
   const lost = having('lost');
   const undecided = having('undecided');
   if (written.length > 0 && kept.length === written.length) return null;
-  const withoutLock = states.filter(
-    ({ before, after }) =>
-      (before === 'pessimistic' || before === 'prewritten') && rank(after) < rank(before),
-  );
+  const withoutLock = states.filter(({ lacksLock }) => lacksLock);
   // A commit sends a prewrite again until it hears that it succeeded.
   const isCountedOn = ({ key, before }: KeyState): boolean =>
     standing !== 'committing' ||

@@ -1,0 +1,107 @@
+// A few storms that lose a majority, and proof that their oracle notices a wrong forecast.
+
+import { beforeAll, expect, test } from 'vitest';
+import type { RecoveryForecast, RegionForecast } from '../projections/facts/recovery-forecast.ts';
+import type { TxnForecast } from '../projections/facts/recovery-transactions.ts';
+import { runLostMajority } from './lost-majority.ts';
+import { forecastProblems, type Trial } from './recovery-oracle.ts';
+
+const SEEDS = [202, 211, 216, 227];
+
+const trials: Trial[] = [];
+const breaches: string[] = [];
+
+beforeAll(async () => {
+  for (const seed of SEEDS) {
+    const result = await runLostMajority({ seed, onTrial: (trial) => void trials.push(trial) });
+    breaches.push(...result.breaches.map((breach) => `seed ${seed}: ${breach}`));
+  }
+}, 120_000);
+
+test('the forecast is exact, every key is served, and no replica is left over', () => {
+  expect([breaches, trials.length]).toEqual([[], SEEDS.length]);
+});
+
+type Change = (forecast: RecoveryForecast) => RecoveryForecast;
+
+const inRegions =
+  (change: (region: RegionForecast) => Partial<RegionForecast>): Change =>
+  (forecast) => ({
+    ...forecast,
+    regions: forecast.regions.map((region) => ({ ...region, ...change(region) })),
+  });
+
+/** Changes the transactions of one standing, and keeps the list of torn ones in step. */
+const inTxns =
+  (standing: TxnForecast['standing'], change: (txn: TxnForecast) => TxnForecast[]): Change =>
+  (forecast) => {
+    const transactions = forecast.transactions.flatMap((txn) =>
+      txn.standing === standing ? change(txn) : [txn],
+    );
+    const isNamed = ({ txn, key }: { readonly txn: string | null; readonly key: string }) =>
+      txn === null || transactions.some(({ name, lost }) => name === txn && lost.includes(key));
+    return {
+      ...inRegions(({ lost }) => ({ lost: lost.filter(isNamed) }))(forecast),
+      lostElsewhere: forecast.lostElsewhere.filter(isNamed),
+      transactions,
+      torn: transactions.filter(({ kept, lost }) => kept.length > 0 && lost.length > 0),
+    };
+  };
+
+const keysOf = ({ kept, lost, undecided }: TxnForecast) => [...kept, ...lost, ...undecided];
+
+const WRONG: readonly (readonly [what: string, change: Change, found: RegExp])[] = [
+  [
+    'leaves out a lost raw write',
+    inRegions(({ lost }) => ({ lost: lost.filter(({ space }) => space === 'txn') })),
+    /has lost \["v.*named lost \[\]/,
+  ],
+  [
+    'names a raw write that stays',
+    inRegions(({ lost }) => ({
+      lost: lost.concat(lost.map((write) => ({ ...write, value: 'kept' }))),
+    })),
+    /named lost \["kept"/,
+  ],
+  [
+    'names the wrong value to go back to',
+    inRegions(({ reverts }) => ({ reverts: reverts.map(([key]) => [key, 'wrong']) })),
+    /back to \["wrong"\]/,
+  ],
+  ['leaves out a write that appears', inRegions(() => ({ appearing: [] })), /log, .* named \[\]/],
+  [
+    'names a write that does not appear',
+    inRegions(() => ({ appearing: [['never', 'v0']] })),
+    /never got \[\]/,
+  ],
+  [
+    'leaves out an empty Region',
+    inRegions(({ survivor }) => ({ survivor: survivor ?? 's1' })),
+    /created empty/,
+  ],
+  ['names an empty Region too many', inRegions(() => ({ survivor: null })), /was not created/],
+  ['leaves out a confirmed transaction', inTxns('confirmed', () => []), /is not named/],
+  ['leaves out a pessimistic lock', inTxns('open', () => []), /lost its lock/],
+  [
+    'keeps a key that is lost',
+    inTxns('committing', (txn) => [{ ...txn, kept: keysOf(txn), lost: [], undecided: [] }]),
+    /lacks a key that was to stay/,
+  ],
+  [
+    'loses a key that stays',
+    inTxns('committing', (txn) => [{ ...txn, kept: [], lost: keysOf(txn), undecided: [] }]),
+    /has a key that was to be lost/,
+  ],
+  [
+    'leaves open what the disks decide',
+    inTxns('confirmed', (txn) => [{ ...txn, kept: [], lost: [], undecided: keysOf(txn) }]),
+    /was already decided/,
+  ],
+];
+
+test.each(WRONG)('the oracle fails a forecast that %s', (_what, change, found) => {
+  const problems = trials.flatMap(({ promised, ...trial }) =>
+    forecastProblems({ ...trial, promised: { ...promised, forecast: change(promised.forecast) } }),
+  );
+  expect(problems.join('\n')).toMatch(found);
+});
