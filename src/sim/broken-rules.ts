@@ -34,6 +34,7 @@ export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
 export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
   'client/options-in-transactions': 'The leader gives the same answer as a follower.',
   'client/release-unanswered-locks': 'A lock that is left behind expires.',
+  'pd/name-holdup': 'It changes only which store a failed recovery names.',
   'raft/append-commit-bound':
     'Appends begin where two logs part, so they leave nothing wrong behind.',
   'raft/conf-change-joint': 'The store refuses such a change before Raft sees it.',

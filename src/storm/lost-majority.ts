@@ -21,6 +21,7 @@ import {
   type LossPlan,
   type Moment,
 } from './lost-majority-plan.ts';
+import { playTwist, TWIST_STORES, type Twist } from './lost-majority-twists.ts';
 import { operationsLeft, servingStores } from './progress.ts';
 import {
   leftoversOnDisks,
@@ -70,6 +71,8 @@ export interface LossOptions {
   readonly seed: number;
   readonly stores?: number | undefined;
   readonly broken?: readonly string[];
+  /** Stages this loss, in place of the moment and the lag that the seed draws. */
+  readonly twist?: Twist | undefined;
   /** Its recording is not run again. */
   readonly isRunOnce?: boolean;
   /** Gets what the oracle judges, if the storm comes that far. */
@@ -78,7 +81,9 @@ export interface LossOptions {
 
 export async function runLostMajority(options: LossOptions): Promise<StormResult> {
   const { seed, stores, broken = [], isRunOnce = seed % REPLAYED_ONE_IN !== 0 } = options;
-  const plan = drawLoss(seed, stores);
+  const { twist } = options;
+  const plan =
+    twist === undefined ? drawLoss(seed, stores) : { ...drawLoss(seed, TWIST_STORES), replicas: 3 };
   const ledger = new RecoveryLedger();
   const steps = { taken: 0 };
   const watch = (records: readonly JournalRecord[]): void => {
@@ -96,7 +101,7 @@ export async function runLostMajority(options: LossOptions): Promise<StormResult
   storm.recordsMax = RECORDS_MAX;
   const loss = new LostMajority(storm, { seed, plan, steps });
   await loss.prepare();
-  const failed = await loss.strike();
+  const failed = await (twist === undefined ? loss.strike() : loss.stage(twist));
   const promised = promiseOf(storm, failed);
   const stuck = await loss.recover(failed);
   const found = stuck === null ? await loss.judge(ledger, promised, options.onTrial) : [stuck];
@@ -351,6 +356,20 @@ class LostMajority {
     }
     await this.#give({ type: 'heal', node: null });
     await this.#pass(between(this.#rng, 300_000, 2_200_000));
+  }
+
+  /** Like `strike`, but with a staged loss. */
+  async stage(twist: Twist): Promise<StoreId[]> {
+    const failed = await playTwist(twist, {
+      storm: this.#storm,
+      rng: this.#rng,
+      region: () => this.#region(),
+      pass: (micros, isDue, isExact) => this.#pass(micros, isDue, isExact),
+      split: () => this.#split(1),
+    });
+    this.#clients.begins = false;
+    await this.#waitForPd(failed);
+    return failed;
   }
 
   /** Chooses a minority of the Region's voters, and often its learners. */

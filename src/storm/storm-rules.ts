@@ -8,6 +8,7 @@ import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 import { runLostMajority } from './lost-majority.ts';
+import type { Twist } from './lost-majority-twists.ts';
 import { STORES_IN_TURN, type Profile } from './storm-profiles.ts';
 import { runToBreach } from './storm-kinds.ts';
 import type { StormResult } from './storm-run.ts';
@@ -89,6 +90,14 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
   MIXES.find(([rules]) => rules.includes(rule))?.[1];
 
+/** The rules whose harm needs a staged loss of a majority. */
+const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
+  'raftstore/cancel-own-removal': 'own-removal',
+  'pd/count-coming-voters': 'passing-voter',
+  'pd/keep-last-copy': 'missed-removal',
+  'pd/salvage-keys': 'lost-half',
+};
+
 /** A correction of edition 3 or later that has no mix of its own is tried in the storm that loses a majority. */
 export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' {
   if (mixFor(rule) !== undefined) return 'swarm';
@@ -110,7 +119,7 @@ export async function stormWithout(
   const run = (broken: readonly string[]): Promise<StormResult> =>
     profile === 'swarm'
       ? runSwarmOnce(seed, broken, mixFor(rule)?.(seed))
-      : runLostMajority({ seed, broken, isRunOnce: true });
+      : runLostMajority({ seed, broken, twist: TWIST_FOR[rule], isRunOnce: true });
   const result = await run([rule]);
   // A storm that also fails with the rule on says nothing about it.
   const isToBlame = result.breaches.length > 0 && (await run([])).breaches.length === 0;

@@ -1,0 +1,128 @@
+// Losses that need several exact steps in a row, which random timing finds in too few seeds. A twist stages those steps,
+// and the seed still draws the clients, the features, the Regions and the stores.
+
+import { between, pick, type Rng } from '../base/rng.ts';
+import { leaderOf } from '../projections/facts/questions.ts';
+import { microsOf } from '../tikv/config.ts';
+import { storeNode, type Micros, type StoreId } from '../tikv/ids.ts';
+import type { PdCommand } from '../tikv/pd/command.ts';
+import type { WantedChange } from '../tikv/raftstore/admin-command.ts';
+import { peerOn, type Region } from '../tikv/raftstore/region.ts';
+import { servingStores } from './progress.ts';
+import type { Storm } from './storm-run.ts';
+
+export type Twist = 'own-removal' | 'passing-voter' | 'missed-removal' | 'lost-half';
+
+/** A twist moves replicas, so it needs free stores. */
+export const TWIST_STORES = 5;
+
+/** What a twist needs of its storm. */
+export interface Stage {
+  readonly storm: Storm;
+  readonly rng: Rng;
+  /** The Region that the storm aims at, as it is now. */
+  region(): Region;
+  /** Lets the clients work until the time is up or `isDue` says so. */
+  pass(micros: Micros, isDue?: () => boolean, isExact?: boolean): Promise<void>;
+  split(): PdCommand;
+}
+
+/** Each gets the follower that will survive, and returns the stores that die. */
+const TWISTS: Readonly<Record<Twist, (stage: Stage, survivor: StoreId) => Promise<StoreId[]>>> = {
+  // The survivor has stored its own removal, and has not applied it.
+  async 'own-removal'(stage, survivor) {
+    const doomed = othersIn(stage.region(), survivor);
+    await changeUntilStored(stage, { do: 'remove-peer', store: survivor }, survivor);
+    return doomed;
+  },
+  // The survivor's log adds a voter that the others have removed again.
+  async 'passing-voter'(stage, survivor) {
+    const doomed = othersIn(stage.region(), survivor);
+    const store = freeStore(stage, stage.region());
+    await changeUntilStored(stage, { do: 'add-peer', store }, survivor);
+    await kill(stage, survivor);
+    await stage.pass(1_000_000, () => peerOn(stage.region(), store) !== undefined);
+    await stage.pass(between(stage.rng, 300_000, 900_000));
+    await order(stage, { type: 'remove-peer', region: stage.region().id, store });
+    return doomed;
+  },
+  // The survivor misses its removal, and the administrator is so slow that it asks PD before the recovery begins.
+  async 'missed-removal'(stage, survivor) {
+    const region = stage.region();
+    await kill(stage, survivor);
+    const to = freeStore(stage, region);
+    await order(stage, { type: 'transfer-peer', region: region.id, from: survivor, to });
+    return othersIn(stage.region(), survivor);
+  },
+  // The survivor misses a split, and another store has only the new half.
+  async 'lost-half'(stage, survivor) {
+    const { world } = stage.storm;
+    const known = Object.keys(world.regions);
+    await kill(stage, survivor);
+    await order(stage, stage.split());
+    const half = Object.entries(world.regions).find(([id]) => !known.includes(id))?.[1].region;
+    if (half !== undefined) {
+      const to = freeStore(stage, half);
+      await order(stage, { type: 'transfer-peer', region: half.id, from: survivor, to });
+    }
+    return othersIn(half ?? stage.region(), survivor);
+  },
+};
+
+/** Stages the twist and destroys the stores that die in it, which it returns. */
+export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> {
+  const { conductor, world } = stage.storm;
+  const region = stage.region();
+  const leader = leaderOf(world, region.id)?.store;
+  const followers = region.peers.filter(({ storeId }) => storeNode(storeId) !== leader);
+  const survivor = pick(stage.rng, followers.length > 0 ? followers : region.peers).storeId;
+  const doomed = await TWISTS[twist](stage, survivor);
+  for (const id of doomed) await conductor.give({ type: 'destroy', node: storeNode(id) });
+  await conductor.give({ type: 'restart', node: storeNode(survivor) });
+  if (twist === 'missed-removal')
+    await stage.pass(microsOf(world.settings['raftstore.max-leader-missing-duration']));
+  return doomed.toSorted((a, b) => a - b);
+}
+
+const othersIn = ({ peers }: Region, survivor: StoreId): StoreId[] =>
+  peers.map(({ storeId }) => storeId).filter((id) => id !== survivor);
+
+const kill = ({ storm }: Stage, store: StoreId) =>
+  storm.conductor.give({ type: 'kill', node: storeNode(store) });
+
+/** A store without a replica of the Region, if there is one. */
+function freeStore({ storm, rng }: Stage, region: Region): StoreId {
+  const stores = servingStores(storm.world);
+  const free = stores.filter((id) => peerOn(region, id) === undefined);
+  return pick(rng, free.length > 0 ? free : stores);
+}
+
+/** Gives PD an operator, and waits until it has ended. */
+async function order(stage: Stage, request: PdCommand): Promise<void> {
+  const { conductor, world } = stage.storm;
+  await conductor.give({ type: 'pd', request });
+  await stage.pass(4_000_000, () => Object.keys(world.pd.operators).length === 0);
+  await stage.pass(between(stage.rng, 100_000, 400_000));
+}
+
+/** Has the leader propose a change, and stops time as soon as `store` has the entry on its disk. */
+async function changeUntilStored(
+  stage: Stage,
+  change: WantedChange,
+  store: StoreId,
+): Promise<void> {
+  const { conductor, world } = stage.storm;
+  const region = stage.region().id;
+  const node = leaderOf(world, region)?.store ?? storeNode(store);
+  const request = { type: 'change-peer', changes: [change] } as const;
+  await conductor.give({ type: 'admin', node, region, request });
+  const isStored = (): boolean => {
+    const replica = world.replicas[storeNode(store)]?.[region];
+    if (replica === undefined) return true;
+    return replica.log.entries.some(
+      ({ index, content }) =>
+        content.type === 'admin' && index > replica.applied && index <= replica.persistedIndex,
+    );
+  };
+  await stage.pass(1_000_000, isStored, true);
+}
