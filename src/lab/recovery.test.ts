@@ -178,7 +178,7 @@ test('store:U7 keys without a replica get one empty Region, even if the plan arr
   const { lab, run, all, said, read, problems } = await cluster(4);
   await run(`destroy s1; ${LOSE}; link pd1 s4 30ms duplicate 100%`);
   expect(await said('unsafe remove-failed-stores s1,s2,s3')).toMatch(
-    /No replica is left for all keys.*\n  ann = 100 will be lost/,
+    /No replica is left at all.*\n  ann = 100 will be lost/,
   );
   await run('wait 5s');
   expect([all('raftstore/region-recreated').length, Object.keys(lab.world.regions).length]).toEqual(

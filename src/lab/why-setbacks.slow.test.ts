@@ -96,6 +96,17 @@ test.each([
   expect(await ask('why txn T')).toMatch(/An unsafe recovery lost entry 8 .* which locked bob/);
 });
 
+test('a lock that the client wrote again after the recovery is not called lost', async () => {
+  const prewritten =
+    'isolate s3; begin async as T; put bob 5; wait 200ms; hold txn-response; commit; wait 300ms';
+  const { ask, value } = await after(
+    `${prewritten}; ${DISASTER}; heal; wait 2s; ${RECOVER}; wait 6s; release all; wait until {op(4).ended}`,
+  );
+  expect(value("count('client/txn-fell-back')")).toBe(1);
+  expect(value('op(4).ok')).toBe(true);
+  expect(await ask('why op 4')).not.toMatch(/lost its lock/);
+});
+
 test('a key without a route leads to the split, and to the new Region’s missing leader', async () => {
   const { ask } = await after(
     'hold MsgRequestPreVote; hold MsgTimeoutNow; split m; wait 1s; c2: put bob 1; wait 1s',

@@ -64,6 +64,7 @@ test.each([
   ['edition x', 'Line 1: `x` is not an edition.'],
   ['edition 1 2', 'Line 1: `1 2` is not an edition.'],
   ['edition 99', 'Line 1: This version of Loom has no edition 99.'],
+  ['edition: 2', 'Line 1: Write edition without a colon'],
   ['edition', 'Line 1: edition needs a number'],
   ['edition 1\nedition 2', 'Line 2: The script already names edition 1.'],
   ['wait 1s\nedition 1', 'Line 2: edition belongs in the header.'],

@@ -63,7 +63,7 @@ export function readScript(
     const number = i + 1;
     if (line.trim() === '' || line.trim().startsWith('#')) continue;
     const words = wordsOf(line);
-    if (words[0]?.toLowerCase() === 'edition') {
+    if (/^edition:?$/i.test(words[0] ?? '')) {
       const read = readEditionLine(words, { isInHead: lines.length === 0, named });
       if (!read.ok) return refuse(`Line ${number}: ${read.reason}`);
       named = read.edition;
@@ -90,10 +90,15 @@ export function readScript(
 const EMPTY =
   'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s';
 
+const EARLIER_EDITIONS = Array.from(
+  { length: NEWEST_EDITION - FIRST_EDITION },
+  (_, i) => `edition ${FIRST_EDITION + i}`,
+).join(' or ');
+
 /** The reason for which a script stopped at a line, and the remedy that a script without an edition has. */
 export const stopWords = ({ edition }: Script, reason: string): string =>
   edition === null
-    ? `${reason}\nIf this script worked in an earlier version of Loom, name that version’s edition in its first line, such as: edition ${NEWEST_EDITION - 1}`
+    ? `${reason}\nIf this script worked in an earlier version of Loom, name that version’s edition in its first line: ${EARLIER_EDITIONS}`
     : reason;
 
 /** The ways in which a line that ran may not mean what it seems to. */
@@ -120,6 +125,8 @@ function readEditionLine(
   { isInHead, named }: { readonly isInHead: boolean; readonly named: number | null },
 ): Read<{ readonly edition: number }> {
   if (!isInHead) return refuse('edition belongs in the header. Move it before the first command.');
+  if (words[0]?.endsWith(':'))
+    return refuse(`Write edition without a colon, such as edition ${FIRST_EDITION}.`);
   if (words.length === 1)
     return refuse(`edition needs a number, such as edition ${FIRST_EDITION}.`);
   const read = readEdition(words.slice(1).join(' '));

@@ -57,7 +57,10 @@ function lostLines(lost: readonly LostWrite[]): string[] {
 
 function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
   const { region, survivor, mergesInto, lost, unconfirmed, hasMore } = own;
-  const keys = region.startKey + region.endKey === '' ? 'all keys' : rangeWords(region);
+  const isEverything = region.startKey + region.endKey === '';
+  const keys = isEverything ? 'all keys' : rangeWords(region);
+  if (survivor === null && isEverything)
+    return 'No replica is left at all, so PD will create an empty Region.';
   if (survivor === null)
     return `No replica is left for ${keys}, so PD will create an empty Region.`;
   if (own.isSalvaged)
