@@ -180,7 +180,8 @@ export class PlacementDriver {
         return now({ type: call.type, stores: this.#cluster.stores.all().map(infoOf) });
       case 'get-region':
       case 'get-region-by-id':
-        return this.#cluster.recovery.mayNeedReplica(from, call.regionId)
+        return call.type === 'get-region-by-id' &&
+          this.#cluster.recovery.mayNeedReplica(from, call.regionId)
           ? refused('an unsafe recovery may need this replica')
           : now(this.#answerRegion(from, call));
       case 'check-leftover':

@@ -31,6 +31,9 @@ import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 /** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
 const FORCE_LIMIT: Micros = 30_000_000;
 
+/** A forced leader whose disk has been busy for longer than this is itself the holdup. */
+const USUAL_WRITE: Micros = 300_000;
+
 export interface ForceParts {
   readonly sink: PeerSink;
   readonly engines: Engines;
@@ -44,6 +47,7 @@ type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
 export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { raft } = peer.raw;
   if (parts.sink.now - force.orderedAt > FORCE_LIMIT) return endForce(peer, 'timed-out', parts);
+  if (peer.lastWrite === undefined && peer.settled) force.idleAt = parts.sink.now;
   if (!force.isLeading) seekVotes(peer, force, parts);
   if (!force.isLeading) return;
   if (raft.role !== 'Leader') return endForce(peer, 'deposed', parts);
@@ -62,7 +66,7 @@ function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: Forc
 
 /** The other stores whose votes or acknowledgments it lacks. None while it waits for its own disk. */
 export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): StoreId[] {
-  if (peer.lastWrite !== undefined || !peer.settled || force.asked === null) return [];
+  if (force.asked === null || parts.sink.now - force.idleAt > USUAL_WRITE) return [];
   const { log, tracker } = peer.raw.raft;
   const lacks = (id: number): boolean =>
     force.isLeading ? tracker.indexOf(id) < log.lastIndex() : !tracker.votes.has(id);

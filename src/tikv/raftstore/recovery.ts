@@ -70,6 +70,8 @@ export interface Force {
   /** The term in which it asks for votes, and since when. Null: it has not asked yet. */
   asked: { readonly term: number; readonly at: Micros } | null;
   isLeading: boolean;
+  /** When it last had no write on its way to the disk. */
+  idleAt: Micros;
   /** The entry that cancels its own removal, or 0. */
   cancellation: number;
 }

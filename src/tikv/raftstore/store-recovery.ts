@@ -140,7 +140,14 @@ export class StoreRecovery {
       peer.wake('doubt');
       if (order.force?.includes(peer.regionId) !== true || peer.force !== null) continue;
       if (!recoversThroughLog(broken.rules)) continue;
-      peer.force = { failed, orderedAt: now, asked: null, isLeading: false, cancellation: 0 };
+      peer.force = {
+        failed,
+        orderedAt: now,
+        asked: null,
+        isLeading: false,
+        idleAt: now,
+        cancellation: 0,
+      };
       state.forced.push(peer.regionId);
     }
     for (const id of order.bury ?? []) {
