@@ -90,6 +90,24 @@ test('the commit of a dead client is named, although nobody had it confirmed', a
   expect(await read('c2: read kim tom')).toBe('c2 read kim = 2, tom = 1');
 });
 
+test.each([
+  [[], 'c2 read kim = 2, nia = 2, tom = 1'],
+  [['client/commit-record-decides'], 'c2 could not read'],
+])('a torn async commit leaves no key locked: without %j', async (broken, after) => {
+  const { lab, run, read, forecast } = await cluster('txn', broken);
+  await run('split p --txn; wait 1s');
+  const middle = Math.max(...Object.keys(lab.world.regions).map(Number));
+  await run(`transfer-leader r${middle} s3; wait 1s; read kim nia tom; wait 1s`);
+  // The survivor has the lock of kim, the commit record of nia, and nothing of tom.
+  await run(`begin async as T; put nia 2; ${WRITE}; cut s2 s3; hold kv-commit from c1 to s1`);
+  await run(`commit; wait 600ms; kill c1; ${LOSE}`);
+  expect((await forecast()).at(-1)).toContain(
+    'it stays on nia, but not on tom. What becomes of its write to kim',
+  );
+  await run(`${RECOVER}; wait 3s`);
+  expect(await read('c2: read kim nia tom')).toContain(after);
+});
+
 test('a raw write whose answer is still on its way is named', async () => {
   const { run, forecast } = await cluster('raw');
   await run(

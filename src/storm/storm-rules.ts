@@ -62,6 +62,7 @@ const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
 /** Their harm needs one exact order of events, which a true story or a test plays. */
 const SHOWN_BY_SCRIPTS = [
+  'client/commit-record-decides',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
   'txn/max-ts-synced',

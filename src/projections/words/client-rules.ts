@@ -11,6 +11,11 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
     rule: 'Inside a transaction, a client obeys or refuses each option of a request, such as the replica to read from.',
     found: (_, holds) => (holds ? 'the option counts' : 'the option is ignored'),
   },
+  'client/commit-record-decides': {
+    rule: 'An async commit with a commit record on one key counts as committed, even if an unsafe recovery lost its lock on another.',
+    found: (_, holds) =>
+      holds ? 'the commit record decides' : 'the client cannot settle the lock',
+  },
   'client/outwait-lock-wait': {
     rule: 'A lock request does not time out while the store may still let it wait, however short client.rpc-timeout is.',
     found: (_, holds) => (holds ? 'the client waits long enough' : 'the client gives up too early'),

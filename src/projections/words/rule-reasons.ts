@@ -98,6 +98,8 @@ export const REASONS: Readonly<Record<string, string>> = {
     'A request whose answer was lost may have committed the transaction, and a rollback would then undo only some of its writes.',
   'client/options-in-transactions':
     'Otherwise the leader would serve a read that you sent to a follower.',
+  'client/commit-record-decides':
+    'Otherwise no client could resolve its remaining locks, and their keys could never be read again.',
   'client/outwait-lock-wait':
     'Only the store’s answer names the lock. Without it, the client could never resolve an expired one.',
   'client/release-unanswered-locks':

@@ -7,6 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import type { Calls } from './region-request.ts';
+import { trustsCommitRecord } from './rules.ts';
 import { failed, together, type Fate, type Part } from './wait.ts';
 
 type PrimaryLock = NonNullable<Extract<TxnAnswer, { type: 'check-txn-status' }>['lock']>;
@@ -25,6 +26,8 @@ interface Tally {
   /** One of them is an ordinary lock: the transaction has fallen back. */
   isOrdinary: boolean;
   readonly keys: Bytes[];
+  /** The keys of the Regions that answered "rolled back". */
+  readonly rolledBack: Bytes[];
 }
 
 /** Null: it is no async commit any more; the primary alone decides. */
@@ -35,10 +38,13 @@ export function* recoverAsyncCommit(calls: Calls, primary: PrimaryLock): Part<Re
     isMissing: false,
     isOrdinary: false,
     keys: [],
+    rolledBack: [],
   };
   yield* check(calls, primary.secondaries, tally);
   if (tally.isOrdinary) return null;
-  const { startTs, commitTs, keys } = tally;
+  const { startTs, commitTs, rolledBack } = tally;
+  // A store refuses to commit any of a request's keys if one of them has no lock.
+  const keys = tally.keys.filter((key) => commitTs === 0 || !rolledBack.includes(key));
   const fate = { startTs, commitTs: commitTs === 0 ? null : commitTs };
   return { fate, keys: [...keys, primary.primary] };
 }
@@ -65,7 +71,16 @@ function* checkBatch(
   assert(response.type === 'check-secondary-locks', 'a check of secondaries is answered as one');
   const { locks } = response;
   tally.keys.push(...keys);
-  if (locks.length < keys.length) return countMissing(tally, response.commitTs as number);
+  if (locks.length < keys.length) {
+    const commitTs = response.commitTs as number;
+    if (commitTs === 0) tally.rolledBack.push(...keys);
+    // Only an unsafe recovery leaves one key committed and another without a lock. An error would keep the rest locked for good.
+    const isTorn = tally.isMissing && (commitTs === 0) !== (tally.commitTs === 0);
+    if (isTorn && trustsCommitRecord(calls.broken))
+      tally.commitTs = Math.max(tally.commitTs, commitTs);
+    else countMissing(tally, commitTs);
+    return;
+  }
   for (const { useAsyncCommit, minCommitTs } of locks) {
     if (!useAsyncCommit) tally.isOrdinary = true;
     if (!tally.isMissing) tally.commitTs = Math.max(tally.commitTs, minCommitTs as number);

@@ -18,3 +18,7 @@ export const obeysOptionsInTxn = (broken: Broken): boolean =>
 /** Does a client wait for the answer to a lock request for longer than the store may let that request wait? */
 export const outwaitsLockWait = (broken: Broken): boolean =>
   inForce('client/outwait-lock-wait', broken);
+
+/** Is an async commit settled as committed if one of its keys has a commit record, although another has lost its lock? */
+export const trustsCommitRecord = (broken: Broken): boolean =>
+  inForce('client/commit-record-decides', broken);
