@@ -2,9 +2,9 @@
 // and the seed still draws the clients, the features, the Regions and the stores.
 
 import { between, pick, type Rng } from '../base/rng.ts';
-import { leaderOf } from '../projections/facts/questions.ts';
+import { leaderOf, replicasOf } from '../projections/facts/questions.ts';
 import { microsOf } from '../tikv/config.ts';
-import { storeNode, type Micros, type StoreId } from '../tikv/ids.ts';
+import { storeNode, type Micros, type RegionId, type StoreId } from '../tikv/ids.ts';
 import type { PdCommand } from '../tikv/pd/command.ts';
 import type { WantedChange } from '../tikv/raftstore/admin-command.ts';
 import { peerOn, type Region } from '../tikv/raftstore/region.ts';
@@ -79,9 +79,21 @@ export async function playTwist(twist: Twist, stage: Stage): Promise<StoreId[]> 
   const doomed = await TWISTS[twist](stage, survivor);
   for (const id of doomed) await conductor.give({ type: 'destroy', node: storeNode(id) });
   await conductor.give({ type: 'restart', node: storeNode(survivor) });
-  if (twist === 'missed-removal')
-    await stage.pass(microsOf(world.settings['raftstore.max-leader-missing-duration']));
+  if (twist === 'missed-removal') await hesitate(stage, survivor, region.id);
   return doomed.toSorted((a, b) => a - b);
+}
+
+/** Waits until the survivor has asked PD. A forecast made afterward would be exact even if the last copy were gone. */
+async function hesitate(stage: Stage, survivor: StoreId, region: RegionId): Promise<void> {
+  const { world, breaches } = stage.storm;
+  const { settings } = world;
+  const asksAfter =
+    settings['raftstore.max-leader-missing-duration'] +
+    2 * settings['raftstore.peer-stale-state-check-interval'];
+  await stage.pass(microsOf(asksAfter));
+  const isLeft = replicasOf(world, region).some(({ store }) => world.nodes[store]?.status === 'up');
+  if (!isLeft)
+    breaches.push(`recovery:last-copy: S${survivor} deleted the last replica of Region ${region}`);
 }
 
 const othersIn = ({ peers }: Region, survivor: StoreId): StoreId[] =>

@@ -2,6 +2,7 @@
 // then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
 
 import { expect, test } from 'vitest';
+import { stormWithout } from './storm-rules.ts';
 import { drawMix, INGREDIENT_NAMES, type IngredientName } from './swarm-mix.ts';
 import { runSwarm, swarmBreach } from './swarm-storm.ts';
 
@@ -60,6 +61,20 @@ test.each<[rule: string, judge: string, seed: number]>([
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {
     expect(await swarmBreach(seed, [rule])).toMatch(new RegExp(`^${judge}`));
+  },
+  120_000,
+);
+
+test.each<[rule: string, judge: string, seed: number]>([
+  ['raftstore/room-among-answering', 'progress:commits', 5],
+  ['raftstore/drop-leftovers', 'progress:leftovers', 1],
+  ['raftstore/drop-unused-peers', 'progress:leftovers', 3],
+  ['pd/count-coming-voters', 'progress:recovery', 2],
+  ['pd/keep-last-copy', 'recovery:last-copy', 1],
+])(
+  'without %s, the storm that aims at it ends with "%s"',
+  async (rule, judge, seed) => {
+    expect((await stormWithout(rule, seed, 0)).breaches[0]).toMatch(new RegExp(`^${judge}`));
   },
   120_000,
 );

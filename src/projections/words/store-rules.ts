@@ -136,7 +136,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) => (holds ? 'silent replicas do not count' : 'silent replicas count too'),
   },
   'raftstore/force-feeds-survivors': {
-    rule: 'A forced leader sends its entries to every surviving voter, even to one whose disk is full.',
+    rule: 'A forced leader sends its entries to every survivor, even to one whose disk is full.',
     found: (_, holds) => (holds ? 'every survivor gets them' : 'a full store gets none'),
   },
   'raftstore/drop-leftovers': {

@@ -47,6 +47,14 @@ test('a spare learner leaves a deleted store while another replica lags', async 
   expect(await outcomes(EVERY, 4, steps, 1002)).toEqual(['1V 2V 3V', '1V 2V 3V 4L']);
 });
 
+test('a spare learner in a used zone takes the place of a dead voter if no store is free', async () => {
+  const zones = ['z1', 'z2', 'z3', 'z1'].map((zone, i) => `store label s${i + 1} zone=${zone}`);
+  // With S2 deleted, too few stores are left for PD to plan all replicas together.
+  const steps = [HALT, ...zones, 'add-learner r1 s4', 2, 'store delete s2', 'destroy s3', 9];
+  const [members, without] = await outcomes(EVERY, 4, [...steps, GO_ON, 4]);
+  expect([members?.includes('4V'), without]).toEqual([true, '1V 2V 3V 4L']);
+});
+
 test('a lone survivor loses its learners on tombstone stores', async () => {
   const steps = ['destroy s2', 'destroy s3', 4, 'unsafe remove-failed-stores s2,s3', 8];
   expect(await outcomes(TOMBSTONES, 3, steps)).toEqual(['1V', '1V 2L 3L']);

@@ -4,7 +4,7 @@
 // (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
-import { distinctScore } from './location.ts';
+import { distinctScore, sharesPlace } from './location.ts';
 import type { TargetPeer } from './operator-builder.ts';
 import type { OperatorReason } from './operator-types.ts';
 import { rulesLetLead, storeToAdd, storeToRemove, takesLeaders } from './placement.ts';
@@ -112,10 +112,14 @@ class RuleChecker {
     return { type: 'too-many', have: this.#known.region.peers.length, want };
   }
 
-  #takePlace(sick: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Made {
+  #takePlace(sick: Peer, orphan: Peer, why: readonly [string, OperatorReason]): Made {
     const store = this.#storeOf(orphan);
     if (store === undefined || !this.#view.mayReplace(this.#known, sick.storeId, store))
       return null;
+    return this.#swap(sick, orphan, why);
+  }
+
+  #swap(sick: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Made {
     const role = sick.role === 'Learner' ? ('Learner' as const) : ('Voter' as const);
     const peers = presentPeers(this.#known.region)
       .filter(({ storeId }) => storeId !== sick.storeId)
@@ -150,13 +154,25 @@ class RuleChecker {
     for (const peer of fit.peers) {
       const why = this.#whyReplaced(peer);
       if (why === null) continue;
-      for (const orphan of this.#fit.orphans.filter(isFit))
-        yield this.#takePlace(peer, orphan, why);
+      const spares = this.#fit.orphans.filter(isFit);
+      for (const orphan of spares) yield this.#takePlace(peer, orphan, why);
       yield this.#replace(fit, peer, why);
+      // Without a free store, a spare that is closer to the others is still better than a lost replica.
+      if (hasFreeStore(this.#view, this.#known, fit.rule)) continue;
+      for (const orphan of spares)
+        if (this.#mayServe(fit, orphan, peer)) yield this.#swap(peer, orphan, why);
     }
     // A learner that is about to be replaced must not get a vote.
     for (const peer of fit.misfits)
       if (peer.role !== 'Learner' || isFit(peer)) yield this.#fixRole(fit, peer);
+  }
+
+  /** Whether the rule and the isolation level allow the orphan's store in place of that of `lost`. */
+  #mayServe(fit: RuleFit, orphan: Peer, lost: Peer): boolean {
+    const { locationLabels, isolationLevel } = this.#view.placement;
+    const store = this.#storeOf(orphan);
+    if (store === undefined || !meetsLabels(store.labels, fit.rule.constraints)) return false;
+    return !sharesPlace(locationLabels, isolationLevel, this.#storesOf(fit, lost.storeId), store);
   }
 
   /** `removeOrphan` keeps a spare while another replica is unwell, but one on a dead or deleted store is no use as a spare. */

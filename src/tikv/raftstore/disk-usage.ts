@@ -9,7 +9,7 @@ import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import type { RaftMessage, RegionError, Usage } from './message.ts';
 import type { Force } from './recovery.ts';
-import { peerOn, type Peer, type Region } from './region.ts';
+import type { Peer, Region } from './region.ts';
 import { forceFeedsSurvivors, roomAmongAnswering } from './rules.ts';
 
 /** What a proposal may still be written on. */
@@ -65,8 +65,8 @@ export class DiskUsage {
   /** May this leader send entries to the store? */
   takesEntries(store: StoreId, group: Group): boolean {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
-    if (group.force !== null && forceFeedsSurvivors(this.#broken.rules))
-      return peerOn(group.region, store)?.role !== 'Learner';
+    // Even a learner may be needed, because the forced leader's log may promote it.
+    if (group.force !== null && forceFeedsSurvivors(this.#broken.rules)) return true;
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 

@@ -38,7 +38,7 @@ export const tombstoneKeepsId = (broken: readonly string[]): boolean =>
 export const roomAmongAnswering = (broken: readonly string[]): boolean =>
   inForce('raftstore/room-among-answering', broken);
 
-/** Whether a forced leader sends entries to voters without room. It commits nothing until every survivor has it. */
+/** Whether a forced leader sends entries to stores without room. It commits nothing until every survivor has it. */
 export const forceFeedsSurvivors = (broken: readonly string[]): boolean =>
   inForce('raftstore/force-feeds-survivors', broken);
 
