@@ -72,6 +72,20 @@ test('a voter whose replica was removed does not count as a survivor', () => {
   });
 });
 
+test('a forced leader does not wait for a store that holds another peer than the listed one', () => {
+  const peers = WHOLE.peers.with(1, { id: 200, storeId: 2, role: 'Voter' });
+  const region = {
+    ...WHOLE,
+    epoch: { confVer: 4, version: 1 },
+    peers: [...peers, { id: 201, storeId: 4, role: 'Voter' } as const],
+  };
+  expect(
+    plan([survivor(1, { region, lastIndex: 12 }), survivor(2)], [3, 4], [], [1, 2]),
+  ).toMatchObject({
+    plans: [{ force: [1], removed: [[1, [2]]] }, { force: [] }],
+  });
+});
+
 test('each hole gets an empty Region, unless an old replica holds its keys', () => {
   const middle = survivor(1, { region: part(2, 'f', 'p', 3) });
   expect(plan([middle], [3])).toMatchObject({

@@ -5,7 +5,11 @@ import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { areAdjacent } from '../raftstore/merge.ts';
-import { cancelsOwnRemoval, salvagesKeys } from '../raftstore/recovery-rules.ts';
+import {
+  cancelsOwnRemoval,
+  countsComingVoters,
+  salvagesKeys,
+} from '../raftstore/recovery-rules.ts';
 import {
   canElect,
   type Amendment,
@@ -216,14 +220,15 @@ function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreI
   const awaited = (isLeaving ? region.peers : votersOf(region)).concat(
     ahead ? votersOf(ahead) : [],
   );
+  // A store may hold another peer than the listed one. An older one would be replaced by an empty one, which may never get data.
   const isReplaced = ({ id, storeId }: Peer): boolean =>
     reports.survivors.some(
       (one) =>
         one.store === storeId &&
         one.region.id === region.id &&
-        (peerOn(one.region, storeId)?.id ?? 0) > id,
+        peerOn(one.region, storeId)?.id !== id,
     );
-  const replaced = ahead === undefined ? [] : awaited.filter(isReplaced);
+  const replaced = countsComingVoters(reports.broken ?? []) ? awaited.filter(isReplaced) : [];
   const ended = [region, ahead ?? region].flatMap((each) => endedPeers(each, reports.tombstones));
   const gone = replaced.concat(ended).map(({ storeId }) => storeId);
   return [...new Set(withoutReplica(region.id, awaited, reports).concat(gone))];
