@@ -23,6 +23,7 @@ import {
   pdGroupMix,
   recoveryMix,
   replacementMix,
+  tightRulesMix,
 } from './swarm-mix.ts';
 import { runSwarmOnce } from './swarm-storm.ts';
 
@@ -62,6 +63,7 @@ const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
 /** Their harm needs one exact order of events, which a true story or a test plays. */
 const SHOWN_BY_SCRIPTS = [
+  'pd/forget-unheld-regions',
   'client/commit-record-decides',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
@@ -80,6 +82,7 @@ export const whyHarmless = (rule: string): string | null =>
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
   [['raftstore/drop-leftovers'], replacementMix],
+  [['pd/refit-replicas'], tightRulesMix],
   [['raftstore/drop-unused-peers'], emptyPeerMix],
   [CORRECTIONS.filter((rule) => !lackedBy(2).includes(rule)), drawMix],
   [['raftstore/merge-syncs-max-ts'], mergeUnderCommitsMix],
@@ -90,6 +93,11 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
 ];
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
   MIXES.find(([rules]) => rules.includes(rule))?.[1];
+
+/** A later rule that repairs the same harm in storms, so that it has to be off too. */
+const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
+  'pd/liveness-by-heartbeat': 'pd/try-every-repair',
+};
 
 /** The rules whose harm needs a staged loss of a majority. */
 const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
@@ -121,8 +129,10 @@ export async function stormWithout(
     profile === 'swarm'
       ? runSwarmOnce(seed, broken, mixFor(rule)?.(seed))
       : runLostMajority({ seed, broken, twist: TWIST_FOR[rule], isRunOnce: true });
-  const result = await run([rule]);
+  const cover = COVERED_BY[rule];
+  const others = cover === undefined ? [] : [cover];
+  const result = await run([rule, ...others]);
   // A storm that also fails with the rule on says nothing about it.
-  const isToBlame = result.breaches.length > 0 && (await run([])).breaches.length === 0;
+  const isToBlame = result.breaches.length > 0 && (await run(others)).breaches.length === 0;
   return isToBlame ? result : { ...result, breaches: [] };
 }

@@ -285,3 +285,13 @@ export const emptyPeerMix = (): Mix => ({
   pace: 300_000,
   drawn: ['raw', 'merges', 'members', 'cut-links', 'no-balancing'],
 });
+
+/** Placement rules change in a cluster that has few stores to spare. */
+export const tightRulesMix = (seed: number): Mix => ({
+  chapter: P,
+  stores: 3 + (seed % 2),
+  clients: 2,
+  seconds: 6,
+  pace: 600_000,
+  drawn: ['raw', 'placement-rules', 'no-balancing'],
+});

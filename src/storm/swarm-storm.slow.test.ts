@@ -25,8 +25,8 @@ test.each<[seed: number, names: IngredientName[], cause: 'lateTimeoutNow' | 'mis
   [192, ['lost-majority', 'members'], null],
   // The primary of an async commit is lost, and a read then passes its other lock.
   [633, ['lost-majority', 'async'], null],
-  // A forced leader restarts after only a learner has applied its demotion.
-  [1099, ['lost-majority', 'store-crashes'], null],
+  // A forced leader's log promotes a learner whose disk is almost full.
+  [1099, ['lost-majority', 'lasting-full-disk'], null],
   // A voter was told of its removal, and another has missed the split that made its Region.
   [2299, ['lost-majority'], null],
   [2784, ['lost-majority'], null],
@@ -53,9 +53,7 @@ test.each<[rule: string, judge: string, seed: number]>([
   ['client/certain-outcome', 'inv:true-commit', 5],
   ['client/options-in-transactions', 'replica-reads', 2],
   ['client/outwait-lock-wait', 'no lock', 13],
-  ['pd/liveness-by-heartbeat', 'progress:', 56],
   ['pd/step-makes-progress', 'progress:operators', 1],
-  ['pd/refit-replicas', 'progress:replicas', 54],
   ['raftstore/safe-removal', 'progress:leaders', 34],
 ])(
   'without %s, a storm ends with "%s"',
@@ -66,6 +64,8 @@ test.each<[rule: string, judge: string, seed: number]>([
 );
 
 test.each<[rule: string, judge: string, seed: number]>([
+  ['pd/liveness-by-heartbeat', 'progress:', 56],
+  ['pd/refit-replicas', 'progress:replicas', 29],
   ['raftstore/room-among-answering', 'progress:commits', 5],
   ['raftstore/drop-leftovers', 'progress:leftovers', 1],
   ['raftstore/drop-unused-peers', 'progress:leftovers', 3],
