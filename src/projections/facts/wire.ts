@@ -75,7 +75,8 @@ export function regionAsked({ message, answer }: Exchange): RegionId | null {
 
 /** The leader that PD has named in its answer to a lookup: null if it knew none, undefined for any other exchange. */
 export function leaderNamed({ answer }: Exchange): NodeId | null | undefined {
-  if (answer?.type !== 'pd-response' || !('region' in answer.answer)) return undefined;
+  if (answer?.type !== 'pd-response' || !('region' in answer.answer && 'leader' in answer.answer))
+    return undefined;
   const { leader } = answer.answer;
   return leader === null ? null : storeNode(leader.storeId);
 }
