@@ -42,9 +42,9 @@ const WRITE = 'put kim 2; put tom 2; wait 200ms';
 
 test.each([
   // The primary is kim. An async commit can go on without that lock, and a two-phase commit only without the other.
-  ['begin async as T', 'cut s1 s3; cut s2 c1', 'kim', 'tom', 'c2 read kim = 1, tom = 2'],
-  ['begin as T', 'cut s2 s3; cut s1 c1', 'tom', 'kim', 'c2 read kim = 2, tom = 1'],
-])('an open commit that loses a lock is torn: %s', async (begin, cuts, lost, other, after) => {
+  ['begin async as T', 'cut s1 s3; cut s2 c1', ['kim', 'tom'], 'c2 read kim = 1, tom = 2'],
+  ['begin as T', 'cut s2 s3; cut s1 c1', ['tom', 'kim'], 'c2 read kim = 2, tom = 1'],
+])('an open commit that loses a lock is torn: %s', async (begin, cuts, [lost, other], after) => {
   const { run, read, forecast } = await cluster('txn');
   await run(`${begin}; ${WRITE}; ${cuts}; commit; wait 400ms; ${LOSE}`);
   const lines = await forecast();

@@ -6,7 +6,8 @@ import type { TxnForecast } from '../projections/facts/recovery-transactions.ts'
 import { runLostMajority } from './lost-majority.ts';
 import { forecastProblems, type Trial } from './recovery-oracle.ts';
 
-const SEEDS = [202, 211, 216, 227];
+/** In 1171, a peer without data gets some after its leader was forced. In 1627, a salvaged log has unapplied writes. */
+const SEEDS = [202, 211, 216, 227, 1171, 1627];
 
 const trials: Trial[] = [];
 const breaches: string[] = [];

@@ -135,7 +135,7 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
     reverts: gone.length === 0 ? [] : [now],
   });
   const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
-    `lost ${text(lost.toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
+    `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
   const named = wordsOf({
     lost: forecast.regions
       .flatMap(({ lost }) => lost)

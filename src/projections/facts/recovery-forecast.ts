@@ -7,7 +7,7 @@ import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { boundOf, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import { regionHolds, regionsOverlap, type Region } from '../../tikv/raftstore/region.ts';
 import type { Operation } from '../state/clients.ts';
-import { lacks, type AppliedEntry } from '../state/recovery.ts';
+import { lacks, writesIn, type AppliedEntry } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { rescuesOf, type Rescue } from './recovery-survivors.ts';
 import { forecastTransactions, type TxnForecast } from './recovery-transactions.ts';
@@ -154,12 +154,6 @@ function forecastRegion(
         (place) => regionsOverlap(place.region, region) && lacks(log, place),
       ),
   };
-}
-
-function writesIn(content: EntryContent): readonly Write[] {
-  if (content.type === 'batch') return content.writes;
-  if (content.type === 'delete') return [[content.key, null]];
-  return content.type === 'put' ? [[content.key, content.value]] : [];
 }
 
 const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>

@@ -12,10 +12,12 @@ import { own, ownReplica } from '../state/copy-on-write.ts';
 import {
   isRecovering,
   lacks,
+  writesIn,
   LOSSES_KEPT,
   type AppliedEntry,
   type SurvivingLog,
 } from '../state/recovery.ts';
+import type { LogEntry } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { foldDestroyed } from './fold-mvcc.ts';
 
@@ -28,6 +30,7 @@ export function foldRecoveryStage(
   const before = stage === 'CollectReport' ? null : recovery.run;
   const stages = [...(before?.stages ?? []), { at, stage, plans, error }];
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
+  if (before === null) recovery.salvageable = {};
   // Every key has been taken back by now, so the next recovery cannot lose these entries again.
   if (stage === 'Finished' && before !== null && before.lost.length > 0) {
     const nameOf = ({ region, index, at: appliedAt }: AppliedEntry) =>
@@ -49,6 +52,20 @@ export function forgetRecovery(world: World): void {
 export function foldForced(world: World, store: NodeId, region: RegionId): void {
   const replica = ownReplica(world, store, region);
   if (replica !== undefined) replica.forcedTerm = replica.term;
+}
+
+/** Call before the event is folded, while the replica still has its log. */
+export function foldOutdated(world: World, store: NodeId, region: RegionId): void {
+  const replica = world.replicas[store]?.[region];
+  if (replica === undefined || !isRecovering(world.recovery)) return;
+  const { applied, salvageable } = world.recovery;
+  const isNew = ({ index, term }: LogEntry): boolean =>
+    index > replica.applied &&
+    !applied.some(
+      (each) => each.region.id === region && each.index === index && each.term === term,
+    );
+  const contents = replica.log.entries.filter(isNew).map(({ content }) => content);
+  own(world, world, 'recovery').salvageable = { ...salvageable, [`${store} ${region}`]: contents };
 }
 
 export function foldLoss(
@@ -83,6 +100,10 @@ export function foldLoss(
   const data = new Map<Bytes, Bytes | null>(pairs.filter(isInside));
   for (const { before } of lost.toReversed())
     for (const [key, value] of before.filter(isInside)) data.set(key, value);
+  if (event.type === 'raftstore/region-salvaged') {
+    const contents = world.recovery.salvageable[`${store} ${event.from.id}`] ?? [];
+    for (const [key, value] of contents.flatMap(writesIn).filter(isInside)) data.set(key, value);
+  }
   const regions = own(world, world, 'regions');
   let unplaced = pairs.filter((pair) => !isInside(pair));
   for (const part of parts) {

@@ -40,7 +40,7 @@ import { isPdGroup } from '../facts/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
-import { foldForced, foldLoss } from './fold-recovery.ts';
+import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
 import { markFault } from './fold-timeline.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
@@ -81,6 +81,8 @@ const FOLDS: { readonly [Name in Chapter]: Fold<OfChapter<Name>> } = {
     foldMerge(world, at, node, event);
     if ('described' in event) foldLoss(world, node, event);
     if (event.type === 'raftstore/leader-forced') foldForced(world, node, event.region);
+    if (type === 'raftstore/peer-destroyed' && event.reason === 'outdated')
+      foldOutdated(world, node, event.region);
     foldRaftstore(world, at, node, event);
     if (type === 'raftstore/read-served') foldServed(world, node, event);
     if (type === 'raftstore/snapshot-installed') foldInstalled(world, node, event.to);

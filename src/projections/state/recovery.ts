@@ -58,6 +58,8 @@ export interface RecoveryState {
   readonly applied: readonly AppliedEntry[];
   /** Raw keys that a recovery has taken from a merged Region, until the survivor of their old Region is forced too. */
   readonly unplaced: readonly (readonly [Bytes, Bytes])[];
+  /** The raw writes that nobody had applied in the logs of outdated replicas. A salvage puts them into the data. */
+  readonly salvageable: Readonly<Record<string, readonly EntryContent[]>>;
   /** For each Region, the newest entry that is no longer in `applied`. */
   readonly dropped: Readonly<Record<RegionId, EntryPlace>>;
 }
@@ -72,6 +74,7 @@ export const newRecoveryState = (): RecoveryState => ({
   losses: [],
   applied: [],
   unplaced: [],
+  salvageable: {},
   dropped: {},
 });
 
@@ -99,4 +102,11 @@ export function lacks(survivor: SurvivingLog, { region, index, term }: EntryPlac
     return index > survivor.applied && survivor.tail[index - survivor.applied - 1] !== term;
   // Another Region held these keys either before the survivor did, or after a split or merge that it missed.
   return region.epoch.version > survivor.region.epoch.version;
+}
+
+/** The raw keys that an entry names, with their new values. Null stands for a delete. */
+export function writesIn(content: EntryContent): AppliedEntry['before'] {
+  if (content.type === 'batch') return content.writes;
+  if (content.type === 'delete') return [[content.key, null]];
+  return content.type === 'put' ? [[content.key, content.value]] : [];
 }

@@ -292,7 +292,9 @@ export class RaftHistory {
         const survivor = region?.peerOn(id.node);
         if (region === undefined || survivor === undefined) return;
         region.forcedWithout = event.failed.map(storeNode);
-        for (const node of region.forcedWithout) this.#leave(region.id, node);
+        // The leader does not wait for a running store whose peer has no data either, but that peer stays and may get some.
+        for (const node of region.forcedWithout)
+          if (region.peerOn(node)?.alive !== true) this.#leave(region.id, node);
         return region.goOnFrom(survivor, losses[0]?.kept ?? region.reached);
       }
       case 'raftstore/peer-started':
