@@ -182,6 +182,29 @@ test('a store with a tombstone from the lost history takes a new replica', async
   expect([membersOf(lab), without]).toEqual(['3V 4V', 'no answer']);
 });
 
+test('a scan misses no key because its client has cached a version that was lost', async () => {
+  const lost = [
+    ...ANN,
+    'put kim 1',
+    'put zoe 1',
+    0.5,
+    'isolate s3',
+    'split p',
+    1,
+    'get ann',
+    1,
+    'get zoe',
+    1,
+  ];
+  const steps = [...lost, ...lose(1, 2), 'heal', 3, 'split f', 1, "scan ''", 6];
+  const scanned = async (broken: string[]) => {
+    const { world } = await labAfter(steps, broken, { 'raftstore.right-derive-when-split': false });
+    return JSON.stringify(world.clients.c1?.ended.at(-1)?.outcome).match(/ann|kim|zoe/g);
+  };
+  expect(await scanned([])).toEqual(['ann', 'kim', 'zoe']);
+  expect(await scanned(['raftstore/outrank-tombstones'])).toEqual(['ann', 'zoe']);
+});
+
 test('PD does not tell the last copy that it was removed', async () => {
   const steps = [
     ...ANN,

@@ -149,6 +149,8 @@ export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): S
 export interface Planning {
   readonly survivors: readonly Survivor[];
   readonly tombstones: readonly Tombstone[];
+  /** The Regions that PD has forgotten during this recovery. */
+  readonly forgotten?: readonly Region[];
   /** The stores that reported. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];
@@ -282,7 +284,7 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Hole
 
 /** The first stage that still has something to do, or the reason why there is no way on. */
 export function nextStage(planning: Planning): Planned | string {
-  const { survivors, stores, tombstones, broken } = planning;
+  const { survivors, stores, broken } = planning;
   const stage = (name: RecoveryStage, planOf: (store: StoreId) => RecoveryPlan): Planned => ({
     stage: name,
     plans: stores.map((store) => ({ store, ...planOf(store) })),
@@ -326,7 +328,7 @@ export function nextStage(planning: Planning): Planned | string {
     return stage('DemoteFailedVoter', (store) => {
       const amends = demoting
         .filter((one) => one.store === store)
-        .flatMap(({ region }) => amendmentOf(region, tombstones) ?? []);
+        .flatMap(({ region }) => amendmentOf(region, planning) ?? []);
       return {
         demote: idsOn(store, demoting),
         bury: idsOn(store, stale),
@@ -363,9 +365,13 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
   return epoch;
 }
 
-/** Null if no tombstone stands in the Region's way. */
-function amendmentOf(region: Region, tombstones: readonly Tombstone[]): Amendment | null {
-  const floor = epochAbove(region, tombstones);
+/** Null if the lost history has left nothing in the Region's way. */
+function amendmentOf(region: Region, { tombstones, forgotten = [] }: Planning): Amendment | null {
+  let floor = epochAbove(region, tombstones);
+  // Clients may have cached a lost version. If a later split used it again, stores would accept it for other keys.
+  for (const { id, epoch } of forgotten)
+    if (id === region.id && epoch.version > region.epoch.version)
+      floor = highestEpoch(floor, { confVer: 0, version: epoch.version + 1 });
   const gone = endedPeers(region, tombstones).map(({ id }) => id);
   return sameEpoch(floor, region.epoch) && gone.length === 0
     ? null

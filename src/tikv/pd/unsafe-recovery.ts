@@ -5,8 +5,12 @@
 import { clonePlain } from '../../base/plain.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
 import { canElect, type RecoveryOrder, type StoreReport } from '../raftstore/recovery.ts';
-import { forgetsUnheldRegions, keepsLastCopy } from '../raftstore/recovery-rules.ts';
-import { peerOn, sameEpoch } from '../raftstore/region.ts';
+import {
+  forgetsUnheldRegions,
+  keepsLastCopy,
+  outranksTombstones,
+} from '../raftstore/recovery-rules.ts';
+import { peerOn, sameEpoch, type Region } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
@@ -36,6 +40,8 @@ export interface Running extends Planned {
   readonly reports: Record<StoreId, StoreReport>;
   /** Whom each store's forced leaders waited for, as of its last heartbeat. */
   readonly heldUpBy: Record<StoreId, readonly StoreId[]>;
+  /** The Regions that PD has forgotten since the recovery began. */
+  readonly forgotten: Region[];
   readonly error: string | null;
 }
 
@@ -143,11 +149,13 @@ export class UnsafeRecovery {
         region: reports[from]?.buried?.find((each) => each.id === id),
       })),
     );
-    this.#forgetLost(survivors, failed);
     const { newId, broken } = this.#parts;
+    const lost = this.#forgetLost(survivors, failed);
+    if (outranksTombstones(broken.rules)) running.forgotten.push(...lost);
     const next = nextStage({
       survivors,
       tombstones,
+      forgotten: running.forgotten,
       stores,
       failed,
       newId,
@@ -158,7 +166,7 @@ export class UnsafeRecovery {
   }
 
   /** What only the failed stores knew would make PD refuse the survivors' heartbeats as stale. (ResetRegionCache) */
-  #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): void {
+  #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): Region[] {
     const isKnown = ({ region, term }: KnownRegion): boolean =>
       survivors.some(
         (one) =>
@@ -174,6 +182,7 @@ export class UnsafeRecovery {
       .regions()
       .filter((known) => (canElect(known.region, failed) ? isUnheld(known) : !isKnown(known)));
     if (lost.length > 0) this.#parts.forget(lost.map(({ region }) => region.id));
+    return lost.map(({ region }) => region);
   }
 
   onTimeout(): void {
@@ -215,10 +224,11 @@ export class UnsafeRecovery {
     sink.emit({ type: 'pd/recovery-stage', stage, failed, plans, error });
     // The clock keeps the steps of different recoveries apart, even across a restart of PD.
     const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
+    const forgotten = this.#running?.forgotten ?? [];
     const isOver = stage === 'Finished' || stage === 'Failed';
     this.#running = isOver
       ? null
-      : { stage, plans, failed, step, sentAt: {}, reports: {}, heldUpBy: {}, error };
+      : { stage, plans, failed, step, sentAt: {}, reports: {}, heldUpBy: {}, forgotten, error };
     if (isOver) sink.timer(RECOVERY_TIMER, null);
   }
 

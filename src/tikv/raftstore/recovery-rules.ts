@@ -19,7 +19,7 @@ export const distrustsNews = (broken: Broken): boolean =>
 /** Whether PD keeps a removal from a replica while its Region has no majority, or a recovery runs. */
 export const keepsLastCopy = (broken: Broken): boolean => inForce('pd/keep-last-copy', broken);
 
-/** Whether a recovered Region gets an epoch above those of its tombstones, and drops the members that ended there. */
+/** Whether a recovered Region gets an epoch above those of its tombstones and of PD's old route, and drops the members that ended there. */
 export const outranksTombstones = (broken: Broken): boolean =>
   inForce('raftstore/outrank-tombstones', broken);
 

@@ -27,7 +27,7 @@ export interface StoreReport {
   readonly buried?: readonly Region[];
 }
 
-/** What a demotion must do besides, because surviving stores have tombstones from the lost history. */
+/** What a demotion must do besides, because tombstones or clients remember the lost history. */
 export interface Amendment {
   readonly region: RegionId;
   /** The least epoch that the Region has afterward. */
