@@ -94,7 +94,10 @@ export function foldLoss(
   const isWhole = !Object.values(world.recovery.dropped).some(
     (place) => regionsOverlap(place.region, region) && lacks(survivor, place),
   );
-  const parts = Object.values(world.regions).filter((part) => regionsOverlap(part.region, region));
+  // After a lost merge and split, the Region with this id may hold none of the survivor's keys.
+  const parts = Object.values(world.regions).filter(
+    (part) => part === known || regionsOverlap(part.region, region),
+  );
   const isInside = ([key]: readonly [Bytes, unknown]) => regionHolds(region, boundOf('raw', key));
   const pairs = [...world.recovery.unplaced, ...parts.flatMap((part) => part.data)];
   const data = new Map<Bytes, Bytes | null>(pairs.filter(isInside));

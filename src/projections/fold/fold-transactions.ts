@@ -319,7 +319,7 @@ export function foldCollected(world: World, at: Micros, key: Bytes, startTs: num
 }
 
 /** A client has sent a request. It takes the place of any earlier one of its kind for the same keys. */
-export function foldTxnRequest(world: World, { id: call, request }: TxnKvRequest): void {
+export function foldTxnRequest(world: Own<World>, { id: call, request }: TxnKvRequest): void {
   if (request.type !== 'prewrite' && request.type !== 'commit') return;
   const txn = ownTxn(world, request.startTs);
   if (txn === undefined) return;
@@ -331,10 +331,15 @@ export function foldTxnRequest(world: World, { id: call, request }: TxnKvRequest
     )
     .filter((each) => each.keys.length > 0);
   txn.calls = [...earlier, { call, does, keys, hasSucceeded: false }];
+  world.changes += 1;
 }
 
 /** A client has taken an answer in. */
-export function foldTxnAnswer(world: World, client: NodeId, { id, result }: TxnKvResponse): void {
+export function foldTxnAnswer(
+  world: Own<World>,
+  client: NodeId,
+  { id, result }: TxnKvResponse,
+): void {
   const does = result.ok ? result.response.type : null;
   if (does !== 'prewrite' && does !== 'commit') return;
   const isMeant = (each: TxnCall) => each.call === id && each.does === does;
@@ -342,8 +347,9 @@ export function foldTxnAnswer(world: World, client: NodeId, { id, result }: TxnK
     (txn) => txn.client === client && txn.calls.some(isMeant),
   );
   const txn = asker && ownTxn(world, asker.startTs);
-  if (txn !== undefined)
-    txn.calls = txn.calls.map((each) => (isMeant(each) ? { ...each, hasSucceeded: true } : each));
+  if (txn === undefined) return;
+  txn.calls = txn.calls.map((each) => (isMeant(each) ? { ...each, hasSucceeded: true } : each));
+  world.changes += 1;
 }
 
 const keyOf = ({ keys }: Pick<Transaction, 'keys'>, key: Bytes): TxnKey | undefined =>
