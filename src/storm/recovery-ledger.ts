@@ -160,8 +160,9 @@ export class RecoveryLedger {
         const txn = this.txns.get(Number(event.startTs));
         if (trace === null || txn === undefined) return;
         if (event.type === 'mvcc/lock-written') this.#holders.set(`${id.node} ${trace.key}`, txn);
-        if (!txn.traces.some(({ key, kind }) => key === trace.key && kind === trace.kind))
-          txn.traces.push({ ...trace, applied: n });
+        const isSame = ({ key, kind, forUpdateTs }: Trace): boolean =>
+          key === trace.key && kind === trace.kind && forUpdateTs === trace.forUpdateTs;
+        if (!txn.traces.some(isSame)) txn.traces.push({ ...trace, applied: n });
         return;
       }
       case 'mvcc/lock-removed': {

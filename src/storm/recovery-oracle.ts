@@ -253,7 +253,15 @@ function lockProblem(
   const locks = txn.traces.filter(({ commitTs, applied }) => commitTs === 0 && applied < place);
   const isKept = (key: Bytes): boolean => {
     const lock = locks.findLast((each) => each.key === key);
-    return lock === undefined || has(appliedWhereItWentOn(ledger, held, key), lock);
+    if (lock === undefined) return true;
+    // If the key was unlocked and locked again, the survivor's lock may be the first one, which its log goes on to release.
+    const isSecond = (txn.unlocked.get(key) ?? Infinity) < lock.applied;
+    return has(
+      appliedWhereItWentOn(ledger, held, key).filter(
+        ({ forUpdateTs }) => !isSecond || forUpdateTs === lock.forUpdateTs,
+      ),
+      lock,
+    );
   };
   const kept = named?.lostLocks.find(isKept);
   if (kept !== undefined) return `lost no lock on ${kept}`;

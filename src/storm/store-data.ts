@@ -20,6 +20,8 @@ export interface Trace {
   readonly commitTs: number;
   /** It is a lock that readers run into, and so resolve. */
   readonly blocksReads?: boolean;
+  /** It tells a transaction's locks on one key apart. */
+  readonly forUpdateTs?: number;
 }
 
 export function traceOf(event: MvccEvent): Trace | null {
@@ -29,7 +31,7 @@ export function traceOf(event: MvccEvent): Trace | null {
   if (event.type === 'mvcc/lock-written') {
     const kind = event.lockType === 'Pessimistic' ? 'pessimistic' : 'prewrite';
     const blocksReads = event.lockType === 'Put' || event.lockType === 'Delete';
-    return { key, startTs, kind, commitTs: 0, blocksReads };
+    return { key, startTs, kind, commitTs: 0, blocksReads, forUpdateTs: Number(event.forUpdateTs) };
   }
   const kind = event.writeType === 'Rollback' ? 'rollback' : 'commit';
   return { key, startTs, kind, commitTs: Number(event.commitTs) };
