@@ -245,12 +245,17 @@ test('PD drops the late heartbeat of a failed leader', async () => {
     'release all',
     3,
   ];
-  const { without } = await compare('raftstore/ignore-failed-stores', [
-    ...steps,
-    'kill c1',
-    'restart c1',
-  ]);
-  expect(without).toBe('no answer');
+  // A raised version would make the heartbeat stale as well, so that rule is off in both runs.
+  const readWithout = async (...rules: string[]) =>
+    read(
+      await labAfter(
+        [...steps, 'kill c1', 'restart c1'],
+        ['raftstore/outrank-tombstones', ...rules],
+      ),
+      'ann',
+    );
+  expect(await readWithout()).toBe('1');
+  expect(await readWithout('raftstore/ignore-failed-stores')).toBe('no answer');
 });
 
 /** S3 freezes the source and never gets CommitMerge, but the tombstone on S2 tells it of the merge. */

@@ -6,8 +6,19 @@ import type { TxnForecast } from '../projections/facts/recovery-transactions.ts'
 import { runLostMajority } from './lost-majority.ts';
 import { forecastProblems, type Trial } from './recovery-oracle.ts';
 
-/** In 1171, a peer without data gets some after its leader was forced. In 1627, a salvaged log has unapplied writes. */
-const SEEDS = [202, 211, 216, 227, 1171, 1627];
+const SEEDS = [
+  202, 211, 216, 227,
+  // A peer without data gets some after its leader was forced.
+  1171,
+  // A salvaged log has unapplied writes.
+  1627,
+  // The survivor's log releases a lock, and lacks the one that followed.
+  5678,
+  // A client has cached a split that PD never heard of.
+  5996,
+  // The lost history gave a Region's id to other keys.
+  6173,
+];
 
 const trials: Trial[] = [];
 const breaches: string[] = [];

@@ -30,6 +30,8 @@ import {
   StoreList,
   type KnownStore,
 } from './stores.ts';
+import type { MergeStep } from './operator.ts';
+import { noteMerge } from './possible-versions.ts';
 import { RECOVERY_TIMER, UnsafeRecovery } from './unsafe-recovery.ts';
 
 const STORES_TIMER = 'stores';
@@ -72,6 +74,7 @@ export class RaftCluster {
     const regions = () => this.regions;
     const places = { stores, regions, config: () => this.#config };
     const isHalted = () => this.recovery.isRunning;
+    const onMerge = (step: MergeStep) => noteMerge(this.recovery.versions, step);
     this.recovery = new UnsafeRecovery(
       {
         sink,
@@ -85,7 +88,7 @@ export class RaftCluster {
       saved?.recovery,
     );
     this.coordinator = new Coordinator(
-      { sink, settings, rng, broken, newPeerId, isHalted, ...places },
+      { sink, settings, rng, broken, newPeerId, isHalted, onMerge, ...places },
       saved?.coordinator,
     );
   }

@@ -10,6 +10,7 @@ import { peerOn } from '../raftstore/region.ts';
 import { checkRegion } from './checkers.ts';
 import { operatorFor, type OperatorCommand } from './handler.ts';
 import { OperatorController, type PdSink } from './operator-controller.ts';
+import type { MergeStep } from './operator.ts';
 import type { PdConfig } from './pd-config.ts';
 import type { Proposal } from './proposal.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
@@ -41,6 +42,8 @@ export interface CoordinatorParts {
   readonly newPeerId: () => PeerId | null;
   /** An unsafe recovery is running. */
   readonly isHalted: () => boolean;
+  /** Hears of each merge that PD starts. */
+  readonly onMerge: (step: MergeStep) => void;
 }
 
 export type SavedCoordinator = ReturnType<Coordinator['save']>;
@@ -62,7 +65,7 @@ export class Coordinator {
     const { sink, settings, broken, regions, stores, config } = parts;
     const limits = () => config().limits;
     this.operators = new OperatorController(
-      { sink, settings, broken, regions, stores, limits },
+      { sink, settings, broken, regions, stores, limits, onMerge: parts.onMerge },
       saved?.operators,
     );
     this.#scatterer = new Scatterer(saved?.scatterer);

@@ -17,6 +17,7 @@ import {
   stepFinished,
   stepProblem,
   timeoutOf,
+  type MergeStep,
 } from './operator.ts';
 import type { Operator, OperatorPlan, OperatorStep } from './operator-types.ts';
 import type { Proposal } from './proposal.ts';
@@ -38,6 +39,7 @@ const SMALL_REGION = 160;
 const PRIORITIES = ['low', 'medium', 'high', 'urgent'] as const;
 
 export interface ControllerParts {
+  readonly onMerge: (step: MergeStep) => void;
   readonly sink: PdSink;
   readonly settings: Settings;
   /** Rules that are switched off now. */
@@ -97,7 +99,9 @@ export class OperatorController {
     const steps = [{ ...merge, isPassive: true }];
     const kinds = proposal.kinds.filter((kind) => kind === 'admin' || kind === 'merge');
     const passive = { ...proposal, regionId: merge.to.id, kinds, steps };
-    return this.#blocker(passive) ?? this.#start(proposal) ?? this.#start(passive);
+    const problem = this.#blocker(passive) ?? this.#start(proposal) ?? this.#start(passive);
+    if (problem === null) this.#parts.onMerge(merge);
+    return problem;
   }
 
   /** Why the Region's present operator does not make way; null if it does, or there is none. */

@@ -21,6 +21,7 @@ import {
   type PdRequest,
   type PdResponse,
 } from './message.ts';
+import { noteVersion } from './possible-versions.ts';
 import type { PdSink } from './operator-controller.ts';
 import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
@@ -291,6 +292,7 @@ export class PlacementDriver {
       const [regionId = 0, ...peerIds] = this.#ids.take(1 + region.peers.length);
       return { regionId, peerIds };
     });
+    noteVersion(this.#cluster.recovery.versions, region, count);
     this.#cluster.coordinator.noteSplit([region.id, ...ids.map(({ regionId }) => regionId)]);
     this.#sink.emit({ type: 'pd/split-ids-given', regionId: region.id, ids });
     return { answer: { type: 'ask-batch-split', ids }, write: this.#lastWrite };

@@ -27,6 +27,7 @@ import {
   type RegionEpoch,
 } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
+import type { PossibleVersions } from './possible-versions.ts';
 
 /** How long a recovery may take, unless the command says otherwise. (pd-ctl: 300 s) */
 export const RECOVERY_TIMEOUT: Micros = 60_000_000;
@@ -149,8 +150,7 @@ export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): S
 export interface Planning {
   readonly survivors: readonly Survivor[];
   readonly tombstones: readonly Tombstone[];
-  /** The Regions that PD has forgotten during this recovery. */
-  readonly forgotten?: readonly Region[];
+  readonly versions?: Readonly<PossibleVersions>;
   /** The stores that reported. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];
@@ -366,12 +366,12 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
 }
 
 /** Null if the lost history has left nothing in the Region's way. */
-function amendmentOf(region: Region, { tombstones, forgotten = [] }: Planning): Amendment | null {
+function amendmentOf(region: Region, { tombstones, versions = {} }: Planning): Amendment | null {
   let floor = epochAbove(region, tombstones);
   // Clients may have cached a lost version. If a later split used it again, stores would accept it for other keys.
-  for (const { id, epoch } of forgotten)
-    if (id === region.id && epoch.version > region.epoch.version)
-      floor = highestEpoch(floor, { confVer: 0, version: epoch.version + 1 });
+  const possible = versions[region.id] ?? 0;
+  if (possible > region.epoch.version)
+    floor = highestEpoch(floor, { confVer: 0, version: possible + 1 });
   const gone = endedPeers(region, tombstones).map(({ id }) => id);
   return sameEpoch(floor, region.epoch) && gone.length === 0
     ? null

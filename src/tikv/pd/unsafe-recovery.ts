@@ -10,10 +10,11 @@ import {
   keepsLastCopy,
   outranksTombstones,
 } from '../raftstore/recovery-rules.ts';
-import { peerOn, sameEpoch, type Region } from '../raftstore/region.ts';
+import { peerOn, sameEpoch } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
+import { noteVersion, type PossibleVersions } from './possible-versions.ts';
 import { nextStage, type Planned, type Survivor } from './recovery-plan.ts';
 import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
@@ -40,18 +41,23 @@ export interface Running extends Planned {
   readonly reports: Record<StoreId, StoreReport>;
   /** Whom each store's forced leaders waited for, as of its last heartbeat. */
   readonly heldUpBy: Record<StoreId, readonly StoreId[]>;
-  /** The Regions that PD has forgotten since the recovery began. */
-  readonly forgotten: Region[];
   readonly error: string | null;
 }
 
+interface Saved {
+  readonly running: Running | null;
+  readonly versions: PossibleVersions;
+}
+
 export class UnsafeRecovery {
+  readonly versions: PossibleVersions;
   readonly #parts: RecoveryParts;
   #running: Running | null;
 
-  constructor(parts: RecoveryParts, saved: Running | null = null) {
+  constructor(parts: RecoveryParts, saved?: Saved) {
     this.#parts = parts;
-    this.#running = clonePlain(saved);
+    this.#running = clonePlain(saved?.running ?? null);
+    this.versions = { ...saved?.versions };
   }
 
   /** Meanwhile PD schedules nothing and allows no split. */
@@ -150,12 +156,11 @@ export class UnsafeRecovery {
       })),
     );
     const { newId, broken } = this.#parts;
-    const lost = this.#forgetLost(survivors, failed);
-    if (outranksTombstones(broken.rules)) running.forgotten.push(...lost);
+    this.#forgetLost(survivors, failed);
     const next = nextStage({
       survivors,
       tombstones,
-      forgotten: running.forgotten,
+      versions: outranksTombstones(broken.rules) ? this.versions : {},
       stores,
       failed,
       newId,
@@ -166,7 +171,7 @@ export class UnsafeRecovery {
   }
 
   /** What only the failed stores knew would make PD refuse the survivors' heartbeats as stale. (ResetRegionCache) */
-  #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): Region[] {
+  #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): void {
     const isKnown = ({ region, term }: KnownRegion): boolean =>
       survivors.some(
         (one) =>
@@ -182,7 +187,7 @@ export class UnsafeRecovery {
       .regions()
       .filter((known) => (canElect(known.region, failed) ? isUnheld(known) : !isKnown(known)));
     if (lost.length > 0) this.#parts.forget(lost.map(({ region }) => region.id));
-    return lost.map(({ region }) => region);
+    for (const { region } of lost) noteVersion(this.versions, region);
   }
 
   onTimeout(): void {
@@ -224,15 +229,14 @@ export class UnsafeRecovery {
     sink.emit({ type: 'pd/recovery-stage', stage, failed, plans, error });
     // The clock keeps the steps of different recoveries apart, even across a restart of PD.
     const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
-    const forgotten = this.#running?.forgotten ?? [];
     const isOver = stage === 'Finished' || stage === 'Failed';
     this.#running = isOver
       ? null
-      : { stage, plans, failed, step, sentAt: {}, reports: {}, heldUpBy: {}, forgotten, error };
+      : { stage, plans, failed, step, sentAt: {}, reports: {}, heldUpBy: {}, error };
     if (isOver) sink.timer(RECOVERY_TIMER, null);
   }
 
-  save(): Running | null {
-    return clonePlain(this.#running);
+  save(): Saved {
+    return { running: clonePlain(this.#running), versions: { ...this.versions } };
   }
 }
