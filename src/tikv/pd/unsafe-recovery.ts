@@ -44,7 +44,7 @@ export interface Running extends Planned {
   readonly error: string | null;
 }
 
-interface Saved {
+export interface SavedPdRecovery {
   readonly running: Running | null;
   readonly versions: PossibleVersions;
 }
@@ -54,7 +54,7 @@ export class UnsafeRecovery {
   readonly #parts: RecoveryParts;
   #running: Running | null;
 
-  constructor(parts: RecoveryParts, saved?: Saved) {
+  constructor(parts: RecoveryParts, saved?: SavedPdRecovery) {
     this.#parts = parts;
     this.#running = clonePlain(saved?.running ?? null);
     this.versions = { ...saved?.versions };
@@ -236,7 +236,7 @@ export class UnsafeRecovery {
     if (isOver) sink.timer(RECOVERY_TIMER, null);
   }
 
-  save(): Saved {
+  save(): SavedPdRecovery {
     return { running: clonePlain(this.#running), versions: { ...this.versions } };
   }
 }
