@@ -18,6 +18,12 @@ const SEEDS = [
   5996,
   // The lost history gave a Region's id to other keys.
   6173,
+  // An empty peer hides the tombstone that refuses a member of the recovered Region.
+  101_236,
+  // The survivor asks a newer peer on its own store whether it is still a member.
+  101_242,
+  // A reader's rollback is lost, and the client then hears that it has committed.
+  102_057,
 ];
 
 const trials: Trial[] = [];

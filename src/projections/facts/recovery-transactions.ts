@@ -100,12 +100,18 @@ function stateOf(world: World, { txn, key, entries, rescues }: Place): KeyState 
   const before = markAfter(contents(onKey), first);
   const kept = markAfter(contents(surviving), rescue?.log === null ? 'none' : first);
   const after = markAfter(rescue?.pending ?? [], kept);
-  const wasLocked = before === 'pessimistic' || before === 'prewritten';
+  // A client that never hears of a lost rollback goes on counting on its lock.
+  const isRollbackUnheard =
+    txn.endedAt === null &&
+    before === 'rolled-back' &&
+    answerTo(world, txn, 'prewrite', key) !== 'none';
+  const lock = isRollbackUnheard ? 'prewritten' : before;
+  const wasLocked = lock === 'pessimistic' || lock === 'prewritten';
   return {
     key,
     before,
     after,
-    lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(before),
+    lacksLock: wasLocked && Math.max(rank(kept), rank(after)) < rank(lock),
     isCollected: surviving.some(({ at }) => at === known?.collectedAt),
   };
 }
@@ -206,7 +212,9 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
     before === 'pessimistic' ||
     answerTo(world, txn, 'prewrite', key) !== 'none';
   const lostLocks = withoutLock.filter(isCountedOn).map(({ key }) => key);
-  const isRolledBack = states.some(({ before }) => before === 'rolled-back');
+  const isRolledBack = states.some(
+    ({ before, after }) => (txn.endedAt === null ? after : before) === 'rolled-back',
+  );
   const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
   const wasCommitted = txn.committedAt !== null && !isOver;
   const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);

@@ -136,6 +136,8 @@ export interface Tombstone {
   readonly store: StoreId;
   /** The Region as the tombstone describes it, if the store has reported that. */
   readonly region?: Region | undefined;
+  /** The store has created an empty peer since. The tombstone still refuses older ones. */
+  readonly hasSuccessor?: boolean;
 }
 
 /**
@@ -144,6 +146,7 @@ export interface Tombstone {
  */
 export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
   tombstones
+    .filter(({ hasSuccessor }) => hasSuccessor !== true)
     .filter(({ id, store }) => id === region.id && peerOn(region, store) !== undefined)
     .map(({ store }) => store);
 

@@ -15,7 +15,7 @@ import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
 import { noteVersion, type PossibleVersions } from './possible-versions.ts';
-import { nextStage, type Planned, type Survivor } from './recovery-plan.ts';
+import { nextStage, type Planned, type Survivor, type Tombstone } from './recovery-plan.ts';
 import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
 
@@ -148,13 +148,7 @@ export class UnsafeRecovery {
     const survivors = stores.flatMap((id) =>
       (reports[id]?.peers ?? []).map((peer): Survivor => ({ ...peer, store: id })),
     );
-    const tombstones = stores.flatMap((from) =>
-      (reports[from]?.tombstones ?? []).map((id) => ({
-        id,
-        store: from,
-        region: reports[from]?.buried?.find((each) => each.id === id),
-      })),
-    );
+    const tombstones = stores.flatMap((id) => tombstonesIn(id, reports[id]));
     const { newId, broken } = this.#parts;
     this.#forgetLost(survivors, failed);
     const next = nextStage({
@@ -239,4 +233,14 @@ export class UnsafeRecovery {
   save(): SavedPdRecovery {
     return { running: clonePlain(this.#running), versions: { ...this.versions } };
   }
+}
+
+function tombstonesIn(store: StoreId, report: StoreReport | undefined): Tombstone[] {
+  const { tombstones = [], buried = [] } = report ?? {};
+  return [...new Set([...tombstones, ...buried.map(({ id }) => id)])].map((id) => ({
+    id,
+    store,
+    region: buried.find((each) => each.id === id),
+    hasSuccessor: !tombstones.includes(id),
+  }));
 }

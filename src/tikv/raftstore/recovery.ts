@@ -23,7 +23,7 @@ export interface StoreReport {
   readonly step: number;
   readonly peers: readonly PeerReport[];
   readonly tombstones: readonly RegionId[];
-  /** The Regions as those tombstones describe them. */
+  /** The Regions as its tombstones describe them, even where an empty peer has been created since. */
   readonly buried?: readonly Region[];
 }
 

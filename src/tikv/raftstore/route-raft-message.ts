@@ -7,7 +7,7 @@ import { newMessage, type Snapshot } from '../raft/message.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
 import type { RegionLocalState } from './engines.ts';
 import type { RaftMessage } from './message.ts';
-import { outranksTombstones } from './recovery-rules.ts';
+import { distrustsNews, outranksTombstones } from './recovery-rules.ts';
 import { peerById, peerOn, regionsOverlap, type Region, type RegionEpoch } from './region.ts';
 import { createsPeer, epochStale, snapshotAcceptable, type Verdict } from './rules.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
@@ -58,7 +58,10 @@ export function wayToPeer(
   const stale = epochStale(regionEpoch, region.epoch);
   if (stale && peerOn(region, fromPeer.storeId) === undefined) return TELL_GONE;
   if (toPeer.id < peer) return DROP;
-  return toPeer.id > peer ? { type: 'destroy', why: 'replaced' } : TAKE;
+  if (toPeer.id === peer) return TAKE;
+  // The asker has the newer peer's id only from a tombstone. That peer may belong to a history whose stores are lost.
+  const isHearsay = envelope.extra === 'check-stale-peer' && distrustsNews(broken);
+  return isHearsay ? DROP : { type: 'destroy', why: 'replaced' };
 }
 
 /**

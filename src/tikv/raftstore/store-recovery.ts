@@ -242,7 +242,10 @@ export class StoreRecovery {
       .regionIds()
       .filter((id) => !this.#store.peers.has(id) && engines.regionState(id) !== null);
     const buried = outranksTombstones(broken.rules)
-      ? tombstones.map((id) => engines.region(id))
+      ? engines
+          .regionIds()
+          .filter((id) => engines.regionState(id)?.state === 'Tombstone')
+          .map((id) => engines.region(id))
       : [];
     return { step: order.step, peers, tombstones, ...(buried.length > 0 && { buried }) };
   }
