@@ -24,6 +24,8 @@ const SEEDS = [
   101_242,
   // A reader's rollback is lost, and the client then hears that it has committed.
   102_057,
+  // A reader commits the primary while the client still sends a prewrite whose lock is lost.
+  102_502,
 ];
 
 const trials: Trial[] = [];

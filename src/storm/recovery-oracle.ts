@@ -287,7 +287,7 @@ function appliedWhereItWentOn(ledger: RecoveryLedger, held: Held, key: Bytes): r
 function doubtProblem(
   { ledger, promised: { place } }: Trial,
   held: Held,
-  { startTs, primary, traces, ended }: LedgerTxn,
+  { startTs, primary, traces, ended, isSeenCommitted }: LedgerTxn,
   { undecided }: TxnForecast,
 ): string | null {
   const isApplied = (wanted: Omit<Trace, 'commitTs'>): boolean =>
@@ -296,8 +296,11 @@ function doubtProblem(
   const newest = [...new Map(before.map((trace) => [trace.key, trace])).values()];
   if (undecided.length > 0 && newest.every(isApplied)) return 'lost nothing, and was left open';
   const isCommitted = primary !== null && isApplied({ key: primary, startTs, kind: 'commit' });
+  // A reader may finish an async commit whose client is still prewriting, and that client may yet restore a lost lock.
+  const mayBeRelocked = (key: Bytes): boolean =>
+    isSeenCommitted && ended >= place && !has(held.anywhere, { key, startTs, kind: 'prewrite' });
   const isDecided = (key: Bytes): boolean =>
-    isCommitted ||
+    (isCommitted && !mayBeRelocked(key)) ||
     isApplied({ key, startTs, kind: 'commit' }) ||
     isApplied({ key, startTs, kind: 'rollback' }) ||
     (ended < place && !has(held.anywhere, { key, startTs, kind: 'prewrite' }));
