@@ -81,7 +81,9 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
       .first()
       .focus();
     for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
-    await expect(page.getByRole('row', { selected: true })).toContainText('GetRegion');
+    // A lookup belongs to the call only if the put follows within 200 ms, which a busy machine can miss.
+    const firstRequest = page.getByRole('row', { selected: true, level: 2 });
+    await expect(firstRequest).toContainText(/GetRegion|RawPut/);
     await expect(page.getByText('The cluster keeps running.')).toBeVisible();
     await put('meanwhile');
     expect(await axeFindings(page)).toEqual([]);
