@@ -26,6 +26,8 @@ const SEEDS = [
   102_057,
   // A reader commits the primary while the client still sends a prewrite whose lock is lost.
   102_502,
+  // A reader remembers a lost rollback, and tears the commit that follows.
+  201_620,
 ];
 
 const trials: Trial[] = [];

@@ -218,7 +218,10 @@ function harmTo(world: World, txn: Transaction, states: readonly KeyState[]): Tx
   const isOver = isRolledBack || phase === 'failed' || phase === 'rolled-back';
   const wasCommitted = txn.committedAt !== null && !isOver;
   const mayTear = kept.length > 0 || (lost.length > 0 && undecided.length > 0);
-  const isHarmed = mayTear || wasCommitted || (lostLocks.length > 0 && !isOver);
+  // A reader remembers a rollback that is lost, and applies it to the locks that the client writes afterward.
+  const losesRollback =
+    txn.endedAt === null && states.some(({ before }) => before === 'rolled-back');
+  const isHarmed = mayTear || wasCommitted || ((lostLocks.length > 0 || losesRollback) && !isOver);
   if (!isHarmed || (written.length === 0 && txn.endedAt !== null)) return null;
   return { name, client, startTs, standing, kept, lost, undecided, lostLocks };
 }
