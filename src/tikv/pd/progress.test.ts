@@ -15,7 +15,13 @@ describe('membership and liveness are two facts', () => {
   test.each([
     { broken: [], restarts: false, stores: [1, 2, 4], state: 'Tombstone' },
     { broken: [], restarts: true, stores: [1, 2, 4], state: 'Tombstone' },
-    { broken: [LIVENESS], restarts: false, stores: [1, 2, 3, 4], state: 'Offline' },
+    // PD would otherwise find the way out among its other repairs.
+    {
+      broken: [LIVENESS, 'pd/try-every-repair'],
+      restarts: false,
+      stores: [1, 2, 3, 4],
+      state: 'Offline',
+    },
   ])('a learner takes the place of a dead, deleted voter: %j', ({ broken, restarts, ...end }) => {
     const pd = bench(4, { ...IDLE, 'schedule.replica-schedule-limit': 0 });
     pd.broken.rules = broken;

@@ -27,7 +27,6 @@ import {
   type RegionEpoch,
 } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
-import type { PossibleVersions } from './possible-versions.ts';
 
 /** How long a recovery may take, unless the command says otherwise. (pd-ctl: 300 s) */
 export const RECOVERY_TIMEOUT: Micros = 60_000_000;
@@ -153,7 +152,8 @@ export const removedFrom = (region: Region, tombstones: readonly Tombstone[]): S
 export interface Planning {
   readonly survivors: readonly Survivor[];
   readonly tombstones: readonly Tombstone[];
-  readonly versions?: Readonly<PossibleVersions>;
+  /** The highest version that each Region may have reached in the lost history. */
+  readonly versions?: Readonly<Record<RegionId, number>>;
   /** The stores that reported. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];

@@ -59,7 +59,8 @@ test('a demotion that a dead voter blocks does not keep PD from replacing that v
     'config set schedule.replica-schedule-limit 2',
   ];
   expect(await rolesAfter(4, lines, [])).toBe('-VLV');
-  expect(await rolesAfter(4, lines, [RULE])).toBe('VVV-');
+  // PD would otherwise find the replacement among its other repairs.
+  expect(await rolesAfter(4, lines, [RULE, 'pd/try-every-repair'])).toBe('VVV-');
 });
 
 test('an earlier rule leaves a replica to a later rule that cannot do without it', () => {
