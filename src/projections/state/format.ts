@@ -1,6 +1,7 @@
 // How names, numbers, times and lists are written, everywhere on the screen.
 
 import { textOf, type Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 
 /** Between a number and its unit. */
@@ -35,13 +36,24 @@ export const namesIn = (world: WithPds, nodes: readonly NodeId[]): string =>
 /** `Store 1`, `PD`, `Client c1`: in sentences for those who begin. */
 export function longName(node: NodeId): string {
   if (node.startsWith('pd')) return nodeName(node);
-  return node.startsWith('s') ? `Store ${node.slice(1)}` : `Client ${node}`;
+  return node.startsWith('s')
+    ? t('Store {id}', { id: node.slice(1) })
+    : t('Client {name}', { name: node });
 }
 
 /** `S1, S2 and S3`. */
-export function listed(words: readonly string[], last = 'and'): string {
-  if (words.length < 2) return words[0] ?? '';
-  return `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+export function listed(items: readonly string[], conjunction: 'and' | 'or' = 'and'): string {
+  const last = items.at(-1) ?? '';
+  if (items.length < 2) return last;
+  const others = series(items.slice(0, -1));
+  return conjunction === 'and'
+    ? t('{others} and {last}', { others, last })
+    : t('{others} or {last}', { others, last });
+}
+
+/** `S1, S2, S3`. */
+export function series([first = '', ...rest]: readonly string[]): string {
+  return rest.reduce((before, next) => t('{before}, {next}', { before, next }), first);
 }
 
 export const nodeNames = (nodes: readonly NodeId[]): string => listed(nodes.map(nodeName));
@@ -60,8 +72,8 @@ export function duration(micros: Micros): string {
   const tenths = Math.round(ms / 100);
   if (tenths < 1200) return `${Math.floor(tenths / 10)}.${tenths % 10}${NBSP}s`;
   const seconds = Math.round(ms / 1000);
-  const rest = seconds % 60 === 0 ? '' : ` ${seconds % 60}${NBSP}s`;
-  return `${Math.floor(seconds / 60)}${NBSP}min${rest}`;
+  const minutes = `${Math.floor(seconds / 60)}${NBSP}min`;
+  return seconds % 60 === 0 ? minutes : `${minutes} ${seconds % 60}${NBSP}s`;
 }
 
 /** `12,405`. */
@@ -69,10 +81,12 @@ export function commas(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
-
 /** Small counts in sentences are words. */
-export const counted = (value: number): string => SMALL[value] ?? commas(value);
+export const counted = (value: number): string =>
+  t(
+    '{value, plural, =0 {no} =1 {one} =2 {two} =3 {three} =4 {four} =5 {five} =6 {six} =7 {seven} other {#}}',
+    { value },
+  );
 
 export const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1);
 
@@ -85,13 +99,13 @@ const LONGEST = 24;
 /** A key or a value as it is shown: text, and not too long. */
 export function shown(bytes: Bytes): string {
   const text = textOf(bytes);
-  if (text === '') return '(empty)';
+  if (text === '') return t('(empty)');
   return text.length <= LONGEST ? text : `${text.slice(0, LONGEST - 1)}…`;
 }
 
 /** `entry 12`, `entries 12 to 14`. */
 export const entriesWord = (from: number, to: number): string =>
-  from === to ? `entry ${from}` : `entries ${from} to ${to}`;
+  from === to ? t('entry {index}', { index: from }) : t('entries {from} to {to}', { from, to });
 
 /** 1 of every 10,000: `0.01%`. */
 export function percent(perMillion: number): string {

@@ -1,5 +1,6 @@
 // One line of the event list: a picture, a sentence in parts, and what it is about.
 
+import type { Part } from '../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 /** The small mark before a line. */
@@ -33,10 +34,7 @@ export type Glyph =
 /** What a filter of the list chooses from. */
 export type Family = 'faults' | 'elections' | 'replication' | 'clients' | 'pd' | 'messages';
 
-export interface Part {
-  readonly text: string;
-  readonly tone: 'plain' | 'strong' | 'muted';
-}
+export type { Part };
 
 export interface Line {
   /** The record that it tells of; of a line that stands for several, the first. */

@@ -1,0 +1,33 @@
+// A language in which no word or punctuation mark of the English survives. Code that reads a sentence fails under it.
+
+import { parse, TYPE, type MessageFormatElement } from '@formatjs/icu-messageformat-parser';
+import { ENGLISH, setLanguage, type Language } from '../language/translate.ts';
+
+/** Each character moves to the block of Chinese characters, so different messages stay different. */
+const scramble = (text: string): string =>
+  text.replace(/[^]/g, (char) => String.fromCharCode(0x4e00 + (char.charCodeAt(0) % 0x5000)));
+
+function scrambled(elements: MessageFormatElement[]): MessageFormatElement[] {
+  for (const element of elements) {
+    if (element.type === TYPE.literal) element.value = scramble(element.value);
+    if (element.type === TYPE.tag) scrambled(element.children);
+    if (element.type === TYPE.plural || element.type === TYPE.select)
+      for (const option of Object.values(element.options)) scrambled(option.value);
+  }
+  return elements;
+}
+
+const SCRAMBLED: Language = {
+  locale: 'en-US',
+  translate: (message, hasTags) => scrambled(parse(message, { ignoreTag: !hasTags })),
+};
+
+/** Test files share their modules, so the language is restored even if `run` throws. */
+export async function inScrambled<Result>(run: () => Result | Promise<Result>): Promise<Result> {
+  setLanguage(SCRAMBLED);
+  try {
+    return await run();
+  } finally {
+    setLanguage(ENGLISH);
+  }
+}
