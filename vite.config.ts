@@ -41,7 +41,7 @@ const ownFilesOnly: Plugin = {
 
 /** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|grading|lessons|testing)\/(?!harness\/(?:fresh-|room-of|fake-tabs)).*(?<!\.test)\.ts$/;
 const OWN_WORLD = [
   'browser/*/{cluster-switcher,hosts,idb-disk,live-cluster,locks,released,scene-session,untrusted-input,two-tabs}',
   'cli/serve',

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { expect, test, type FrameLocator, type Page } from 'playwright/test';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
-import { writeAssignmentLink } from '../src/scenes/course/assignment-link.ts';
-import { writeAssignmentText } from '../src/scenes/course/assignment-text.ts';
+import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
+import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import {
   assignmentWith,
   classZip,

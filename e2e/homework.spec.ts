@@ -1,8 +1,8 @@
 // Homework in the page: a student works on an assignment and hands in, and the teacher's gradebook judges it again.
 
 import { readFileSync } from 'node:fs';
-import { writeAssignmentLink } from '../src/scenes/course/assignment-link.ts';
-import { writeAssignmentText } from '../src/scenes/course/assignment-text.ts';
+import { writeAssignmentLink } from '../src/grading/assignment-link.ts';
+import { writeAssignmentText } from '../src/grading/assignment-text.ts';
 import { assignmentWith, generateClass, linkOf, RULES } from '../src/testing/fixtures/class.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';

@@ -17,20 +17,25 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   projections: { below: ['language', 'sim', 'tikv', 'base'], packages: [] },
   lab: {
     below: ['projections', 'language', 'sim', 'tikv', 'base'],
-    packages: ['fflate', 'valibot', 'papaparse', 'postal-mime', 'entities'],
+    packages: ['fflate', 'valibot'],
   },
   scenes: {
     below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'],
-    packages: ['yaml', 'valibot', 'fflate'],
+    packages: ['yaml', 'valibot'],
   },
   storm: { below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'], packages: [] },
   exercises: {
     below: ['storm', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
-  lessons: { below: ['exercises', 'scenes', 'lab', 'language', 'base'], packages: [] },
+  grading: {
+    below: ['exercises', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+    packages: ['yaml', 'valibot', 'fflate', 'papaparse', 'postal-mime', 'entities'],
+  },
+  lessons: { below: ['grading', 'exercises', 'scenes', 'lab', 'language', 'base'], packages: [] },
   browser: {
     below: [
+      'grading',
       'exercises',
       'storm',
       'scenes',
@@ -47,6 +52,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: [
       'browser',
       'lessons',
+      'grading',
       'exercises',
       'scenes',
       'lab',

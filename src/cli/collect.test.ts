@@ -5,13 +5,19 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { collect } from '../lab/files/collect.ts';
+import { collect } from '../grading/files/collect.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
-import { gradeAny, Grader, gradesAsCsv, gradesAsSpreadsheet, type Grade } from '../scenes/grade.ts';
-import { writeHandIn } from '../scenes/hand-in.ts';
+import {
+  gradeAny,
+  Grader,
+  gradesAsCsv,
+  gradesAsSpreadsheet,
+  type Grade,
+} from '../grading/grade.ts';
+import { writeHandIn } from '../grading/hand-in.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import { handInOf } from '../scenes/submission.ts';
-import { readTable } from '../lab/files/table.ts';
+import { handInOf } from '../grading/submission.ts';
+import { readTable } from '../grading/files/table.ts';
 import { sceneNamed } from './scenes.ts';
 import { sourcesUnder } from './sources.ts';
 

@@ -1,11 +1,11 @@
 // Whose row a mailed hand-in lands in, and what becomes of the assignment's own link beside it.
 
 import { expect, test } from 'vitest';
-import { collect } from '../lab/files/collect.ts';
-import { writeAssignmentLink } from '../scenes/course/assignment-link.ts';
-import { entryOf } from '../scenes/course/entry.ts';
-import { gradebookOf, type Marked } from '../scenes/course/gradebook.ts';
-import { readRoster } from '../scenes/course/roster.ts';
+import { collect } from '../grading/files/collect.ts';
+import { writeAssignmentLink } from '../grading/assignment-link.ts';
+import { entryOf } from '../grading/entry.ts';
+import { gradebookOf, type Marked } from '../grading/gradebook.ts';
+import { readRoster } from '../grading/roster.ts';
 import { assignmentWith, linkOf } from '../testing/fixtures/class.ts';
 
 const week = assignmentWith([{ rule: 1 }]);

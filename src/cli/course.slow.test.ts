@@ -6,32 +6,32 @@ import { join } from 'node:path';
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
-import { checkTask, judgesOf } from '../exercises/judges.ts';
-import { collect } from '../lab/files/collect.ts';
-import { readTable } from '../lab/files/table.ts';
+import { checkTask, judgesOf } from '../grading/judges.ts';
+import { collect } from '../grading/files/collect.ts';
+import { readTable } from '../grading/files/table.ts';
 import { readBody } from '../lab/recording/link-body.ts';
 import { caseLostWrite } from '../lessons/challenges/case-lost-write.ts';
 import { twoLeaders } from '../lessons/challenges/two-leaders.ts';
 import { LIBRARY } from '../lessons/library.ts';
-import { revisionOf } from '../scenes/challenge-revision.ts';
+import { revisionOf } from '../grading/challenge-revision.ts';
 import { attemptWith } from '../scenes/check-scene.ts';
-import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
+import { readAssignmentBody, writeAssignmentLink } from '../grading/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import {
   fileNameOf,
   isStudentsCopy,
   type Assignment,
   type ChallengeTask,
-} from '../scenes/course/assignment.ts';
-import { entryOf } from '../scenes/course/entry.ts';
-import { gradebookOf, type Marked } from '../scenes/course/gradebook.ts';
-import { Marker, questionsOf, type Judges } from '../scenes/course/marks.ts';
-import { nameKey, seedFor } from '../scenes/course/names.ts';
-import { readRoster } from '../scenes/course/roster.ts';
-import { scormPackage } from '../scenes/course/scorm.ts';
-import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../scenes/course/sheet.ts';
-import { gradebookCsv, tallyOf } from '../scenes/course/tables.ts';
-import { readWork, type Work } from '../scenes/course/work.ts';
+} from '../grading/assignment.ts';
+import { entryOf } from '../grading/entry.ts';
+import { gradebookOf, type Marked } from '../grading/gradebook.ts';
+import { Marker, questionsOf, type Judges } from '../grading/marks.ts';
+import { nameKey, seedFor } from '../grading/names.ts';
+import { readRoster } from '../grading/roster.ts';
+import { scormPackage } from '../grading/scorm.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { gradebookCsv, tallyOf } from '../grading/tables.ts';
+import { readWork, type Work } from '../grading/work.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readSceneLink, writeSceneLink } from '../scenes/scene-link.ts';
 import {

@@ -3,28 +3,28 @@
 import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { checkTask, judgesOf } from '../exercises/judges.ts';
-import { collect } from '../lab/files/collect.ts';
-import type { Person } from '../lab/files/people.ts';
+import { checkTask, judgesOf } from '../grading/judges.ts';
+import { collect } from '../grading/files/collect.ts';
+import type { Person } from '../grading/files/people.ts';
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { builtPage } from '../package/built-page.ts';
 import { plural } from '../projections/state/format.ts';
-import { isAssignmentText, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
-import { readAssignmentText } from '../scenes/course/assignment-text.ts';
+import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
+import { readAssignmentText } from '../grading/assignment-text.ts';
 import {
   assignmentOfChallenge,
   fileNameOf,
   isStudentsCopy,
-  STUDENTS_COPY,
   type Assignment,
-} from '../scenes/course/assignment.ts';
-import { entryOf } from '../scenes/course/entry.ts';
-import { gradebookOf, type Gradebook, type Marked } from '../scenes/course/gradebook.ts';
-import { Marker } from '../scenes/course/marks.ts';
-import { readRoster } from '../scenes/course/roster.ts';
-import { scormPackage } from '../scenes/course/scorm.ts';
-import { gradebookCsv, resultsCsv, summaryLines } from '../scenes/course/tables.ts';
+} from '../grading/assignment.ts';
+import { entryOf } from '../grading/entry.ts';
+import { gradebookOf, type Gradebook, type Marked } from '../grading/gradebook.ts';
+import { Marker } from '../grading/marks.ts';
+import { readRoster } from '../grading/roster.ts';
+import { scormPackage } from '../grading/scorm.ts';
+import { gradebookCsv, resultsCsv, summaryLines } from '../grading/tables.ts';
+import { STUDENTS_COPY } from '../scenes/for-students.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
 import { gradeFolder } from './grade.ts';
 import { say } from './program.ts';

@@ -2,7 +2,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { collect } from '../lab/files/collect.ts';
+import { collect } from '../grading/files/collect.ts';
 import { plural } from '../projections/state/format.ts';
 import {
   equalRuns,
@@ -11,8 +11,8 @@ import {
   gradesAsCsv,
   gradesAsSpreadsheet,
   type Grade,
-} from '../scenes/grade.ts';
-import { handInOf } from '../scenes/submission.ts';
+} from '../grading/grade.ts';
+import { handInOf } from '../grading/submission.ts';
 import { ExitError, orExit } from './exit-error.ts';
 import { Progress } from './progress.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { labOf } from '../storm/lab-of.ts';
 import { limitProblem } from '../lab/recording/gate.ts';
-import { equalRuns, ungraded } from '../scenes/grade.ts';
+import { equalRuns, ungraded } from '../grading/grade.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from '../lab/recording/limits.ts';
 import { readLimited } from './read-file.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { stopWrites } from '../lessons/challenges/stop-writes.ts';
-import { writeHandIn } from '../scenes/hand-in.ts';
+import { writeHandIn } from '../grading/hand-in.ts';
 import { writeLink } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readScene } from '../scenes/scene-reader.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ALL_CHALLENGES } from '../lessons/catalogue.ts';
-import { revisionOf } from '../scenes/challenge-revision.ts';
+import { revisionOf } from '../grading/challenge-revision.ts';
 import { retiredOf, sceneNamed } from './scenes.ts';
 
 /** Every revision that a release has offered, oldest first. Add to these lists; never take anything out. */

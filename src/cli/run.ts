@@ -12,7 +12,7 @@ import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { editionWords } from '../projections/words/edition-words.ts';
 import { clock } from '../projections/state/format.ts';
-import { findLinks } from '../lab/files/links.ts';
+import { findLinks } from '../grading/files/links.ts';
 import { divergenceWords } from '../lab/recording/divergence-words.ts';
 import { divergenceOf, droppedWords } from '../lab/recording/divergence.ts';
 import { Lab, type LabOptions, type Linking } from '../lab/lab.ts';

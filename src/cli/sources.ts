@@ -2,8 +2,8 @@
 
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import type { Source } from '../lab/files/collect.ts';
-import { isHidden, personOfPath } from '../lab/files/people.ts';
+import type { Source } from '../grading/files/collect.ts';
+import { isHidden, personOfPath } from '../grading/files/people.ts';
 import { ExitError } from './exit-error.ts';
 import { readBytes } from './read-file.ts';
 

@@ -1,7 +1,7 @@
 // What a teacher wants to know about an exercise before a class gets it.
 
 import { yesOrNo } from '../projections/words/written-words.ts';
-import { STUDENTS_COPY } from '../scenes/course/assignment.ts';
+import { STUDENTS_COPY } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
 import { playScene } from './play-scene.ts';

@@ -1,9 +1,9 @@
 // The built-in scenes and rule exercises, as assignments name them.
 
 import { EXERCISES } from '../exercises/catalog.ts';
-import { readOwnRule } from '../exercises/own-rule.ts';
+import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../lab/scene-format.ts';
-import type { Library } from '../scenes/course/assignment.ts';
+import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';

@@ -52,3 +52,6 @@ export function unpackScene(data: unknown): unknown {
   if (typeof challenge !== 'object' || challenge === null) return data;
   return { ...(data as object), challenge: { solution: NO_SOLUTION, ...challenge } };
 }
+
+export const STUDENTS_COPY =
+  'This is a copy for students: its solutions or answers are missing. Use the teacher’s file.';

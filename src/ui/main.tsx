@@ -39,7 +39,7 @@ const typeOf = (query: URLSearchParams): number =>
 /** An address that opens a lesson, or a run of a challenge. */
 const LEADS_ON = /[?&](?:scene|challenge)=|#s=/;
 
-/** The assignment of a SCORM package (scenes/course/scorm.ts). */
+/** The assignment of a SCORM package (grading/scorm.ts). */
 const packaged = document.querySelector<HTMLMetaElement>('meta[name="loom-assignment"]')?.content;
 
 async function followCourse(): Promise<void> {

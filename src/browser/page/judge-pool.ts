@@ -1,6 +1,6 @@
 // Threads that judge the tasks of an assignment. They start when they are needed, and one that crashes is replaced.
 
-import type { Judges } from '../../scenes/course/marks.ts';
+import type { Judges } from '../../grading/marks.ts';
 import { startReplays, WORKERS_MAX } from './replays.ts';
 
 type Thread = Awaited<ReturnType<typeof startReplays>>;

@@ -3,8 +3,8 @@
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { RefereeProgress } from '../../exercises/verdict.ts';
-import { ungraded, type Grade } from '../../scenes/grade.ts';
-import type { FoundHandIn } from '../../scenes/hand-in.ts';
+import { ungraded, type Grade } from '../../grading/grade.ts';
+import type { FoundHandIn } from '../../grading/hand-in.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';

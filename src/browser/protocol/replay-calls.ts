@@ -2,12 +2,12 @@
 // they search for a story.
 
 import type { Exercise } from '../../exercises/exercise.ts';
-import type { checkTask } from '../../exercises/judges.ts';
+import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/story-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
-import { gradeAny, Grader, type Grade } from '../../scenes/grade.ts';
-import type { Judges } from '../../scenes/course/marks.ts';
-import type { FoundHandIn } from '../../scenes/hand-in.ts';
+import { gradeAny, Grader, type Grade } from '../../grading/grade.ts';
+import type { Judges } from '../../grading/marks.ts';
+import type { FoundHandIn } from '../../grading/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
@@ -58,7 +58,7 @@ const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0))
 const BUSY_MS = 40;
 
 const judges = async (): Promise<Judges> =>
-  (await import('../../exercises/judges.ts')).judgesOf(__BUILD_ID__);
+  (await import('../../grading/judges.ts')).judgesOf(__BUILD_ID__);
 
 export function replayTable(): Answering<ReplayCalls> {
   let graders: readonly Grader[] = [];
@@ -99,7 +99,7 @@ export function replayTable(): Answering<ReplayCalls> {
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
-    checkTask: async (...args) => (await import('../../exercises/judges.ts')).checkTask(...args),
+    checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
     sceneFromRun,
     recordingOfScript,
     handoutOf,

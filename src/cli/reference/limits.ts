@@ -22,9 +22,9 @@ import {
   TRANSACTIONS_KEPT,
   VERSIONS_KEPT,
 } from '../../projections/state/mvcc.ts';
-import { TASKS_MAX } from '../../scenes/course/assignment.ts';
-import { LONGEST as GRADED_MAX } from '../../scenes/grade.ts';
-import { NAME_MAX } from '../../scenes/hand-in.ts';
+import { TASKS_MAX } from '../../grading/assignment.ts';
+import { LONGEST as GRADED_MAX } from '../../grading/grade.ts';
+import { NAME_MAX } from '../../grading/hand-in.ts';
 import { TRIAL_KEYS_MAX, TRIAL_REGIONS_MAX } from '../../scenes/range-or-hash.ts';
 import { MADE_MAX as SCENE_LINK_MAX } from '../../scenes/scene-link.ts';
 import { LONGEST_SAY, STEPS_MAX } from '../../scenes/scene-reader.ts';

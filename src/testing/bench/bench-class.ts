@@ -5,8 +5,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gradeClass } from '../../cli/course.ts';
-import { readRoster } from '../../scenes/course/roster.ts';
-import { gradebookCsv } from '../../scenes/course/tables.ts';
+import { readRoster } from '../../grading/roster.ts';
+import { gradebookCsv } from '../../grading/tables.ts';
 import { assignmentWith, classZip, generateClass, misjudged } from '../fixtures/class.ts';
 import { timed, type Figure } from './figures.ts';
 

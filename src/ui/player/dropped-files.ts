@@ -1,7 +1,7 @@
 // What was chosen, dropped or pasted, as sources to collect submissions from. Folders are walked.
 
-import type { Source } from '../../lab/files/collect.ts';
-import { isHidden } from '../../lab/files/people.ts';
+import type { Source } from '../../grading/files/collect.ts';
+import { isHidden } from '../../grading/files/people.ts';
 
 const sourceOf = (file: File, path: string): Source => ({
   path,

@@ -2,10 +2,10 @@
 
 import { create } from 'zustand';
 import { gradeAll } from '../../browser/page/replays.ts';
-import type { Source, Submission } from '../../lab/files/collect.ts';
-import type { Grade } from '../../scenes/grade.ts';
-import type { FoundHandIn } from '../../scenes/hand-in.ts';
-import { handInOf, isSceneText } from '../../scenes/submission.ts';
+import type { Source, Submission } from '../../grading/files/collect.ts';
+import type { Grade } from '../../grading/grade.ts';
+import type { FoundHandIn } from '../../grading/hand-in.ts';
+import { handInOf, isSceneText } from '../../grading/submission.ts';
 import { knownChallenges } from './known-scenes.ts';
 import { keepScene, useOwnScenes, wouldReplace } from './own-scenes.ts';
 import { reportFailure } from '../session/viewer-store.ts';
@@ -45,7 +45,7 @@ export async function addHandIns(
 ): Promise<void> {
   useHandIns.setState(({ reading }) => ({ reading: reading + 1 }));
   try {
-    const { collect } = await import('../../lab/files/collect.ts');
+    const { collect } = await import('../../grading/files/collect.ts');
     const all: HandedIn[] = [];
     for await (const submission of collect(await sources)) {
       const left = await withoutChallenge(submission);

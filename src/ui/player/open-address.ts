@@ -2,7 +2,7 @@
 // run that was handed in.
 
 import type { Done } from '../../browser/protocol/session-types.ts';
-import { findHandIns } from '../../scenes/hand-in.ts';
+import { findHandIns } from '../../grading/hand-in.ts';
 import { isLink } from '../../lab/recording/is-link.ts';
 import { refuse } from '../../lab/recording/recording-format.ts';
 import { carriedScene, isSceneLink, readSceneLink } from '../../scenes/scene-link.ts';

@@ -1,7 +1,7 @@
 // What the page knows of the scene that is open: which one, its steps so far, which is shown, and how it stands.
 
 import { create } from 'zustand';
-import type { HandIn } from '../../scenes/hand-in.ts';
+import type { HandIn } from '../../grading/hand-in.ts';
 import type { Scene } from '../../lab/scene-format.ts';
 import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import type { Live } from './live.ts';

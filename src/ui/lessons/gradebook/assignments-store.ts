@@ -5,17 +5,17 @@ import { decodeText } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse } from '../../../lab/recording/recording-format.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { isAssignmentText } from '../../../scenes/course/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../../../scenes/course/assignment-text.ts';
+import { isAssignmentText } from '../../../grading/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
   assignmentData,
   fileNameOf,
   isStudentsCopy,
   readAssignment,
-  STUDENTS_COPY,
   type Assignment,
   type AssignmentRead,
-} from '../../../scenes/course/assignment.ts';
+} from '../../../grading/assignment.ts';
+import { STUDENTS_COPY } from '../../../scenes/for-students.ts';
 import {
   forget,
   itemsOf,

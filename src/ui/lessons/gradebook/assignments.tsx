@@ -2,10 +2,10 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { startReplays } from '../../../browser/page/replays.ts';
-import { ruleTask } from '../../../exercises/own-rule.ts';
+import { ruleTask } from '../../../grading/own-rule.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { capital, withStop } from '../../../projections/state/format.ts';
-import { writeAssignmentLink } from '../../../scenes/course/assignment-link.ts';
+import { writeAssignmentLink } from '../../../grading/assignment-link.ts';
 import {
   builtInTask,
   fileNameOf,
@@ -15,8 +15,8 @@ import {
   TASKS_MAX,
   type Assignment,
   type Task,
-} from '../../../scenes/course/assignment.ts';
-import { scormPackage } from '../../../scenes/course/scorm.ts';
+} from '../../../grading/assignment.ts';
+import { scormPackage } from '../../../grading/scorm.ts';
 import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
 import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { LinkAdvice } from '../../controls/link-advice.tsx';

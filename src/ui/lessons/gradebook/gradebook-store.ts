@@ -3,13 +3,13 @@
 
 import { create } from 'zustand';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
-import { collect, type Source, type Submission } from '../../../lab/files/collect.ts';
+import { collect, type Source, type Submission } from '../../../grading/files/collect.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import type { Assignment } from '../../../scenes/course/assignment.ts';
-import { entryOf } from '../../../scenes/course/entry.ts';
-import type { Marked } from '../../../scenes/course/gradebook.ts';
-import { Marker, type Question } from '../../../scenes/course/marks.ts';
-import { readWorkBody, WORK_MARK, type Work } from '../../../scenes/course/work.ts';
+import type { Assignment } from '../../../grading/assignment.ts';
+import { entryOf } from '../../../grading/entry.ts';
+import type { Marked } from '../../../grading/gradebook.ts';
+import { Marker, type Question } from '../../../grading/marks.ts';
+import { readWorkBody, WORK_MARK, type Work } from '../../../grading/work.ts';
 import { NO_ROOM, recall, remember } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';
 import { reportFailure } from '../../session/viewer-store.ts';

@@ -2,7 +2,7 @@
 
 import { useEffect, useMemo, useState, type DragEvent } from 'react';
 import { capital, counted, listed, plural } from '../../../projections/state/format.ts';
-import { fileNameOf } from '../../../scenes/course/assignment.ts';
+import { fileNameOf } from '../../../grading/assignment.ts';
 import {
   gradebookOf,
   solvedIn,
@@ -10,9 +10,9 @@ import {
   type Gradebook as Book,
   type Look,
   type Row,
-} from '../../../scenes/course/gradebook.ts';
-import { readRoster } from '../../../scenes/course/roster.ts';
-import { gradebookCsv, handInCount, withoutHandIn } from '../../../scenes/course/tables.ts';
+} from '../../../grading/gradebook.ts';
+import { readRoster } from '../../../grading/roster.ts';
+import { gradebookCsv, handInCount, withoutHandIn } from '../../../grading/tables.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';

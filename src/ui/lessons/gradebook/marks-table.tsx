@@ -2,15 +2,15 @@
 
 import { memo, useState, type KeyboardEvent } from 'react';
 import { listed } from '../../../projections/state/format.ts';
-import { keyOf, type Task } from '../../../scenes/course/assignment.ts';
+import { keyOf, type Task } from '../../../grading/assignment.ts';
 import {
   scoreIn,
   solvedIn,
   type Cell,
   type Gradebook,
   type Row,
-} from '../../../scenes/course/gradebook.ts';
-import { cellWords } from '../../../scenes/course/tables.ts';
+} from '../../../grading/gradebook.ts';
+import { cellWords } from '../../../grading/tables.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
 import { openCell, show } from './open-cell.ts';

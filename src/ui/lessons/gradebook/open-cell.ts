@@ -2,10 +2,10 @@
 
 import { create } from 'zustand';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { keyOf, type LessonTask } from '../../../scenes/course/assignment.ts';
-import type { Cell, Row } from '../../../scenes/course/gradebook.ts';
-import { handInOf, sceneOfRun } from '../../../scenes/course/marks.ts';
-import type { TaskWork } from '../../../scenes/course/work.ts';
+import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
+import type { Cell, Row } from '../../../grading/gradebook.ts';
+import { handInOf, sceneOfRun } from '../../../grading/marks.ts';
+import type { TaskWork } from '../../../grading/work.ts';
 import { openHandIn } from '../../player/scene-player.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 import { useGradebook, type Graded } from './gradebook-store.ts';

@@ -2,15 +2,10 @@
 
 import { useEffect, useState } from 'react';
 import { plural } from '../../../projections/state/format.ts';
-import {
-  fileNameOf,
-  keyOf,
-  type Assignment,
-  type Task,
-} from '../../../scenes/course/assignment.ts';
-import { isSolved, scoreOf, type Sheet } from '../../../scenes/course/sheet.ts';
-import { writeWork, writeWorkLink } from '../../../scenes/course/work.ts';
-import { NAME_MAX } from '../../../scenes/hand-in.ts';
+import { fileNameOf, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import { writeWork, writeWorkLink } from '../../../grading/work.ts';
+import { NAME_MAX } from '../../../grading/hand-in.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { copy } from '../../session/copy.ts';
 import { addressOf } from '../../session/page-link.ts';

@@ -4,9 +4,9 @@
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { ASSIGNMENT_MARK, readAssignmentBody } from '../../../scenes/course/assignment-link.ts';
-import { keyOf, type Assignment, type Task } from '../../../scenes/course/assignment.ts';
-import { nameKey } from '../../../scenes/course/names.ts';
+import { ASSIGNMENT_MARK, readAssignmentBody } from '../../../grading/assignment-link.ts';
+import { keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import { nameKey } from '../../../grading/names.ts';
 import {
   emptySheet,
   readSheet,
@@ -15,8 +15,8 @@ import {
   writeSheet,
   type Sheet,
   type Standing,
-} from '../../../scenes/course/sheet.ts';
-import { tidyName, type TaskWork } from '../../../scenes/course/work.ts';
+} from '../../../grading/sheet.ts';
+import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { closeScene } from '../../player/scene-player.ts';
 import { NO_ROOM, recall, remember, watchOtherTabs, writeText } from '../../session/memory.ts';
 import { showNote } from '../../session/page-notes.ts';

@@ -1,7 +1,7 @@
 // The learning platform around a SCORM 1.2 package: it names the student, keeps the sheet, and hears status and score.
 
-import { keyOf, type Assignment } from '../../../scenes/course/assignment.ts';
-import { isSolved, packSheet, scoreOf, type Sheet } from '../../../scenes/course/sheet.ts';
+import { keyOf, type Assignment } from '../../../grading/assignment.ts';
+import { isSolved, packSheet, scoreOf, type Sheet } from '../../../grading/sheet.ts';
 
 /** Every argument and every result is a string. */
 export interface ScormApi {

@@ -3,7 +3,7 @@
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
-import { revisionOf } from '../../../scenes/challenge-revision.ts';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
   keyOf,
   questionCount,
@@ -11,10 +11,10 @@ import {
   type LessonTask,
   type RuleTask,
   type Task,
-} from '../../../scenes/course/assignment.ts';
-import type { Question } from '../../../scenes/course/marks.ts';
-import { seededScene } from '../../../scenes/course/names.ts';
-import { rightAnswers } from '../../../scenes/course/sheet.ts';
+} from '../../../grading/assignment.ts';
+import type { Question } from '../../../grading/marks.ts';
+import { seededScene } from '../../../grading/names.ts';
+import { rightAnswers } from '../../../grading/sheet.ts';
 import { lendExercise } from '../../player/own-exercises.ts';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';

@@ -1,8 +1,8 @@
 // The words of a challenge: its goals, the rule that may be broken, hints, and in the end the result to hand in.
 
 import { useEffect, useState } from 'react';
-import { revisionOf } from '../../../scenes/challenge-revision.ts';
-import { handInQuery, writeHandIn } from '../../../scenes/hand-in.ts';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
+import { handInQuery, writeHandIn } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { inLanguage, type Challenge, type Scene } from '../../../lab/scene-format.ts';
 import { sayText } from '../../../scenes/scene-words.ts';

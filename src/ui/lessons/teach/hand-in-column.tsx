@@ -2,8 +2,8 @@
 
 import { useEffect, useState } from 'react';
 import { gradeAll } from '../../../browser/page/replays.ts';
-import { noteWords, resultWords, type Grade } from '../../../scenes/grade.ts';
-import type { HandIn } from '../../../scenes/hand-in.ts';
+import { noteWords, resultWords, type Grade } from '../../../grading/grade.ts';
+import type { HandIn } from '../../../grading/hand-in.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { clock, plural } from '../../../projections/state/format.ts';

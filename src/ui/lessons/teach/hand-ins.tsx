@@ -15,8 +15,8 @@ import {
   noteWords,
   resultWords,
   type Grade,
-} from '../../../scenes/grade.ts';
-import { sourceWords } from '../../../scenes/submission.ts';
+} from '../../../grading/grade.ts';
+import { sourceWords } from '../../../grading/submission.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { listed, plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';

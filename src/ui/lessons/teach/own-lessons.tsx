@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from 'react';
 import { sceneOfRun } from '../../../browser/page/replays.ts';
-import { isHandInFile } from '../../../scenes/hand-in.ts';
+import { isHandInFile } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Scene } from '../../../lab/scene-format.ts';
 import { Button } from '../../kit/button.tsx';

@@ -1,8 +1,8 @@
 // The class: read from pasted names or a table, or else gathered from the hand-ins. It says whose each hand-in is.
 
-import { plainLines } from '../../lab/files/decode.ts';
-import { headerOf, peopleOf, type Person } from '../../lab/files/people.ts';
-import { readTable } from '../../lab/files/table.ts';
+import { plainLines } from '../lab/files/decode.ts';
+import { headerOf, peopleOf, type Person } from './files/people.ts';
+import { readTable } from './files/table.ts';
 import type { Entry } from './entry.ts';
 import { nameKey, Names } from './names.ts';
 

@@ -1,7 +1,7 @@
 // A student's sheet: the best work so far on each task, and what the student's own page made of it.
 
-import { readBody, writeBody } from '../../lab/recording/link-body.ts';
-import { canonicalJson } from '../../lab/recording/recording-format.ts';
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { keyOf, type Assignment } from './assignment.ts';
 import { readWork, WORK_FORMAT, type LessonWork, type TaskWork, type Work } from './work.ts';
 

@@ -2,9 +2,9 @@
 //
 // Hand-ins depend on `nameKey` and `seedFor`, so neither may ever change.
 
-import { closestWord } from '../../base/closest-word.ts';
-import { digestOf } from '../../base/hash.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import { closestWord } from '../base/closest-word.ts';
+import { digestOf } from '../base/hash.ts';
+import type { Scene } from '../lab/scene-format.ts';
 import type { Assignment, ChallengeTask } from './assignment.ts';
 
 /** Lowercase, without accents and apostrophes. Marks of other scripts are part of their letters. */

@@ -1,9 +1,9 @@
 // From whatever a teacher has received to a stream of submissions: files, folders, archives, tables, mail and pasted text.
 // Nothing is dropped in silence. What has no link and is no file of Loom's becomes a submission that says why.
 
-import { NESTING_MAX, sizeProblem } from '../recording/limits.ts';
+import { NESTING_MAX, sizeProblem } from '../../lab/recording/limits.ts';
 import { fullRoom, isZip, readZip, type Room } from './archive.ts';
-import { binaryKind, decodeText, plainLines } from './decode.ts';
+import { binaryKind, decodeText, plainLines } from '../../lab/files/decode.ts';
 import { addressOf, findLinks, type FoundLink } from './links.ts';
 import { isMail, messagesOf, readMail } from './mail.ts';
 import {

@@ -1,9 +1,9 @@
 // One submission on its way into the gradebook: whose it is, and the work in it or why there is none.
 
-import type { Owner, Submission } from '../../lab/files/collect.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { findHandIns } from '../hand-in.ts';
-import { sourceWords } from '../submission.ts';
+import type { Owner, Submission } from './files/collect.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { findHandIns } from './hand-in.ts';
+import { sourceWords } from './submission.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
 import type { Assignment } from './assignment.ts';
 import { nameKey } from './names.ts';

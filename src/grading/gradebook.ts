@@ -1,8 +1,8 @@
 // The gradebook: students by tasks, and the things that need a teacher's look. Every entry ends up in exactly one row.
 
-import type { Person } from '../../lab/files/people.ts';
-import { canonicalJson } from '../../lab/recording/recording-format.ts';
-import { capital, commas, listed } from '../../projections/state/format.ts';
+import type { Person } from './files/people.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import { capital, commas, listed } from '../projections/state/format.ts';
 import { keyOf, type Assignment, type Task } from './assignment.ts';
 import { PROBLEMS, type Entry, type Problem } from './entry.ts';
 import { unreadable, type Mark, type MarkState } from './marks.ts';

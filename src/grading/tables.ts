@@ -1,8 +1,8 @@
 // The gradebook as tables: a row for each student, for people, and a row for each student and task, for programs.
 
-import { writeSpreadsheet, writeTable } from '../../lab/files/table.ts';
-import { listed, plural } from '../../projections/state/format.ts';
-import { goalWords } from '../grade.ts';
+import { writeSpreadsheet, writeTable } from './files/table.ts';
+import { listed, plural } from '../projections/state/format.ts';
+import { goalWords } from './grade.ts';
 import { keyOf, type Task } from './assignment.ts';
 import { scoreIn, solvedIn, type Cell, type Gradebook, type Row } from './gradebook.ts';
 import type { MarkState, Question } from './marks.ts';

@@ -1,12 +1,12 @@
-// The judges of an assignment's tasks and their check, in the calling thread. They are here because rules need the referee.
+// The judges of an assignment's tasks and their check, in the calling thread.
 
-import type { Assignment, Task } from '../scenes/course/assignment.ts';
-import { checkSceneTask } from '../scenes/course/check-assignment.ts';
-import { gradeRun, questionsOf, type Judges } from '../scenes/course/marks.ts';
+import type { Assignment, Task } from './assignment.ts';
+import { checkSceneTask } from './check-assignment.ts';
+import { gradeRun, questionsOf, type Judges } from './marks.ts';
 import type { Finding } from '../scenes/scene-warnings.ts';
-import { checkExercise } from './check-exercise.ts';
+import { checkExercise } from '../exercises/check-exercise.ts';
 import { exerciseOfTask, ownFile } from './own-rule.ts';
-import { judgeRule } from './referee.ts';
+import { judgeRule } from '../exercises/referee.ts';
 
 const WORDS = {
   unsafe: 'unsafe',

@@ -1,11 +1,11 @@
 // Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
 
-import type { Scene } from '../../lab/scene-format.ts';
-import { plural } from '../../projections/state/format.ts';
-import { attemptWith, checkScene } from '../check-scene.ts';
-import { playScene } from '../play-scene.ts';
-import { failureWords } from '../scene-run.ts';
-import type { Finding } from '../scene-warnings.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { plural } from '../projections/state/format.ts';
+import { attemptWith, checkScene } from '../scenes/check-scene.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { failureWords } from '../scenes/scene-run.ts';
+import type { Finding } from '../scenes/scene-warnings.ts';
 import {
   questionCount,
   type Assignment,

@@ -2,9 +2,9 @@
 
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
-import { writeBody } from '../recording/link-body.ts';
+import { writeBody } from '../../lab/recording/link-body.ts';
 import { collect, type Source, type Submission } from './collect.ts';
-import { binaryKind, decodeText } from './decode.ts';
+import { binaryKind, decodeText } from '../../lab/files/decode.ts';
 import { peopleOf, personOfPath } from './people.ts';
 import { readTable, writeTable } from './table.ts';
 

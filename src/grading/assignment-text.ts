@@ -1,10 +1,10 @@
 // An assignment as the YAML file that a teacher writes and keeps.
 
 import { stringify } from 'yaml';
-import { SCENE_BYTES_MAX, sizeProblem } from '../../lab/recording/limits.ts';
-import { refuse } from '../../lab/recording/recording-format.ts';
-import { withoutDefaults } from '../scene-text.ts';
-import { readYaml } from '../yaml-text.ts';
+import { SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
+import { refuse } from '../lab/recording/recording-format.ts';
+import { withoutDefaults } from '../scenes/scene-text.ts';
+import { readYaml } from '../scenes/yaml-text.ts';
 import {
   assignmentData,
   readAssignment,

@@ -1,14 +1,14 @@
 // Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, and answers are
 // compared with what the lesson's cluster does.
 
-import { digestOf } from '../../base/hash.ts';
-import type { Scene } from '../../lab/scene-format.ts';
-import { plural } from '../../projections/state/format.ts';
-import { revisionOf } from '../challenge-revision.ts';
-import { goalWords, Grader, noteWords, type Grade } from '../grade.ts';
-import type { HandIn } from '../hand-in.ts';
-import { playScene } from '../play-scene.ts';
-import { sayText } from '../scene-words.ts';
+import { digestOf } from '../base/hash.ts';
+import type { Scene } from '../lab/scene-format.ts';
+import { plural } from '../projections/state/format.ts';
+import { revisionOf } from './challenge-revision.ts';
+import { goalWords, Grader, noteWords, type Grade } from './grade.ts';
+import type { HandIn } from './hand-in.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { sayText } from '../scenes/scene-words.ts';
 import {
   keyOf,
   type Assignment,

@@ -1,7 +1,7 @@
 // A submission as a row of the table: the run in it or why there is none, and whose it is.
 
-import type { Submission } from '../lab/files/collect.ts';
-import { nameWords } from '../lab/files/people.ts';
+import type { Submission } from './files/collect.ts';
+import { nameWords } from './files/people.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
 import { findHandIns, nameOf, type FoundHandIn } from './hand-in.ts';
 

@@ -2,18 +2,18 @@
 // (homework.md#the-assignments-file)
 
 import * as v from 'valibot';
-import { closestWord } from '../../base/closest-word.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import type { Scene, ScenePath } from '../../lab/scene-format.ts';
+import { closestWord } from '../base/closest-word.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import type { Scene, ScenePath } from '../lab/scene-format.ts';
 import {
   forStudents,
   hidesAnswers,
   lacksSolution,
   packScene,
   unpackScene,
-} from '../for-students.ts';
-import { problemWords, readScene } from '../scene-reader.ts';
-import { readSceneText } from '../scene-text.ts';
+} from '../scenes/for-students.ts';
+import { problemWords, readScene } from '../scenes/scene-reader.ts';
+import { readSceneText } from '../scenes/scene-text.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -318,6 +318,3 @@ export const isStudentsCopy = ({ tasks }: Assignment): boolean =>
       ? task.own?.file === null
       : hidesAnswers(task.scene) || lacksSolution(task.scene),
   );
-
-export const STUDENTS_COPY =
-  'This is a copy for students: its solutions or answers are missing. Use the teacher’s file.';

@@ -1,7 +1,7 @@
 // Tables as spreadsheets save them: CSV with any common separator is read, and CSV that is safe to open is written.
 
 import papa from 'papaparse';
-import { plainLines } from './decode.ts';
+import { plainLines } from '../../lab/files/decode.ts';
 
 export interface Row {
   /** As a spreadsheet numbers it, from 1. */

@@ -4,14 +4,14 @@ import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { ruleSays } from '../base/flat-rule.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { RuleTask } from '../scenes/course/assignment.ts';
+import type { RuleTask } from './assignment.ts';
 import type { YamlRead } from '../scenes/yaml-text.ts';
-import { ownRule } from './cases.ts';
-import { findExercise } from './catalog.ts';
-import { readExercise, type ExerciseFile } from './exercise-file.ts';
-import { readExerciseText } from './exercise-text.ts';
-import type { Exercise, Outcomes } from './exercise.ts';
-import { everyCase } from './outcomes.ts';
+import { ownRule } from '../exercises/cases.ts';
+import { findExercise } from '../exercises/catalog.ts';
+import { readExercise, type ExerciseFile } from '../exercises/exercise-file.ts';
+import { readExerciseText } from '../exercises/exercise-text.ts';
+import type { Exercise, Outcomes } from '../exercises/exercise.ts';
+import { everyCase } from '../exercises/outcomes.ts';
 
 /** `given`: the text of a file, or what was read from one. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {

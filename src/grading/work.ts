@@ -3,16 +3,16 @@
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 
 import * as v from 'valibot';
-import { readBody, writeBody } from '../../lab/recording/link-body.ts';
-import { MADE_MAX, type Moment } from '../../lab/recording/moment-link.ts';
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { MADE_MAX, type Moment } from '../lab/recording/moment-link.ts';
 import {
   canonicalJson,
   HASH,
   readRecording,
   refuse,
   type Read,
-} from '../../lab/recording/recording-format.ts';
-import { NAME_MAX, type HandIn } from '../hand-in.ts';
+} from '../lab/recording/recording-format.ts';
+import { NAME_MAX, type HandIn } from './hand-in.ts';
 
 export const WORK_FORMAT = 'loom-work/1';
 export const WORK_MARK = '#w=';

@@ -3,14 +3,14 @@
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { readBody } from '../lab/recording/link-body.ts';
-import { readAssignmentBody, writeAssignmentLink } from '../scenes/course/assignment-link.ts';
-import { readAssignmentText, writeAssignmentText } from '../scenes/course/assignment-text.ts';
-import { isStudentsCopy, type Library, type RuleTask } from '../scenes/course/assignment.ts';
-import { compareOnCases, mistakeAt, ownRule } from './cases.ts';
+import { readAssignmentBody, writeAssignmentLink } from './assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from './assignment-text.ts';
+import { isStudentsCopy, type Library, type RuleTask } from './assignment.ts';
+import { compareOnCases, mistakeAt, ownRule } from '../exercises/cases.ts';
 import { checkTask } from './judges.ts';
 import { exerciseOfTask, ownFile, readOwnRule } from './own-rule.ts';
-import { playScene } from './play-scene.ts';
-import { scenesOf } from './scenes.ts';
+import { playScene } from '../exercises/play-scene.ts';
+import { scenesOf } from '../exercises/scenes.ts';
 
 const ANSWER = 'myTerm <= senderTerm';
 const FILE = `format: loom-rule/1

@@ -2,9 +2,9 @@
 //
 //   #a=1.<the students' copy as JSON, deflated, base64url>.<checksum>
 
-import { readBody, writeBody } from '../../lab/recording/link-body.ts';
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { MADE_MAX } from '../scene-link.ts';
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { MADE_MAX } from '../scenes/scene-link.ts';
 import {
   assignmentData,
   readAssignment,

@@ -2,9 +2,9 @@
 
 import { unzipSync, type UnzipFileInfo } from 'fflate';
 import { commas } from '../../projections/state/format.ts';
-import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../recording/limits.ts';
-import { refuse, type Read } from '../recording/recording-format.ts';
-import { decodeAs } from './decode.ts';
+import { ARCHIVE_FILES_MAX, FILE_BYTES_MAX } from '../../lab/recording/limits.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { decodeAs } from '../../lab/files/decode.ts';
 
 export interface Packed {
   /** A folder's ends with `/`. */

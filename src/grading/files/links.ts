@@ -1,8 +1,8 @@
 // Finds Loom's links in what people send. Mail wraps and quotes them, scanners rewrite them, and sentences end right after
 // them. A link's checksum has a fixed length, so it shows both where the link ends and that it was put together correctly.
 
-import { isWholeBody } from '../recording/link-body.ts';
-import { plainLines } from './decode.ts';
+import { isWholeBody } from '../../lab/recording/link-body.ts';
+import { plainLines } from '../../lab/files/decode.ts';
 
 export interface FoundLink {
   /** Without the `?`, and still percent-encoded. */

@@ -3,7 +3,7 @@
 //
 //   https://…/?challenge=two-leaders&rev=0a1b2c3d&by=Mia+Park&hints=1#m=1.…
 
-import { addressOf, findLinks, type FoundLink } from '../lab/files/links.ts';
+import { addressOf, findLinks, type FoundLink } from './files/links.ts';
 import { readLink, type Moment } from '../lab/recording/moment-link.ts';
 import {
   canonicalJson,

@@ -2,7 +2,7 @@
 
 import { decodeHTMLStrict } from 'entities/decode';
 import type { Packed } from './archive.ts';
-import { decodeText } from './decode.ts';
+import { decodeText } from '../../lab/files/decode.ts';
 import type { Row } from './table.ts';
 
 export const isMarkup = (text: string): boolean =>
