@@ -27,7 +27,7 @@ import {
 } from '../lab/recording/recording-format.ts';
 import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
-import { RULES } from '../lab/verbs/raft-looks.ts';
+import { ruleNaming } from '../lab/verbs/raft-looks.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
@@ -122,7 +122,7 @@ export function readSeed(text: string): number {
 export function readRules(text: string): string[] {
   return text.split(',').map((name) => {
     const rule = ruleIdOf(name.trim());
-    if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${RULES}`);
+    if (rule === null) throw new ExitError(2, `There is no rule \`${name.trim()}\`. ${ruleNaming()}`);
     return rule;
   });
 }

@@ -9,6 +9,7 @@ import { clonePlain } from '../../base/plain.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording, clusterProblem } from '../../lab/recording/recording-format.ts';
+import type { Argument } from '../../lab/syntax/argument-words.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
@@ -169,7 +170,7 @@ function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly stri
     case 'expression':
       return ["{leader('r1')}"];
     case 'free':
-      return /^s\d/.test(want.what)
+      return want.what === 'store'
         ? ['s4', nextStore(nodes), 's99', 's100']
         : freeWords(want.what, rng);
     default:
@@ -177,11 +178,10 @@ function otherWords(want: Want, rng: Rng, { world, line }: Place): readonly stri
   }
 }
 
-/** `what` is an example where the console has one. */
-function freeWords(what: string, rng: Rng): readonly string[] {
-  if (what.includes('=')) return [many(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
-  if (what.includes(',')) return [many(rng, (i) => `l${i}`, ',')];
-  if (what.includes('/s')) return ['0/s', '1/s', '20/s', '200/s', '201/s'];
+function freeWords(what: Argument, rng: Rng): readonly string[] {
+  if (what === 'role') return [many(rng, (i) => `l${i}=v${below(rng, 3)}`, ' ')];
+  if (what === 'labels') return [many(rng, (i) => `l${i}`, ',')];
+  if (what === 'rate') return ['0/s', '1/s', '20/s', '200/s', '201/s'];
   return [...NUMBERS, ...KEYS, ...WORDS];
 }
 

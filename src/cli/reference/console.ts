@@ -12,7 +12,7 @@ export const consoleParts = (): Parts => ({
 function section({ word, usage, what, aliases, before = [], example }: NamedVerb): string {
   return blocks(
     `### ${word}`,
-    aliases.length === 0 ? what : `${what} Also: ${codes(aliases)}.`,
+    aliases.length === 0 ? what() : `${what()} Also: ${codes(aliases)}.`,
     fenced('text', usage.split(new RegExp(` \\| (?=${word} )`))),
     // These need a cluster in the right state and the id of a real message, which that test provides.
     fenced('loom run-by=src/lab/console/help-examples.test.ts', [...before, example]),

@@ -1,6 +1,7 @@
 // The console's words for raw batches and delete-range.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { KEYS_MAX, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -15,31 +16,37 @@ export const asks =
 export const BATCH_VERBS: readonly Verb[] = [
   {
     usage: 'batch-put KEY VALUE [KEY VALUE]…',
-    what: 'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
+    what: () =>
+      t(
+        'Writes several raw keys. The keys of one Region are written in one log entry, but the whole batch is not atomic.',
+      ),
     example: 'batch-put ann 43 bob 7',
     read: asks((args) => ({ type: 'batch-put', pairs: pairsOf(args) })),
   },
   {
     usage: 'batch-get KEY…',
-    what: 'Reads several raw keys, with one request per Region.',
+    what: () => t('Reads several raw keys, with one request per Region.'),
     example: 'batch-get ann bob',
     read: asks((args) => ({ type: 'batch-get', keys: args.keys() })),
   },
   {
     usage: 'batch-delete KEY…',
-    what: 'Deletes several raw keys, with one request per Region.',
+    what: () => t('Deletes several raw keys, with one request per Region.'),
     example: 'batch-delete ann bob',
     read: asks((args) => ({ type: 'batch-delete', keys: args.keys() })),
   },
   {
     usage: 'delete-range FROM TO [--txn]',
-    what: "Deletes the raw keys from one key up to another, which is not included. '' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, even if a transaction still reads them.",
+    what: () =>
+      t(
+        "Deletes the raw keys from one key up to another, which is not included. '''' is the first key, or no end. With --txn it deletes transactional keys, with all their versions and locks, even if a transaction still reads them.",
+      ),
     example: 'delete-range a m',
     read: asks((args) => {
       const space = args.flag('txn') && { space: 'txn' as const };
-      const from = args.key('the first key').bytes;
+      const from = args.key('first-key').bytes;
       const place = args.place();
-      const to = args.key('the key at which to stop').bytes;
+      const to = args.key('end-key').bytes;
       if (to !== '' && to <= from)
         throw new LineProblem('The range is empty. Name the smaller key first.', place);
       return { type: 'delete-range', from, to, ...space };
@@ -55,7 +62,7 @@ function pairsOf(args: Args): [Bytes, Bytes][] {
         `A line can have at most ${KEYS_MAX} keys. Send the rest in another batch.`,
         args.place(),
       );
-    pairs.push([key(args), args.bytes('a value')]);
+    pairs.push([key(args), args.bytes('value')]);
   } while (!args.done);
   return pairs;
 }

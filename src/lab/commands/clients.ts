@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
 import { snapshotText } from '../../projections/words/versions-text.ts';
 import type { Command } from '../../sim/command.ts';
@@ -217,13 +218,19 @@ export const DATA_VERBS: readonly Verb[] = [
   {
     aliases: ['set'],
     usage: 'put KEY VALUE',
-    what: 'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
+    what: () =>
+      t(
+        'Writes a key and its value. It takes no lock, so in a pessimistic transaction, lock the key first.',
+      ),
     example: 'put ann 43',
-    read: asks((args) => ({ type: 'put', key: key(args), value: args.bytes('a value') })),
+    read: asks((args) => ({ type: 'put', key: key(args), value: args.bytes('value') })),
   },
   {
     usage: 'get KEY [--path lease|read-index|replica] [--store STORE]',
-    what: 'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
+    what: () =>
+      t(
+        'Reads a key. The leader first makes sure that it is still the leader, by asking a majority or by its lease. A lease read can be stale if a clock jumps, or if an abandoned leadership transfer takes effect late.',
+      ),
     example: 'get ann',
     read: asks((args) => {
       const read = readPath(args);
@@ -233,14 +240,18 @@ export const DATA_VERBS: readonly Verb[] = [
   {
     aliases: ['del'],
     usage: 'delete KEY',
-    what: 'Deletes a key and its value.',
+    what: () => t('Deletes a key and its value.'),
     example: 'delete ann',
     read: asks((args) => ({ type: 'delete', key: key(args) })),
   },
   {
     usage:
       'scan FROM [TO] [limit N] [--reverse] [--keys-only] [--path lease|read-index|replica] [--store STORE]',
-    what: `Reads keys and values from one key up to another, which is not included. '' is the first key; without a limit it returns at most ${SCAN_LIMIT} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.`,
+    what: () =>
+      t(
+        "Reads keys and values from one key up to another, which is not included. '''' is the first key; without a limit it returns at most {limit} pairs. --reverse reads the same range from its end. Both flags are for raw keys only.",
+        { limit: SCAN_LIMIT },
+      ),
     example: 'scan a z limit 10',
     read: asks((args) => {
       const read = readPath(args);
@@ -260,13 +271,16 @@ export const DATA_VERBS: readonly Verb[] = [
   ...BATCH_VERBS,
   {
     usage: 'cas KEY OLD|--absent NEW',
-    what: 'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
+    what: () =>
+      t(
+        'Compare and swap: writes the new value only if the key has the old one, or with --absent only if it does not exist.',
+      ),
     example: 'cas ann --absent 43',
     read: asks((args) => {
       const absent = args.flag('absent');
       const name = key(args);
-      const previous = absent ? null : args.bytes('the old value');
-      return { type: 'cas', key: name, previous, value: args.bytes('the new value') };
+      const previous = absent ? null : args.bytes('old-value');
+      return { type: 'cas', key: name, previous, value: args.bytes('new-value') };
     }),
   },
 ];
@@ -289,7 +303,8 @@ const nameOf = (args: Args): string | null => (args.done ? null : args.transacti
 /** A word of raw keys, for an open transaction alone. */
 const inTxn = (usage: string, example: string, request: (args: Args) => ClientRequest): Verb => ({
   usage: `txn-${usage}`,
-  what: `Like ${usage.split(' ')[0]}, but fails if no transaction is open.`,
+  what: () =>
+    t('Like {word}, but fails if no transaction is open.', { word: usage.split(' ')[0] ?? '' }),
   example: `txn-${example}`,
   before: ['begin as t1'],
   read: asks(request),
@@ -299,21 +314,27 @@ const inTxn = (usage: string, example: string, request: (args: Args) => ClientRe
 export const TXN_VERBS: readonly Verb[] = [
   {
     usage: 'move AMOUNT FROM TO [pessimistic] [async] [1pc] [as NAME]',
-    what: 'Moves money between two accounts in one transaction, which starts over if another one changed an account first. Accounts are keys that transactions write.',
+    what: () =>
+      t(
+        'Moves money between two accounts in one transaction, which starts over if another one changed an account first. Accounts are keys that transactions write.',
+      ),
     example: 'move 30 ann bob',
     before: ['begin as t1', 'put ann 100', 'put bob 100', 'commit t1'],
     read: asks((args) => ({
       type: 'move',
-      amount: args.count('an amount', AMOUNT_MAX),
-      from: key(args, 'the account that pays'),
-      to: key(args, 'the account that gets the money'),
+      amount: args.count('amount', AMOUNT_MAX),
+      from: key(args, 'payer'),
+      to: key(args, 'payee'),
       ...modeOf(args),
       ...named(args),
     })),
   },
   {
     usage: 'begin [pessimistic] [async] [1pc] [at TIMESTAMP] [as NAME]',
-    what: 'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
+    what: () =>
+      t(
+        'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
+      ),
     example: 'begin as t1',
     read: asks((args) => {
       const mode = { ...modeOf(args), ...(args.has('at') && { at: args.timestamp() }) };
@@ -322,7 +343,10 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'lock KEY… [--nowait] [--wait DURATION] [--if-exists]',
-    what: 'Locks keys for a pessimistic transaction and reads their newest values. An optimistic transaction locks them when it commits, and refuses --if-exists.',
+    what: () =>
+      t(
+        'Locks keys for a pessimistic transaction and reads their newest values. An optimistic transaction locks them when it commits, and refuses --if-exists.',
+      ),
     example: 'lock ann bob',
     before: ['begin pessimistic as t1'],
     read: asks((args) => {
@@ -338,14 +362,20 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'insert KEY VALUE',
-    what: 'Like put, but fails if the key exists: at once in a pessimistic transaction, at the commit in an optimistic one.',
+    what: () =>
+      t(
+        'Like put, but fails if the key exists: at once in a pessimistic transaction, at the commit in an optimistic one.',
+      ),
     example: 'insert ann 43',
     before: ['begin as t1'],
-    read: asks((args) => ({ type: 'insert', key: key(args), value: args.bytes('a value') })),
+    read: asks((args) => ({ type: 'insert', key: key(args), value: args.bytes('value') })),
   },
   {
     usage: 'read [KEY…] [at TIMESTAMP]',
-    what: 'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
+    what: () =>
+      t(
+        'Reads keys that transactions write, all as of one timestamp: the open transaction’s, the newest, or an earlier one. Without keys, `read at 12` shows what a read at that timestamp finds in every key, and sends nothing.',
+      ),
     example: 'read ann bob',
     read: (args, client) => {
       args.refuseOptions(
@@ -363,20 +393,26 @@ export const TXN_VERBS: readonly Verb[] = [
   },
   {
     usage: 'gc [to TIMESTAMP]',
-    what: 'Deletes old versions that no transaction needs. Without a timestamp it keeps the last 20 s and whatever an open transaction can still read.',
+    what: () =>
+      t(
+        'Deletes old versions that no transaction needs. Without a timestamp it keeps the last 20 s and whatever an open transaction can still read.',
+      ),
     example: 'gc',
     read: asks((args) => ({ type: 'gc', safePoint: args.has('to') ? args.timestamp() : null })),
   },
   {
     usage: 'commit [NAME]',
-    what: 'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc.',
+    what: () =>
+      t(
+        'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc.',
+      ),
     example: 'commit t1',
     before: ['begin as t1'],
     read: asks((args) => ({ type: 'commit', name: nameOf(args) })),
   },
   {
     usage: 'rollback [NAME]',
-    what: 'Rolls back the open transaction.',
+    what: () => t('Rolls back the open transaction.'),
     example: 'rollback t1',
     before: ['begin as t1'],
     read: asks((args) => ({ type: 'rollback', name: nameOf(args) })),
@@ -384,7 +420,7 @@ export const TXN_VERBS: readonly Verb[] = [
   inTxn('put KEY VALUE', 'put ann 43', (args) => ({
     type: 'txn-put',
     key: key(args),
-    value: args.bytes('a value'),
+    value: args.bytes('value'),
   })),
   inTxn(`get KEY ${PATH_USAGE}`, 'get ann', (args) => ({
     ...pathOf(args),
@@ -411,12 +447,12 @@ function waitOf(token: Token): number {
 }
 
 function scanOf(args: Args): { from: Bytes; to: Bytes; limit: number } {
-  const from = args.key('the first key').bytes;
+  const from = args.key('first-key').bytes;
   args.has('to');
   let to = '';
   let limit: number | null = null;
-  if (args.has('limit')) limit = args.count('a limit', SCAN_LIMIT_MAX);
-  else if (!args.done) to = args.optionalKey('the last key').bytes;
-  if (limit === null && args.has('limit')) limit = args.count('a limit', SCAN_LIMIT_MAX);
+  if (args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
+  else if (!args.done) to = args.optionalKey('last-key').bytes;
+  if (limit === null && args.has('limit')) limit = args.count('limit', SCAN_LIMIT_MAX);
   return { from, to, limit: limit ?? SCAN_LIMIT };
 }

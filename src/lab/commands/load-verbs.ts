@@ -1,5 +1,6 @@
 // The console's words for background loads.
 
+import { t } from '../../language/translate.ts';
 import { RATE_MAX } from '../../tikv/client/load.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -13,7 +14,10 @@ const KINDS = ['uniform', 'hot', 'append', 'bank', 'stop'] as const;
 export const LOAD_VERBS: readonly Verb[] = [
   {
     usage: 'load uniform|hot|append [RATE/s] [for DURATION] | load stop',
-    what: 'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key.',
+    what: () =>
+      t(
+        'Starts a background load: uniform writes all keys equally often, hot mostly a few, append always a new last key.',
+      ),
     example: 'load uniform 10/s for 5s',
     read: readLoad,
   },
@@ -21,7 +25,7 @@ export const LOAD_VERBS: readonly Verb[] = [
 
 function readLoad(args: Args, client: NodeId): Action {
   const place = args.place();
-  const kind = args.oneOf(KINDS, 'a load');
+  const kind = args.oneOf(KINDS, 'load');
   if (kind === 'stop') return does({ type: 'load-stop', client });
   if (kind === 'bank')
     throw new LineProblem('There is no load bank yet. Use one of: uniform, hot, append.', place);
@@ -35,5 +39,7 @@ function rateOf(args: Args): number {
     const value = Number(/^(\d{1,4})(\/s)?$/.exec(text)?.[1] ?? NaN);
     return value >= 1 && value <= RATE_MAX ? value : null;
   };
-  return args.value({ type: 'free', what: 'a rate' }, read, `a rate. Use 1/s to ${RATE_MAX}/s.`);
+  return args.value({ type: 'free', what: 'rate' }, read, (word) =>
+    t('`{word}` is not a rate. Use 1/s to {most}/s.', { word, most: RATE_MAX }),
+  );
 }

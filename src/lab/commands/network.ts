@@ -1,6 +1,7 @@
 // Commands for links and for messages in flight.
 
 import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NetworkCommand } from '../../sim/commands/network.ts';
 import type { Hold } from '../../sim/network.ts';
@@ -99,38 +100,42 @@ export const network: Table<Command, NetworkCommand['type']> = {
 export const NETWORK_VERBS: readonly Verb[] = [
   {
     usage: 'partition NODE,NODE|NODE,NODE [--oneway]',
-    what: 'Cuts all links between the sides. With --oneway, only what the first side sends is lost.',
+    what: () =>
+      t('Cuts all links between the sides. With --oneway, only what the first side sends is lost.'),
     example: 'partition s1|s2,s3',
     read: partition,
   },
   {
     usage: 'isolate NODE',
-    what: 'Cuts a node off from all other nodes, including clients and PD.',
+    what: () => t('Cuts a node off from all other nodes, including clients and PD.'),
     example: 'isolate s1',
     read: (args) => does({ type: 'isolate', node: anyNode(args) }),
   },
   {
     usage: 'heal [NODE]',
-    what: 'Repairs all cut links, or those of one node.',
+    what: () => t('Repairs all cut links, or those of one node.'),
     example: 'heal',
     read: (args) => does({ type: 'heal', node: args.done ? null : anyNode(args) }),
   },
   {
     usage: 'cut FROM TO',
-    what: 'Cuts one direction of a link.',
+    what: () => t('Cuts one direction of a link.'),
     example: 'cut s1 s2',
     read: (args) => does({ type: 'cut', from: anyNode(args), to: anyNode(args) }),
   },
   {
     usage: 'mend FROM TO',
-    what: 'Repairs one direction of a link.',
+    what: () => t('Repairs one direction of a link.'),
     example: 'mend s1 s2',
     before: ['cut s1 s2'],
     read: (args) => does({ type: 'mend', from: anyNode(args), to: anyNode(args) }),
   },
   {
     usage: 'latency NODE NODE DURATION [jitter DURATION]',
-    what: 'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
+    what: () =>
+      t(
+        'Sets how long messages take on a link, in both directions. Jitter makes them up to that much faster or slower.',
+      ),
     example: 'latency s1 s2 40ms jitter 5ms',
     read: (args) => {
       const a = anyNode(args);
@@ -147,13 +152,16 @@ export const NETWORK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'lag NODE DURATION',
-    what: 'Sets the latency of all links of a node. A client that is far away holds its locks longer.',
+    what: () =>
+      t(
+        'Sets the latency of all links of a node. A client that is far away holds its locks longer.',
+      ),
     example: 'lag c1 200ms',
     read: (args) => does({ type: 'lag', node: anyNode(args), latency: args.duration() }),
   },
   {
     usage: 'loss NODE NODE SHARE%',
-    what: 'Sets how many messages a link loses, in both directions.',
+    what: () => t('Sets how many messages a link loses, in both directions.'),
     example: 'loss s1 s2 10%',
     read: (args) =>
       does({ type: 'loss', a: anyNode(args), b: anyNode(args), perMillion: args.share() }),
@@ -161,7 +169,10 @@ export const NETWORK_VERBS: readonly Verb[] = [
   {
     usage:
       'link FROM TO DURATION [jitter DURATION] [loss SHARE%] [duplicate SHARE%] [reorder SHARE%]',
-    what: 'Sets everything about one direction of a link; what you leave out is off. Alone, it makes a link to this moment, like share.',
+    what: () =>
+      t(
+        'Sets everything about one direction of a link; what you leave out is off. Alone, it makes a link to this moment, like share.',
+      ),
     example: 'link s1 s2 40ms jitter 5ms loss 10%',
     read: link,
   },
@@ -171,7 +182,7 @@ function partition(args: Args): Action {
   const oneWay = args.flag('oneway');
   const rest = args.rest({ type: 'node', kinds: ['store', 'pd', 'client'], many: true });
   const first = rest[0];
-  if (first === undefined) args.take('the sides');
+  if (first === undefined) args.take('sides');
   const groups: NodeId[][] = [[]];
   const left = rest.flatMap(pieces);
   for (let piece = left.shift(); piece !== undefined; piece = left.shift()) {
@@ -206,7 +217,7 @@ function link(args: Args): Action {
   const latency = args.duration();
   const set = { jitter: 0, lossPerMillion: 0, duplicatePerMillion: 0, reorderPerMillion: 0 };
   while (!args.done) {
-    const word = args.oneOf(['jitter', 'loss', 'duplicate', 'reorder'], 'a link property');
+    const word = args.oneOf(['jitter', 'loss', 'duplicate', 'reorder'], 'link-property');
     if (word === 'jitter') set.jitter = args.duration();
     else set[`${word}PerMillion`] = args.share();
   }
@@ -215,7 +226,7 @@ function link(args: Args): Action {
 
 type MessageVerb = 'drop' | 'duplicate' | 'deliver';
 
-const messageVerb = (word: MessageVerb, what: string): Verb => ({
+const messageVerb = (word: MessageVerb, what: () => string): Verb => ({
   usage: `${word} MESSAGE`,
   what,
   example: `${word} s1#42`,
@@ -223,33 +234,36 @@ const messageVerb = (word: MessageVerb, what: string): Verb => ({
 });
 
 export const MESSAGE_VERBS: readonly Verb[] = [
-  messageVerb('drop', 'Drops a message in flight.'),
+  messageVerb('drop', () => t('Drops a message in flight.')),
   {
     usage: 'discard all|KIND [from NODE] [to NODE]',
-    what: 'Drops every message of a kind that is in flight or held now. To lose the next one, hold its kind first.',
+    what: () =>
+      t(
+        'Drops every message of a kind that is in flight or held now. To lose the next one, hold its kind first.',
+      ),
     example: 'discard kv-commit from c1',
     read: (args) => {
-      const what = args.take('a message kind', { type: 'words', words: ['all', ...KINDS] });
+      const what = args.take('message-kind', { type: 'words', words: ['all', ...KINDS] });
       return does({ type: 'drop-kind', ...kindAndEnds(what, args) });
     },
   },
-  messageVerb('duplicate', 'Sends a second copy of a Raft message in flight.'),
-  messageVerb('deliver', 'Delivers a message in flight now.'),
+  messageVerb('duplicate', () => t('Sends a second copy of a Raft message in flight.')),
+  messageVerb('deliver', () => t('Delivers a message in flight now.')),
   {
     usage: 'delay MESSAGE DURATION',
-    what: 'Makes a message in flight arrive later.',
+    what: () => t('Makes a message in flight arrive later.'),
     example: 'delay s1#42 50ms',
     read: (args) => does({ type: 'delay', message: args.message(), by: args.duration() }),
   },
   {
     usage: 'hold MESSAGE | hold all|KIND [from NODE] [to NODE]',
-    what: 'Holds one message in flight, or every message of a kind from now on.',
+    what: () => t('Holds one message in flight, or every message of a kind from now on.'),
     example: 'hold MsgAppend from s1',
     read: hold,
   },
   {
     usage: 'release MESSAGE | release all | release all|KIND [from NODE] [to NODE]',
-    what: 'Releases one held message, all of them, or those of a kind.',
+    what: () => t('Releases one held message, all of them, or those of a kind.'),
     example: 'release all',
     before: ['hold all'],
     read: release,
@@ -257,7 +271,7 @@ export const MESSAGE_VERBS: readonly Verb[] = [
 ];
 
 function hold(args: Args): Action {
-  const what = args.take('a message or a kind', { type: 'message-kind' });
+  const what = args.take('message-or-kind', { type: 'message-kind' });
   if (isMessage(what)) return does({ type: 'hold', message: args.messageOf(what) });
   return does({ type: 'hold-kind', ...kindAndEnds(what, args) });
 }
@@ -266,7 +280,7 @@ function hold(args: Args): Action {
 const isMessage = ({ type, text }: Token): boolean => type === 'braces' || text.includes('#');
 
 function release(args: Args): Action {
-  const what = args.take('a message or a kind', { type: 'message-kind' });
+  const what = args.take('message-or-kind', { type: 'message-kind' });
   if (isMessage(what)) return does({ type: 'release', message: args.messageOf(what) });
   const rule = kindAndEnds(what, args);
   const whole = rule.kind === null && rule.from === null && rule.to === null;

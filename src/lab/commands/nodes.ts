@@ -1,6 +1,8 @@
 // Commands for nodes, their disks and their clocks, and the reports that only hosts give.
 
 import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
@@ -79,7 +81,7 @@ const stepMeans = (step: CommitStep): string => {
   return `${when}: ${then}`;
 };
 
-const simple = (word: Simple, what: string, aliases: readonly string[] = []): Verb => ({
+const simple = (word: Simple, what: () => string, aliases: readonly string[] = []): Verb => ({
   aliases,
   before: BEFORE[word] ?? [],
   usage: `${word} NODE`,
@@ -93,47 +95,59 @@ const CLIENT = ['client'] as const;
 export const NODE_VERBS: readonly Verb[] = [
   {
     usage: 'kill NODE [at STEP]',
-    what: `Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: ${COMMIT_STEPS.join(', ')}.`,
+    what: () =>
+      t(
+        'Cuts a node’s power. Its memory is gone, and so are writes that were not synced; the rest of its disk stays. With a step, a client dies when its next commit comes there. Steps: {steps}.',
+        { steps: series(COMMIT_STEPS) },
+      ),
     example: 'kill s1',
     read: (args) => {
       const node = anyNode(args);
       if (!args.has('at', 'a client, at a step of its next commit'))
         return does({ type: 'kill', node });
-      const step = args.oneOf(COMMIT_STEPS, 'a step of a commit', stepMeans);
+      const step = args.oneOf(COMMIT_STEPS, 'commit-step', stepMeans);
       return does({ type: 'kill-at', node, step });
     },
   },
   {
     usage: 'disarm CLIENT',
-    what: 'Spares a client that was to be killed at a step of its next commit.',
+    what: () => t('Spares a client that was to be killed at a step of its next commit.'),
     example: 'disarm c1',
     before: ['kill c1 at before-answer'],
-    read: (args) => does({ type: 'kill-at', node: args.node(CLIENT, 'a client'), step: null }),
+    read: (args) => does({ type: 'kill-at', node: args.node(CLIENT, 'client'), step: null }),
   },
-  simple('restart', 'Starts a node from its disk.', ['start']),
+  simple('restart', () => t('Starts a node from its disk.'), ['start']),
   simple(
     'pause',
-    'Freezes a node. It processes nothing while its clock runs on, but it loses nothing.',
+    () => t('Freezes a node. It processes nothing while its clock runs on, but it loses nothing.'),
     ['freeze'],
   ),
-  simple('resume', 'Resumes a paused node. It gets everything that waited for it at once.'),
-  simple('destroy', 'Cuts a node’s power and destroys its disk.'),
+  simple('resume', () =>
+    t('Resumes a paused node. It gets everything that waited for it at once.'),
+  ),
+  simple('destroy', () => t('Cuts a node’s power and destroys its disk.')),
   {
     usage: 'disk NODE ok | slow DURATION | almost-full | full | stuck | lying',
-    what: 'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
+    what: () =>
+      t(
+        'Makes a disk slow, almost full, full, stuck or lying: it reports writes as durable before they are. With ok it works normally again.',
+      ),
     example: 'disk s2 slow 200ms',
     read: (args) => does({ type: 'disk', node: anyNode(args), fault: diskFault(args) }),
   },
   {
     usage: 'skew NODE DURATION|-DURATION [drift N]',
-    what: 'Moves a node’s clock away from virtual time. Drift makes it run faster or slower, in millionths.',
+    what: () =>
+      t(
+        'Moves a node’s clock away from virtual time. Drift makes it run faster or slower, in millionths.',
+      ),
     example: 'skew s3 250ms',
     read: skew,
   },
 ];
 
 function diskFault(args: Args): DiskFault {
-  const word = args.oneOf(['ok', 'slow', 'almost-full', 'full', 'stuck', 'lying'], 'a disk state');
+  const word = args.oneOf(['ok', 'slow', 'almost-full', 'full', 'stuck', 'lying'], 'disk-state');
   if (word === 'slow') return { type: 'slow', by: args.duration() };
   return { type: word === 'ok' ? 'none' : word };
 }
@@ -141,6 +155,6 @@ function diskFault(args: Args): DiskFault {
 function skew(args: Args): Action {
   const node = anyNode(args);
   const offset = args.signedDuration();
-  const ppm = args.has('drift') ? args.count('a drift', 100_000, -100_000) : 0;
+  const ppm = args.has('drift') ? args.count('drift', 100_000, -100_000) : 0;
   return does({ type: 'skew', node, offset, ppm });
 }

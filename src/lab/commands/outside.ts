@@ -2,6 +2,7 @@
 // reaches a node, so they allow only what a node can handle.
 
 import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
 import type { Command } from '../../sim/command.ts';
 import type { OutsideMessage, OutsidePdCall } from '../../tikv/client/outside.ts';
@@ -183,12 +184,15 @@ export const outside: Table<Command, 'outside'> = {
 
 export const OUTSIDE: Verb = {
   usage: 'outside NODE METHOD MESSAGE',
-  what: 'Sends one request, written as JSON, with no routing and no retry. This is how the playground records the requests of your own programs.',
+  what: () =>
+    t(
+      'Sends one request, written as JSON, with no routing and no retry. This is how the playground records the requests of your own programs.',
+    ),
   example: `outside pd1 Tso '{"type":"pd-request","call":{"type":"tso","count":1}}'`,
   read(args, client) {
-    const to = args.node(['store', 'pd'], 'a store or PD');
-    const { text: method } = args.take('a gRPC method');
-    const json = args.take('a message');
+    const to = args.node(['store', 'pd'], 'store-or-pd');
+    const { text: method } = args.take('grpc-method');
+    const json = args.take('message');
     try {
       // The gate checks its shape, as it does for every command.
       const parsed = JSON.parse(json.bytes) as OutsideMessage;

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
 import { STORE_NUMBER_MAX } from '../../sim/cluster-config.ts';
 import type { Command } from '../../sim/command.ts';
@@ -108,13 +109,13 @@ function asked(args: Args, region: number, request: AdminRequest): Action {
 
 type Simple = WantedChange['do'];
 
-const changeVerb = (word: Simple, what: string): Verb => ({
+const changeVerb = (word: Simple, what: () => string): Verb => ({
   usage: `${word} [REGION] STORE [at STORE]`,
   what,
   example: `${word} r1 s3 at s1`,
   read(args) {
     const region = regionOr1(args);
-    const store = numberOf(args.node(['store'], 'a store'));
+    const store = numberOf(args.node(['store'], 'store'));
     return asked(args, region, { type: 'change-peer', changes: [{ do: word, store }] });
   },
 });
@@ -122,16 +123,19 @@ const changeVerb = (word: Simple, what: string): Verb => ({
 export const RAFT_VERBS: readonly Verb[] = [
   {
     usage: 'campaign STORE [REGION]',
-    what: 'Makes a store start an election now, without waiting for its election timer.',
+    what: () => t('Makes a store start an election now, without waiting for its election timer.'),
     example: 'campaign s2 r1',
     read: (args) => {
-      const node = args.node(['store'], 'a store');
+      const node = args.node(['store'], 'store');
       return does({ type: 'campaign', node, region: args.done ? args.regionSoFar : args.region() });
     },
   },
   {
     usage: 'consistency-check [REGION] [at STORE]',
-    what: 'Has every replica of a Region hash its members and data at the same log entry, and compare with the leader. The results appear in the event list.',
+    what: () =>
+      t(
+        'Has every replica of a Region hash its members and data at the same log entry, and compare with the leader. The results appear in the event list.',
+      ),
     example: 'consistency-check r1 at s1',
     read: (args) =>
       asked(args, args.done || args.isWord('at') ? args.regionSoFar : args.region(), {
@@ -140,69 +144,79 @@ export const RAFT_VERBS: readonly Verb[] = [
   },
   {
     usage: 'transfer-leader [REGION] STORE [at STORE]',
-    what: 'Makes the leader transfer its leadership to another store, once that store has caught up.',
+    what: () =>
+      t(
+        'Makes the leader transfer its leadership to another store, once that store has caught up.',
+      ),
     example: 'transfer-leader r1 s2 at s1',
     read(args) {
       const region = regionOr1(args);
-      const to = numberOf(args.node(['store'], 'a store'));
+      const to = numberOf(args.node(['store'], 'store'));
       return asked(args, region, { type: 'transfer-leader', to });
     },
   },
-  changeVerb('add-peer', 'Adds a replica to a store. It can vote at once.'),
-  changeVerb(
-    'add-learner',
-    'Adds a learner to a store: a replica that gets the log but has no vote.',
+  changeVerb('add-peer', () => t('Adds a replica to a store. It can vote at once.')),
+  changeVerb('add-learner', () =>
+    t('Adds a learner to a store: a replica that gets the log but has no vote.'),
   ),
-  changeVerb('promote', 'Turns a learner into a voter.'),
-  changeVerb('demote', 'Turns a voter into a learner.'),
-  changeVerb('remove-peer', 'Removes a store’s replica for good.'),
+  changeVerb('promote', () => t('Turns a learner into a voter.')),
+  changeVerb('demote', () => t('Turns a voter into a learner.')),
+  changeVerb('remove-peer', () => t('Removes a store’s replica for good.')),
   {
     usage: 'joint [REGION] +STORE,-STORE … | leave [at STORE]',
-    what: 'Changes several voters at once: + adds or promotes one, - turns one into a learner. Until leave, every decision needs both the old and the new majority.',
+    what: () =>
+      t(
+        'Changes several voters at once: + adds or promotes one, - turns one into a learner. Until leave, every decision needs both the old and the new majority.',
+      ),
     example: 'joint r1 +s3,-s2 at s1',
     read: joint,
   },
   {
     usage: 'compact [REGION] [INDEX] [at STORE]',
-    what: 'Deletes the oldest log entries, up to an index or up to what every replica has.',
+    what: () =>
+      t('Deletes the oldest log entries, up to an index or up to what every replica has.'),
     example: 'compact r1 8 at s1',
     read(args) {
       const region = regionOr1(args);
-      const index = args.done || args.isWord('at') ? null : args.count('an index', 999_999_999);
+      const index = args.done || args.isWord('at') ? null : args.count('index', 999_999_999);
       return asked(args, region, { type: 'compact-log', index });
     },
   },
   {
     usage: 'split-at-leader [REGION] [KEY …] [--space raw|txn] [at STORE]',
-    what: 'Asks the leader, not PD, to split its Region at these keys, or in the middle.',
+    what: () => t('Asks the leader, not PD, to split its Region at these keys, or in the middle.'),
     example: 'split-at-leader r1 m at s1',
     read: split,
   },
   {
     usage: 'snapshot STORE [REGION]',
-    what: 'Makes a follower ask its leader for a snapshot.',
+    what: () => t('Makes a follower ask its leader for a snapshot.'),
     example: 'snapshot s2 r1',
     read(args) {
-      const node = args.node(['store'], 'a store');
+      const node = args.node(['store'], 'store');
       const region = regionOr1(args);
       return does({ type: 'admin', node, region, request: { type: 'request-snapshot' } });
     },
   },
   {
     usage: 'set-timer [REGION] STORE DURATION [STORE DURATION …]',
-    what: 'Sets how long a store waits for its leader before it starts an election. Its next timeout is random again.',
+    what: () =>
+      t(
+        'Sets how long a store waits for its leader before it starts an election. Its next timeout is random again.',
+      ),
     example: 'set-timer r1 s1 1500ms s2 1800ms',
     read(args) {
       const region = regionOr1(args);
       const timers: (readonly [NodeId, number])[] = [];
-      do timers.push([args.node(['store'], 'a store'), args.duration()]);
+      do timers.push([args.node(['store'], 'store'), args.duration()]);
       while (!args.done);
       return does({ type: 'set-timer', region, timers });
     },
   },
   {
     usage: 'align-timers [REGION] [DURATION]',
-    what: 'Gives all running stores the same election timeout, so that their elections collide.',
+    what: () =>
+      t('Gives all running stores the same election timeout, so that their elections collide.'),
     example: 'align-timers',
     read(args) {
       const region = regionOr1(args, /^\d+(\.\d+)?(us|ms|s|m)$/i);
@@ -212,7 +226,8 @@ export const RAFT_VERBS: readonly Verb[] = [
   },
   {
     usage: 'spread-timers [REGION]',
-    what: 'Gives every store a different election timeout, so that one election is enough.',
+    what: () =>
+      t('Gives every store a different election timeout, so that one election is enough.'),
     example: 'spread-timers',
     read(args) {
       const region = regionOr1(args);

@@ -3,6 +3,7 @@
 import * as v from 'valibot';
 import { closestWord } from '../../base/closest-word.ts';
 import { LONGEST_RULE, oneLine } from '../../base/flat-rule.ts';
+import { t } from '../../language/translate.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Command } from '../../sim/command.ts';
 import type { SettingsCommand } from '../../sim/commands/settings.ts';
@@ -62,23 +63,30 @@ export const settings: Table<Command, SettingsCommand['type']> = {
 export const SETTING_VERBS: readonly Verb[] = [
   {
     usage: 'mutate RULE on|off',
-    what: 'Breaks a rule on every node, or makes nodes follow it again. Name it M03 or raft/vote-log.',
+    what: () =>
+      t(
+        'Breaks a rule on every node, or makes nodes follow it again. Name it M03 or raft/vote-log.',
+      ),
     example: 'mutate M03 on',
     read(args) {
       const rule = ruleNamed(args);
-      return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on or off') === 'on' });
+      return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on-or-off') === 'on' });
     },
   },
   {
     usage: 'rule NAME {EXPRESSION} | rule NAME off',
-    what: 'Makes every node decide by your expression in place of one of TiKV’s rules. With off, TiKV’s rule decides again.',
+    what: () =>
+      t(
+        'Makes every node decide by your expression in place of one of TiKV’s rules. With off, TiKV’s rule decides again.',
+      ),
     example: 'rule vote {index >= myIndex}',
     read: writeRule,
   },
   {
     usage:
       'config set NAME VALUE | config show [NAME] | config placement-rules show | config placement-rules set GROUP ROLE=COUNT [NAME=VALUE]… [--from KEY] [--to KEY] | config placement-rules delete GROUP | config region-label show | config region-label set NAME schedule=deny [--from KEY] [--to KEY] | config region-label delete NAME',
-    what: 'Changes a setting on every running node, or lists all settings with TiKV’s defaults.',
+    what: () =>
+      t('Changes a setting on every running node, or lists all settings with TiKV’s defaults.'),
     example: 'config set client.lease-reads true',
     read: config,
   },
@@ -86,7 +94,7 @@ export const SETTING_VERBS: readonly Verb[] = [
 
 function writeRule(args: Args): Action {
   const names = [...WRITABLE_RULES.keys()];
-  const named = args.take('a rule', { type: 'words', words: names });
+  const named = args.take('rule', { type: 'words', words: names });
   const rule = named.text.toLowerCase();
   const facts = WRITABLE_RULES.get(rule);
   if (facts === undefined) {
@@ -96,7 +104,7 @@ function writeRule(args: Args): Action {
     throw new LineProblem(`There is no rule \`${named.text}\` that you can write. ${meant}`, named);
   }
   if (args.has('off')) return does({ type: 'write-rule', rule, text: null });
-  const token = args.take('an expression');
+  const token = args.take('expression');
   if (token.type !== 'braces') {
     const known = Object.keys(facts).join(', ');
     throw new LineProblem(`Put the expression in braces. Its facts are ${known}.`, token);
@@ -108,7 +116,7 @@ function writeRule(args: Args): Action {
 }
 
 function config(args: Args): Action {
-  const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'a config command');
+  const word = args.oneOf(['set', 'show', 'placement-rules', 'region-label'], 'config-command');
   if (word === 'region-label') return regionLabel(args);
   if (word === 'placement-rules') return placementRules(args);
   const ofPd = pdConfig(args, word);
@@ -123,7 +131,7 @@ function config(args: Args): Action {
     );
   const words =
     SETTINGS[name].tikv === true || SETTINGS[name].tikv === false ? ['true', 'false'] : [];
-  const token = args.withUnit(args.take('a value', { type: 'words', words }));
+  const token = args.withUnit(args.take('value', { type: 'words', words }));
   const value = valueOf(token.text, SETTINGS[name]);
   if (value === null)
     throw new LineProblem(
@@ -157,7 +165,7 @@ function valueOf(text: string, { unit }: Setting): number | boolean | null {
 }
 
 function settingName(args: Args): SettingName {
-  const token = args.take('a setting', { type: 'setting' });
+  const token = args.take('setting', { type: 'setting' });
   const names = Object.keys(SETTINGS) as SettingName[];
   const found = names.find((name) => name === wholeName(token.text));
   if (found !== undefined) return found;

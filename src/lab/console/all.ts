@@ -1,6 +1,7 @@
 // All console commands, in the order in which help lists them.
 
 import { closestWord } from '../../base/closest-word.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { leaderOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { DATA_VERBS, TXN_VERBS } from '../commands/clients.ts';
@@ -75,8 +76,8 @@ export function unknownWord(word: string): string {
 /** What a word does, and how its stores may be named. */
 export const whatOf = ({ usage, what }: Verb): string =>
   /\b(?:NODE|STORE)\b/.test(usage)
-    ? `${what} You can write leader, or leader of r2, instead of a store.`
-    : what;
+    ? paragraph([what(), t('You can write leader, or leader of r2, instead of a store.')])
+    : what();
 
 /** The answer to `help` and `help WORD`; with a world, the example has names of this moment in it. */
 export function helpText(word: string | null, world: World | null = null): string {

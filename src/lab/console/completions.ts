@@ -180,7 +180,7 @@ const OPTIONS: Readonly<
     ...keyOptions(world),
   ],
   expression: () => [{ text: '{', means: "a condition, such as {leader('r1')}" }],
-  verb: () => VERBS.map(({ word, what }) => ({ text: word, means: what })),
+  verb: () => VERBS.map(({ word, what }) => ({ text: word, means: what() })),
 };
 
 const means = (rule: string): string =>

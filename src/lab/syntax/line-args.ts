@@ -2,7 +2,10 @@
 
 import { closestWord } from '../../base/closest-word.ts';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { parseNodeId, type Micros, type NodeId, type NodeKind } from '../../tikv/ids.ts';
+import { ARGUMENT_NAMES, EXPECTED, type Argument, type Expected } from './argument-words.ts';
 import { LineProblem, type Token } from './line-tokens.ts';
 import { usageFor } from './line-usage.ts';
 import { EndOfLine, type Want } from './line-wants.ts';
@@ -31,12 +34,6 @@ export interface Names {
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
   value?(expression: string): { readonly text: string } | { readonly problem: string };
 }
-
-const KIND_WORDS: Readonly<Record<NodeKind, readonly [one: string, many: string]>> = {
-  store: ['store', 'Stores'],
-  client: ['client', 'Clients'],
-  pd: ['placement driver', 'Placement drivers'],
-};
 
 type LinePlace = Pick<Token, 'from' | 'to'>;
 
@@ -91,18 +88,21 @@ export class Args {
     return this.#next >= this.#tokens.length;
   }
 
-  /** Takes the next word, whatever it is. `what` describes it in the error if it is missing. */
-  take(what: string, want: Want = { type: 'free', what }): Token {
+  /** Takes the next word, whatever it is. `what` names it in the error if it is missing. */
+  take(what: Argument, want: Want = { type: 'free', what }): Token {
     const token = this.#tokens[this.#next];
     if (token === undefined && this.#wants !== null) {
       this.#note(want);
       throw new EndOfLine();
     }
     if (token === undefined)
-      throw new LineProblem(`Missing ${bare(what)}: ${this.#usage}`, {
-        from: this.#end,
-        to: this.#end,
-      });
+      throw new LineProblem(
+        t('Missing {argument}: {usage}', { argument: ARGUMENT_NAMES[what](), usage: this.#usage }),
+        {
+          from: this.#end,
+          to: this.#end,
+        },
+      );
     this.#next += 1;
     return want.type === 'duration' || want.type === 'share' ? this.withUnit(token) : token;
   }
@@ -135,7 +135,7 @@ export class Args {
    * The word after `--name`, anywhere among the words that are left; both taken out. Null: it is not there. `short` is the
    * name's one letter in TiKV's own tools: `-r`.
    */
-  option(name: string, want: Want = { type: 'free', what: name }, short?: string): Token | null {
+  option(name: string, want: Want = { type: 'free', what: 'value' }, short?: string): Token | null {
     const place = this.#placeOf(name, short);
     if (place < 0) return null;
     const [, value] = this.#tokens.splice(place, 2);
@@ -145,7 +145,7 @@ export class Args {
       throw new EndOfLine();
     }
     if (value === undefined)
-      throw new LineProblem(`\`--${name}\` needs a value: ${this.#usage}`, {
+      throw new LineProblem(t('`--{name}` needs a value: {usage}', { name, usage: this.#usage }), {
         from: this.#end,
         to: this.#end,
       });
@@ -208,7 +208,10 @@ export class Args {
           type === 'word' && names.some((name) => text.toLowerCase() === `--${name}`),
       );
     if (token !== undefined)
-      this.refuseMisleading(`\`${token.text}\` does not apply here. ${remedy}`, token);
+      this.refuseMisleading(
+        paragraph([t('`{word}` does not apply here.', { word: token.text }), remedy]),
+        token,
+      );
   }
 
   /** The index of `--name` among the remaining words. If it is absent, returns −1 and offers it for completion. */
@@ -229,38 +232,50 @@ export class Args {
     const token = this.#tokens[this.#next];
     if (token === undefined) return;
     const isKey = token.type === 'word' && /KEY|VALUE/.test(this.#usage);
-    const spaces = isKey ? '. If a key or a value contains a space, put it in quotes.' : '';
-    throw new LineProblem(`Unexpected \`${token.text}\`: ${this.#usage}${spaces}`, token);
+    const { text: word } = token;
+    const usage = this.#usage;
+    throw new LineProblem(
+      isKey
+        ? t(
+            'Unexpected `{word}`: {usage}. If a key or a value contains a space, put it in quotes.',
+            { word, usage },
+          )
+        : t('Unexpected `{word}`: {usage}', { word, usage }),
+      token,
+    );
   }
 
-  bytes(what: string): Bytes {
+  bytes(what: Argument): Bytes {
     return this.take(what).bytes;
   }
 
   /** A key, or one end of a range of keys. */
-  key(what = 'a key'): Token {
+  key(what: Argument = 'key'): Token {
     return this.take(what, { type: 'key' });
   }
 
   /** A key, and whether `--txn` comes with it. Edition 1 took the first word for the key, even if it was `--txn`. */
-  keyInSpace(what = 'a key'): { readonly token: Token; readonly isTxn: boolean } {
+  keyInSpace(what: Argument = 'key'): { readonly token: Token; readonly isTxn: boolean } {
     const first = this.isFirstEdition ? this.key(what) : null;
     const isTxn = this.flag('txn');
     return { token: first ?? this.key(what), isTxn };
   }
 
   /** A key that the line could do without. A word such as `--reverse` is far more likely to be meant as an option there. */
-  optionalKey(what = 'a key'): Token {
+  optionalKey(what: Argument = 'key'): Token {
     const token = this.key(what);
     if (token.type === 'word' && /^--[a-z]/i.test(token.text))
       this.refuseMisleading(
-        `Unexpected \`${token.text}\`: ${this.#usage}. If you mean a key, put it in quotes.`,
+        t('Unexpected `{word}`: {usage}. If you mean a key, put it in quotes.', {
+          word: token.text,
+          usage: this.#usage,
+        }),
         token,
       );
     return token;
   }
 
-  node(kinds: readonly NodeKind[], what = 'a node'): NodeId {
+  node(kinds: readonly NodeKind[], what: Argument = 'node'): NodeId {
     const token = this.take(what, { type: 'node', kinds });
     const isElsewhere = isLeader(token, kinds) && (this.has('of') || this.isRegion(NEVER));
     return nodeOf(token, kinds, this.names, isElsewhere ? this.#takeRegion() : this.#ownRegion);
@@ -278,20 +293,24 @@ export class Args {
   }
 
   #takeRegion(remedy?: (text: string) => string): number {
-    const token = this.take('a Region', { type: 'region' });
+    const token = this.take('region', { type: 'region' });
     return (this.regionSoFar = regionOf(token, this.names, remedy));
   }
 
-  /** The next word, read by `read`. If that returns null, `wrong` says what the word is not, and what would work. */
-  value<T>(want: Want, read: (text: string) => T | null, wrong: string): T {
-    const token = this.take(want.type === 'free' ? want.what : `a ${want.type}`, want);
+  /** The next word, read by `read`. If that returns null, `wrong` writes the error, which says what would work. */
+  value<T>(
+    want: Extract<Want, { type: 'free' | Argument }>,
+    read: (text: string) => T | null,
+    wrong: (word: string) => string,
+  ): T {
+    const token = this.take(want.type === 'free' ? want.what : want.type, want);
     const found = read(token.text);
     if (found !== null) return found;
-    throw new LineProblem(`\`${token.text}\` is not ${wrong}`, token);
+    throw new LineProblem(wrong(token.text), token);
   }
 
   duration(): Micros {
-    return this.value({ type: 'duration' }, durationOf, DURATIONS);
+    return this.value({ type: 'duration' }, durationOf, notADuration);
   }
 
   /** Backward too: `-250ms`. */
@@ -300,7 +319,9 @@ export class Args {
       const size = durationOf(text.replace(/^-/, ''));
       return size !== null && size > 0 && text.startsWith('-') ? -size : size;
     };
-    return this.value({ type: 'duration' }, read, 'a duration. Try 500ms or -2s.');
+    return this.value({ type: 'duration' }, read, (word) =>
+      t('`{word}` is not a duration. Try 500ms or -2s.', { word }),
+    );
   }
 
   /** A share as parts per million. */
@@ -309,24 +330,29 @@ export class Args {
       const percent = Number(/^(\d{1,3}(?:\.\d{1,4})?)%$/.exec(text)?.[1] ?? NaN);
       return percent <= 100 ? Math.round(percent * 10_000) : null;
     };
-    return this.value({ type: 'share' }, read, 'a share. Use 0% to 100%.');
+    return this.value({ type: 'share' }, read, (word) =>
+      t('`{word}` is not a share. Use 0% to 100%.', { word }),
+    );
   }
 
-  count(what: string, most: number, least = 1): number {
+  count(what: Expected, most: number, least = 1): number {
     const read = (text: string) => {
       const value = /^-?\d{1,9}$/.test(text) ? Number(text) : NaN;
       return value >= least && value <= most ? value || 0 : null;
     };
-    return this.value(
-      { type: 'free', what },
-      read,
-      `${what}. Use a whole number from ${least} to ${most}.`,
+    return this.value({ type: 'free', what }, read, (word) =>
+      t('`{word}` is not {expected}. Use a whole number from {least} to {most}.', {
+        word,
+        expected: EXPECTED[what](),
+        least,
+        most,
+      }),
     );
   }
 
   /** A message by its number: `s1#42`. */
   message(): { node: NodeId; n: number } {
-    return this.messageOf(this.take('a message', { type: 'message' }));
+    return this.messageOf(this.take('message', { type: 'message' }));
   }
 
   messageOf(token: Token): { node: NodeId; n: number } {
@@ -336,7 +362,9 @@ export class Args {
     if (node !== undefined && this.names.nodes.includes(node))
       return { node, n: Number(parts?.[2]) };
     throw new LineProblem(
-      `\`${named}\` is not a message in this cluster. Name it by its sender and its number: s1#42`,
+      t('`{word}` is not a message in this cluster. Name it by its sender and its number: s1#42', {
+        word: named,
+      }),
       token,
     );
   }
@@ -344,7 +372,10 @@ export class Args {
   /** The name of a transaction. */
   transaction(): string {
     const read = (text: string) => (TXN_NAME.test(text) ? text : null);
-    const wrong = 'a transaction name. Use a letter, then letters, digits and hyphens: t1';
+    const wrong = (word: string) =>
+      t('`{word}` is not a transaction name. Use a letter, then letters, digits and hyphens: t1', {
+        word,
+      });
     return this.value({ type: 'transaction' }, read, wrong);
   }
 
@@ -355,8 +386,11 @@ export class Args {
       if (number > POSITION_MAX && Number.isSafeInteger(number)) return number;
       return this.names.timestamp?.(number) ?? null;
     };
-    const wrong = 'a recent timestamp. Use its number from the event list, such as 12.';
-    return this.value({ type: 'free', what: 'a timestamp' }, read, wrong);
+    const wrong = (word: string) =>
+      t('`{word}` is not a recent timestamp. Use its number from the event list, such as 12.', {
+        word,
+      });
+    return this.value({ type: 'free', what: 'timestamp' }, read, wrong);
   }
 
   /** One or more keys, up to `end` or the end of the line. */
@@ -365,8 +399,8 @@ export class Args {
     const isOver = () =>
       this.done || keys.length === KEYS_MAX || (end !== undefined && this.isWord(end));
     do {
-      const token = keys.length === 0 ? this.key() : this.optionalKey('another key');
-      if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
+      const token = keys.length === 0 ? this.key() : this.optionalKey('another-key');
+      if (token.bytes === '') throw new LineProblem(t('A key must have at least one byte.'), token);
       keys.push(token.bytes);
     } while (!isOver());
     return keys;
@@ -375,7 +409,7 @@ export class Args {
   /** One of these words. */
   oneOf<Word extends string>(
     words: readonly Word[],
-    what: string,
+    what: Expected,
     means?: (word: Word) => string,
   ): Word {
     const want = { type: 'words', words } as const;
@@ -387,16 +421,22 @@ export class Args {
     const found = words.find((word) => word === wanted);
     if (found !== undefined) return found;
     const near = closestWord(wanted, words);
-    const meant = near === null ? `Use one of: ${words.join(', ')}.` : `Did you mean \`${near}\`?`;
-    throw new LineProblem(`\`${token.text}\` is not ${what}. ${meant}`, token);
+    const wrong = t('`{word}` is not {expected}.', {
+      word: token.text,
+      expected: EXPECTED[what](),
+    });
+    throw new LineProblem(paragraph([wrong, suggestion(near, words)]), token);
   }
 }
 
 /** PD's own numbers are larger, from its first millisecond on. */
 const POSITION_MAX = 262_143;
 
-/** `a value`, without its article. */
-const bare = (what: string): string => what.replace(/^(?:an?|the) /, '');
+/** Offers the word that was probably meant, or else all that would work. */
+export const suggestion = (near: string | null, words: readonly string[]): string =>
+  near === null
+    ? t('Use one of: {words}.', { words: series(words) })
+    : t('Did you mean `{word}`?', { word: near });
 
 /** `--path=lease` is `--path lease`. */
 function optionParts(token: Token): Token[] {
@@ -410,8 +450,8 @@ function optionParts(token: Token): Token[] {
   ];
 }
 
-/** After `` `soon` is not ``. */
-export const DURATIONS = 'a duration. Try 500ms or 2s.';
+export const notADuration = (word: string): string =>
+  t('`{word}` is not a duration. Try 500ms or 2s.', { word });
 
 /** In whole microseconds. Null if the text is not a duration. */
 export function durationOf(text: string): Micros | null {
@@ -435,19 +475,20 @@ const DURATION_UNITS: readonly (readonly [names: RegExp, micros: Micros])[] = [
 /** Regions that a refusal names, of all that there are. */
 const NAMED = 12;
 
-export function listedRegions({ regions }: Names): string {
-  const named = regions.slice(0, NAMED).map((id) => `r${id}`);
-  const more = regions.length - named.length;
-  return named.length === 0
-    ? 'none yet'
-    : `${named.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+export function noSuchRegion(word: string, { regions }: Names): string {
+  if (regions.length === 0) return t('There is no Region {word}. Regions: none yet.', { word });
+  const named = series(regions.slice(0, NAMED).map((id) => `r${id}`));
+  const more = regions.length - NAMED;
+  return more > 0
+    ? t('There is no Region {word}. Regions: {named} and {more} more.', { word, named, more })
+    : t('There is no Region {word}. Regions: {named}.', { word, named });
 }
 
 function meantBy(token: Token, names: Names): string {
   const value = names.value?.(token.text);
   if (value === undefined)
     throw new LineProblem(
-      'An expression works only while a cluster is running. Write the name itself.',
+      t('An expression works only while a cluster is running. Write the name itself.'),
       token,
     );
   if ('problem' in value) throw new LineProblem(value.problem, token);
@@ -455,17 +496,11 @@ function meantBy(token: Token, names: Names): string {
 }
 
 /** `r2` or `2`. `remedy`: what to write instead of something that is not even like a Region. */
-export function regionOf(
-  token: Token,
-  names: Names,
-  remedy: (text: string) => string = () => '',
-): number {
+export function regionOf(token: Token, names: Names, remedy?: (text: string) => string): number {
   const number = /^r?([1-9][0-9]*)$/i.exec(token.text)?.[1];
   if (number !== undefined && names.regions.includes(Number(number))) return Number(number);
-  throw new LineProblem(
-    `There is no Region ${token.text}. Regions: ${listedRegions(names)}.${number === undefined ? remedy(token.text) : ''}`,
-    token,
-  );
+  const advice = number === undefined ? remedy?.(token.text) : null;
+  throw new LineProblem(paragraph([noSuchRegion(token.text, names), advice ?? null]), token);
 }
 
 /** Only `r2` is a Region there, not a bare `2`. */
@@ -479,7 +514,7 @@ function leaderNow(region: number, token: Token, names: Names): string {
   const value = names.value?.(`leader('r${region}')`);
   if (value !== undefined && 'text' in value) return value.text;
   throw new LineProblem(
-    `Region ${region} has no leader right now. Name a store instead: s1`,
+    t('Region {region} has no leader right now. Name a store instead: s1', { region }),
     token,
   );
 }
@@ -500,18 +535,24 @@ export function nodeOf(token: Token, kinds: readonly NodeKind[], names: Names, r
         : text;
   const kind = parseNodeId(id)?.kind;
   if (names.nodes.includes(id) && kind !== undefined && kinds.includes(kind)) return id;
-  const fitting = (wanted: NodeKind) =>
-    names.nodes.filter((node) => parseNodeId(node)?.kind === wanted);
-  const named = kind !== undefined && kinds.includes(kind) ? kind : (kinds[0] as NodeKind);
-  const [one, many] = KIND_WORDS[named];
-  const there = fitting(named);
+  const wanted = kinds.length === 1 ? kinds[0] : kinds.find((each) => each === kind);
+  throw new LineProblem(noSuchNode(typed, wanted, names), token);
+}
+
+/** Lists the nodes of the kind that was meant, or all nodes if the word does not say which kind that was. */
+function noSuchNode(word: string, kind: NodeKind | undefined, names: Names): string {
+  if (kind === undefined)
+    return t('There is no node {word}. Nodes: {nodes}.', { word, nodes: series(names.nodes) });
+  const there = names.nodes.filter((node) => parseNodeId(node)?.kind === kind);
   const numbers = there.map((node) => parseNodeId(node)?.number ?? 0);
-  const isWhole = numbers.every((number, i) => number === (numbers[0] ?? 0) + i);
-  const range = there.length > 2 && isWhole ? `${there[0]} to ${there.at(-1)}` : there.join(', ');
-  const noun = kinds.length === 1 || kind === named ? one : 'node';
-  const all =
-    kinds.length === 1 || kind === named ? `${many}: ${range}` : `Nodes: ${names.nodes.join(', ')}`;
-  throw new LineProblem(`There is no ${noun} ${typed}. ${all}.`, token);
+  const hasNoGap = numbers.every((number, i) => number === (numbers[0] ?? 0) + i);
+  const nodes =
+    there.length > 2 && hasNoGap
+      ? t('{first} to {last}', { first: there[0] ?? '', last: there.at(-1) ?? '' })
+      : series(there);
+  if (kind === 'store') return t('There is no store {word}. Stores: {nodes}.', { word, nodes });
+  if (kind === 'client') return t('There is no client {word}. Clients: {nodes}.', { word, nodes });
+  return t('There is no placement driver {word}. Placement drivers: {nodes}.', { word, nodes });
 }
 
 /** The longest that one wait may last: a day. */

@@ -2,6 +2,7 @@
 // and notes here what it would accept next. Completion therefore knows every word and needs no grammar of its own.
 
 import type { NodeKind } from '../../tikv/ids.ts';
+import type { Argument } from './argument-words.ts';
 
 export type Want =
   /** `means` describes each word that has a special meaning in this position. */
@@ -30,8 +31,8 @@ export type Want =
   | { readonly type: 'expression' }
   /** A word of the console, as `help` takes it. */
   | { readonly type: 'verb' }
-  /** Whatever one likes; `what` says of what kind. */
-  | { readonly type: 'free'; readonly what: string };
+  /** Completion has nothing to offer for this argument. */
+  | { readonly type: 'free'; readonly what: Argument };
 
 /** Stops parsing a line that is being completed, once the candidates at the cursor are noted. */
 export class EndOfLine extends Error {

@@ -1,15 +1,19 @@
 // Console lines that go back in time and move between a cluster's histories. They are not recorded.
 
+import { t } from '../../language/translate.ts';
 import type { Args } from '../syntax/line-args.ts';
 import type { Action, HistoryRequest, Verb } from './verb.ts';
 
 const asks = (request: HistoryRequest): Action => ({ type: 'histories', request });
-const numberOf = (args: Args): number => args.count('the number of a history', 999_999);
+const numberOf = (args: Args): number => args.count('history-number', 999_999);
 
 export const HISTORY_VERBS: readonly Verb[] = [
   {
     usage: 'back to DURATION',
-    what: 'Starts a new history at an earlier time, counted from the start of the cluster. The old history is kept.',
+    what: () =>
+      t(
+        'Starts a new history at an earlier time, counted from the start of the cluster. The old history is kept.',
+      ),
     example: 'back to 1s',
     before: ['wait 1s'],
     read(args) {
@@ -19,20 +23,20 @@ export const HISTORY_VERBS: readonly Verb[] = [
   },
   {
     usage: 'histories | histories name NUMBER NAME | histories delete NUMBER',
-    what: 'Lists the histories of this cluster, names one, or deletes one.',
+    what: () => t('Lists the histories of this cluster, names one, or deletes one.'),
     example: 'histories',
     read(args) {
       if (args.done) return asks({ type: 'list' });
-      const type = args.oneOf(['name', 'delete'], 'name or delete');
+      const type = args.oneOf(['name', 'delete'], 'name-or-delete');
       const number = numberOf(args);
       if (type === 'delete') return asks({ type, number });
-      const words = [args.take('a name'), ...args.rest({ type: 'free', what: 'a name' })];
+      const words = [args.take('name'), ...args.rest({ type: 'free', what: 'name' })];
       return asks({ type, number, name: words.map(({ text }) => text).join(' ') });
     },
   },
   {
     usage: 'switch to NUMBER',
-    what: 'Returns to another history of this cluster, and continues from its end.',
+    what: () => t('Returns to another history of this cluster, and continues from its end.'),
     example: 'switch to 1',
     before: ['wait 1s', 'back to 1s'],
     read(args) {

@@ -21,5 +21,4 @@ export const knows = <T>(tell: (world: World, of: T) => string, of: T): Action =
 
 export const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
 
-export const storeOf = (args: Args, what = 'a store'): StoreId =>
-  numberOf(args.node(['store'], what));
+export const storeOf = (args: Args): StoreId => numberOf(args.node(['store'], 'store'));

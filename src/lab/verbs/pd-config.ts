@@ -2,6 +2,7 @@
 // rules and store limits.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { StoreId } from '../../tikv/ids.ts';
 import type { SetRules } from '../../tikv/pd/command.ts';
 import type { LabelConstraint, PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
@@ -30,7 +31,7 @@ export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
 
 /** `zone,rack,host`; nothing in quotes: labels do not matter. */
 function locationLabels(args: Args): Action {
-  const token = args.take('labels', { type: 'free', what: 'zone,host' });
+  const token = args.take('labels');
   const found = token.text === '' ? [] : token.text.split(',');
   const bad = found.find((key, i) => !LABEL_NAME.test(key) || found.indexOf(key) !== i);
   if (bad !== undefined)
@@ -43,15 +44,19 @@ function locationLabels(args: Args): Action {
 
 function isolationLevel(args: Args): Action {
   const read = (text: string) => (text === '' || LABEL_NAME.test(text) ? text : null);
-  const want = { type: 'free', what: 'a label' } as const;
-  const label = args.value(want, read, "a label name. Write it like zone, or '' for none.");
+  const want = { type: 'free', what: 'label' } as const;
+  const label = args.value(want, read, (word) =>
+    t("`{word}` is not a label name. Write it like zone, or '''' for none.", { word }),
+  );
   return does({ type: 'pd', request: { type: 'isolation-level', label } });
 }
 
 export function placementRules(args: Args): Action {
-  const word = args.oneOf(['show', 'set', 'delete'], 'a placement-rules command');
+  const word = args.oneOf(['show', 'set', 'delete'], 'placement-rules-command');
   if (word === 'show') return looks(args.isPdCtl ? placementRulesJson : placementRulesText, null);
-  const group = nameOf(args, 'a name for rules. Write it like europe.');
+  const group = nameOf(args, (word) =>
+    t('`{word}` is not a name for rules. Write it like europe.', { word }),
+  );
   if (word === 'delete') return does({ type: 'pd', request: { type: 'remove-rules', group } });
   const range = keyRange(args);
   const place = args.place();
@@ -66,20 +71,22 @@ export function placementRules(args: Args): Action {
 
 /** Labels of ranges of keys. PD knows one that matters here: `schedule=deny`. */
 export function regionLabel(args: Args): Action {
-  const word = args.oneOf(['show', 'set', 'delete'], 'a region-label command');
+  const word = args.oneOf(['show', 'set', 'delete'], 'region-label-command');
   if (word === 'show') return looks(args.isPdCtl ? regionLabelsJson : regionLabelsText, null);
-  const id = nameOf(args, 'a name for labels. Write it like archive.');
+  const id = nameOf(args, (word) =>
+    t('`{word}` is not a name for labels. Write it like archive.', { word }),
+  );
   if (word === 'delete') return does({ type: 'pd', request: { type: 'unpin-regions', id } });
   const range = keyRange(args);
-  args.oneOf(['schedule=deny'], 'a label that PD knows');
+  args.oneOf(['schedule=deny'], 'region-label');
   return does({ type: 'pd', request: { type: 'pin-regions', id, ...range } });
 }
 
-const nameOf = (args: Args, what: string): string =>
+const nameOf = (args: Args, wrong: (word: string) => string): string =>
   args.value(
-    { type: 'free', what: 'a name' },
+    { type: 'free', what: 'name' },
     (text) => (LABEL_NAME.test(text) ? text : null),
-    what,
+    wrong,
   );
 
 function keyRange(args: Args): Pick<SetRules, 'from' | 'to' | 'space'> {
@@ -106,7 +113,7 @@ const CONSTRAINT = /^([a-z][a-z0-9_-]{0,30})(!?)=([A-Za-z0-9][A-Za-z0-9_.-]{0,62
 function readRules(args: Args): PlacementRule[] {
   const rules: { role: RuleRole; count: number; constraints: LabelConstraint[] }[] = [];
   while (!args.done) {
-    const token = args.take('a role', { type: 'free', what: 'voter=3' });
+    const token = args.take('role');
     const [, role, count] = ROLE.exec(token.text) ?? [];
     const [, key, not, value] = CONSTRAINT.exec(token.text) ?? [];
     const last = rules.at(-1);
@@ -127,8 +134,11 @@ function readRules(args: Args): PlacementRule[] {
 export function storeLimit(args: Args, storeOf: () => StoreId): Action {
   const store = args.has('all') ? null : storeOf();
   const read = (text: string) => (/^[1-9]\d{0,5}$/.test(text) ? Number(text) : null);
-  const wrong = 'a number of replicas a minute. Use a whole number from 1, or none.';
-  const rate = args.has('none') ? null : args.value({ type: 'free', what: 'a rate' }, read, wrong);
-  const limit = args.done ? null : args.oneOf(['add-peer', 'remove-peer'], 'a kind of limit');
+  const wrong = (word: string) =>
+    t('`{word}` is not a number of replicas a minute. Use a whole number from 1, or none.', {
+      word,
+    });
+  const rate = args.has('none') ? null : args.value({ type: 'free', what: 'rate' }, read, wrong);
+  const limit = args.done ? null : args.oneOf(['add-peer', 'remove-peer'], 'kind-of-limit');
   return does({ type: 'pd', request: { type: 'store-limit', store, limit, rate } });
 }

@@ -1,5 +1,6 @@
 // The verbs for PD's own members, in pd-ctl's spelling.
 
+import { t } from '../../language/translate.ts';
 import {
   healthJson,
   leaderJson,
@@ -15,13 +16,14 @@ import { looks, type Action, type Verb } from './verb.ts';
 export const MEMBER_VERBS: readonly Verb[] = [
   {
     usage: 'member | member leader show|resign | member leader transfer MEMBER',
-    what: 'Shows PD’s members and its leader, or makes the leader hand over to another member.',
+    what: () =>
+      t('Shows PD’s members and its leader, or makes the leader hand over to another member.'),
     example: 'member',
     read: member,
   },
   {
     usage: 'health',
-    what: 'Shows which of PD’s members are running.',
+    what: () => t('Shows which of PD’s members are running.'),
     example: 'health',
     read: (args) => looks(args.isPdCtl ? healthJson : membersText, null),
   },
@@ -34,9 +36,9 @@ function member(args: Args): Action {
       'In Loom, PD keeps the members that it began with, and all have the same priority.',
       args.place(),
     );
-  args.oneOf(['leader'], 'a subcommand');
-  const word = args.done ? 'show' : args.oneOf(['show', 'resign', 'transfer'], 'a subcommand');
+  args.oneOf(['leader'], 'subcommand');
+  const word = args.done ? 'show' : args.oneOf(['show', 'resign', 'transfer'], 'subcommand');
   if (word === 'show') return looks(args.isPdCtl ? leaderJson : leaderText, null);
-  const heir = word === 'resign' ? null : args.node(['pd'], 'a member of PD');
+  const heir = word === 'resign' ? null : args.node(['pd'], 'pd-member');
   return asks({ type: 'transfer-pd-leader', member: heir });
 }

@@ -10,7 +10,7 @@ import {
   schedulerNamed,
   type SchedulerName,
 } from '../../tikv/pd/schedulers.ts';
-import { DURATIONS, durationOf, nodeOf, type Args } from '../syntax/line-args.ts';
+import { durationOf, notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
 import { schedulerConfigJson, schedulersJson } from '../pd-ctl/pd-config-json.ts';
 import { historyJson, operatorsJson, operatorStatusJson } from '../pd-ctl/pd-operator-json.ts';
@@ -32,13 +32,13 @@ const OPERATORS = [
 ] as const;
 
 export function operator(args: Args): Action {
-  const word = args.oneOf(['show', 'add', 'check', 'remove', 'history'], 'an operator command');
+  const word = args.oneOf(['show', 'add', 'check', 'remove', 'history'], 'operator-command');
   if (word === 'remove') return asks({ type: 'remove-operator', region: args.region() });
   if (word === 'history') return knows(args.isPdCtl ? historyJson : historyText, null);
   if (word === 'show' || args.done) return shown(args);
   if (word === 'check')
     return knows(args.isPdCtl ? operatorStatusJson : operatorText, args.region());
-  const type = args.oneOf(OPERATORS, 'an operator');
+  const type = args.oneOf(OPERATORS, 'operator');
   const region = args.region();
   switch (type) {
     case 'transfer-peer':
@@ -59,7 +59,7 @@ export function operator(args: Args): Action {
 function shown(args: Args): Action {
   const kind: OperatorWord | null = args.done
     ? null
-    : args.oneOf(OPERATOR_WORDS, 'a kind of operator');
+    : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
   return args.isPdCtl
     ? knows(operatorsJson, kind)
     : knows((world) => operatorsText(operatorsOf(world, kind)), null);
@@ -70,7 +70,7 @@ const ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
 /** `s1 leader s2 follower`: each store with the role of its replica. */
 function targets(args: Args): RegionTarget[] {
   const found: RegionTarget[] = [];
-  do found.push({ store: storeOf(args), role: args.oneOf(ROLES, 'a role') });
+  do found.push({ store: storeOf(args), role: args.oneOf(ROLES, 'role') });
   while (!args.done);
   return found;
 }
@@ -116,9 +116,9 @@ const SHORT_NAMES = SCHEDULER_NAMES.map((name) => name.replace('-scheduler', '')
 const SCHEDULER_WORDS = ['show', 'add', 'remove', 'pause', 'resume', 'config'] as const;
 
 export function scheduler(args: Args): Action {
-  const word = args.oneOf(SCHEDULER_WORDS, 'a scheduler command');
+  const word = args.oneOf(SCHEDULER_WORDS, 'scheduler-command');
   if (word === 'show') return schedulers(args);
-  const token = args.take('a scheduler', { type: 'words', words: SHORT_NAMES });
+  const token = args.take('scheduler', { type: 'words', words: SHORT_NAMES });
   // pd-ctl names an evicting scheduler with its store: evict-leader-scheduler-1.
   const [, base = token.text, number] =
     /^((?:evict|grant)-leader-scheduler)-(\d+)$/.exec(token.text) ?? [];
@@ -162,7 +162,7 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action 
       token,
     );
   if (args.done || args.has('show')) return knows(schedulerConfigJson, name);
-  const word = args.oneOf(['add-store', 'delete-store'], 'a change of its stores');
+  const word = args.oneOf(['add-store', 'delete-store'], 'scheduler-change');
   const type = word === 'add-store' ? 'add-scheduler' : 'remove-scheduler';
   return asks({ type, name, store: storeOf(args) });
 }
@@ -173,5 +173,5 @@ function pauseTime(args: Args): number {
     const time = durationOf(/^\d+$/.test(text) ? `${text}s` : text);
     return time !== null && time >= 1000 ? time : null;
   };
-  return args.value({ type: 'duration' }, read, DURATIONS);
+  return args.value({ type: 'duration' }, read, notADuration);
 }

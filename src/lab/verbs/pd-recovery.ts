@@ -1,5 +1,6 @@
 // pd-ctl's `unsafe remove-failed-stores`. Unlike PD, Loom can say beforehand what it will lose.
 
+import { t } from '../../language/translate.ts';
 import { forecastRecovery } from '../../projections/facts/recovery-forecast.ts';
 import type { World } from '../../projections/state/world.ts';
 import { forecastText, recoveryText } from '../../projections/words/recovery-words.ts';
@@ -13,10 +14,13 @@ import { looks, type Action, type Verb } from './verb.ts';
 export const UNSAFE: Verb = {
   usage:
     'unsafe remove-failed-stores STORE,… [--timeout DURATION] [--dry-run] | unsafe remove-failed-stores show|abort',
-  what: 'Gives up stores for good, and brings back the Regions that lost their majority with them. Writes that only those stores had are lost. Loom names them first, and with --dry-run does nothing else.',
+  what: () =>
+    t(
+      'Gives up stores for good, and brings back the Regions that lost their majority with them. Writes that only those stores had are lost. Loom names them first, and with --dry-run does nothing else.',
+    ),
   example: 'unsafe remove-failed-stores s2,s3 --dry-run',
   read(args): Action {
-    args.oneOf(['remove-failed-stores'], 'an unsafe operation');
+    args.oneOf(['remove-failed-stores'], 'unsafe-operation');
     if (args.has('show')) return looks(recoveryText, null);
     if (args.has('abort')) return asks({ type: 'abort-recovery' });
     const isDryRun = args.flag('dry-run');

@@ -1,12 +1,13 @@
 // Verbs for PD, in pd-ctl's spelling: stores, Regions, operators, schedulers, timestamps and new stores.
 
+import { paragraph, t } from '../../language/translate.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import { parseNodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
-import { listedRegions, type Args } from '../syntax/line-args.ts';
+import { noSuchRegion, type Args } from '../syntax/line-args.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { storeLimitsJson } from '../pd-ctl/pd-config-json.ts';
@@ -49,7 +50,10 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['stores'],
     usage:
       'store [STORE] | store check STATE | store delete|cancel-delete STORE | store label STORE NAME=VALUE… | store limit [STORE|all RATE|none [add-peer|remove-peer]]',
-    what: 'Shows what PD knows about stores. With delete, PD moves everything off a store; cancel-delete keeps it; label says where it is; limit is how many replicas a minute PD may add to it or remove.',
+    what: () =>
+      t(
+        'Shows what PD knows about stores. With delete, PD moves everything off a store; cancel-delete keeps it; label says where it is; limit is how many replicas a minute PD may add to it or remove.',
+      ),
     example: 'store s1',
     read: store,
   },
@@ -57,13 +61,19 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['regions'],
     usage:
       'region [REGION] | region key KEY [--txn] | region keys KEY [TO] [LIMIT] [--txn] | region topwrite|topread|topsize|topkeys|topconfver|topversion [LIMIT] | region check WHAT | region sibling REGION | region store STORE',
-    what: 'Shows what PD knows about Regions: one, the one that holds a key, those with most of something, those that lack something, neighbors, or those on a store.',
+    what: () =>
+      t(
+        'Shows what PD knows about Regions: one, the one that holds a key, those with most of something, those that lack something, neighbors, or those on a store.',
+      ),
     example: 'region key ann',
     read: region,
   },
   {
     usage: 'hot write|read [STORE…] | hot store',
-    what: 'Shows the Regions that PD calls hot, and how much each of them takes a second; with store, the load of each store.',
+    what: () =>
+      t(
+        'Shows the Regions that PD calls hot, and how much each of them takes a second; with store, the load of each store.',
+      ),
     example: 'hot write',
     read: hot,
   },
@@ -71,7 +81,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['operators'],
     usage:
       'operator show [KIND] | history | add transfer-leader|add-peer|add-learner|remove-peer REGION STORE | add transfer-peer REGION FROM TO | add transfer-region REGION STORE ROLE… | add split-region REGION [--keys KEY] | add merge-region REGION REGION | add scatter-region REGION | check [REGION] | remove REGION',
-    what: 'Asks PD to change a Region, shows what PD is doing, or cancels it.',
+    what: () => t('Asks PD to change a Region, shows what PD is doing, or cancels it.'),
     example: 'operator add transfer-leader r1 s2',
     read: operator,
   },
@@ -79,21 +89,24 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['schedulers'],
     usage:
       'scheduler show [--status paused] | scheduler add|remove NAME [STORE] | scheduler pause NAME DURATION | scheduler resume NAME | scheduler config NAME [add-store|delete-store STORE]',
-    what: 'Shows PD’s schedulers, or starts, stops or pauses one: balance-leader, balance-region, balance-hot-region, evict-leader, grant-leader, evict-slow-store.',
+    what: () =>
+      t(
+        'Shows PD’s schedulers, or starts, stops or pauses one: balance-leader, balance-region, balance-hot-region, evict-leader, grant-leader, evict-slow-store.',
+      ),
     example: 'scheduler add evict-leader s1',
     read: scheduler,
   },
   {
     aliases: ['split-region'],
     usage: 'split REGION | split KEY [--txn]',
-    what: 'Asks PD to split a Region in the middle, or at a key.',
+    what: () => t('Asks PD to split a Region in the middle, or at a key.'),
     example: 'split m',
     read: split,
   },
   {
     aliases: ['merge-region'],
     usage: 'merge REGION REGION',
-    what: 'Asks PD to merge the first Region into the second, which must be next to it.',
+    what: () => t('Asks PD to merge the first Region into the second, which must be next to it.'),
     example: 'merge r1001 r1',
     before: ['split m', 'wait 2s'],
     read: (args) => asks({ type: 'merge-region', region: args.region(), target: args.region() }),
@@ -101,13 +114,19 @@ export const PD_VERBS: readonly Verb[] = [
   {
     aliases: ['scale-out'],
     usage: 'join STORE [NAME=VALUE…] | join CLIENT',
-    what: 'Adds a store with an empty disk, or a client. PD then moves replicas to the store. Labels say where it is.',
+    what: () =>
+      t(
+        'Adds a store with an empty disk, or a client. PD then moves replicas to the store. Labels say where it is.',
+      ),
     example: 'join s4 zone=z1',
     read: join,
   },
   {
     usage: 'tso [TIMESTAMP]',
-    what: 'Shows the parts of a timestamp: its milliseconds, and its position among the timestamps of that millisecond. Without one, shows PD’s newest.',
+    what: () =>
+      t(
+        'Shows the parts of a timestamp: its milliseconds, and its position among the timestamps of that millisecond. Without one, shows PD’s newest.',
+      ),
     example: 'tso',
     read: (args) => looks(timestampText, args.done ? null : timestamp(args)),
   },
@@ -123,11 +142,12 @@ function region(args: Args): Action {
     args.has('byte');
     return some(topRegions(top, limit(args, 16)));
   }
-  if (args.has('check')) return some(checkedRegions(args.oneOf(CHECK_WORDS, 'a check')));
+  if (args.has('check')) return some(checkedRegions(args.oneOf(CHECK_WORDS, 'check')));
   if (args.has('sibling')) return some(siblings(args.region()));
   if (args.has('store')) return some(regionsOnStore(storeOf(args)));
   if (args.done || args.has('scan')) return some(regionsBetween('', '', REGIONS_MAX));
-  const byKey = (text: string) => ` Which one holds a key: region key ${wordOf(text)}`;
+  const byKey = (text: string) =>
+    t('Which one holds a key: region key {key}', { key: wordOf(text) });
   const id = args.region(byKey);
   return args.isPdCtl ? knows(oneRegionJson, id) : knows(regionText, id);
 }
@@ -135,7 +155,7 @@ function region(args: Args): Action {
 const REGIONS_MAX = 10_000;
 
 const limit = (args: Args, usual: number): number =>
-  args.done ? usual : args.count('a limit', REGIONS_MAX);
+  args.done ? usual : args.count('limit', REGIONS_MAX);
 
 const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : encodeRawKey)(key);
 
@@ -153,12 +173,12 @@ function between(args: Args): Select {
   const isTxn = args.flag('txn');
   const from = encoded(args.key().bytes, isTxn);
   const isLimit = /^\d+$/.test(args.peek() ?? '');
-  const to = args.done || isLimit ? '' : encoded(args.optionalKey('another key').bytes, isTxn);
+  const to = args.done || isLimit ? '' : encoded(args.optionalKey('another-key').bytes, isTxn);
   return regionsBetween(from, to, limit(args, 16));
 }
 
 function hot(args: Args): Action {
-  const kind = args.oneOf(['write', 'read', 'store'], 'a kind of load');
+  const kind = args.oneOf(['write', 'read', 'store'], 'kind-of-load');
   if (kind === 'store') return knows(args.isPdCtl ? hotStoresJson : hotStoresText, null);
   const stores: StoreId[] = [];
   while (!args.done) stores.push(storeOf(args));
@@ -183,7 +203,7 @@ function store(args: Args): Action {
       : storeLimit(args, () => storeOf(args));
   const absent = NOT_HERE[args.peek() ?? ''];
   if (absent !== undefined) throw new LineProblem(absent, args.place());
-  const state = args.has('check') ? args.oneOf(STATES, 'a state') : null;
+  const state = args.has('check') ? args.oneOf(STATES, 'state') : null;
   if (state === null && !args.done) {
     const id = storeOf(args);
     return knows(args.isPdCtl ? oneStoreJson : storeText, id);
@@ -206,13 +226,14 @@ const LABEL = /^([a-z][a-z0-9_-]{0,30})=([A-Za-z0-9][A-Za-z0-9_.-]{0,62})$/i;
 /** The older form of pd-ctl: `zone z1`. */
 function labelPairs(args: Args): StoreLabel[] {
   const found: StoreLabel[] = [];
-  const wrong = 'part of a label. Write it like zone=z1.';
+  const wrong = (word: string) =>
+    t('`{word}` is not part of a label. Write it like zone=z1.', { word });
   const name = (text: string) => (LABEL.test(`${text}=a`) ? text : null);
   const value = (text: string) => (LABEL.test(`a=${text}`) ? text : null);
   while (!args.done)
     found.push({
-      key: args.value({ type: 'free', what: 'a label' }, name, wrong),
-      value: args.value({ type: 'free', what: 'a label value' }, value, wrong),
+      key: args.value({ type: 'free', what: 'label' }, name, wrong),
+      value: args.value({ type: 'free', what: 'label-value' }, value, wrong),
     });
   return found;
 }
@@ -225,7 +246,9 @@ function labels(args: Args): StoreLabel[] {
   };
   while (!args.done)
     found.push(
-      args.value({ type: 'free', what: 'a label' }, read, 'a label. Write it like zone=z1.'),
+      args.value({ type: 'free', what: 'label' }, read, (word) =>
+        t('`{word}` is not a label. Write it like zone=z1.', { word }),
+      ),
     );
   return found;
 }
@@ -236,13 +259,14 @@ function join(args: Args): Action {
     const kind = parseNodeId(node)?.kind;
     return kind === 'store' || kind === 'client' ? node : null;
   };
-  const wrong = 'a store or a client. Name a new one by its number: s4, c2.';
-  const node = args.value({ type: 'free', what: 'a store' }, read, wrong);
+  const wrong = (word: string) =>
+    t('`{word}` is not a store or a client. Name a new one by its number: s4, c2.', { word });
+  const node = args.value({ type: 'free', what: 'store' }, read, wrong);
   return does({ type: 'join', node, labels: labels(args) });
 }
 
 function split(args: Args): Action {
-  const { token, isTxn } = args.keyInSpace('a Region or a key');
+  const { token, isTxn } = args.keyInSpace('region-or-key');
   const space = isTxn ? 'txn' : 'raw';
   const number = token.type === 'word' ? /^r?([1-9]\d*)$/i.exec(token.text)?.[1] : undefined;
   const region: RegionId | null = number === undefined ? null : Number(number);
@@ -258,7 +282,7 @@ function split(args: Args): Action {
   if (args.names.regions.includes(region))
     return asks({ type: 'split-region', region, policy: 'approximate', keys: [], space: 'raw' });
   throw new LineProblem(
-    `There is no Region ${token.text}. Regions: ${listedRegions(args.names)}. If you mean a key, put it in quotes.`,
+    paragraph([noSuchRegion(token.text, args.names), t('If you mean a key, put it in quotes.')]),
     token,
   );
 }
@@ -266,8 +290,9 @@ function split(args: Args): Action {
 function timestamp(args: Args): number {
   const read = (text: string) =>
     /^\d{1,16}$/.test(text) && Number.isSafeInteger(Number(text)) ? Number(text) : null;
-  const wrong = 'a timestamp. Use a whole number below 2^53.';
-  return args.value({ type: 'free', what: 'a timestamp' }, read, wrong);
+  const wrong = (word: string) =>
+    t('`{word}` is not a timestamp. Use a whole number below 2^53.', { word });
+  return args.value({ type: 'free', what: 'timestamp' }, read, wrong);
 }
 
 /** A setting by TiKV's and PD's short name too: `max-replicas` is `replication.max-replicas`. */

@@ -1,13 +1,17 @@
 // The console's list of the calls that outside programs have made.
 
 import { textOf } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { CALL_EVENTS } from '../../projections/facts/program-calls.ts';
 import { callsText } from '../../projections/words/program-words.ts';
 import { key, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {
   usage: 'calls [KEY] [--slow] [--errors]',
-  what: 'Lists the newest calls of your own programs, and the requests behind them. It can keep to keys that contain KEY, to slow calls, and to calls with an error or a retry.',
+  what: () =>
+    t(
+      'Lists the newest calls of your own programs, and the requests behind them. It can keep to keys that contain KEY, to slow calls, and to calls with an error or a retry.',
+    ),
   example: 'calls --slow',
   read(args) {
     const slow = args.flag('slow');

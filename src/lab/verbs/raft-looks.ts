@@ -1,5 +1,6 @@
 // Console queries about Raft groups, rules and the clients' history. Queries are not recorded and change nothing.
 
+import { paragraph, t } from '../../language/translate.ts';
 import { MUTATION_NAMES, ruleIdOf } from '../../sim/broken-rules.ts';
 import { historyText, raftLogText, raftRegionText } from '../../projections/words/raft-text.ts';
 import { rulesText } from '../../projections/words/rules-text.ts';
@@ -14,27 +15,31 @@ function optional(args: Args, name: string): Args {
 
 /** The id of the rule that comes next in the line. */
 export const ruleNamed = (args: Args): string =>
-  args.value({ type: 'rule' }, ruleIdOf, `a rule. ${RULES}`);
+  args.value({ type: 'rule' }, ruleIdOf, (word) =>
+    paragraph([t('`{word}` is not a rule.', { word }), ruleNaming()]),
+  );
 
 /** How rules are named. */
-export const RULES = `Use ${MUTATION_NAMES}, or a name such as raft/vote-log.`;
+export const ruleNaming = (): string =>
+  t('Use {mutations}, or a name such as raft/vote-log.', { mutations: MUTATION_NAMES });
 
 export const RAFT_LOOK_VERBS: readonly Verb[] = [
   {
     usage: 'raft region [REGION] | raft log [REGION] [INDEX]',
-    what: 'Shows a Region’s Raft state on each store, or a log entry and which stores have it.',
+    what: () =>
+      t('Shows a Region’s Raft state on each store, or a log entry and which stores have it.'),
     example: 'raft log r1',
     read(args) {
-      const what = args.oneOf(['region', 'log'], 'region or log');
+      const what = args.oneOf(['region', 'log'], 'region-or-log');
       const region = args.done ? 1 : optional(args, '-r').region();
       if (what === 'region') return looks(raftRegionText, region);
-      const index = args.done ? null : optional(args, '-i').count('an index', 999_999_999);
+      const index = args.done ? null : optional(args, '-i').count('index', 999_999_999);
       return looks((world) => raftLogText(world, region, index), null);
     },
   },
   {
     usage: 'rules [RULE]',
-    what: 'Lists the rules that nodes follow, and which of them you have broken.',
+    what: () => t('Lists the rules that nodes follow, and which of them you have broken.'),
     example: 'rules raft/vote-log',
     read: (args) => looks(rulesText, args.done ? null : ruleNamed(args)),
   },
@@ -43,7 +48,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
 /** This one is about the data, not about Raft. */
 export const HISTORY: Verb = {
   usage: 'history [KEY]',
-  what: 'Lists all operations of clients and how they ended, or those on one key.',
+  what: () => t('Lists all operations of clients and how they ended, or those on one key.'),
   example: 'history ann',
   read: (args) => looks(historyText, args.done ? null : args.optionalKey().bytes),
 };

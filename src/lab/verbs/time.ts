@@ -1,5 +1,6 @@
 // Commands that move time, undo, or only look. They are not recorded, but the commands that undo gives are.
 
+import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { WITHIN_MAX } from '../syntax/line-args.ts';
 import type { Args } from '../syntax/line-args.ts';
@@ -10,44 +11,51 @@ export const TIME_VERBS: readonly Verb[] = [
   {
     aliases: ['sleep'],
     usage: 'wait DURATION | wait until {EXPRESSION} [within DURATION]',
-    what: 'Lets virtual time pass for a duration, or until an expression is true. Without within, it waits at most 30s.',
+    what: () =>
+      t(
+        'Lets virtual time pass for a duration, or until an expression is true. Without within, it waits at most 30s.',
+      ),
     example: "wait until {leader('r1')} within 10s",
     read: wait,
   },
   {
     usage: 'step',
-    what: 'Processes exactly one event.',
+    what: () => t('Processes exactly one event.'),
     example: 'step',
     read: () => ({ type: 'step' }),
   },
   {
     aliases: ['play'],
     usage: 'run',
-    what: 'Lets time run. Only in the page.',
+    what: () => t('Lets time run. Only in the page.'),
     example: 'run',
     read: () => ({ type: 'pace', pace: { type: 'run' } }),
   },
   {
     usage: 'stop',
-    what: 'Stops time. Only in the page.',
+    what: () => t('Stops time. Only in the page.'),
     example: 'stop',
     read: () => ({ type: 'pace', pace: { type: 'stop' } }),
   },
   {
     usage: 'speed DURATION|max',
-    what: 'Sets how much virtual time passes in one real second. Only in the page.',
+    what: () => t('Sets how much virtual time passes in one real second. Only in the page.'),
     example: 'speed 250ms',
     read: speed,
   },
   {
     usage: 'share [at DURATION]',
-    what: 'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then.',
+    what: () =>
+      t(
+        'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then.',
+      ),
     example: 'share',
     read: share,
   },
   {
     usage: 'undo',
-    what: 'Undoes the newest fault with the opposite command: restart after kill, mend after cut.',
+    what: () =>
+      t('Undoes the newest fault with the opposite command: restart after kill, mend after cut.'),
     example: 'undo',
     before: ['pause s1'],
     read: () => ({ type: 'undo' }),
@@ -57,11 +65,11 @@ export const TIME_VERBS: readonly Verb[] = [
 export const HELP: Verb = {
   aliases: ['?'],
   usage: 'help [WORD]',
-  what: 'Lists all commands, or explains one.',
+  what: () => t('Lists all commands, or explains one.'),
   example: 'help partition',
   read: (args) => ({
     type: 'help',
-    word: args.done ? null : args.take('a command', { type: 'verb' }).text,
+    word: args.done ? null : args.take('command', { type: 'verb' }).text,
   }),
 };
 
@@ -94,7 +102,7 @@ function passing(args: Args): Micros {
 
 function wait(args: Args): Action {
   if (!args.has('until')) return { type: 'wait', for: passing(args) };
-  const token = args.take('an expression', { type: 'expression' });
+  const token = args.take('expression', { type: 'expression' });
   if (token.type !== 'braces')
     throw new LineProblem("Put the expression in braces: wait until {leader('r1')}", token);
   const within = args.has('within') ? passing(args) : null;

@@ -1,5 +1,6 @@
 // Console queries about versions, locks and transactions. Queries are not recorded and change nothing.
 
+import { t } from '../../language/translate.ts';
 import { locksText, mvccText, transactionsText } from '../../projections/words/versions-text.ts';
 import { AMOUNT_MAX } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -8,13 +9,13 @@ import { looks, type Verb, key } from './verb.ts';
 export const LOOK_VERBS: readonly Verb[] = [
   {
     usage: 'txn [NAME]',
-    what: 'Shows each transaction: its start timestamp, its keys and its commit.',
+    what: () => t('Shows each transaction: its start timestamp, its keys and its commit.'),
     example: 'txn t1',
     read: (args) => looks(transactionsText, args.done ? null : args.transaction()),
   },
   {
     usage: 'mvcc KEY',
-    what: 'Shows a key’s LOCK, WRITE and DEFAULT records on the leader.',
+    what: () => t('Shows a key’s LOCK, WRITE and DEFAULT records on the leader.'),
     example: 'mvcc ann',
     read: (args) => {
       const name = key(args);
@@ -23,25 +24,28 @@ export const LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'locks [FROM] [TO]',
-    what: 'Lists locks, from one key up to another, which is not included.',
+    what: () => t('Lists locks, from one key up to another, which is not included.'),
     example: 'locks a z',
     read: (args) => {
-      const from = args.done ? '' : args.optionalKey('the first key').bytes;
-      const to = args.done ? '' : args.optionalKey('the last key').bytes;
+      const from = args.done ? '' : args.optionalKey('first-key').bytes;
+      const to = args.done ? '' : args.optionalKey('last-key').bytes;
       return looks((world) => locksText(world, from, to), null);
     },
   },
   {
     usage: 'compare move AMOUNT FROM TO [--kill]',
-    what: 'Plays the same transfer in three clusters of its own: committed in two phases, async, and in one phase. With --kill the client dies right after the commit point, and another one reads both accounts.',
+    what: () =>
+      t(
+        'Plays the same transfer in three clusters of its own: committed in two phases, async, and in one phase. With --kill the client dies right after the commit point, and another one reads both accounts.',
+      ),
     example: 'compare move 30 ann bob',
     read: (args) => {
       const kill = args.flag('kill');
-      args.oneOf(['move'], 'something to compare');
-      const amount = args.count('an amount', AMOUNT_MAX);
-      const from = key(args, 'the account that pays');
+      args.oneOf(['move'], 'comparable');
+      const amount = args.count('amount', AMOUNT_MAX);
+      const from = key(args, 'payer');
       const place = args.place();
-      const to = key(args, 'the account that gets the money');
+      const to = key(args, 'payee');
       if (from === to) throw new LineProblem('A transfer needs two accounts.', place);
       return { type: 'compare', transfer: { amount, from, to, kill } };
     },

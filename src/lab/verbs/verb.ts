@@ -7,6 +7,7 @@ import type { Asked } from '../../projections/why/reason.ts';
 import type { WhyAnswer, WhySubject } from '../../projections/why/why.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
+import type { Argument } from '../syntax/argument-words.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Edit } from '../../sim/rebase.ts';
@@ -83,7 +84,7 @@ export interface Verb {
   readonly usage: string;
   readonly aliases?: readonly string[];
   /** What it does, in one sentence. */
-  readonly what: string;
+  readonly what: () => string;
   /** A line that runs on a cluster of three stores; help puts names of this moment into it. */
   readonly example: string;
   /** Lines that have to come before the example. */
@@ -108,10 +109,10 @@ export const looks = <T>(
 
 const ANY_NODE = ['store', 'pd', 'client'] as const;
 
-export const anyNode = (args: Args): NodeId => args.node(ANY_NODE, 'a node');
+export const anyNode = (args: Args): NodeId => args.node(ANY_NODE);
 
 /** Keys are not empty, in TiKV neither. */
-export function key(args: Args, what = 'a key'): Bytes {
+export function key(args: Args, what: Argument = 'key'): Bytes {
   const token = args.key(what);
   if (token.bytes === '') throw new LineProblem('A key must have at least one byte.', token);
   return token.bytes;

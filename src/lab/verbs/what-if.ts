@@ -1,23 +1,27 @@
 // The console line that asks what would have happened with one command changed. It is not recorded.
 
+import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
 import type { Change, Verb } from './verb.ts';
 
-const indexOf = (args: Args): number => args.count('the number of a command', 999_999) - 1;
+const indexOf = (args: Args): number => args.count('command-number', 999_999) - 1;
 
 function readChange(args: Args): Change {
   if (args.has('without', 'leave a command out')) return { type: 'remove', index: indexOf(args) };
   const index = indexOf(args);
-  args.oneOf(['at'], '`at` and a time, as in what-if 1 at 5s');
+  args.oneOf(['at'], 'at-and-time');
   return /^[a-z]/i.test(args.peek() ?? '')
-    ? { type: 'step', index, step: args.oneOf(COMMIT_STEPS, 'a step of a commit') }
+    ? { type: 'step', index, step: args.oneOf(COMMIT_STEPS, 'commit-step') }
     : { type: 'move', index, at: args.duration() };
 }
 
 export const WHAT_IF: Verb = {
   usage: 'what-if | what-if without NUMBER | what-if NUMBER at DURATION | what-if NUMBER at STEP',
-  what: 'Compares this run with one in which a command is left out, or given at another time or commit step. Alone, it lists the commands with their numbers. The cluster does not change.',
+  what: () =>
+    t(
+      'Compares this run with one in which a command is left out, or given at another time or commit step. Alone, it lists the commands with their numbers. The cluster does not change.',
+    ),
   example: 'what-if without 1',
   before: ['kill s1', 'wait 2s'],
   read: (args) => ({ type: 'what-if', change: args.done ? null : readChange(args) }),

@@ -1,5 +1,6 @@
 // `why`: reads what the question is about.
 
+import { t } from '../../language/translate.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -12,7 +13,10 @@ export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
       'why STORE [REGION] | vote STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
-    what: 'Explains why something is the way it is: the rule that decided it, and the chain of reasons back to an action or to chance.',
+    what: () =>
+      t(
+        'Explains why something is the way it is: the rule that decided it, and the chain of reasons back to an action or to chance.',
+      ),
     example: 'why s1 r1',
     read: (args) => ({ type: 'why', subject: subjectOf(args) }),
   },
@@ -23,13 +27,13 @@ const regionOr1 = (args: Args): number => (args.done ? args.regionSoFar : args.r
 
 function subjectOf(args: Args): WhySubject {
   if (args.has('entry')) {
-    const index = args.count('an index', MOST);
+    const index = args.count('index', MOST);
     return { type: 'entry', index, region: regionOr1(args) };
   }
   if (args.has('op') || args.has('read'))
-    return { type: 'operation', op: args.count('an operation number', MOST) };
+    return { type: 'operation', op: args.count('operation-number', MOST) };
   if (args.has('vote')) {
-    const store = args.node(['store'], 'a store');
+    const store = args.node(['store'], 'store');
     return { type: 'vote', store, region: regionOr1(args) };
   }
   if (args.has('pd')) return { type: 'route', region: regionOr1(args) };
@@ -45,11 +49,11 @@ function subjectOf(args: Args): WhySubject {
   if (args.has('event'))
     return args.done
       ? { type: 'key', key: 'event' }
-      : { type: 'event', n: args.count('an event number', MOST, 0) };
+      : { type: 'event', n: args.count('event-number', MOST, 0) };
   if (/^r\d+$/.test(args.peek() ?? '')) return { type: 'region', region: args.region() };
   if (args.isWord('leader'))
     return { type: 'store', store: args.node(['store']), region: regionOr1(args) };
-  const token = args.take('a subject', { type: 'subject' });
+  const token = args.take('subject', { type: 'subject' });
   const id = token.type === 'braces' ? nodeOf(token, ['store', 'client'], args.names) : token.text;
   const kind = token.type === 'quoted' ? undefined : parseNodeId(id.toLowerCase())?.kind;
   if (kind === 'client') return { type: 'client', client: nodeOf(token, ['client'], args.names) };

@@ -206,7 +206,7 @@ function HelpGroups({ words, onFill }: { words: string; onFill: Fill }) {
                 key={verb.word}
                 line={exampleNow(verb, source.world)}
                 shown={verb.word}
-                means={verb.what}
+                means={verb.what()}
                 onFill={onFill}
               />
             ))}
