@@ -1,8 +1,9 @@
 // What a first visit sees, and how a lesson and a challenge are played: without a word of the console.
 
+import { problemWords } from '../src/lab/syntax/field-path.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
 import { playScene } from '../src/scenes/play-scene.ts';
-import { problemWords, readScene } from '../src/scenes/scene-reader.ts';
+import { readScene } from '../src/scenes/scene-reader.ts';
 import { CHALLENGES, SCENES } from '../src/lessons/catalogue.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { openLoom, openStopped } from './support/live-page.ts';

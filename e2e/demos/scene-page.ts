@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { must } from '../../src/base/assert.ts';
 import type { Golden, GoldenScene } from '../../src/scenes/golden.ts';
-import { inLanguage } from '../../src/lab/scene-format.ts';
+import { inLanguage } from '../../src/scenes/scene-format.ts';
 import { SCENES } from '../../src/lessons/catalogue.ts';
 import { shoot, takesShots } from '../support/shots.ts';
 import { test as base, expect, type Locator, type Page } from '../support/test.ts';

@@ -134,7 +134,7 @@ test('the teacher’s file reads back whole, and a mistake in it is named with i
   expect(reasonOf('title: A\ntasks:\n  - challenge: stop-write')).toMatch(
     /^Line 5, .*Did you mean stop-writes\?/,
   );
-  expect(reasonOf('title: A\ntask: []')).toMatch(/^Line 4, .*Did you mean tasks\?/);
+  expect(reasonOf('title: A\ntask: []')).toMatch(/^Line 4, .*Did you mean `tasks`\?/);
   expect(reasonOf('title: Week 1: votes')).toMatch(/^Line 3, .*must be in quotes/);
   expect(reasonOf('title: Week #1\ntasks: [{ rule: 1 }]')).toMatch(/`#` starts a comment/);
   expect(reasonOf('title:\u00A0“Week 1: votes”\ntasks:\n\u00A0 - rule: 1\u200B')).toBe('');

@@ -10,7 +10,7 @@ import { findHandIns, handInQuery, writeHandIn, type HandIn } from '../grading/h
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { readScene } from '../scenes/scene-reader.ts';
-import type { Scene, SceneSource } from '../lab/scene-format.ts';
+import type { Scene, SceneSource } from '../scenes/scene-format.ts';
 
 const BUILD = __BUILD_ID__;
 const sceneOf = (source: SceneSource): Scene => {

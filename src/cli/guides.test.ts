@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import { refereeFunctions } from '../lab/referee.ts';
+import { refereeFunctions } from '../scenes/referee.ts';
 import { freshPages } from './guides.ts';
 
 const src = fileURLToPath(new URL('../', import.meta.url));

@@ -10,8 +10,9 @@ import { goldenDifference, goldenOf, type Golden, type GoldenScene } from '../sc
 import { SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { playScene, type Played } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Scene, SceneSource } from '../lab/scene-format.ts';
-import { problemWords, readScene, writeScene } from '../scenes/scene-reader.ts';
+import { problemWords } from '../lab/syntax/field-path.ts';
+import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import { readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';

@@ -3,12 +3,8 @@
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
 import { type FactType, type FactValue } from '../base/flat-rule.ts';
-import {
-  clusterShapeProblem,
-  issueWords,
-  refuse,
-  type Read,
-} from '../lab/recording/recording-format.ts';
+import { clusterShapeProblem, refuse, type Read } from '../lab/recording/recording-format.ts';
+import { readShape } from '../lab/syntax/schema-problem.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { EXERCISES, findExercise } from './catalog.ts';
@@ -127,13 +123,11 @@ export function readExercise(data: unknown): ExerciseRead {
 }
 
 function fileOf(data: unknown): File {
-  const parsed = v.safeParse(FILE, data);
-  if (parsed.success) return parsed.output;
-  // A misspelled field is also a missing one, and its spelling is the cause.
-  const issue = parsed.issues.find(({ expected }) => expected === 'never') ?? parsed.issues[0];
-  const path = (issue.path ?? []).map(({ key }) => key as string | number);
+  const read = readShape(FILE, data);
+  if (read.ok) return read.value;
+  const { path, message } = read.problem;
   if (path.length === 0) throw new Refused([], `An exercise begins with \`format: ${FORMAT}\`.`);
-  throw new Refused(path, `${issueWords(issue)}.`);
+  throw new Refused(path, message);
 }
 
 function oneOf(word: string, known: readonly string[]): string {

@@ -179,12 +179,18 @@ describe('an exercise in YAML', () => {
     ['rule: comit\nanswer: true', /^Line 4.*Did you mean `commit`/],
     ['rule: truncate\nanswer: !conflict', /^Line 5.*`!` at the start.*in quotes/],
     ['rule: truncate\n\tanswer: conflict', /^Line 5.*Indent with spaces/],
-    ['rule: truncate\nAnswer: conflict', /^Line 5.*Answer: does not belong/],
+    [
+      'rule: truncate\nAnswer: conflict',
+      /^Line 5.*Answer: is not a field here. Did you mean `answer`/,
+    ],
     ['rule: truncate\nanswer: conflikt', /^Line 5.*answer: Unknown fact `conflikt`/],
     ['rule: truncate\nanswer: true', /^Line 5.*the same to every case/],
     ['rule: raft/snapshot-newer\nanswer: true', /describe some of: index, committed/],
     ['rule: vote\nanswer: true\nfacts:\n  idnex: x', /^Line 7.*Did you mean `index`/],
-    ['rule: vote\nanswer: true\nhint: x', /^Line 6.*hint: does not belong here/],
+    [
+      'rule: vote\nanswer: true\nhint: x',
+      /^Line 6.*hint: is not a field here. Did you mean `hints`/,
+    ],
     [`rule: ${'['.repeat(20_000)}`, /nested this deeply/],
   ])('refuses %.30j', (rest, reason) => {
     expect(readExerciseText(HEAD + rest)).toMatchObject({

@@ -4,7 +4,9 @@
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Scene, ScenePath } from '../lab/scene-format.ts';
+import { problemWords, type FieldPath } from '../lab/syntax/field-path.ts';
+import { readShape } from '../lab/syntax/schema-problem.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import {
   forStudents,
   hidesAnswers,
@@ -12,7 +14,7 @@ import {
   packScene,
   unpackScene,
 } from '../scenes/for-students.ts';
-import { problemWords, readScene } from '../scenes/scene-reader.ts';
+import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
@@ -85,7 +87,7 @@ export interface Library {
 export type OpenFile = (name: string) => string | null;
 
 export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
-  readonly path?: ScenePath;
+  readonly path?: FieldPath;
 };
 
 /** A lesson and a rule exercise may have the same id. */
@@ -169,23 +171,13 @@ const Schema = v.strictObject({
   ),
 });
 
-const FIELDS = [...Object.keys(Schema.entries), ...Object.keys(TaskSchema.entries)];
-
-function issueWords({ type, expected, received, input, message }: v.BaseIssue<unknown>): string {
-  if (type !== 'strict_object') return `${message}.`;
-  if (received === 'undefined') return 'is missing.';
-  if (expected !== 'never') return `${message}.`;
-  const meant = closestWord(String(input), FIELDS);
-  return `is not a field here. ${meant === null || meant === input ? 'Remove it.' : `Did you mean ${meant}?`}`;
-}
-
 /** Accepts it whole, or refuses it with the place and a remedy. Never throws for what it is given. */
 export function readAssignment(
   data: unknown,
   library: Library,
   open: OpenFile = () => null,
 ): AssignmentRead {
-  const refuseAt = (path: ScenePath, message: string) => ({
+  const refuseAt = (path: FieldPath, message: string) => ({
     ...refuse(problemWords({ path, message }, data)),
     path,
   });
@@ -196,15 +188,11 @@ export function readAssignment(
         ? 'A newer version of Loom made this assignment. Open it with that version.'
         : `This is not an assignment. An assignment begins with format: ${ASSIGNMENT_FORMAT}`,
     );
-  const checked = v.safeParse(Schema, data);
-  if (!checked.success) {
-    // A misspelled field is also a missing one, and its spelling is the cause.
-    const issue = checked.issues.find(({ expected }) => expected === 'never') ?? checked.issues[0];
-    return refuseAt(issue.path?.map(({ key }) => key as string | number) ?? [], issueWords(issue));
-  }
-  const { id, title, about, pass } = checked.output;
+  const checked = readShape(Schema, data);
+  if (!checked.ok) return refuseAt(checked.problem.path, checked.problem.message);
+  const { id, title, about, pass } = checked.value;
   const tasks: Task[] = [];
-  for (const [i, given] of checked.output.tasks.entries()) {
+  for (const [i, given] of checked.value.tasks.entries()) {
     const read = readTask(given, library, open);
     if (!read.ok) return refuseAt(['tasks', i], read.reason);
     if (tasks.some((task) => keyOf(task) === keyOf(read.task)))

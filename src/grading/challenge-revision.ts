@@ -4,7 +4,7 @@
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 
 /** Eight hexadecimal digits. */
 export function revisionOf({ seed, cluster, start, steer, script, challenge }: Scene): string {

@@ -1,6 +1,6 @@
 // Checks an assignment for its teacher. Above all, a challenge that gives each student a seed must be fair to all of them.
 
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { plural } from '../projections/state/format.ts';
 import { attemptWith, checkScene } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';

@@ -15,8 +15,8 @@ import { sourceWords } from './submission.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import { unmetOf, type Attempt } from '../lab/referee.ts';
-import type { Challenge, Scene } from '../lab/scene-format.ts';
+import { unmetOf, type Attempt, refereeIn } from '../scenes/referee.ts';
+import type { Challenge, Scene } from '../scenes/scene-format.ts';
 
 export type Result =
   | 'solved'
@@ -137,7 +137,7 @@ export class Grader {
 
   async #replay(recording: Recording, breathe: Breathe): Promise<Replayed> {
     const lab = new Lab({ loom: 'grade', build: this.#build });
-    const referee = must(lab.referee(this.#scene), 'a referee');
+    const referee = must(refereeIn(lab, this.#scene), 'a referee');
     const { hash, dropped, fits } = await rebase(recording, null, {
       onRecords: (records) => lab.take(records),
       onProgress: breathe,

@@ -2,7 +2,7 @@
 // compared with what the lesson's cluster does.
 
 import { digestOf } from '../base/hash.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { plural } from '../projections/state/format.ts';
 import { revisionOf } from './challenge-revision.ts';
 import { goalWords, Grader, noteWords, type Grade } from './grade.ts';

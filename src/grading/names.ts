@@ -4,7 +4,7 @@
 
 import { closestWord } from '../base/closest-word.ts';
 import { digestOf } from '../base/hash.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import type { Assignment, ChallengeTask } from './assignment.ts';
 
 /** Lowercase, without accents and apostrophes. Marks of other scripts are part of their letters. */

@@ -48,12 +48,18 @@ import { writeLink, type LinkMade } from './recording/moment-link.ts';
 import { printCommand } from './commands/print-command.ts';
 import { writeRecording, type Read } from './recording/recording-format.ts';
 import { withProgress } from './replay-progress.ts';
-import { Referee } from './referee.ts';
-import type { Scene } from './scene-format.ts';
 import { helpText } from './console/all.ts';
 import type { Action, Change, HistoryRequest } from './verbs/verb.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
+
+/** A challenge's referee, as far as the lab needs to know it. */
+interface Supervisor {
+  /** Until it has begun, every command is allowed. */
+  readonly hasBegun: boolean;
+  take(record: JournalRecord): void;
+  refusal(command: Command): string | null;
+}
 
 export interface LabOptions {
   readonly loom: string;
@@ -91,7 +97,7 @@ export class Lab {
   /** What is remembered under a name, beside what the vocabulary knows. */
   readonly #bound: Record<string, () => Value> = {};
   #gate = new Gate();
-  #referee: Referee | null = null;
+  #supervisor: Supervisor | null = null;
   #conductor: Conductor | null = null;
   /** The call that is being served; the next one waits for it. */
   #turn: Promise<unknown> = Promise.resolve();
@@ -113,7 +119,7 @@ export class Lab {
     for (const record of records) {
       foldRecord(this.world, record);
       this.journal.take(record);
-      this.#referee?.take(record);
+      this.#supervisor?.take(record);
     }
   }
 
@@ -141,16 +147,12 @@ export class Lab {
     this.journal.load(journal);
   }
 
-  /** For a lab that has taken nothing yet: a referee watches the scene's challenge. */
-  referee(scene: Scene): Referee | null {
-    assert(this.world.records === 0, 'a referee sees every record');
-    const { challenge } = scene;
-    if (challenge === null) return null;
-    this.#referee = new Referee(
-      { ...scene, challenge },
-      { world: this.world, vocabulary: this.#vocabulary },
-    );
-    return this.#referee;
+  /** For a lab that has taken nothing yet: from now on, what `create` returns sees every record and may refuse commands. */
+  supervise<Its extends Supervisor>(create: (world: World, vocabulary: Vocabulary) => Its): Its {
+    assert(this.world.records === 0, 'a supervisor sees every record');
+    const supervisor = create(this.world, this.#vocabulary);
+    this.#supervisor = supervisor;
+    return supervisor;
   }
 
   /** From here on the lab serves this conductor, whose records it has been taking. */
@@ -340,9 +342,9 @@ export class Lab {
     if (this.upstream !== null) return this.upstream.give(made());
     return this.serve(async () => {
       const command = made();
-      const referee = this.#referee?.hasBegun === true ? this.#referee : null;
+      const supervisor = this.#supervisor?.hasBegun === true ? this.#supervisor : null;
       const unfit =
-        referee?.refusal(command) ?? this.#gate.problem(command, this.conductor.commands);
+        supervisor?.refusal(command) ?? this.#gate.problem(command, this.conductor.commands);
       if (unfit !== null) return this.#refuse(unfit);
       const beyond = limitProblem(command, Object.keys(this.world.regions).length);
       if (beyond !== null && this.edition !== FIRST_EDITION) return this.#refuse(beyond);

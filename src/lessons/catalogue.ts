@@ -1,6 +1,6 @@
 // The lessons and challenges that come with Loom.
 
-import type { SceneSource } from '../lab/scene-format.ts';
+import type { SceneSource } from '../scenes/scene-format.ts';
 import { twoLeaders } from './challenges/two-leaders.ts';
 import { stopWrites } from './challenges/stop-writes.ts';
 import { loseAWrite } from './challenges/lose-a-write.ts';

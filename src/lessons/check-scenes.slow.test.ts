@@ -1,8 +1,9 @@
 // Gives every built-in scene to `loom check`, which plays its variants, and its challenge's solutions and wrong ways.
 
 import { expect, test } from 'vitest';
+import { problemWords } from '../lab/syntax/field-path.ts';
 import { checkScene } from '../scenes/check-scene.ts';
-import { problemWords, readScene } from '../scenes/scene-reader.ts';
+import { readScene } from '../scenes/scene-reader.ts';
 import { CHALLENGES, SCRIPTED } from './catalogue.ts';
 
 test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as const))(

@@ -2,7 +2,7 @@
 
 import { EXERCISES } from '../exercises/catalog.ts';
 import { readOwnRule } from '../grading/own-rule.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { BUILT_IN } from './catalogue.ts';

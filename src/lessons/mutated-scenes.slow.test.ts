@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { below, newRng } from '../base/rng.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { SceneSource } from '../lab/scene-format.ts';
+import type { SceneSource } from '../scenes/scene-format.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import { damaged } from '../testing/fixtures/mutated.ts';

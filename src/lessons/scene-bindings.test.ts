@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CHALLENGES, SCENES } from './catalogue.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
 
 const source = (...binds: Record<string, string>[]) => ({

@@ -4,11 +4,12 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';
 import { playScene } from '../scenes/play-scene.ts';
-import type { Scene, SceneSource } from '../lab/scene-format.ts';
-import { problemWords, readScene } from '../scenes/scene-reader.ts';
+import type { Scene, SceneSource } from '../scenes/scene-format.ts';
+import { readScene } from '../scenes/scene-reader.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import { sayText } from '../scenes/scene-words.ts';
 import type { Lab } from '../lab/lab.ts';
+import { problemWords } from '../lab/syntax/field-path.ts';
 import { falseClaims, misreadTerms } from '../testing/harness/lesson-claims.ts';
 import { SCENES, SCRIPTED } from './catalogue.ts';
 

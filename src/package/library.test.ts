@@ -13,7 +13,7 @@ test.each([
   [{ seed: 1.5 }, 'A seed must be a whole number'],
   [{ cluster: 5 }, 'cluster: must be an object.'],
   [{ cluster: { stores: 9 } }, /^cluster\.stores: .*1 to 7/],
-  [{ cluster: { store: 5 } }, 'cluster.store: does not belong here.'],
+  [{ cluster: { store: 5 } }, 'cluster.store: is not a field here. Did you mean `stores`?'],
   [{ cluster: { settings: { 'no.such': 1 } } }, 'There is no setting no.such'],
 ])('startInMemory(%j) says what is wrong', async (options, words) => {
   await expect(startInMemory(options as never)).rejects.toThrow(words);

@@ -2,11 +2,11 @@
 // promises, and the challenge can be solved, but not in a wrong way or by doing nothing.
 
 import { must } from '../base/assert.ts';
+import { problemWords } from '../lab/syntax/field-path.ts';
 import { plural } from '../projections/state/format.ts';
 import { playScene, type Played } from './play-scene.ts';
-import { unmetOf, type Referee } from '../lab/referee.ts';
-import type { Scene } from '../lab/scene-format.ts';
-import { problemWords } from './scene-reader.ts';
+import { unmetOf, type Referee } from './referee.ts';
+import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';

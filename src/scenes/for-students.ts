@@ -1,6 +1,6 @@
 // A scene as students get it: it plays and is judged like the teacher's, but nothing in it says how to solve it.
 
-import { WITHHELD, type Scene, type Step } from '../lab/scene-format.ts';
+import { WITHHELD, type Scene, type Step } from './scene-format.ts';
 
 /** A challenge must have a solution to be read. One without lines gives nothing away. */
 const NO_SOLUTION = [[]];

@@ -3,7 +3,7 @@
 import type { World } from '../projections/state/world.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from './scene-format.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
 import { sayText } from './scene-words.ts';
 

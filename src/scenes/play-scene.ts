@@ -4,9 +4,9 @@ import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from './scene-format.ts';
 import { Lab } from '../lab/lab.ts';
-import type { Referee } from '../lab/referee.ts';
+import { type Referee, refereeIn } from './referee.ts';
 import { clusterOf, SceneRun, type StepAnswer } from './scene-run.ts';
 
 export interface Played {
@@ -41,7 +41,7 @@ export async function playScene(
   }: PlayOptions = {},
 ): Promise<Played> {
   const lab = new Lab({ loom: 'scene', build: '' });
-  const referee = lab.referee(scene);
+  const referee = refereeIn(lab, scene);
   lab.attach(
     await Conductor.start({
       edition,

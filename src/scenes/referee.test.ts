@@ -7,9 +7,10 @@ import { replay } from '../sim/replay.ts';
 import { checkScene } from './check-scene.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from './play-scene.ts';
+import { refereeIn } from './referee.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
 import { readScene } from './scene-reader.ts';
-import type { ChallengeSource, Scene, SceneSource } from '../lab/scene-format.ts';
+import type { ChallengeSource, Scene, SceneSource } from './scene-format.ts';
 
 const READY = { id: 'ready', until: "leader('r1') != null && quiet()", say: 'Ready.' } as const;
 const SOURCE: SceneSource = {
@@ -103,7 +104,7 @@ test('a recording that is replayed is judged in the same way', async () => {
   const { lab, referee } = await playScene(scene);
   for (const line of ['put a 1', 'wait 700ms', 'kill s1', 'wait 2s']) await lab.run(line);
   const again = new Lab({ loom: 'test', build: '' });
-  const second = again.referee(scene);
+  const second = refereeIn(again, scene);
   const conductor: Conductor = await replay(lab.conductor.recording(), {
     hosts: memoryHosts(),
     onRecords: (records) => again.take(records),

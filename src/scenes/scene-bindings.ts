@@ -2,7 +2,7 @@
 // earlier releases list them alphabetically, so the written order alone is not enough.
 
 import { readTokens } from '../base/expression-tokens.ts';
-import type { Step } from '../lab/scene-format.ts';
+import type { Step } from './scene-format.ts';
 
 /** The names in `bind` that an expression reads. */
 export function namesRead(expression: string, bind: Step['bind']): string[] {

@@ -10,7 +10,7 @@ import type {
   SceneSource,
   StepSource,
   WorldSource,
-} from '../lab/scene-format.ts';
+} from './scene-format.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
 type Says<T> = Readonly<Record<keyof T, string>>;

@@ -15,13 +15,9 @@ import { playScene } from './play-scene.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import { printDuration } from '../lab/syntax/print-duration.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import {
-  SCENE_FORMAT,
-  type Scene,
-  type SceneSource,
-  type StepSource,
-} from '../lab/scene-format.ts';
-import { problemWords, readScene, STEPS_MAX } from './scene-reader.ts';
+import { problemWords } from '../lab/syntax/field-path.ts';
+import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
+import { readScene, STEPS_MAX } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
 
 /** `id` and `title` are the scene's. */

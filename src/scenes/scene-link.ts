@@ -4,9 +4,10 @@
 
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import { problemWords } from '../lab/syntax/field-path.ts';
+import type { Scene } from './scene-format.ts';
 import { forClass, packScene, unpackScene } from './for-students.ts';
-import { problemWords, readScene, writeScene } from './scene-reader.ts';
+import { readScene, writeScene } from './scene-reader.ts';
 
 const MARK = '#s=';
 /** Many programs cut longer links off. */

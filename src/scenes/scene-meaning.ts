@@ -11,22 +11,16 @@ import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { durationOf, type Names } from '../lab/syntax/line-args.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
-import {
-  LONGEST_WAIT,
-  type Ask,
-  type Scene,
-  type SceneProblem,
-  type ScenePath,
-  type Step,
-} from '../lab/scene-format.ts';
-import { refereeFunctions } from '../lab/referee.ts';
+import { LONGEST_WAIT, type Ask, type Scene, type Step } from './scene-format.ts';
+import { refereeFunctions } from './referee.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { VERBS } from '../lab/console/all.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 
-type Problem = SceneProblem | null;
+type Problem = FieldProblem | null;
 
 const REFEREE = refereeFunctions(
   () => [],
@@ -34,7 +28,7 @@ const REFEREE = refereeFunctions(
 );
 const VERB_WORDS = VERBS.map(({ word }) => word);
 
-const at = (path: ScenePath, message: string | null): Problem =>
+const at = (path: FieldPath, message: string | null): Problem =>
   message === null ? null : { path, message };
 
 /** The first thing that is wrong; null if the scene can be played. */
@@ -100,7 +94,7 @@ function scriptWrong(scene: Scene): Problem {
   return stepsWrong(scene.script, ['script'], check) ?? challengeWrong(scene, check);
 }
 
-function stepsWrong(steps: readonly Step[], path: ScenePath, check: Check): Problem {
+function stepsWrong(steps: readonly Step[], path: FieldPath, check: Check): Problem {
   const ids = new Set<string>();
   for (const [i, step] of steps.entries()) {
     if (ids.has(step.id))
@@ -115,7 +109,7 @@ function stepsWrong(steps: readonly Step[], path: ScenePath, check: Check): Prob
   return null;
 }
 
-function stepWrong(step: Step, path: ScenePath, check: Check): Problem {
+function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
   const look = (list: readonly string[], field: string, wrong: (text: string) => string | null) => {
     for (const [i, text] of list.entries()) {
       const message = wrong(text);
@@ -148,7 +142,7 @@ const circle = (name: string, other: string): string =>
   `${name === other ? `${name} depends on itself` : `${name} and ${other} depend on each other`}. Bind ${other} in an earlier step first.`;
 
 /** What a question says may name only what was bound before it. Each world binds for itself. */
-function askWrong(ask: Ask, path: ScenePath, check: Check): Problem {
+function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
   const wrong = at([...path, 'question'], check.text(ask.question));
   if (wrong !== null) return wrong;
   const ids = ask.options.map(({ id }) => id);

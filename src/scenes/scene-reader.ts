@@ -1,11 +1,12 @@
 // Reads a scene from data. It is accepted whole, or refused with the place, the problem and a remedy.
 
 import * as v from 'valibot';
-import { closestWord } from '../base/closest-word.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
 import { SEED_MAX } from '../lab/recording/recording-format.ts';
+import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
+import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
 import {
   inLanguage,
@@ -13,26 +14,25 @@ import {
   PICTURES,
   SCENE_FORMAT,
   type Scene,
-  type ScenePath,
-  type SceneProblem,
   type Text,
-} from '../lab/scene-format.ts';
+} from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
 
 export type SceneRead =
   | { readonly ok: true; readonly scene: Scene }
-  | { readonly ok: false; readonly problem: SceneProblem };
+  | { readonly ok: false; readonly problem: FieldProblem };
 
 /** A scene from data, in the first of these languages that its texts have. Never throws for what it is given. */
 export function readScene(data: unknown, languages: readonly string[] = []): SceneRead {
   const format = fieldOf(data, 'format');
   if (format !== SCENE_FORMAT) {
+    const known = Object.keys(SceneSchema.entries);
     const missing = { path: ['format'], message: formatProblem(format) };
-    return { ok: false, problem: misspelled(data, ['format']) ?? missing };
+    return { ok: false, problem: misspelled(data, ['format'], known) ?? missing };
   }
-  const checked = v.safeParse(SceneSchema, data, { abortEarly: true });
-  if (!checked.success) return { ok: false, problem: issueProblem(checked.issues[0]) };
-  const given = spoken(checked.output, languages) as Scene;
+  const checked = readShape(SceneSchema, data, adviceFor);
+  if (!checked.ok) return checked;
+  const given = spoken(checked.value, languages) as Scene;
   const scene = { ...given, script: orderBindings(given.script) };
   const problem = meaningProblem(scene);
   return problem === null ? { ok: true, scene } : { ok: false, problem };
@@ -60,33 +60,6 @@ export const writeScene = (scene: Scene): string =>
 const isOrdered = (field: string, value: Readonly<Record<string, string>>): boolean =>
   field === 'electionTimeout' ||
   (field === 'bind' && Object.values(value).some((text) => namesRead(text, value).length > 0));
-
-/** `script[2] (elected).expect[0]` */
-export function pathWords(path: ScenePath, data: unknown): string {
-  let words = '';
-  let at: unknown = data;
-  for (const key of path) {
-    at = fieldOf(at, key);
-    if (typeof key === 'string') {
-      words += words === '' ? key : `.${key}`;
-      continue;
-    }
-    const id = fieldOf(at, 'id');
-    words += `[${key}]${typeof id === 'string' ? ` (${id.slice(0, 40)})` : ''}`;
-  }
-  return words;
-}
-
-/** The problem as one sentence with its place. */
-export function problemWords({ path, message }: SceneProblem, data: unknown): string {
-  const place = pathWords(path, data);
-  return place === '' ? message : `${place}: ${message}`;
-}
-
-function fieldOf(of: unknown, key: string | number): unknown {
-  if (typeof of !== 'object' || of === null) return undefined;
-  return Object.hasOwn(of, key) ? (of as Record<string | number, unknown>)[key] : undefined;
-}
 
 function formatProblem(format: unknown): string {
   if (format === undefined)
@@ -207,7 +180,7 @@ const plain = {
     null,
   ),
   within: v.optional(duration, '30s'),
-  bind: v.optional(v.record(bound, line), {}),
+  bind: v.optional(v.record(bound, line, 'must have names and values, such as { $term: … }'), {}),
   expect: lines,
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
@@ -362,56 +335,7 @@ const LATER =
 /** What other formats have a field for. */
 const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
-function issueProblem(issue: v.BaseIssue<unknown>): SceneProblem {
-  const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
-  const key = path.at(-1) ?? '';
-  if (issue.kind === 'schema' && issue.type === 'strict_object') {
-    if (issue.received === 'undefined')
-      return (
-        misspelled(issue.path?.at(-1)?.input, path) ?? { path, message: 'is missing. Add it.' }
-      );
-    if (issue.expected === 'never') return { path, message: strangerWords(String(key)) };
-    return { path, message: 'must have fields, such as { id: elect }.' };
-  }
-  return { path, message: `${ownWords(issue).replace(/\.$/, '')}.` };
-}
-
-/** A field that is missing from `fields` may stand there in another spelling, such as `Say`. */
-function misspelled(fields: unknown, path: ScenePath): SceneProblem | null {
-  const wanted = String(path.at(-1));
-  const names = typeof fields === 'object' && fields !== null ? Object.keys(fields) : [];
-  const typed = closestWord(
-    wanted,
-    names.filter((name) => !FIELDS.includes(name)),
-  );
-  if (typed === null || names.includes(wanted)) return null;
-  return {
-    path: [...path.slice(0, -1), typed],
-    message: `is not a field here. Did you mean \`${wanted}\`?`,
-  };
-}
-
-const SHAPES: Readonly<Record<string, string>> = {
-  record: 'must have names and values, such as { $term: … }',
-  array: 'must be a list',
-  string: 'must be text. Put it in quotes',
-};
-
-/** The schema's own message, or else the shape that it expects. */
-function ownWords({ type, message, expected }: v.BaseIssue<unknown>): string {
-  if (!message.startsWith('Invalid ')) return message;
-  return SHAPES[type] ?? `must be ${expected ?? 'another value'}`;
-}
-
-const FIELDS = [SceneSchema, SceneSchema.entries.cluster, step, ask, option, challenge].flatMap(
-  ({ entries }) => Object.keys(entries),
-);
-
-function strangerWords(key: string): string {
-  if (LATER.test(key)) return 'is not supported by this version of Loom yet. Remove it.';
-  if (REMARKS.test(key)) return `is not a field here. Write it as a comment: # ${key}: …`;
-  const near = closestWord(key, FIELDS);
-  return near === null || near === key
-    ? 'is not a field here. Remove it.'
-    : `is not a field here. Did you mean \`${near}\`?`;
+function adviceFor(field: string): string | null {
+  if (LATER.test(field)) return 'is not supported by this version of Loom yet. Remove it.';
+  return REMARKS.test(field) ? `is not a field here. Write it as a comment: # ${field}: …` : null;
 }

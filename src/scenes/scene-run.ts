@@ -11,7 +11,7 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
-import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from '../lab/scene-format.ts';
+import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from './scene-format.ts';
 import { steerLines } from './scene-meaning.ts';
 import { plainText, sayText } from './scene-words.ts';
 

@@ -2,10 +2,11 @@
 
 import { isAlias, isNode, LineCounter, parseDocument, stringify, visit, type Document } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
-import type { Scene, SceneProblem } from '../lab/scene-format.ts';
+import type { Scene } from './scene-format.ts';
 import { plainLines } from '../lab/files/decode.ts';
+import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { cutsIn } from './cut-text.ts';
-import { problemWords, readScene } from './scene-reader.ts';
+import { readScene } from './scene-reader.ts';
 import {
   offsetOf,
   readRepaired,
@@ -72,7 +73,7 @@ function readDocument(text: string): SceneTextRead {
 }
 
 /** Problems of a scene that was read from this text, each on its line. */
-export function onLines(problems: readonly SceneProblem[], text: string): Mistake[] {
+export function onLines(problems: readonly FieldProblem[], text: string): Mistake[] {
   if (problems.length === 0) return [];
   const lineCounter = new LineCounter();
   const document = parseDocument(withPlainSpaces(plainLines(text)), {

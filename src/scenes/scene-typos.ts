@@ -8,15 +8,16 @@ import type { Shape } from '../lab/conditions/shape.ts';
 import { unknownFields } from '../lab/conditions/unknown-fields.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { withBraces } from '../lab/console/console.ts';
-import { refereeFunctions } from '../lab/referee.ts';
-import type { Scene, ScenePath, SceneProblem, Step } from '../lab/scene-format.ts';
+import { refereeFunctions } from './referee.ts';
+import type { Scene, Step } from './scene-format.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
 import { newWorld } from '../projections/state/world.ts';
 
 type Bound = Map<string, Shape>;
 
-export function typosOf({ script, challenge }: Scene): SceneProblem[] {
+export function typosOf({ script, challenge }: Scene): FieldProblem[] {
   const typos = new Typos();
   const bound: Bound = new Map();
   typos.steps(script, ['script'], bound);
@@ -31,7 +32,7 @@ export function typosOf({ script, challenge }: Scene): SceneProblem[] {
 }
 
 class Typos {
-  readonly found: SceneProblem[] = [];
+  readonly found: FieldProblem[] = [];
   readonly #known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
   readonly #functions = {
     ...this.#known.functions,
@@ -41,9 +42,9 @@ class Typos {
     ),
   };
 
-  steps(steps: readonly Step[], path: ScenePath, bound: Bound): void {
+  steps(steps: readonly Step[], path: FieldPath, bound: Bound): void {
     for (const [i, { ask, until, bind, expect, do: lines }] of steps.entries()) {
-      const at = (...more: ScenePath) => [...path, i, ...more];
+      const at = (...more: FieldPath) => [...path, i, ...more];
       for (const [j, { world }] of (ask?.options ?? []).entries())
         this.steps(world?.script ?? [], at('ask', 'options', j, 'world', 'script'), new Map(bound));
       this.lines(lines, at('do'), bound);
@@ -55,7 +56,7 @@ class Typos {
     }
   }
 
-  lines(lines: readonly string[], path: ScenePath, bound: Bound): void {
+  lines(lines: readonly string[], path: FieldPath, bound: Bound): void {
     for (const [i, line] of lines.entries()) {
       const message = quotesNote(line);
       if (message !== null) this.found.push({ path: [...path, i], message });
@@ -64,7 +65,7 @@ class Typos {
   }
 
   /** The reader has refused what does not parse, so such a text is a duration or empty. */
-  condition(text: string, path: ScenePath, bound: Bound): Shape {
+  condition(text: string, path: FieldPath, bound: Bound): Shape {
     const own = [...bound.keys()].map((name): [string, () => Value] => [name, () => null]);
     const names = { ...this.#known.names, ...Object.fromEntries(own) };
     const parsed = parseExpression(text, { names, functions: this.#functions });

@@ -4,7 +4,7 @@ import { isRaw } from '../tikv/client/request.ts';
 import { operation } from '../projections/facts/questions.ts';
 import { shown } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from './scene-format.ts';
 
 /** What `lab check` says about a scene. */
 export interface Finding {

@@ -4,8 +4,8 @@
 import { isNode, LineCounter, parseDocument, type Document, type YAMLError } from 'yaml';
 import { plainLines } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import type { ScenePath } from '../lab/scene-format.ts';
 import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
+import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { cutsIn } from './cut-text.ts';
 
 export type YamlRead<T> = Read<T> & {
@@ -26,7 +26,7 @@ export interface Mistake {
 export function readYaml<T>(
   saved: string,
   what: string,
-  read: (data: unknown) => Read<T> & { readonly path?: ScenePath },
+  read: (data: unknown) => Read<T> & { readonly path?: FieldPath },
   maxAliasCount = 0,
 ): YamlRead<T> {
   const tooDeep = refuse(`${what} cannot be nested this deeply, or use YAML aliases in this way.`);
@@ -145,7 +145,7 @@ export function refuseSyntax(
 }
 
 /** The offset of the node at this path, or of its nearest ancestor if it is missing. */
-export function offsetOf(document: Document.Parsed, path: ScenePath): number | null {
+export function offsetOf(document: Document.Parsed, path: FieldPath): number | null {
   for (let length = path.length; length >= 0; length--) {
     const found: unknown =
       length === 0 ? document.contents : document.getIn(path.slice(0, length), true);

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { Scene } from '../lab/scene-format.ts';
+import type { Scene } from '../scenes/scene-format.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };

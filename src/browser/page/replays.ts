@@ -6,7 +6,7 @@ import type { RefereeProgress } from '../../exercises/verdict.ts';
 import { ungraded, type Grade } from '../../grading/grade.ts';
 import type { FoundHandIn } from '../../grading/hand-in.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { SearchProgress } from '../../storm/find-story.ts';
 import type { StoryAnswer } from '../../storm/tell-story.ts';

@@ -1,7 +1,7 @@
 // A scene's session: its own conductor thread, with a cluster in memory. The visitor's cluster is stopped meanwhile.
 // The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
 
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { clusterOf, type SceneLab } from '../../scenes/scene-run.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';

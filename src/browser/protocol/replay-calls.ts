@@ -9,7 +9,7 @@ import { gradeAny, Grader, type Grade } from '../../grading/grade.ts';
 import type { Judges } from '../../grading/marks.ts';
 import type { FoundHandIn } from '../../grading/hand-in.ts';
 import { handoutOf } from '../../scenes/handout.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
 import { playableWhatIf, type Playable } from '../../lab/what-if/frames.ts';
 import type { Recording } from '../../sim/recording.ts';

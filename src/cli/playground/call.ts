@@ -1,8 +1,7 @@
 // A gRPC method as a row of a table, and what its handler may use.
 
-import * as v from 'valibot';
 import { COMMANDS } from '../../lab/commands/all.ts';
-import { issueWords } from '../../lab/recording/recording-format.ts';
+import { readShape } from '../../lab/syntax/schema-problem.ts';
 import type { OutsideAnswer, OutsideMessage } from '../../tikv/client/outside.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { composeTs } from '../../tikv/mvcc/timestamp.ts';
@@ -60,10 +59,10 @@ export const method = <Request extends MessageName, Response extends MessageName
 export async function send(call: Call, message: OutsideMessage): Promise<OutsideAnswer> {
   const request = { to: call.node, rpc: call.rpc, message };
   const command = { type: 'outside', client: PROGRAM, ...request };
-  const [issue] = v.safeParse(COMMANDS.schema, command, { abortEarly: true }).issues ?? [];
-  if (issue === undefined) return call.live.ask(request, call.caller);
-  const field = issue.path?.findLast(({ key }) => typeof key === 'string')?.key as string;
-  throw new Refusal(`In ${call.rpc}, ${field} ${issueWords(issue)}.`);
+  const checked = readShape(COMMANDS.schema, command);
+  if (checked.ok) return call.live.ask(request, call.caller);
+  const field = checked.problem.path.findLast((key) => typeof key === 'string');
+  throw new Refusal(`In ${call.rpc}, ${field} ${checked.problem.message}`);
 }
 
 /** A timestamp that PD gave out, or soon could. One far ahead would hold up every later commit on its store. */

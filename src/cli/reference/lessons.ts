@@ -1,6 +1,6 @@
 // The built-in lessons and challenges, the fields of a scene, and the glossary.
 
-import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
+import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
 import { CHALLENGES, COURSE, TRACKS, type Group } from '../../lessons/catalogue.ts';
 import { capital } from '../../projections/state/format.ts';
 import { TERMS } from '../../projections/words/terms.ts';

@@ -13,7 +13,7 @@ import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
 import { SEED_MAX } from '../../lab/recording/recording-format.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
-import { LONGEST_WAIT } from '../../lab/scene-format.ts';
+import { LONGEST_WAIT } from '../../scenes/scene-format.ts';
 import { KEYS_MAX, WITHIN_MAX } from '../../lab/syntax/line-args.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';
 import {

@@ -3,13 +3,15 @@
 
 import * as v from 'valibot';
 import { isBytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
 import { TIME_MAX } from '../../sim/recording.ts';
 import { parseNodeId } from '../../tikv/ids.ts';
 
 export const whole = (
   min: number,
   max: number,
-  wrong = `must be a whole number from ${min} to ${max}`,
+  wrong = (): string => t('must be a whole number from {min} to {max}', { min, max }),
 ) =>
   v.pipe(
     v.number(wrong),
@@ -19,28 +21,34 @@ export const whole = (
 /** A number of things, or of microseconds where `sim/commands` knows a narrower bound. */
 export const count = whole(0, Number.MAX_SAFE_INTEGER);
 /** An instant, or time that passes until one. */
-export const time = whole(0, TIME_MAX, 'must be a time of at most 300 days');
+export const time = whole(0, TIME_MAX, () => t('must be a time of at most 300 days'));
 /** The number of a store. */
 export const store = whole(1, 9999);
 /** The id of a Region. */
 export const region = whole(1, Number.MAX_SAFE_INTEGER);
 
 export const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
-  v.pipe(v.array(item, 'must be a list'), v.maxLength(most, `can have at most ${most} entries`));
+  v.pipe(
+    v.array(item, () => t('must be a list')),
+    v.maxLength(most, () => t('can have at most {most} entries', { most })),
+  );
 
 export const oneOf = <const Words extends readonly string[]>(words: Words) =>
-  v.picklist(words, `must be one of ${words.join(', ')}`);
+  v.picklist(words, () => t('must be one of {words}', { words: series(words) }));
 
 export const node = v.pipe(
-  v.string('must name a node'),
-  v.check((text) => parseNodeId(text) !== null, 'must name a node, such as s1, pd1 or c1'),
+  v.string(() => t('must name a node')),
+  v.check(
+    (text) => parseNodeId(text) !== null,
+    () => t('must name a node, such as s1, pd1 or c1'),
+  ),
 );
 /** Whose hosts died at a command. */
 export const missed = v.exactOptional(v.array(node));
 
 export const bytes = v.pipe(
-  v.string('must be a string of bytes'),
-  v.check(isBytes, 'must be a string of bytes: every code unit below 256'),
+  v.string(() => t('must be a string of bytes')),
+  v.check(isBytes, () => t('must be a string of bytes: every code unit below 256')),
 );
 /** Keys that one split may be asked for. */
 export const SPLIT_KEYS_MAX = 64;
@@ -48,9 +56,11 @@ export const splitKeys = listOf(bytes, SPLIT_KEYS_MAX);
 
 const labelWord = (longest: number) =>
   v.pipe(
-    v.string('must be a word'),
-    v.regex(/^[A-Za-z0-9][A-Za-z0-9_.-]*$/, 'must be a word of letters, digits, dots and hyphens'),
-    v.maxLength(longest, `can have at most ${longest} characters`),
+    v.string(() => t('must be a word')),
+    v.regex(/^[A-Za-z0-9][A-Za-z0-9_.-]*$/, () =>
+      t('must be a word of letters, digits, dots and hyphens'),
+    ),
+    v.maxLength(longest, () => t('can have at most {longest} characters', { longest })),
   );
 export const label = v.strictObject({ key: labelWord(31), value: labelWord(63) });
 export const labels = listOf(label, 16);

@@ -1,13 +1,14 @@
 // Checks every command before it is recorded. A command that a recording could not hold is refused with a hint, so that
 // everything recorded can be read back, saved, shared and replayed.
 
-import * as v from 'valibot';
+import { t } from '../../language/translate.ts';
 import { commas } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import { COMMANDS } from '../commands/all.ts';
+import type { FieldProblem } from '../syntax/field-path.ts';
+import { readShape } from '../syntax/schema-problem.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
-import { issueWords } from './recording-format.ts';
 
 /** Characters of all commands, as the recording writes them: about 400,000 small ones. A load is one command. */
 export const ROOM = 64 * 1024 * 1024;
@@ -19,8 +20,8 @@ export class Gate {
 
   /** Why this command cannot be taken after those that are `recorded`; null if it can. */
   problem(command: Command, recorded: readonly TimedCommand[]): string | null {
-    const checked = v.safeParse(COMMANDS.schema, command, { abortEarly: true });
-    if (!checked.success) return fieldWords(checked.issues[0]);
+    const checked = readShape(COMMANDS.schema, command);
+    if (!checked.ok) return fieldWords(checked.problem);
     for (; this.#count < recorded.length; this.#count += 1)
       this.#characters += JSON.stringify(recorded[this.#count]).length;
     return this.#characters + JSON.stringify(command).length <= ROOM ? null : FULL;
@@ -51,8 +52,7 @@ const FULL =
   'This cluster’s recording is full, so it cannot take this command. Save the recording if you need it, and continue in a new cluster.';
 
 /** `` `labels` can have at most 16 entries. `` */
-function fieldWords(issue: v.BaseIssue<unknown>): string {
-  const names = (issue.path ?? []).map(({ key }) => key);
-  const name = names.findLast((key) => typeof key === 'string') ?? 'command';
-  return `\`${name}\` ${issueWords(issue)}.`;
+function fieldWords({ path, message }: FieldProblem): string {
+  const field = path.findLast((key) => typeof key === 'string') ?? 'command';
+  return t('`{field}` {problem}', { field, problem: message });
 }

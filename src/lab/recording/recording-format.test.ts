@@ -159,7 +159,7 @@ describe('refusing names the place and the remedy', () => {
       (draft) => ((draft['cluster'] as Draft)['settings'] = { 'network.latency': 0 }),
       'cluster.settings: network.latency: must be at least 1.',
     ],
-    ['a field too many', (draft) => (draft['extra'] = 1), 'extra: does not belong here.'],
+    ['a field too many', (draft) => (draft['extra'] = 1), 'extra: is not a field here. Remove it.'],
     ['a field too few', (draft) => delete draft['commands'], 'commands: is missing.'],
     [
       'an unknown command',
@@ -253,7 +253,7 @@ describe('refusing names the place and the remedy', () => {
         value,
         (at, length, put) => {
           const read = readRecording(text.slice(0, at) + put + text.slice(at + length));
-          if (!read.ok) return read.reason.length > 10 && read.reason.endsWith('.');
+          if (!read.ok) return read.reason.length > 10 && /[.?]$/.test(read.reason);
           return (
             clusterProblem(read.recording.cluster) === null &&
             seedProblem(read.recording.seed) === null

@@ -20,6 +20,8 @@ import type { NodeId } from '../../tikv/ids.ts';
 import { COMMANDS } from '../commands/all.ts';
 import { bytes, count, inputKey, labels, listOf, node, time, whole } from '../commands/atoms.ts';
 import { edition, rule } from '../commands/settings.ts';
+import { problemWords } from '../syntax/field-path.ts';
+import { readShape } from '../syntax/schema-problem.ts';
 
 /** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
 const LONGEST = 256 * 1024 * 1024;
@@ -54,9 +56,9 @@ export function readRecording(given: unknown): Read<RecordingFile> {
   if (format !== RECORDING_FORMAT) return refuse(formatProblem(format));
   const newer = newerEditionProblem(value);
   if (newer !== null) return refuse(newer);
-  const checked = v.safeParse(RecordingSchema, value, { abortEarly: true });
-  if (!checked.success) return refuse(placedWords(checked.issues[0]));
-  const { hash = null, ...recording } = checked.output;
+  const checked = readShape(RecordingSchema, value);
+  if (!checked.ok) return refuse(problemWords(checked.problem, value));
+  const { hash = null, ...recording } = checked.value;
   const reason = meaningProblem(recording);
   return reason === null ? { ok: true, recording, hash } : refuse(reason);
 }
@@ -190,27 +192,6 @@ const RecordingSchema: v.GenericSchema<unknown, WithHash> = v.strictObject({
   end: v.nullable(v.strictObject(place)),
 } satisfies FieldsOf<WithHash>);
 
-/**
- * What is wrong with a field, worded to follow the field's name.
- * @internal This keeps valibot out of the package's types.
- */
-export function issueWords({ kind, type, received, message }: v.BaseIssue<unknown>): string {
-  const isField = kind === 'schema' && type === 'strict_object';
-  if (isField && received === 'undefined') return 'is missing';
-  // Falls back to the validator's own message if we supplied none.
-  return isField || message.startsWith('Invalid ') ? 'does not belong here' : message;
-}
-
-/** `commands[3].command.node: must name a node, such as s1.` */
-function placedWords(issue: v.BaseIssue<unknown>): string {
-  const path = issue.path ?? [];
-  const where = path
-    .map((item) => (typeof item.key === 'number' ? `[${item.key}]` : `.${String(item.key)}`))
-    .join('')
-    .replace(/^\./, '');
-  return `${where === '' ? 'The recording' : where}: ${issueWords(issue)}.`;
-}
-
 // ---- meaning -------------------------------------------------------------------------------------------------
 
 /** Why a cluster cannot be, as a sentence; null if it can. */
@@ -225,8 +206,9 @@ export function clusterProblem(config: ClusterConfig): string | null {
 
 /** The same for a cluster whose shape is not checked yet, with the place of the problem. */
 export function clusterShapeProblem(given: unknown): string | null {
-  const checked = v.safeParse(v.object({ cluster }), { cluster: given }, { abortEarly: true });
-  return checked.success ? null : placedWords(checked.issues[0]);
+  const data = { cluster: given };
+  const checked = readShape(v.object({ cluster }), data);
+  return checked.ok ? null : problemWords(checked.problem, data);
 }
 
 /** Why a seed cannot be; null if it can. */

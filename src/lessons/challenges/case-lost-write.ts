@@ -1,6 +1,6 @@
 // A detective's case: a confirmed write is gone. Which rule did the stores not follow?
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const caseLostWrite = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A detective's case: a confirmed transfer has left no trace. Which rule did the stores not follow?
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';
 

@@ -1,6 +1,6 @@
 // A follower that is away while the log is cut short gets a snapshot.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const forceSnapshot = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // Kill stores under load without losing a write, and without making anybody wait for long.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const strike = (store: string) => [
   `kill ${store}`,

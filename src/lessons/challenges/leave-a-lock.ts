@@ -1,6 +1,6 @@
 // A lock without an owner: the client has to die at the right moment.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 import { BANK, SPLIT, TWO_REGIONS } from '../scenes/accounts.ts';
 

@@ -1,6 +1,6 @@
 // The database's central promise: an acknowledged write is never lost. Only a broken rule can lose one.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const ATTACK = [
   'cut s2 s1',

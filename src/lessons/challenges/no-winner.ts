@@ -1,6 +1,6 @@
 // An election that nobody wins, made by hand: even numbers and good timing.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const noWinner = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A stale read: an old leader that does not check whether it still leads.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const ATTACK = [
   'partition s1,c1|s2,s3,c2,pd1',

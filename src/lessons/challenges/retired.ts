@@ -2,7 +2,7 @@
 // are still graded by them. Before changing what decides a challenge's grade, copy the challenge here as it is:
 // revisions.test.ts fails if a revision that was released is gone.
 
-import type { SceneSource } from '../../lab/scene-format.ts';
+import type { SceneSource } from '../../scenes/scene-format.ts';
 
 const S1_FIRST = { s1: '1100ms', s2: '1900ms', s3: '1900ms' };
 

@@ -1,6 +1,6 @@
 // The least that stops a cluster: not the leader alone, but a majority.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const stopWrites = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // Two stores that both think they lead: possible with ordinary faults, and harmless.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const twoLeaders = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A bank that loses money, or makes some: it takes a broken rule of transactions.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 import { BANK, SPLIT, TWO_REGIONS } from '../scenes/accounts.ts';
 

@@ -1,6 +1,6 @@
 // The operator's challenges, from routine work to the last resort.
 
-import type { SceneSource } from '../../lab/scene-format.ts';
+import type { SceneSource } from '../../scenes/scene-format.ts';
 import { emptyRegions } from './empty-regions.ts';
 import { fullDisk } from './full-disk.ts';
 import { loseAZone } from './lose-a-zone.ts';

@@ -1,6 +1,6 @@
 // The small cluster that the operator's challenges begin with, and the conditions that they share.
 
-import type { StepSource } from '../../lab/scene-format.ts';
+import type { StepSource } from '../../scenes/scene-format.ts';
 
 /** Six keys make three Regions under these settings. Hot Regions stay where they are. */
 export const SMALL_REGIONS = {

@@ -1,6 +1,6 @@
 // A dropped table leaves empty Regions behind, and two settings keep PD from merging them.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const ROWS = Array.from({ length: 12 }, (_, i) => `row${10 + i} 1`).join(' ');
 const CHECKER_ON = 'config set max-merge-region-keys 4';

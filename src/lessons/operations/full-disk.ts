@@ -1,6 +1,6 @@
 // Two of three disks are full. Writes are refused, but membership changes still pass, so the replicas can move away.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
 
 const JOINED = ['join s4', 'join s5', "wait until {stores().every(s => s.pd == 'Up')}"];

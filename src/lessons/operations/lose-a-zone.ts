@@ -1,6 +1,6 @@
 // One store has the wrong zone label, so PD believes in a spread that does not exist.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 const SPREAD =

@@ -1,6 +1,6 @@
 // Two of three disks are gone. Unsafe recovery lets the survivor go on, without the write that it missed.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { THREE_VOTERS } from './cluster.ts';
 
 const RECOVER = 'unsafe remove-failed-stores s1,s2';

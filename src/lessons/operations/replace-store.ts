@@ -1,6 +1,6 @@
 // A store is lost with its disk, and PD has nowhere to rebuild its replicas.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { SMALL_REGIONS, THREE_REGIONS, THREE_VOTERS } from './cluster.ts';
 
 export const replaceStore = defineScene({

@@ -1,6 +1,6 @@
 // A rolling restart: one store at a time, and its leaders first.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 const restarted = (store: string): string[] => [

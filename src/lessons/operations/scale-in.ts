@@ -1,6 +1,6 @@
 // A store leaves the cluster: Offline while PD empties it, and only then Tombstone.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ONLY_STORES, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 export const scaleIn = defineScene({

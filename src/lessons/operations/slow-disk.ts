@@ -1,6 +1,6 @@
 // A disk hangs while its store keeps sending heartbeats, so nothing fails over until PD looks at slow scores.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { APPLICATION, SMALL_REGIONS, THREE_REGIONS } from './cluster.ts';
 
 export const slowDisk = defineScene({

@@ -1,6 +1,6 @@
 // Where the scenes about transactions begin: two accounts with 100 each, in two Regions with two leaders.
 
-import type { SceneSource, StepSource } from '../../lab/scene-format.ts';
+import type { SceneSource, StepSource } from '../../scenes/scene-format.ts';
 
 export const BANK: Pick<SceneSource, 'cluster' | 'steer' | 'picture'> = {
   picture: 'bank',

@@ -1,6 +1,6 @@
 // A follower was away so long that the leader has deleted the log entries it needs, so it gets a snapshot.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const awayForLong = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A client finds Regions in a cached map. PD fills it on request, and stores correct it by rejecting stale requests.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
 
 const LOOKUPS = "count('pd/region-answered', e => e.to == 'c1')";

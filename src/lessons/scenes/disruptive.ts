@@ -1,6 +1,6 @@
 // Without PreVote, a store that was cut off comes back with a higher term: it cannot win, but it forces an election.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const disruptive = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // How a Region gets its first leader: waiting, pre-vote, vote, and the first entry.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const elect = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // Why an entry on a majority of disks may still not be committed: figure 8 of the Raft paper, with TiKV’s rules and stores.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const TIMERS = 'set-timer s2 60s s3 60s s4 60s';
 /** Its append messages are held; each of these loses one. */

@@ -1,7 +1,7 @@
 // A first program: the requests that TiKV's official client sends for one transfer. A script cannot read an answer, so
 // it names the timestamps that PD gives in this run, and its steps check them.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const START_TS = 524288001;
 const COMMIT_TS = 694681601;

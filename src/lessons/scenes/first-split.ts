@@ -1,6 +1,6 @@
 // A Region that is too large becomes two. The split is a log entry that each store applies itself, so no key is copied.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const firstSplit = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A follower serves a read: it asks the leader for a read index, and waits until it has applied that entry.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const READ_FROM_S3 = 'get ann --path replica --store s3';
 

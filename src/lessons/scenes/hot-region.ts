@@ -1,6 +1,6 @@
 // One Region takes most of the writes: PD sees that in the heartbeats and moves the Region to a store with less load.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const hotRegion = defineScene({
   format: 'loom/1',

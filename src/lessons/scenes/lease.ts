@@ -1,6 +1,6 @@
 // A leader is cut off. While its lease is valid it answers reads alone; after that, no answer is better than an old one.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const lease = defineScene({
   format: 'loom/1',

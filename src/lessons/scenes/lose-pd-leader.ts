@@ -1,6 +1,6 @@
 // PD's leader dies: what stops, what goes on, and why the next leader waits and then skips ahead.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const losePdLeader = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A leader dies while a client writes: acknowledged writes survive, and the other stores elect a new leader.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const loseTheLeader = defineScene({
   format: 'loom/1',

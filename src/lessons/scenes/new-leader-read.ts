@@ -1,6 +1,6 @@
 // A new leader has every committed entry, but does not know which ones they are until it commits one of its own term.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const newLeaderRead = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // TiKV is one ordered map: each key belongs to one Region, and Seek and Next read across all of them.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
 
 export const oneMap = defineScene({

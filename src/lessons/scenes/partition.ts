@@ -1,6 +1,6 @@
 // A network partition: an old leader without a majority, a new one with it, and an entry that only the smaller side has.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const partition = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // All stores lose power in the middle of a write: what is on disk, and what was only in memory.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const powerCut = defineScene({
   format: 'loom/1',

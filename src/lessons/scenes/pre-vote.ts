@@ -1,6 +1,6 @@
 // The same store is cut off and comes back, this time with PreVote: no election, no delay.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const preVote = defineScene({
   format: 'loom/1',

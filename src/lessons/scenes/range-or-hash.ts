@@ -1,7 +1,7 @@
 // Ranges make scans cheap and pile up growing keys; a hash does the opposite. The script drives the cluster with ranges, and
 // the picture repeats its requests on a second cluster that hashes its keys.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
 
 const SALES = Array.from({ length: 12 }, (_, i) => `put sale${String(i + 1).padStart(2, '0')} 1`);

@@ -1,6 +1,6 @@
 // PD removes the replica of a store that is cut off. The store comes back, learns of it, and disturbs nothing.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const removed = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A Region splits while a write is on its way to it: the store rejects the write and sends the new Regions along.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const splitUnderAWrite = defineScene({
   format: 'loom/1',

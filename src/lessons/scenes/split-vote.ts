@@ -1,6 +1,6 @@
 // Three stores ask for votes at the same moment: no store wins, nothing breaks, and random timeouts end it.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const splitVote = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // The lease scene again, but with its rule broken on purpose: a read misses a write that had already ended.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const staleRead = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A store dies for good: PD waits, treats it as lost, and has its replicas created on another store.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const storeDies = defineScene({
   format: 'loom/1',

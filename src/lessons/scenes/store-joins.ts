@@ -1,6 +1,6 @@
 // A store joins: PD moves replicas to it, one operator after another, until the stores are balanced.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const storeJoins = defineScene({
   format: 'loom/1',

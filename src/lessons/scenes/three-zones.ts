@@ -1,6 +1,6 @@
 // Three zones: PD puts one replica in each, a write waits for the nearest other zone, and one zone fails.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 /** Milliseconds between stores, one way. */
 const DISTANCES: readonly (readonly [string, string, number])[] = [

@@ -1,6 +1,6 @@
 // Where the scenes about the ordered map begin: twelve keys that are written in no order, and four Regions.
 
-import type { StepSource } from '../../lab/scene-format.ts';
+import type { StepSource } from '../../scenes/scene-format.ts';
 
 export const ALL_ENDED = 'ops().every(o => o.ended)';
 

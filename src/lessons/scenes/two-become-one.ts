@@ -1,6 +1,6 @@
 // Two small Regions become one. PD lines their replicas up, the source freezes, and each store merges its own two.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const KEYS = 'ann bob cal dan dot ed eve gus joe kim max pat ray sam tom uma val zoe'.split(' ');
 

@@ -1,6 +1,6 @@
 // Two of three stores fail: the Region is unavailable, but not lost. One store brings it back.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const twoOfThreeLost = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // Why a cluster of two stores tolerates no failure: its majority is both of them.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const twoStores = defineScene({
   format: 'loom/1',

@@ -1,6 +1,6 @@
 // A reader recovers an async commit whose client died: once with every lock in place, and once with one missing.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const KEYS = "['ann', 'bob', 'eve']";
 

@@ -1,6 +1,6 @@
 // Async commit: the client dies before anything is committed, and the transaction counts all the same.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnAsync = defineScene({

@@ -1,6 +1,6 @@
 // A client dies halfway, before and after the commit point. The next reader undoes the transfer, or finishes it.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnClientDies = defineScene({

@@ -1,6 +1,6 @@
 // Two pessimistic transactions wait for each other, and the store that sees the circle refuses the last one.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from './accounts.ts';
 
 export const txnDeadlock = defineScene({

@@ -1,6 +1,6 @@
 // A reader at a lock: it does not wait, it pushes the commit behind its own read.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnReader = defineScene({

@@ -1,6 +1,6 @@
 // Two clients write the same key: the second one has to start over, so no update is lost.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from './accounts.ts';
 
 export const txnSameKey = defineScene({

@@ -1,6 +1,6 @@
 // Write skew: two transactions that are right alone are wrong together. A lock on what was read is the remedy.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 const READ_BOTH = ['get amy', 'get ben'];
 const by = (client: string, lines: readonly string[]) => lines.map((line) => `${client}: ${line}`);

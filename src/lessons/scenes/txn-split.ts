@@ -1,6 +1,6 @@
 // A Region splits while a transaction commits: the commit is refused, and finds its key in the new Region.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnSplit = defineScene({

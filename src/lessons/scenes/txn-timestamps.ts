@@ -1,6 +1,6 @@
 // Two timestamps: one decides what a transaction reads, the other who reads what it wrote.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from './accounts.ts';
 
 export const txnTimestamps = defineScene({

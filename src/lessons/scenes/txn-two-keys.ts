@@ -1,6 +1,6 @@
 // Two-phase commit: locks on both keys, then one record that decides for both.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnTwoKeys = defineScene({

@@ -1,6 +1,6 @@
 // The answer to a commit is lost: the client cannot know the outcome, and the primary can.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
 
 export const txnUnknown = defineScene({

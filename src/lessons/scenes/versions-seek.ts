@@ -1,6 +1,6 @@
 // Versions are rows of the ordered map, newest first: one Seek finds the right one, and the safe point says which may go.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED } from './twelve-keys.ts';
 
 const write = (...pairs: readonly string[]): string[] => [

@@ -1,6 +1,6 @@
 // Who can be elected: a store that lacks the newest write asks first, and loses.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const whoCanWin = defineScene({
   format: 'loom/1',

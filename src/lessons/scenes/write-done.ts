@@ -1,6 +1,6 @@
 // When a write is done: not when the leader has it, and not only when everybody has.
 
-import { defineScene } from '../../lab/scene-format.ts';
+import { defineScene } from '../../scenes/scene-format.ts';
 
 export const writeDone = defineScene({
   format: 'loom/1',

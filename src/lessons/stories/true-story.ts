@@ -1,6 +1,6 @@
 // A true story: a public bug report of TiKV or its client, played on Loom's cluster as a detective's case.
 
-import type { SceneSource } from '../../lab/scene-format.ts';
+import type { SceneSource } from '../../scenes/scene-format.ts';
 
 export interface TrueStory {
   /** Its first line switches the guard off, so that “What if” can leave that line out. The last step names the guard. */

@@ -1,6 +1,6 @@
 // Proofreads lessons: their claims against the cluster that is on the screen beside them, and the senses of their linked terms.
 
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { versionsNow } from '../../projections/facts/key-home.ts';
 import { isAlive, leadersOf, replicasOf } from '../../projections/facts/questions.ts';
 import { newestValue } from '../../projections/state/mvcc.ts';

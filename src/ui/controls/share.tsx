@@ -5,7 +5,7 @@ import { forClass } from '../../scenes/for-students.ts';
 import { useAttempt } from '../player/referee-store.ts';
 import { Button } from '../kit/button.tsx';
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { clock } from '../../projections/state/format.ts';
 import { Window } from '../kit/window.tsx';
 import { offerFile } from '../session/say-done.ts';

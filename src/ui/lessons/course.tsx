@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { EXERCISES } from '../../exercises/catalog.ts';
-import { inLanguage, type SceneSource } from '../../lab/scene-format.ts';
+import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
 import {
   CHALLENGES,
   COURSE,

@@ -2,7 +2,7 @@
 // click away.
 
 import { useMemo } from 'react';
-import { isKeyPicture, type Challenge } from '../../lab/scene-format.ts';
+import { isKeyPicture, type Challenge } from '../../scenes/scene-format.ts';
 import { canDecide, isAlive, leaderOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';

@@ -20,7 +20,7 @@ import { MessageList } from '../controls/faults/message-list.tsx';
 import { txnKeys } from '../views/mvcc/mvcc-model.ts';
 import { TxnList } from '../views/mvcc/txn-list.tsx';
 import { useModel } from '../session/live.ts';
-import { isKeyPicture } from '../../lab/scene-format.ts';
+import { isKeyPicture } from '../../scenes/scene-format.ts';
 import { isApart, useView } from '../session/use-view.ts';
 import { setViewer, useViewer } from '../session/viewer-store.ts';
 import { WeavePanel } from './weave-panel.tsx';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { CHALLENGES, SCENES } from '../../lessons/catalogue.ts';
 import { hasManyRegions } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';

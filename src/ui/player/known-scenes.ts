@@ -1,9 +1,10 @@
 // The scenes that this page can open by their names.
 
 import { useMemo, useState } from 'react';
-import type { Scene, SceneSource } from '../../lab/scene-format.ts';
-import { problemWords, readScene } from '../../scenes/scene-reader.ts';
+import type { Scene, SceneSource } from '../../scenes/scene-format.ts';
+import { readScene } from '../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { problemWords } from '../../lab/syntax/field-path.ts';
 import {
   ALL_CHALLENGES,
   BUILT_IN,

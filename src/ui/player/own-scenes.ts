@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import { OWN_LESSONS_MAX } from '../../lab/recording/limits.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { forClass, lacksSolution } from '../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import { BUILT_IN } from '../../lessons/catalogue.ts';

@@ -1,7 +1,7 @@
 // A talk can be read from the last row: everything that lessons say fits on the wall in type of at least 26 of 720.
 
 import { expect, test } from 'vitest';
-import { inLanguage, isKeyPicture, type Text } from '../../lab/scene-format.ts';
+import { inLanguage, isKeyPicture, type Text } from '../../scenes/scene-format.ts';
 import { SCENES } from '../../lessons/catalogue.ts';
 import { overlaps, within } from '../kit/geometry.ts';
 import type { Size } from '../kit/use-size.ts';

@@ -3,8 +3,8 @@
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { Attempt, Referee } from '../../lab/referee.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Attempt, Referee } from '../../scenes/referee.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 
@@ -21,10 +21,13 @@ let refereeAt: (records: number | null) => Referee | null = () => null;
 /** Watches every history of this session until the answer is called. */
 export async function watchChallenge(scene: Scene, session: Session): Promise<() => void> {
   if (scene.challenge === null) return () => undefined;
-  const { Lab } = await import('../../lab/lab.ts');
+  const [{ Lab }, { refereeIn }] = await Promise.all([
+    import('../../lab/lab.ts'),
+    import('../../scenes/referee.ts'),
+  ]);
   const newReferee = (records: readonly JournalRecord[]) => {
     const lab = new Lab({ loom: '', build: '' });
-    const its = lab.referee(scene);
+    const its = refereeIn(lab, scene);
     lab.take(records);
     return { lab, referee: its };
   };

@@ -1,6 +1,6 @@
 // What a talk says at each moment of a lesson: one idea at a time. First what happened, then the question, then its answer.
 
-import type { Ask, Step } from '../../lab/scene-format.ts';
+import type { Ask, Step } from '../../scenes/scene-format.ts';
 import type { StepDone } from '../../scenes/scene-run.ts';
 import { sayText } from '../../scenes/scene-words.ts';
 import type { SceneState } from '../session/scene-store.ts';

@@ -3,7 +3,7 @@
 
 import { writeSceneLink } from '../../scenes/scene-link.ts';
 import type { Read } from '../../lab/recording/recording-format.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { isQuestionShown } from './sayings.ts';
 import { useTalk } from './talk.ts';
 import { addressOf } from '../session/page-link.ts';

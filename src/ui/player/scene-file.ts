@@ -1,6 +1,6 @@
 // Saves a lesson as the file that its author would edit.
 
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import { offerFile } from '../session/say-done.ts';
 
 export const sceneText = async (scene: Scene): Promise<string> =>

@@ -3,7 +3,7 @@
 //   ?scene=elect&step=3        the end of the third step
 //   ?scene=elect&question=2&say=Discuss+it+with+your+neighbor.
 
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { SceneState } from '../session/scene-store.ts';
 
 export interface Place {

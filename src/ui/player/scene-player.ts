@@ -7,7 +7,7 @@ import type { SceneSession, Standing } from '../../browser/page/scene-session.ts
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { HandIn } from '../../grading/hand-in.ts';
-import type { Scene, Step } from '../../lab/scene-format.ts';
+import type { Scene, Step } from '../../scenes/scene-format.ts';
 import type { SceneRun, StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import { challengeRefusal, watchChallenge } from './referee-store.ts';
 import { startFrames } from '../session/frame-loop.ts';

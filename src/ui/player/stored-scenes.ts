@@ -4,8 +4,9 @@
 // Earlier releases kept all lessons in one list. That list is read where it is, because copying it could exceed the quota.
 // It only ever gets shorter.
 
-import type { Scene } from '../../lab/scene-format.ts';
-import { problemWords, readScene, writeScene } from '../../scenes/scene-reader.ts';
+import { problemWords } from '../../lab/syntax/field-path.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
+import { readScene, writeScene } from '../../scenes/scene-reader.ts';
 import {
   forget,
   isRecord,

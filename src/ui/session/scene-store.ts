@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { HandIn } from '../../grading/hand-in.ts';
-import type { Scene } from '../../lab/scene-format.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import type { Live } from './live.ts';
 

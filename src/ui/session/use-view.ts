@@ -2,7 +2,7 @@
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../base/bytes.ts';
-import { isKeyPicture, type Scene } from '../../lab/scene-format.ts';
+import { isKeyPicture, type Scene } from '../../scenes/scene-format.ts';
 import { regionOfKey } from '../../projections/facts/key-home.ts';
 import { hasManyRegions } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';

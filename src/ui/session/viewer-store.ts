@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { Bytes } from '../../base/bytes.ts';
-import type { KeyPicture } from '../../lab/scene-format.ts';
+import type { KeyPicture } from '../../scenes/scene-format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';

@@ -1,6 +1,6 @@
 // The phone: the ring above, the sentence, the timeline, and tabs whose sheets hold the rest.
 
-import { isKeyPicture, type KeyPicture } from '../../lab/scene-format.ts';
+import { isKeyPicture, type KeyPicture } from '../../scenes/scene-format.ts';
 import { AccountsMenu } from '../views/bank/accounts-menu.tsx';
 import { BankCaption } from '../views/bank/bank-caption.tsx';
 import { usePinned } from '../session/pins.ts';

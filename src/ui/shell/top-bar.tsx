@@ -1,7 +1,7 @@
 // The top bar: the house's name, the cluster's menu, the view, the theme, help.
 
 import type { ReactNode } from 'react';
-import { isKeyPicture } from '../../lab/scene-format.ts';
+import { isKeyPicture } from '../../scenes/scene-format.ts';
 import { Button } from '../kit/button.tsx';
 import { Logo } from '../kit/icon.tsx';
 import { ClusterMenu } from './clusters/cluster-menu.tsx';

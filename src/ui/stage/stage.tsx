@@ -4,7 +4,7 @@ import { pdMembers } from '../../projections/facts/pd-group.ts';
 import { PD_ROW, PdRow } from '../views/pd/pd-row.tsx';
 import { memo, useState } from 'react';
 import { Button } from '../kit/button.tsx';
-import { isKeyPicture } from '../../lab/scene-format.ts';
+import { isKeyPicture } from '../../scenes/scene-format.ts';
 import { storesOf } from '../../projections/facts/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import { typeScale, useSize } from '../kit/use-size.ts';

@@ -2,7 +2,7 @@
 
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
   keyOf,

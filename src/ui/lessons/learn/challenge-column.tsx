@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
-import { inLanguage, type Challenge, type Scene } from '../../../lab/scene-format.ts';
+import { inLanguage, type Challenge, type Scene } from '../../../scenes/scene-format.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { ALL_CHALLENGES } from '../../../lessons/catalogue.ts';

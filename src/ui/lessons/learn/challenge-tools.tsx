@@ -2,7 +2,7 @@
 
 import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
-import type { Challenge } from '../../../lab/scene-format.ts';
+import type { Challenge } from '../../../scenes/scene-format.ts';
 import { recentWrites } from '../../../projections/facts/writes.ts';
 import { brokenWords } from '../../../projections/words/broken-words.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';

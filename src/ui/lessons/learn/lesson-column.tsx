@@ -2,7 +2,7 @@
 // another answer is right. One black button is always the next thing to do.
 
 import { useEffect } from 'react';
-import { isKeyPicture, type Ask, type Option, type Step } from '../../../lab/scene-format.ts';
+import { isKeyPicture, type Ask, type Option, type Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayText } from '../../../scenes/scene-words.ts';
 import { SCENES, TRACKS } from '../../../lessons/catalogue.ts';

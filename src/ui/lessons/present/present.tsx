@@ -2,7 +2,7 @@
 // edge, into the margin below the picture.
 
 import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react';
-import { isKeyPicture } from '../../../lab/scene-format.ts';
+import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { bankHeadline } from '../../../projections/words/account-words.ts';

@@ -1,7 +1,7 @@
 // Class links: a lesson, a question and a sentence of the teacher's own become an address that opens paused there.
 
 import { useMemo, useState } from 'react';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { forClass } from '../../../scenes/for-students.ts';
 import { Button } from '../../kit/button.tsx';
 import { TeachBar } from '../learn/learn-bar.tsx';

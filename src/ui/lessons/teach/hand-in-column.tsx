@@ -5,7 +5,7 @@ import { gradeAll } from '../../../browser/page/replays.ts';
 import { noteWords, resultWords, type Grade } from '../../../grading/grade.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { clock, plural } from '../../../projections/state/format.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Goals } from '../learn/challenge-column.tsx';

@@ -17,7 +17,7 @@ import {
   type Grade,
 } from '../../../grading/grade.ts';
 import { sourceWords } from '../../../grading/submission.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { listed, plural } from '../../../projections/state/format.ts';
 import { Button } from '../../kit/button.tsx';
 import { offerFile } from '../../session/say-done.ts';

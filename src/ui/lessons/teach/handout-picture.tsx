@@ -1,6 +1,6 @@
 // The cluster on paper: each store with what it has, the accounts, or the keys. The same models as on the wall, without color.
 
-import { isKeyPicture, type Scene } from '../../../lab/scene-format.ts';
+import { isKeyPicture, type Scene } from '../../../scenes/scene-format.ts';
 import { orderedMap, rangeWords } from '../../../projections/facts/ordered-map.ts';
 import { duration, nodeName, plural, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';

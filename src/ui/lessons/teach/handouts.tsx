@@ -3,7 +3,7 @@
 
 import { useMemo, useState } from 'react';
 import type { HandoutQuestion } from '../../../scenes/handout.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { TeachBar } from '../learn/learn-bar.tsx';
 import { useKnownGroups } from '../../player/known-scenes.ts';

@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { sceneOfRun } from '../../../browser/page/replays.ts';
 import { isHandInFile } from '../../../grading/hand-in.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useScreenKind } from '../../kit/use-size.ts';
 import { askForFile } from '../../session/file-text.ts';

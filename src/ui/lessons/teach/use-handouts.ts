@@ -5,7 +5,7 @@ import { create } from 'zustand';
 import { handOut } from '../../../browser/page/replays.ts';
 import type { Handout } from '../../../scenes/handout.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { reportFailure } from '../../session/viewer-store.ts';
 
 export type Made = Read<{ readonly handout: Handout }>;

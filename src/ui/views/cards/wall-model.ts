@@ -1,6 +1,6 @@
 // What cards show on the wall: the newest writes, or, once there are several Regions, which of them each store has and leads.
 
-import type { Scene } from '../../../lab/scene-format.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { lastIndexOf } from '../../../projections/facts/entry.ts';
 import { hasEntry } from '../../../projections/facts/writes.ts';
 import { isAlive } from '../../../projections/facts/questions.ts';

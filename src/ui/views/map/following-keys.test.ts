@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '../../../lab/lab.ts';
-import type { SceneSource } from '../../../lab/scene-format.ts';
+import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
 import { firstSplit } from '../../../lessons/scenes/first-split.ts';
 import { followerRead } from '../../../lessons/scenes/follower-read.ts';

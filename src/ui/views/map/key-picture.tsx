@@ -1,6 +1,6 @@
 // One of the pictures of keys, on the stage or on the wall. It is drawn in units of its own, and scaled as a whole.
 
-import type { KeyPicture as Name } from '../../../lab/scene-format.ts';
+import type { KeyPicture as Name } from '../../../scenes/scene-format.ts';
 import { Button } from '../../kit/button.tsx';
 import { useInScene, useScene, type SceneState } from '../../session/scene-store.ts';
 import { setViewer, useViewer } from '../../session/viewer-store.ts';

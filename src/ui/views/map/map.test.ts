@@ -5,7 +5,7 @@ import { must } from '../../../base/assert.ts';
 import { bytesOf } from '../../../base/bytes.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import type { Lab } from '../../../lab/lab.ts';
-import type { SceneSource } from '../../../lab/scene-format.ts';
+import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
 import { rangeOrHash } from '../../../lessons/scenes/range-or-hash.ts';
 import { versionsSeek } from '../../../lessons/scenes/versions-seek.ts';

@@ -261,11 +261,3 @@ export interface Challenge extends Omit<Spoken<Required<ChallengeSource>>, 'budg
 
 /** Checks nothing by itself: gives a scene in the sources its type. */
 export const defineScene = (scene: SceneSource): SceneSource => scene;
-
-export type ScenePath = readonly (string | number)[];
-
-/** What is wrong with a scene, where, and what to do. */
-export interface SceneProblem {
-  readonly path: ScenePath;
-  readonly message: string;
-}

@@ -10,10 +10,11 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
 import { allJudges, InvariantMonitor, type Verdict } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { durationOf } from './syntax/line-args.ts';
-import { printCommand } from './commands/print-command.ts';
+import { durationOf } from '../lab/syntax/line-args.ts';
+import { printCommand } from '../lab/commands/print-command.ts';
 import type { Challenge, Scene } from './scene-format.ts';
-import { isQuiet } from './conditions/vocabulary.ts';
+import { isQuiet } from '../lab/conditions/vocabulary.ts';
+import type { Lab } from '../lab/lab.ts';
 
 export interface Attempt {
   /** For each goal the milliseconds at which it was met; null: not yet. A goal for the end is met only while it holds. */
@@ -94,6 +95,15 @@ function verbWord(command: Command): string {
   const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
   const [word = ''] = line.split(' ');
   return SAME[word] ?? word;
+}
+
+/** Has a referee watch a lab that has taken nothing yet. A scene without a challenge has none. */
+export function refereeIn(lab: Lab, scene: Scene): Referee | null {
+  const { challenge } = scene;
+  if (challenge === null) return null;
+  return lab.supervise(
+    (world, vocabulary) => new Referee({ ...scene, challenge }, { world, vocabulary }),
+  );
 }
 
 export class Referee {

@@ -1,0 +1,27 @@
+import * as v from 'valibot';
+import { expect, test } from 'vitest';
+import { problemWords } from './field-path.ts';
+import { readShape } from './schema-problem.ts';
+
+const step = v.strictObject({ id: v.string(), until: v.optional(v.string()) });
+const schema = v.strictObject({
+  title: v.string(() => 'must be a title'),
+  steps: v.optional(v.pipe(v.array(v.lazy(() => step)), v.maxLength(3))),
+});
+
+test.each([
+  [{}, 'title: is missing. Add it.'],
+  [{ title: 7 }, 'title: must be a title.'],
+  [{ Title: 'a' }, 'Title: is not a field here. Did you mean `title`?'],
+  [{ title: 'a', steps: 7 }, 'steps: must be a list.'],
+  [{ title: 'a', steps: [7] }, 'steps[0]: must have fields, such as { name: value }.'],
+  [
+    { title: 'a', steps: [{ id: 'b', untl: 'c' }] },
+    'steps[0] (b).untl: is not a field here. Did you mean `until`?',
+  ],
+  // Only a field that is allowed in this place is worth suggesting.
+  [{ title: 'a', untl: 'c' }, 'untl: is not a field here. Remove it.'],
+])('%j is refused with its place and a remedy', (data, words) => {
+  const read = readShape(schema, data);
+  expect(read.ok ? null : problemWords(read.problem, data)).toBe(words);
+});

@@ -1,0 +1,97 @@
+// Checks data against a schema, and says where it is wrong and what to do. Every file format and every command is read
+// this way. A schema's own message follows the name of its field, and has no full stop: "must be a list".
+
+import * as v from 'valibot';
+import { closestWord } from '../../base/closest-word.ts';
+import { t } from '../../language/translate.ts';
+import { fieldOf, type FieldPath, type FieldProblem } from './field-path.ts';
+
+type Issue = v.BaseIssue<unknown>;
+
+type Shaped<Value> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly problem: FieldProblem };
+
+/** `advice` is what a format has to say about a field that it does not know, or null for the usual answer. */
+export function readShape<Value>(
+  schema: v.GenericSchema<unknown, Value>,
+  data: unknown,
+  advice: (field: string) => string | null = () => null,
+): Shaped<Value> {
+  const checked = v.safeParse(schema, data, { abortEarly: true, message: expectedShape });
+  if (checked.success) return { ok: true, value: checked.output };
+  const [issue] = checked.issues;
+  const path = (issue.path ?? []).map(({ key }) => (typeof key === 'number' ? key : String(key)));
+  const last = issue.path?.at(-1);
+  if (issue.type !== 'strict_object' || last?.origin !== 'key')
+    return { ok: false, problem: { path, message: t('{problem}.', { problem: issue.message }) } };
+  const known = fieldsAround(schema, issue);
+  const field = String(last.key);
+  const problem =
+    issue.expected === 'never'
+      ? { path, message: advice(field) ?? unknownField(closestWord(field, known)) }
+      : (misspelled(last.input, path, known) ?? { path, message: t('is missing. Add it.') });
+  return { ok: false, problem };
+}
+
+/** A missing field may be among `fields` in another spelling, such as `Say`. The `known` names are not misspellings. */
+export function misspelled(
+  fields: unknown,
+  path: FieldPath,
+  known: readonly string[],
+): FieldProblem | null {
+  const wanted = String(path.at(-1));
+  const names = typeof fields === 'object' && fields !== null ? Object.keys(fields) : [];
+  const typed = closestWord(
+    wanted,
+    names.filter((name) => !known.includes(name)),
+  );
+  if (typed === null || names.includes(wanted)) return null;
+  return { path: [...path.slice(0, -1), typed], message: unknownField(wanted) };
+}
+
+const unknownField = (meant: string | null): string =>
+  meant === null
+    ? t('is not a field here. Remove it.')
+    : t('is not a field here. Did you mean `{meant}`?', { meant });
+
+/** The message of a schema that has none of its own. */
+function expectedShape({ type, expected }: Issue): string {
+  if (type === 'strict_object') return t("must have fields, such as '{' name: value '}'");
+  if (type === 'record') return t("must have names and values, such as '{' name: value '}'");
+  if (type === 'array' || type === 'strict_tuple') return t('must be a list');
+  if (type === 'string') return t('must be text. Put it in quotes');
+  if (type === 'boolean') return t('must be true or false');
+  return expected === null ? t('must be another value') : t('must be {expected}', { expected });
+}
+
+/** The properties through which valibot's schemas hold other schemas. */
+interface Nesting {
+  readonly type: string;
+  readonly entries?: Readonly<Record<string, Nesting>>;
+  readonly item?: Nesting;
+  readonly items?: readonly Nesting[];
+  readonly wrapped?: Nesting;
+  readonly pipe?: readonly Nesting[];
+  readonly getter?: (input: unknown) => Nesting;
+}
+
+/** The fields that are allowed beside the one that an issue is about. The issue does not list them. */
+function fieldsAround(root: Nesting, { path }: Issue): string[] {
+  let schemas = [root];
+  let fields: string[] = [];
+  for (const { key, input } of path ?? []) {
+    const around = schemas.flatMap((schema) => unwrapped(schema, input));
+    fields = around.flatMap(({ entries = {} }) => Object.keys(entries));
+    schemas = around.flatMap(
+      ({ entries, items, item }) =>
+        (fieldOf(entries ?? items, String(key)) as Nesting | undefined) ?? item ?? [],
+    );
+  }
+  return fields;
+}
+
+function unwrapped(schema: Nesting, input: unknown): Nesting[] {
+  const inner = schema.pipe ?? [schema.wrapped ?? schema.getter?.(input) ?? []].flat();
+  return inner.length === 0 ? [schema] : inner.flatMap((each) => unwrapped(each, input));
+}
