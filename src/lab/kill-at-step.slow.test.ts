@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { brokenThings } from '../projections/facts/broken.ts';
 import { versionsOn } from '../projections/state/mvcc.ts';
-import { COMMIT_STEP_WORDS } from '../projections/words/commit-step-words.ts';
+import { commitMoment } from '../projections/words/commit-step-words.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { replay } from '../sim/replay.ts';
@@ -80,7 +80,7 @@ test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after)
   expect(lab.world.clients['c1']?.trap).toBeNull();
   expect([account(lab, 'ann'), account(lab, 'bob')]).toEqual([ann, bob]);
   expect(await lab.run('why c1')).toMatchObject({
-    text: expect.stringContaining(COMMIT_STEP_WORDS[step].when),
+    text: expect.stringContaining(commitMoment(step)),
   });
   await runAll(lab, ['wait 4s']);
   expect(await read(lab)).toBe(after);

@@ -1,7 +1,7 @@
 // What a program gets: a value, or an error that says what happened, what to do, and whether trying again can help.
 
 import type { Setback } from '../../projections/state/clients.ts';
-import { whyWords } from '../../projections/words/outcome-words.ts';
+import { whyWords } from '../../projections/words/failure-words.ts';
 import type { Failure } from '../../tikv/client/failure.ts';
 import type { ClientOutcome, ClientResult } from '../../tikv/client/request.ts';
 import type { NodeId } from '../../tikv/ids.ts';

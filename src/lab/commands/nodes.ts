@@ -3,11 +3,11 @@
 import * as v from 'valibot';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
-import { COMMIT_STEP_WORDS } from '../../projections/words/commit-step-words.ts';
+import { commitStepMeaning } from '../../projections/words/commit-step-words.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
-import { COMMIT_STEPS, type CommitStep } from '../../tikv/client/commit-step.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { printDuration } from '../syntax/print-duration.ts';
@@ -76,11 +76,6 @@ const BEFORE: Partial<Readonly<Record<Simple, readonly string[]>>> = {
   resume: ['pause s1'],
 };
 
-const stepMeans = (step: CommitStep): string => {
-  const { when, then } = COMMIT_STEP_WORDS[step];
-  return `${when}: ${then}`;
-};
-
 const simple = (word: Simple, what: () => string, aliases: readonly string[] = []): Verb => ({
   aliases,
   before: BEFORE[word] ?? [],
@@ -105,7 +100,7 @@ export const NODE_VERBS: readonly Verb[] = [
       const node = anyNode(args);
       if (!args.has('at', 'a client, at a step of its next commit'))
         return does({ type: 'kill', node });
-      const step = args.oneOf(COMMIT_STEPS, 'commit-step', stepMeans);
+      const step = args.oneOf(COMMIT_STEPS, 'commit-step', commitStepMeaning);
       return does({ type: 'kill-at', node, step });
     },
   },

@@ -32,7 +32,7 @@ import {
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
-import { whyWords } from '../../projections/words/outcome-words.ts';
+import { whyWords } from '../../projections/words/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import {

@@ -4,7 +4,7 @@ import type { NodesCommand } from '../../sim/commands/nodes.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import { isPdNode, type NodeId } from '../../tikv/ids.ts';
 import { leaderOf } from '../facts/questions.ts';
-import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { commitMoment } from '../words/commit-step-words.ts';
 import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { duration, nameIn } from '../state/format.ts';
 import { strong } from '../words/line.ts';
@@ -24,7 +24,7 @@ export const nodes: WordsTable<NodesCommand['type']> = {
         : fault(
             [node],
             strong(`You set ${nameIn(world, node)} to die in its next commit`),
-            `, ${COMMIT_STEP_WORDS[step].when}`,
+            `, ${commitMoment(step)}`,
           ),
     mark: ({ node, step }, world) =>
       step === null

@@ -3,12 +3,13 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import { writesUnlocked } from '../fold/fold-clients.ts';
 import { operation } from '../facts/questions.ts';
-import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { commitMoment } from '../words/commit-step-words.ts';
 import { fault, type EventLine } from '../words/event-line.ts';
 import { duration, nodeName, plural } from '../state/format.ts';
 import { strong, type Glyph, type Part } from '../words/line.ts';
 import { setbackOf } from '../facts/setback.ts';
-import { callErrorWords, endedParts } from '../words/outcome-words.ts';
+import { callErrorWords } from '../words/failure-words.ts';
+import { endedLine } from '../words/outcome-words.ts';
 import { requestWords } from '../words/request-words.ts';
 import { answerWords, subjectOf } from '../words/wire-words.ts';
 import { endedBy, fateOf, type Ending } from '../facts/wire.ts';
@@ -72,16 +73,11 @@ export const clients = {
     const open = operation(world, op);
     const setback = open && setbackOf(world, open, outcome);
     const ended = { unseen: [], ...open, request, outcome, isUnlocked, setback };
-    const { head, why } = endedParts(nodeName(node), ended);
-    return line(node, op, GLYPHS[outcome.status], strong(head), why);
+    return line(node, op, GLYPHS[outcome.status], ...endedLine(nodeName(node), ended));
   },
   'client/trap-met': ({ op, step }, { node }) => ({
     op,
-    ...fault(
-      [node],
-      strong(`${nodeName(node)} lost its power`),
-      ` ${COMMIT_STEP_WORDS[step].when}`,
-    ),
+    ...fault([node], strong(`${nodeName(node)} lost its power`), ` ${commitMoment(step)}`),
   }),
   'client/load-ended': ({ operations }, scene) =>
     serves(scene, 'client', `ended its load after ${plural(operations, 'operation')}`),

@@ -17,7 +17,7 @@ import { explanationOf, itemText, type BrokenRule } from '../words/history-words
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import { missingVoters, repairWords, troubleWords } from '../words/outage-words.ts';
 import { canElect, NO_PD_LEADER, vacancyWords } from '../words/pd-group-words.ts';
-import { callErrorWords } from '../words/outcome-words.ts';
+import { callErrorWords } from '../words/failure-words.ts';
 import { loadWords, requestWords } from '../words/request-words.ts';
 import { transactionsSentence } from '../words/txn-sentence.ts';
 

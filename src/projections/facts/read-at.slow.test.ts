@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../base/rng.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { bankOf } from './bank.ts';
 
 type Lab = Awaited<ReturnType<typeof labOf>>;
@@ -27,7 +27,7 @@ function interruptedTransfers(rng: Rng, rule: string | null): string[] {
   const move = (client: string) =>
     `${client}: move ${10 + below(rng, 30)} ann bob ${pick(rng, MODES)}`;
   const halt = (client: string) => `${pick(rng, ['kill', 'pause', 'isolate'])} ${client}`;
-  const step = pick(rng, Object.keys(COMMIT_STEP_WORDS));
+  const step = pick(rng, COMMIT_STEPS);
   return [
     ...(rule === null ? [] : [`mutate ${rule} on`]),
     ...(below(rng, 2) === 0

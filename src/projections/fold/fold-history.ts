@@ -17,7 +17,7 @@ import { nameIn, nodeName, withStop } from '../state/format.ts';
 import { HISTORY_KEPT, type HistoryFacts, type HistoryItem, type Topic } from '../state/history.ts';
 import { operatorOn } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
-import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { commitMoment } from '../words/commit-step-words.ts';
 import { wordsOf } from '../words/line.ts';
 import { endedWords } from '../words/outcome-words.ts';
 import { isNewer } from './fold-region.ts';
@@ -189,7 +189,7 @@ function replicasOnEach({ pd, regions }: World): number | null {
 /** Call after the event is folded, when an operation has all its facts. */
 export function noteClient(world: World, at: Micros, client: NodeId, event: ClientEvent): void {
   if (event.type === 'client/trap-met')
-    putSingle(world, at, 'kill-client', `${client} died ${COMMIT_STEP_WORDS[event.step].when}`);
+    putSingle(world, at, 'kill-client', `${client} died ${commitMoment(event.step)}`);
   if (event.type !== 'client/op-ended') return;
   const { op, outcome } = event;
   if (isLoadOp(op)) {

@@ -7,7 +7,8 @@ import { versionsOn, type TxnPhase } from '../state/mvcc.ts';
 import { leaderOf, operation } from '../facts/questions.ts';
 import { linkKey, type World } from '../state/world.ts';
 import { requestWords } from '../words/request-words.ts';
-import { callErrorWords, endedWords, setbackWords } from '../words/outcome-words.ts';
+import { callErrorWords, withSetback } from '../words/failure-words.ts';
+import { endedWords } from '../words/outcome-words.ts';
 import { keysWord, tsWord } from '../words/txn-words.ts';
 import { holdUpOf } from '../facts/setback.ts';
 import { storeOfKey } from '../facts/key-home.ts';
@@ -66,7 +67,10 @@ function whyOpen(asked: Asked, found: Operation): Reason[] {
       ({ event }) => event.op === op,
     );
     const left = duration(Math.max(0, waiting.until - world.at));
-    const sentence = `${head}, and will retry in ${left}: ${callErrorWords(waiting.error)}${setbackWords(holdUpOf(world, found, waiting.error))}`;
+    const sentence = withSetback(
+      `${head}, and will retry in ${left}: ${callErrorWords(waiting.error)}`,
+      holdUpOf(world, found, waiting.error),
+    );
     const first = backed === undefined ? plainly(`${sentence}.`) : reason(sentence, backed);
     return [first, ...refusal(asked, found)];
   }
@@ -83,12 +87,8 @@ function whyOpen(asked: Asked, found: Operation): Reason[] {
     );
     return [first, ...whyEntry(asked, { index, region })];
   }
-  const holdUp = setbackWords(holdUpOf(world, found, null));
-  return [
-    plainly(
-      `${head}, and is waiting for ${nodeName(to)}, ${obstacle(asked, client, to)}${holdUp}.`,
-    ),
-  ];
+  const waits = `${head}, and is waiting for ${nodeName(to)}, ${obstacle(asked, client, to)}`;
+  return [plainly(`${withSetback(waits, holdUpOf(world, found, null))}.`)];
 }
 
 function obstacle({ world }: Asked, client: NodeId, to: NodeId): string {
@@ -129,7 +129,7 @@ function whyEnded(asked: Asked, found: Operation): Reason[] {
     outcome,
     setback: isApart ? null : setback,
   });
-  const sentence = `Operation ${op}: ${words}${tries}${isApart ? setbackWords(setback) : ''}`;
+  const sentence = withSetback(`Operation ${op}: ${words}${tries}`, isApart ? setback : null);
   const first = ended === undefined ? plainly(`${sentence}.`) : reason(sentence, ended);
   const took = (found.endedAt ?? found.startedAt) - found.startedAt;
   // After retries, the chain says what took the time. How the last attempt succeeded would only push it out of sight.

@@ -12,7 +12,7 @@ import {
 } from '../../tikv/ids.ts';
 import { operation as operationIn } from '../facts/questions.ts';
 import { counted, nodeName, shown } from '../state/format.ts';
-import { callErrorWords } from '../words/outcome-words.ts';
+import { callErrorWords } from '../words/failure-words.ts';
 import { whyChanged } from './merges.ts';
 import { fact, type Cause } from './cause.ts';
 import { regionWaits } from './disk-waits.ts';

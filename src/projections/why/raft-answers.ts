@@ -9,7 +9,7 @@ import { isAlive, leaderOf, membersIn, replicasOf } from '../facts/questions.ts'
 import { majoritiesOf, membersOf } from '../state/membership.ts';
 import type { Replica } from '../state/raft.ts';
 import { linkKey } from '../state/world.ts';
-import { COMMIT_STEP_WORDS } from '../words/commit-step-words.ts';
+import { commitMoment } from '../words/commit-step-words.ts';
 import { clock, duration, nodeName, nodeNames, plural } from '../state/format.ts';
 import { neededWords } from '../words/quorum-words.ts';
 import { isDecision } from './entries.ts';
@@ -63,7 +63,7 @@ function stepOf(asked: Asked, node: NodeId, death: JournalRecord | undefined): s
   const [met] = newest(asked, 'client/trap-met', { store: node });
   return met === undefined || death?.cause?.n !== met.id.n
     ? ''
-    : ` ${COMMIT_STEP_WORDS[met.event.step].when},`;
+    : ` ${commitMoment(met.event.step)},`;
 }
 
 function roleOf(asked: Asked, replica: Replica): Reason {

@@ -1,18 +1,22 @@
-// How a client's operation ended, and why it waits before it tries again.
+// How a client's operation ended, and what else its reader should know.
 
 import { assertNever } from '../../base/assert.ts';
-import type { BackoffKind } from '../../tikv/client/backoff.ts';
-import type { CallError, Doubt, Failure } from '../../tikv/client/failure.ts';
-import { isRaw, type ClientOutcome, type ClientRequest } from '../../tikv/client/request.ts';
+import type { Bytes } from '../../base/bytes.ts';
+import { rich, t, type Part } from '../../language/translate.ts';
+import {
+  isRaw,
+  type ClientOutcome,
+  type ClientRequest,
+  type ClientResult,
+} from '../../tikv/client/request.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { Fallback, Setback, UnseenPair } from '../state/clients.ts';
-import { commas, duration, listed, nodeName, nodeNames, plural, shown } from '../state/format.ts';
+import { nodeName, series, shown } from '../state/format.ts';
+import { setbackStatement, statements, whyWords } from './failure-words.ts';
 import { wordOf } from './line-word.ts';
-import { doubtWords as lostWriteWords } from './region-error-words.ts';
-import { requestWords, writtenWords } from './request-words.ts';
-
-type Ok = Extract<ClientOutcome, { status: 'ok' }>;
+import { textOfParts } from './line.ts';
+import { firstFew, pairWords, requestWords, touchedKeysWords } from './request-words.ts';
+import { keysWord } from './txn-words.ts';
 
 /** What has become of a request. */
 export interface Ended {
@@ -24,345 +28,245 @@ export interface Ended {
   readonly setback?: Setback | null;
 }
 
-/** An operation that has ended, in a sentence or two without the last full stop: `c1 wrote a = 3`, `c1 read a: not found`. */
-export function endedWords(who: string, ended: Ended): string {
-  const { head, why } = endedParts(who, ended);
-  return `${head}${why}`;
-}
-
-/** The same in two parts: what happened, and what there is to know about it. */
-export function endedParts(
-  who: string,
-  { request, outcome, unseen, isUnlocked = false, fallback, setback = null }: Ended,
-): { readonly head: string; readonly why: string } {
-  if (outcome.status === 'ok')
-    return {
-      head: `${who} ${doneWords(request, outcome)}`,
-      why: [
-        fallbackWords(request, fallback),
-        waitWords(request, outcome),
-        setbackWords(setback),
-        isUnlocked ? unlockedWords(request) : unseenWords(request, unseen),
-      ].join(''),
-    };
-  const what = requestWords(request);
-  if (outcome.status === 'undetermined')
-    return {
-      head: `Outcome unknown: ${who} tried to ${what}`,
-      why: `, but ${whyWords(outcome, setback)}`,
-    };
-  const more = outcome.why.type === 'no-account' ? unseenWords(request, unseen) : '';
-  return { head: `${who} could not ${what}`, why: `: ${whyWords(outcome, setback)}${more}` };
-}
-
-/** A further sentence, with the full stop before it and not the one after it. */
-export function setbackWords(setback: Setback | null): string {
-  if (setback === null) return '';
-  switch (setback.type) {
-    case 'lost-lock':
-      return `. An unsafe recovery lost its lock on ${shown(setback.key)}`;
-    case 'lost-write':
-      return `. An unsafe recovery lost the last write of ${shown(setback.key)}`;
-    case 'recovery':
-      return setback.hasFailed
-        ? '. Its Region has lost its majority, and the unsafe recovery did not finish'
-        : '. Its Region has lost its majority, and an unsafe recovery is under way';
-    case 'hung-disk':
-      return setback.stores.length === 1
-        ? `. The disk of ${nodeNames(setback.stores)} hangs`
-        : `. The disks of ${nodeNames(setback.stores)} hang`;
+/** An operation that has ended, as a line of the event list. What happened is strong, and the last period is left out. */
+export function endedLine(client: string, ended: Ended): Part[] {
+  const { request, outcome, unseen, isUnlocked = false, fallback, setback = null } = ended;
+  if (outcome.status === 'ok') {
+    const what = doneStatement(client, request, outcome.result);
+    const [note, ...more] = [
+      fallbackNote(request, fallback),
+      idleWaitNote(request, outcome.result),
+      setback && setbackStatement(setback),
+      isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
+    ].filter((each) => each !== null);
+    return note === undefined
+      ? [{ text: what, tone: 'strong' }]
+      : rich('<strong>{what}</strong>. {notes}', { what, notes: statements(note, ...more) });
   }
-  return assertNever(setback);
+  const operation = requestWords(request);
+  const reason = whyWords(outcome, setback);
+  if (outcome.status === 'undetermined')
+    return rich('<strong>Outcome unknown: {client} tried to {operation}</strong>, but {reason}', {
+      client,
+      operation,
+      reason,
+    });
+  const hint = outcome.why.type === 'no-account' ? unseenNote(request, unseen) : null;
+  return rich('<strong>{client} could not {operation}</strong>: {reason}', {
+    client,
+    operation,
+    reason: statements(reason, hint),
+  });
 }
 
-function fallbackWords(request: ClientRequest, fallback: Fallback | undefined): string {
-  if (fallback === undefined || !('read' in request)) return '';
-  const server = nodeName(fallback.store);
+/** The same as plain text, for use in a frame: `c1 wrote a = 3`, `c1 read a: not found`. */
+export const endedWords = (client: string, ended: Ended): string =>
+  textOfParts(endedLine(client, ended));
+
+/** The same with its last period. */
+export const endedSentence = (client: string, ended: Ended): string =>
+  t('{statement}.', { statement: endedWords(client, ended) });
+
+/** Only what happened, without reasons or notes: `c1 could not write a = 3`. */
+export const endedHeadline = (client: string, ended: Ended): string =>
+  textOfParts(endedLine(client, ended).filter(({ tone }) => tone === 'strong'));
+
+function fallbackNote(request: ClientRequest, fallback: Fallback | undefined): string | null {
+  if (fallback === undefined || !('read' in request)) return null;
+  const store = nodeName(fallback.store);
   if (request.read?.type !== 'replica')
-    return `. ${server} used a read index, because it could not use its lease`;
-  const named = nodeName(storeNode(request.read.store));
-  const why =
-    fallback.why === 'no-replica'
-      ? `${named} has no replica of Region ${fallback.region}`
-      : `the replica on ${named} was not available`;
-  return `. ${server} served this read, because ${why}`;
+    return t('{store} used a read index, because it could not use its lease', { store });
+  const asked = nodeName(storeNode(request.read.store));
+  return fallback.why === 'no-replica'
+    ? t('{store} served this read, because {asked} has no replica of Region {region}', {
+        store,
+        asked,
+        region: fallback.region,
+      })
+    : t('{store} served this read, because the replica on {asked} was not available', {
+        store,
+        asked,
+      });
 }
 
 /** Only an optimistic transaction locks keys without learning their values. */
-function waitWords(request: ClientRequest, { result }: Ok): string {
-  if (request.type !== 'lock' || request.wait === null) return '';
-  if (result.type !== 'lock' || result.values.length > 0) return '';
-  return `. Warning: ${request.wait === 0 ? '--nowait' : '--wait'} has no effect in an optimistic transaction, which takes its locks when it commits`;
+function idleWaitNote(request: ClientRequest, result: ClientResult): string | null {
+  if (request.type !== 'lock' || request.wait === null) return null;
+  if (result.type !== 'lock' || result.values.length > 0) return null;
+  return t(
+    'Warning: {flag} has no effect in an optimistic transaction, which takes its locks when it commits',
+    { flag: request.wait === 0 ? '--nowait' : '--wait' },
+  );
 }
 
-function unlockedWords(request: ClientRequest): string {
-  if (!('key' in request)) return '';
-  return `. Warning: ${shown(request.key)} is not locked, so this pessimistic transaction can overwrite another one’s update. Lock a key before you read or write it: lock ${wordOf(request.key)}`;
+function unlockedNote(request: ClientRequest): string | null {
+  if (!('key' in request)) return null;
+  return t(
+    'Warning: {key} is not locked, so this pessimistic transaction can overwrite another one’s update. Lock a key before you read or write it: {line}',
+    { key: shown(request.key), line: consoleLine('lock', [request.key]) },
+  );
 }
 
-/** Where the other key space holds something at the keys that were read: that it does, and the line that reads it. */
-function unseenWords(request: ClientRequest, unseen: readonly UnseenPair[]): string {
-  if (unseen.length === 0) return '';
-  const keys = unseen.map(([key]) => wordOf(key));
-  const them = unseen.length === 1 ? 'it' : 'them';
+const consoleLine = (verb: string, keys: readonly Bytes[]): string =>
+  [verb, ...keys.map(wordOf)].join(' ');
+
+/** Tells that the other key space holds the keys that were read, and gives the line that reads them there. */
+function unseenNote(request: ClientRequest, unseen: readonly UnseenPair[]): string | null {
+  const count = unseen.length;
+  if (count === 0) return null;
+  const keys = unseen.map(([key]) => key);
+  const pairs = pairsWords(unseen);
   if (isRaw(request))
-    return `. Transactions wrote ${pairsWords(unseen)}; raw reads do not see ${them}. To see ${them}: read ${keys.join(' ')}`;
-  const first = request.type === 'read' || request.type === 'move' ? '' : ', commit first, then';
-  const line = unseen.length === 1 ? `get ${keys[0]}` : `scan ${keys[0]}`;
-  return `. There ${unseen.length === 1 ? 'is also a raw key' : 'are also raw keys'}, ${pairsWords(unseen)}; transactions do not see ${them}. To see ${them}${first}: ${line}`;
+    return t(
+      'Transactions wrote {pairs}; raw reads do not see {count, plural, one {it. To see it} other {them. To see them}}: {line}',
+      { pairs, count, line: consoleLine('read', keys) },
+    );
+  const twins = t(
+    '{count, plural, one {There is also a raw key, {pairs}; transactions do not see it} other {There are also raw keys, {pairs}; transactions do not see them}}',
+    { count, pairs },
+  );
+  const line = consoleLine(count > 1 ? 'scan' : 'get', keys.slice(0, 1));
+  return statements(
+    twins,
+    request.type === 'read' || request.type === 'move'
+      ? t('To see {count, plural, one {it} other {them}}: {line}', { count, line })
+      : t('To see {count, plural, one {it} other {them}}, commit first, then: {line}', {
+          count,
+          line,
+        }),
+  );
 }
 
-/** After the client's name: `wrote a = 3`. */
-function doneWords(request: ClientRequest, { result }: Ok): string {
-  const key = writtenWords(request);
+/** `c1 wrote a = 3` */
+function doneStatement(client: string, request: ClientRequest, result: ClientResult): string {
+  const keys = touchedKeysWords(request);
+  const value = 'value' in request ? shown(request.value) : null;
   switch (result.type) {
     case 'put':
-      return `wrote ${key}${'value' in request ? ` = ${shown(request.value)}` : ''}`;
+      return value === null
+        ? t('{client} wrote {keys}', { client, keys })
+        : t('{client} wrote {key} = {value}', { client, key: keys, value });
     case 'delete':
-      return `deleted ${key}`;
+      return t('{client} deleted {keys}', { client, keys });
     case 'get':
       return result.value === null
-        ? `read ${key}: not found`
-        : `read ${key} = ${shown(result.value)}`;
+        ? t('{client} read {keys}: not found', { client, keys })
+        : t('{client} read {key} = {value}', { client, key: keys, value: shown(result.value) });
     case 'scan':
-      return `scanned: ${pairsWords(result.pairs)}`;
+      return t('{client} scanned: {found}', { client, found: pairsWords(result.pairs) });
     case 'keys':
-      return `scanned: ${foundKeysWords(result.keys)}`;
+      return t('{client} scanned: {found}', { client, found: foundWords(result.keys, shown) });
     case 'cas':
-      return result.succeeded
-        ? `swapped ${key}${'value' in request ? ` to ${shown(request.value)}` : ''}`
-        : `did not swap ${key}: ${foundWords(result.previous)}`;
+      if (result.succeeded)
+        return t('{client} swapped {key} to {value}', { client, key: keys, value: value ?? '' });
+      return result.previous === null
+        ? t('{client} did not swap {key}: it does not exist', { client, key: keys })
+        : t('{client} did not swap {key}: it is {value}', {
+            client,
+            key: keys,
+            value: shown(result.previous),
+          });
     case 'begin':
-      return `began transaction ${result.name}`;
+      return t('{client} began transaction {txn}', { client, txn: result.name });
     case 'buffered':
-      return `buffered ${bufferedWords(request)}: nothing is sent before the commit`;
+      return value === null
+        ? t('{client} buffered the deletion of {key}: nothing is sent before the commit', {
+            client,
+            key: keys,
+          })
+        : t('{client} buffered {key} = {value}: nothing is sent before the commit', {
+            client,
+            key: keys,
+            value,
+          });
     case 'commit':
-      return `committed its transaction${result.commitTs === null ? ', which had nothing to write' : ''}`;
+      return result.commitTs === null
+        ? t('{client} committed its transaction, which had nothing to write', { client })
+        : t('{client} committed its transaction', { client });
     case 'rollback':
-      return 'rolled back its transaction';
+      return t('{client} rolled back its transaction', { client });
     case 'move':
-      return `moved ${'amount' in request ? request.amount : 'money'}: ${pairsWords(result.balances)}`;
+      return t('{client} moved {amount}: {balances}', {
+        client,
+        amount: 'amount' in request ? request.amount : '',
+        balances: pairsWords(result.balances),
+      });
     case 'lock':
-      return `locked ${lockedWords(request, result)}`;
+      return t('{client} locked {keys}', { client, keys: lockedWords(request, result) });
     case 'read':
       return result.pairs.length === 0 && 'keys' in request
-        ? `read ${listed(request.keys.map(shown))}: not found`
-        : `read ${pairsWords(result.pairs)}`;
+        ? t('{client} read {keys}: not found', { client, keys: keysWord(request.keys) })
+        : t('{client} read {pairs}', { client, pairs: pairsWords(result.pairs) });
     case 'gc':
-      return `collected ${plural(result.deleted, 'old version')}`;
+      return t('{client} collected {count, plural, one {# old version} other {# old versions}}', {
+        client,
+        count: result.deleted,
+      });
   }
   return assertNever(result);
 }
 
 function lockedWords(
   request: ClientRequest,
-  { values }: Extract<Ok['result'], { type: 'lock' }>,
+  { values }: Extract<ClientResult, { type: 'lock' }>,
 ): string {
   const keys = 'keys' in request ? request.keys : [];
   // An optimistic transaction has not looked at the values.
-  if (values.length === 0) return keys.map(shown).join(', ');
-  return values
-    .map(([key, value]) => `${shown(key)}${value === null ? '' : ` = ${shown(value)}`}`)
-    .join(', ');
+  if (values.length === 0) return series(keys.map(shown));
+  return series(
+    values.map(([key, value]) => (value === null ? shown(key) : pairWords(key, value))),
+  );
 }
 
-function bufferedWords(request: ClientRequest): string {
-  if (!('key' in request)) return 'a write';
-  const key = shown(request.key);
-  return 'value' in request ? `${key} = ${shown(request.value)}` : `the deletion of ${key}`;
-}
+/** A sentence lists this many keys or pairs, and counts the rest. */
+const LISTED = 4;
 
-const foundWords = (value: string | null): string =>
-  value === null ? 'it does not exist' : `it is ${shown(value)}`;
+const foundWords = <Item>(found: readonly Item[], words: (item: Item) => string): string =>
+  found.length === 0 ? t('no keys') : firstFew(found, LISTED, words);
 
-/** Pairs that a sentence lists; the rest is counted. */
-const PAIRS_LISTED = 4;
+const pairsWords = (pairs: readonly (readonly [Bytes, Bytes])[]): string =>
+  foundWords(pairs, ([key, value]) => pairWords(key, value));
 
-const pairsWords = (pairs: Extract<Ok['result'], { type: 'scan' }>['pairs']): string =>
-  firstOf(pairs, ([key, value]) => `${shown(key)} = ${shown(value)}`);
-
-const foundKeysWords = (keys: readonly string[]): string => firstOf(keys, shown);
-
-function firstOf<T>(found: readonly T[], words: (one: T) => string): string {
-  if (found.length === 0) return 'no keys';
-  const first = found.slice(0, PAIRS_LISTED).map((one) => words(one));
-  const more = found.length - first.length;
-  return `${first.join(', ')}${more === 0 ? '' : ` and ${commas(more)} more`}`;
-}
-
-/** The answer alone, for a table that says what was asked: `written`, `a = 3`, `not found`. */
+/** The answer alone, for a table that shows the request next to it: `written`, `a = 3`, `not found`. */
 export function answerWords(outcome: ClientOutcome, setback?: Setback | null): string {
-  if (outcome.status !== 'ok')
-    return `${outcome.status === 'failed' ? 'failed' : 'outcome unknown'}: ${whyWords(outcome, setback)}`;
+  if (outcome.status === 'failed')
+    return t('failed: {reason}', { reason: whyWords(outcome, setback) });
+  if (outcome.status === 'undetermined')
+    return t('outcome unknown: {reason}', { reason: whyWords(outcome, setback) });
   const { result } = outcome;
   switch (result.type) {
     case 'put':
-      return 'written';
+      return t('written');
     case 'delete':
-      return 'deleted';
+      return t('deleted');
     case 'get':
-      return result.value === null ? 'not found' : shown(result.value);
+      return result.value === null ? t('not found') : shown(result.value);
     case 'scan':
-      return pairsWords(result.pairs);
-    case 'keys':
-      return foundKeysWords(result.keys);
-    case 'cas':
-      return result.succeeded ? 'swapped' : `not swapped: ${foundWords(result.previous)}`;
-    case 'begin':
-      return `${result.name} begun`;
-    case 'buffered':
-      return 'buffered until the commit';
-    case 'commit':
-      return result.commitTs === null ? 'nothing to commit' : 'committed';
-    case 'rollback':
-      return 'rolled back';
-    case 'move':
-      return `committed: ${pairsWords(result.balances)}`;
-    case 'lock':
-      return 'locked';
     case 'read':
       return pairsWords(result.pairs);
+    case 'keys':
+      return foundWords(result.keys, shown);
+    case 'cas':
+      if (result.succeeded) return t('swapped');
+      return result.previous === null
+        ? t('not swapped: it does not exist')
+        : t('not swapped: it is {value}', { value: shown(result.previous) });
+    case 'begin':
+      return t('{txn} begun', { txn: result.name });
+    case 'buffered':
+      return t('buffered until the commit');
+    case 'commit':
+      return result.commitTs === null ? t('nothing to commit') : t('committed');
+    case 'rollback':
+      return t('rolled back');
+    case 'move':
+      return t('committed: {balances}', { balances: pairsWords(result.balances) });
+    case 'lock':
+      return t('locked');
     case 'gc':
-      return `${plural(result.deleted, 'old version')} collected`;
+      return t('{count, plural, one {# old version} other {# old versions}} collected', {
+        count: result.deleted,
+      });
   }
   return assertNever(result);
-}
-
-/** Why an operation has no result: `S1 did not answer in time`. */
-export function whyWords(
-  outcome: Exclude<ClientOutcome, Ok>,
-  setback: Setback | null = null,
-): string {
-  // The store's error alone would put the blame on another client.
-  if (outcome.why.type === 'txn-refused' && setback?.type === 'lost-lock')
-    return `an unsafe recovery lost its lock on ${shown(setback.key)} (${outcome.why.error.kind})`;
-  const own = outcome.status === 'failed' ? failureWords(outcome.why) : doubtWords(outcome.why);
-  return `${own}${setbackWords(setback)}`;
-}
-
-function failureWords(why: Failure): string {
-  switch (why.type) {
-    case 'gave-up':
-      return `it gave up after ${duration(why.waitedMs * 1000)}, because ${callErrorWords(why.last)}`;
-    case 'entry-too-large':
-      return `the entry has ${commas(why.size)} bytes, and the limit is ${commas(why.limit)}`;
-    case 'too-many-operations':
-      return `it has ${commas(why.limit)} operations under way already`;
-    case 'txn-refused':
-      return txnErrorWords(why.error);
-    case 'not-pessimistic':
-      return 'only a pessimistic transaction can lock a key if it exists. Start one with: begin pessimistic';
-    case 'lock-not-free':
-      return `another transaction holds the lock on ${shown(why.key)}`;
-    case 'lock-wait-timeout':
-      return `another transaction still held the lock on ${shown(why.key)} after ${duration(why.waitMs * 1000)}`;
-    case 'no-primary':
-      return 'the first lock of a transaction becomes its primary, so with --if-exists it must be a single key';
-    case 'aborted-by-gc':
-      return 'versions that it needs may be collected already. Begin a new transaction';
-    case 'future-timestamp':
-      return 'PD has not issued this timestamp yet';
-    case 'read-only':
-      return `transaction ${why.name} reads an earlier moment and cannot write`;
-    case 'no-transaction':
-      return 'no transaction is open. Start one with: begin';
-    case 'transaction-open':
-      return `transaction ${why.name} is open. Commit it or roll it back first`;
-    case 'other-transaction':
-      return `the open transaction is ${why.open}`;
-    case 'no-account':
-      return `there is no account ${shown(why.key)}. Open one in a transaction: begin, put ${shown(why.key)} 100, commit`;
-    case 'no-balance':
-      return `${shown(why.key)} = ${shown(why.value)} is not a whole number`;
-    case 'not-enough-money':
-      return `${shown(why.key)} has only ${commas(why.balance)}`;
-  }
-  return assertNever(why);
-}
-
-/** An error of a transaction without its timestamps; `txn-words.ts` has them. */
-function txnErrorWords(error: PlainTxnError): string {
-  switch (error.kind) {
-    case 'WriteConflict':
-      return error.reason === 'SelfRolledBack'
-        ? 'another client rolled it back (WriteConflict)'
-        : `another transaction wrote ${shown(error.key)} after this one began (WriteConflict)`;
-    case 'TxnLockNotFound':
-      return `another client rolled back its lock on ${shown(error.key)} (TxnLockNotFound)`;
-    case 'AlreadyExist':
-      return `${shown(error.key)} exists already (AlreadyExist)`;
-    case 'Deadlock':
-      return `waiting for the lock on ${shown(error.lockKey)} would never end, because its holder waits for this transaction (Deadlock)`;
-    case 'PessimisticLockNotFound':
-      return `its lock on ${shown(error.key)} expired, and another transaction wrote the key (PessimisticLockNotFound)`;
-    default:
-      return `a store refused it with ${error.kind}`;
-  }
-}
-
-function doubtWords(why: Doubt): string {
-  switch (why.type) {
-    case 'timed-out':
-      return `${nodeName(why.node)} did not answer in time`;
-    case 'undetermined':
-      return `${nodeName(why.node)} cannot tell: ${lostWriteWords(why.why)}`;
-    case 'partly-done':
-      return `only a part was done: ${failureWords(why.rest)}`;
-    case 'primary-unanswered':
-      return `no answer came to the commit of its primary, ${shown(why.primary)}`;
-  }
-  return assertNever(why);
-}
-
-/** Why a client waits before it tries again: `S1 is unreachable`. */
-export function callErrorWords(error: CallError): string {
-  switch (error.type) {
-    case 'unreachable':
-      return `${nodeName(error.node)} is unreachable`;
-    case 'timed-out':
-      return `${nodeName(error.node)} did not answer in time`;
-    case 'refused':
-      return ERRORS[error.error] ?? `a store refused with ${error.error}`;
-    case 'pd-refused':
-      return `PD refused: ${error.reason}`;
-  }
-  return assertNever(error);
-}
-
-const ERRORS: Readonly<Partial<Record<Extract<CallError, { type: 'refused' }>['error'], string>>> =
-  {
-    NotLeader: 'it has not found the leader',
-    RegionNotFound: 'the store has no replica of the Region',
-    EpochNotMatch: 'the Region has changed',
-    StaleCommand: 'the term changed while it waited',
-    ServerIsBusy: 'the store is busy',
-    DiskFull: 'the disk is full',
-    RegionNotInitialized: 'the replica has no data yet',
-    ProposalInMergingMode: 'the Region is being merged',
-    RecoveryInProgress: 'an unsafe recovery of the Region is under way',
-    ReadIndexNotReady: 'the leader cannot read yet',
-    KeyIsLocked: 'another transaction holds a lock',
-    TxnNotFound: 'the transaction that holds the lock is not known yet',
-    WriteConflict: 'another transaction changed one of its keys first',
-    TxnLockNotFound: 'its lock is gone',
-    PessimisticLockNotFound: 'its lock is gone, and another transaction wrote the key',
-    Deadlock: 'two transactions waited for each other',
-  };
-
-const SHORT: Readonly<Partial<Record<BackoffKind, string>>> = {
-  tikvRPC: 'no answer',
-  regionMiss: 'no leader',
-  pdRPC: 'PD is silent',
-  serverBusy: 'store busy',
-  tikvDiskFull: 'disk full',
-  txnLock: 'locked',
-  txnLockFast: 'locked',
-  txnRestart: 'conflict',
-};
-
-/** Why it waits, for a small card: `retry: no answer`. */
-export function backOffShort(kind: BackoffKind, error: CallError): string {
-  if (error.type === 'pd-refused') return 'retry: no route';
-  if (error.type === 'refused' && error.error === 'RecoveryInProgress') return 'retry: recovery';
-  return `retry: ${SHORT[kind] ?? 'soon'}`;
 }

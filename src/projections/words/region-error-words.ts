@@ -1,37 +1,48 @@
 // Why a store rejects a request, from TiKV's errors of a Region.
 
 import { byType, type ByType } from '../../base/by-type.ts';
+import { t } from '../../language/translate.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { RegionError, WriteDoubt } from '../../tikv/raftstore/message.ts';
-import { commas, nodeName, nodeNames } from '../state/format.ts';
+import { nodeName, nodeNames } from '../state/format.ts';
 
 const ERRORS: ByType<RegionError, string> = {
   NotLeader: ({ leader, regionId }) =>
     leader === null
-      ? 'it is not the leader, and knows none'
-      : `it thinks that ${nodeName(storeNode(leader.storeId))} leads Region ${regionId}`,
-  RegionNotFound: ({ regionId }) => `it has no replica of Region ${regionId}`,
-  KeyNotInRegion: ({ region }) => `the key is not in Region ${region.id}`,
-  EpochNotMatch: () => 'the Region has changed since the client looked it up',
-  StaleCommand: () => 'the Region’s leadership has just changed',
-  StoreNotMatch: ({ actual, requested }) => `it is store ${actual}, not ${requested}`,
-  MismatchPeerId: ({ actual, requested }) => `its peer has the id ${actual}, not ${requested}`,
-  ServerIsBusy: ({ reason }) => `it is busy: ${reason}`,
-  DiskFull: ({ storeIds }) => `the disk of ${nodeNames(storeIds.map(storeNode))} is full`,
+      ? t('it is not the leader, and knows none')
+      : t('it thinks that {leader} leads Region {region}', {
+          leader: nodeName(storeNode(leader.storeId)),
+          region: regionId,
+        }),
+  RegionNotFound: ({ regionId }) => t('it has no replica of Region {region}', { region: regionId }),
+  KeyNotInRegion: ({ region }) => t('the key is not in Region {region}', { region: region.id }),
+  EpochNotMatch: () => t('the Region has changed since the client looked it up'),
+  StaleCommand: () => t('the Region’s leadership has just changed'),
+  StoreNotMatch: ({ actual, requested }) =>
+    t('it is store {actual}, not {requested}', { actual, requested }),
+  MismatchPeerId: ({ actual, requested }) =>
+    t('its peer has the id {actual}, not {requested}', { actual, requested }),
+  ServerIsBusy: ({ reason }) => t('it is busy: {reason}', { reason }),
+  DiskFull: ({ storeIds }) =>
+    t('the disk of {stores} is full', { stores: nodeNames(storeIds.map(storeNode)) }),
   RaftEntryTooLarge: ({ size, limit }) =>
-    `the entry has ${commas(size)} bytes, and the limit is ${commas(limit)}`,
-  RegionNotInitialized: ({ regionId }) => `its replica of Region ${regionId} has no data yet`,
-  ProposalInMergingMode: ({ regionId }) => `Region ${regionId} is frozen for a merge`,
-  RecoveryInProgress: ({ regionId }) => `an unsafe recovery of Region ${regionId} is under way`,
-  ReadIndexNotReady: ({ reason }) => `it cannot read yet: ${reason}`,
-  UndeterminedResult: ({ why }) => `outcome unknown, because ${doubtWords(why)}`,
+    t('the entry has {size, number} bytes, and the limit is {limit, number}', { size, limit }),
+  RegionNotInitialized: ({ regionId }) =>
+    t('its replica of Region {region} has no data yet', { region: regionId }),
+  ProposalInMergingMode: ({ regionId }) =>
+    t('Region {region} is frozen for a merge', { region: regionId }),
+  RecoveryInProgress: ({ regionId }) =>
+    t('an unsafe recovery of Region {region} is under way', { region: regionId }),
+  ReadIndexNotReady: ({ reason }) => t('it cannot read yet: {reason}', { reason }),
+  UndeterminedResult: ({ why }) =>
+    t('outcome unknown, because {reason}', { reason: writeDoubtWords(why) }),
 };
 
-/** After `S1 rejected c1's request: `. */
+/** A clause about the store, for a frame such as `S1 rejected the request: {reason}`. */
 export const regionErrorWords = (error: RegionError): string => byType(ERRORS, error);
 
-/** Why a store will never know whether a write was committed. */
-export const doubtWords = (why: WriteDoubt): string =>
+/** A clause that says why a store will never know whether a write was committed. */
+export const writeDoubtWords = (why: WriteDoubt): string =>
   why === 'peer-removed'
-    ? 'its replica was removed before it applied the write'
-    : 'it installed a snapshot before it applied the write';
+    ? t('its replica was removed before it applied the write')
+    : t('it installed a snapshot before it applied the write');

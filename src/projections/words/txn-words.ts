@@ -1,6 +1,7 @@
 // Transactions and their timestamps. A timestamp is shown by its position among those that PD has issued.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
@@ -15,9 +16,13 @@ export const tsWord = (world: World, ts: PlainTs): string =>
 
 export const keysWord = (keys: readonly Bytes[]): string => listed(keys.map(shown));
 
+/** `A`, or `412` if its name is not known. It is meant for a message that has the word “transaction” already. */
+export const txnLabel = (world: World, startTs: PlainTs): string =>
+  txnOf(world, startTs)?.name ?? tsWord(world, startTs);
+
 /** `A`, or `transaction 412`. */
 export const txnName = (world: World, startTs: PlainTs): string =>
-  txnOf(world, startTs)?.name ?? `transaction ${tsWord(world, startTs)}`;
+  txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) });
 
 /** How far a transaction is, in a few words: `committed, joe follows`, `waits for B`. */
 export function txnStateWords(world: World, txn: Transaction): string {

@@ -3,7 +3,8 @@
 import { isPdGroup, pdMembers } from '../../projections/facts/pd-group.ts';
 import { memberSentence, memberWords } from '../../projections/words/pd-group-words.ts';
 import { printRequest } from '../../lab/commands/clients.ts';
-import { answerWords, callErrorWords, endedWords } from '../../projections/words/outcome-words.ts';
+import { callErrorWords } from '../../projections/words/failure-words.ts';
+import { answerWords, endedSentence } from '../../projections/words/outcome-words.ts';
 import { requestWords } from '../../projections/words/request-words.ts';
 import {
   capital,
@@ -136,7 +137,7 @@ export function inspectOperation(world: World, op: number, now: Micros): Inspect
 
 function endWords(found: Operation, now: Micros): string {
   const { outcome } = found;
-  if (outcome !== null) return `${endedWords(longName(found.client), { ...found, outcome })}.`;
+  if (outcome !== null) return endedSentence(longName(found.client), { ...found, outcome });
   if (found.abandoned) return 'The client lost power, so no one is waiting for the answer.';
   if (found.waiting === null) return 'It has no answer yet.';
   const left = duration(found.waiting.until - now);

@@ -5,7 +5,7 @@ import { create } from 'zustand';
 import type { World } from '../../../projections/state/world.ts';
 import { recordsOf } from '../../../projections/why/search.ts';
 import { why, type WhyAnswer, type WhySubject } from '../../../projections/why/why.ts';
-import { txnName } from '../../../projections/words/txn-words.ts';
+import { txnLabel } from '../../../projections/words/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../kit/button.tsx';
 import { useLive, type Live } from '../../session/live.ts';
@@ -33,7 +33,7 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
     case 'entry':
       return { ...selection, region };
     case 'transaction':
-      return { type: 'transaction', name: txnName(world, selection.startTs) };
+      return { type: 'transaction', name: txnLabel(world, selection.startTs) };
     case 'message': {
       // The id of a duplicate ends in `/2`.
       const [node = '', n] = selection.id.split(/[#/]/);

@@ -1,7 +1,8 @@
 // What has become of an operation so far, in a sentence.
 
 import { operation } from '../../../projections/facts/questions.ts';
-import { callErrorWords, endedWords } from '../../../projections/words/outcome-words.ts';
+import { callErrorWords } from '../../../projections/words/failure-words.ts';
+import { endedSentence } from '../../../projections/words/outcome-words.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 
@@ -10,7 +11,7 @@ export function outcomeOf(world: World, op: number | null): string | null {
   const found = op === null ? null : operation(world, op);
   if (found === null) return null;
   const { outcome } = found;
-  if (outcome !== null) return `${endedWords(found.client, { ...found, outcome })}.`;
+  if (outcome !== null) return endedSentence(found.client, { ...found, outcome });
   if (found.abandoned) return `${found.client} lost power, so no one is waiting for the answer.`;
   if (found.waiting !== null)
     return `${found.client} will try again soon, because ${callErrorWords(found.waiting.error)}.`;

@@ -7,7 +7,7 @@ import { isAlive } from '../../../projections/facts/questions.ts';
 import type { LogEntry } from '../../../projections/state/raft.ts';
 import { mapRegions } from '../../../projections/facts/region-map.ts';
 import { plural, shown } from '../../../projections/state/format.ts';
-import { endedParts } from '../../../projections/words/outcome-words.ts';
+import { endedHeadline } from '../../../projections/words/outcome-words.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -112,7 +112,7 @@ export function footOf(world: World, { cards }: CardsModel) {
     const { outcome, request } = last;
     return outcome === null
       ? `${node} is trying to ${requestWords(request)}`
-      : endedParts(node, { ...last, outcome }).head;
+      : endedHeadline(node, { ...last, outcome });
   });
   const dashes = cards.some(({ writes, log }) => [...writes, ...(log?.rows ?? [])].some(isOpen));
   return { clients: clients.join(' · '), dashes };

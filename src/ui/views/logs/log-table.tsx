@@ -135,9 +135,9 @@ function Cell({ row, place }: { row: LogRow; place: number }) {
   const { index, state, term } = cell;
   return (
     <td>
-      <span className={`log-box log-box-${state}`} title={STATE_WORDS[state]}>
+      <span className={`log-box log-box-${state}`} title={STATE_WORDS[state]()}>
         {state === 'compacted' || term === null ? '' : `T${term}`}
-        <span className="unseen">{STATE_WORDS[state]}</span>
+        <span className="unseen">{STATE_WORDS[state]()}</span>
       </span>
       {row.match === index && (
         <span className="log-table-mark" title="match: it surely has this">
@@ -159,7 +159,7 @@ function TableLegend() {
       {(Object.keys(STATE_WORDS) as EntryState[]).map((state) => (
         <li key={state}>
           <span className={`log-box log-box-${state}`} />
-          {STATE_WORDS[state]}
+          {STATE_WORDS[state]()}
         </li>
       ))}
       <li>

@@ -22,7 +22,7 @@ import {
   membersIn,
   replicasOf,
 } from '../../../projections/facts/questions.ts';
-import { backOffShort } from '../../../projections/words/outcome-words.ts';
+import { backOffShort } from '../../../projections/words/failure-words.ts';
 import { cutWords } from '../../../projections/words/reach-words.ts';
 import { commas, nodeName, plural } from '../../../projections/state/format.ts';
 import { abbreviated, lagOf, roleWord } from '../../../projections/facts/replica-status.ts';

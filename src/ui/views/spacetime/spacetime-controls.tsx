@@ -6,7 +6,7 @@ import { clock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Span } from '../../../projections/why/search.ts';
 import { requestWords } from '../../../projections/words/request-words.ts';
-import { txnName } from '../../../projections/words/txn-words.ts';
+import { txnLabel } from '../../../projections/words/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { Button } from '../../kit/button.tsx';
 import { useLive, useLiveModel } from '../../session/live.ts';
@@ -20,7 +20,7 @@ export function focusWords(world: World, focus: Focus): string {
   if (focus.type === 'all') return 'Everything';
   if (focus.type === 'region') return `Region ${focus.region}`;
   if (focus.type === 'operation') return `Operation ${focus.op}`;
-  return `Transaction ${txnName(world, focus.startTs).replace(/^transaction /, '')}`;
+  return `Transaction ${txnLabel(world, focus.startTs)}`;
 }
 
 type Choices = (readonly [group: string, choices: (readonly [value: string, words: string])[]])[];

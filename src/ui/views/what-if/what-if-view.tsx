@@ -7,7 +7,7 @@ import { changedCommand, changeWords, forkOf } from '../../../lab/what-if/change
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Side } from '../../../lab/what-if/what-if.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
-import { COMMIT_STEP_WORDS } from '../../../projections/words/commit-step-words.ts';
+import { commitMoment } from '../../../projections/words/commit-step-words.ts';
 import type { Command } from '../../../sim/command.ts';
 import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -183,9 +183,7 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
   return (
     <>
       {change.type === 'step' && (
-        <p className="what-if-note">
-          Here the client is set to die {COMMIT_STEP_WORDS[change.step].when}.
-        </p>
+        <p className="what-if-note">Here the client is set to die {commitMoment(change.step)}.</p>
       )}
       {list('Also', more)}
       {list('Left out, because it no longer applies', dropped)}
