@@ -28,6 +28,10 @@ const SEEDS = [
   102_502,
   // A reader remembers a lost rollback, and tears the commit that follows.
   201_620,
+  // A reader has rolled back a key that an async commit has yet to prewrite.
+  300_061,
+  // A survivor is forced twice, and its keys had been merged away in the lost history.
+  301_667,
 ];
 
 const trials: Trial[] = [];

@@ -248,7 +248,14 @@ function fatesIn(
   // Without its primary's lock, a two-phase commit is refused, unless the answer to an earlier attempt still arrives.
   const isDoomed =
     txn.path === '2pc' && isPrimaryGone && answerTo(world, txn, 'commit', primary.key) === 'none';
-  const mayGoOn = isMoving && !isDoomed;
+  // A rollback record refuses every prewrite that the client still has to send.
+  const isBarred = states.some(
+    ({ key, after }) =>
+      after === 'rolled-back' &&
+      txn.buffer.some(([written]) => written === key) &&
+      answerTo(world, txn, 'prewrite', key) === 'none',
+  );
+  const mayGoOn = isMoving && !isDoomed && !isBarred;
   const isKnownCommitted = txn.isSeenCommitted || (txn.checked ?? 'missing') !== 'missing';
   const mayStillCommit = (key: Bytes): boolean =>
     txn.phase === 'committed' && isAlive && !hasHeard('commit', key);

@@ -32,17 +32,20 @@ export function foldRecoveryStage(
   recovery.run = { failed, stages, isForgotten: false, lost: before?.lost ?? [] };
   if (before === null) recovery.salvageable = {};
   // Every key has been taken back by now, so the next recovery cannot lose these entries again.
-  if (stage === 'Finished' && before !== null && before.lost.length > 0) {
-    const nameOf = ({ region, index, at: appliedAt }: AppliedEntry) =>
-      `${region.id} ${index} ${appliedAt}`;
-    const lost = new Set(before.lost.map(nameOf));
-    recovery.applied = recovery.applied.filter((entry) => !lost.has(nameOf(entry)));
-  }
+  if (stage === 'Finished' && before !== null)
+    recovery.applied = except(recovery.applied, before.lost);
   // A buried store never starts again, so the versions on its disk count for nothing.
   if (before === null) for (const id of failed) foldDestroyed(world, storeNode(id));
 }
 
-/** PD has started anew. */
+const entryKey = ({ region, index, at }: AppliedEntry): string => `${region.id} ${index} ${at}`;
+
+function except(entries: readonly AppliedEntry[], others: readonly AppliedEntry[]): AppliedEntry[] {
+  const keys = new Set(others.map(entryKey));
+  return entries.filter((entry) => !keys.has(entryKey(entry)));
+}
+
+/** PD has restarted, so it no longer knows of the recovery. */
 export function forgetRecovery(world: World): void {
   const { run } = world.recovery;
   if (run !== null && isRecovering(world.recovery))
@@ -132,21 +135,21 @@ export function foldLoss(
   };
   const recovery = own(world, world, 'recovery');
   recovery.unplaced = unplaced;
-  // An entry of a merged Region may also have keys of another survivor, which has yet to take them back.
-  recovery.applied = recovery.applied.filter(
-    (entry) =>
-      !isLost(entry) ||
-      !(
-        covers(region, entry.region) ||
-        (entry.region.id === region.id && entry.before.every(isInside))
-      ),
-  );
+  recovery.applied = recovery.applied.flatMap((entry) => {
+    if (!isLost(entry)) return [entry];
+    // An entry of a merged Region may also have keys of another survivor, which has yet to take them back.
+    // The keys of this one are removed from it, because the same survivor can be forced a second time.
+    const before = entry.before.filter((pair) => !isInside(pair));
+    const isDone =
+      covers(region, entry.region) || (entry.region.id === region.id && before.length === 0);
+    return isDone ? [] : [{ ...entry, before }];
+  });
   if (lost.length > 0)
     recovery.losses = [...recovery.losses, { at: world.at, keys: region, entries: lost }].slice(
       -LOSSES_KEPT,
     );
   const { run } = recovery;
-  if (run !== null) recovery.run = { ...run, lost: [...new Set([...run.lost, ...lost])] };
+  if (run !== null) recovery.run = { ...run, lost: [...run.lost, ...except(lost, run.lost)] };
 }
 
 function survivorIn(event: Extract<RecoveryEvent, { described: Region }>): SurvivingLog {
