@@ -2,13 +2,13 @@
 // commits its whole log, so the entries that it has not applied yet count too.
 
 import { storeNode, type NodeId, type RegionId, type StoreId } from '../../tikv/ids.ts';
+import { remnantsOf } from '../../tikv/pd/recovery-remnants.ts';
 import {
   bestSurvivor,
   lostRegions,
   newestRegions,
-  remnantsOf,
   type Survivor,
-} from '../../tikv/pd/recovery-plan.ts';
+} from '../../tikv/pd/recovery-reports.ts';
 import { unknownRegion } from '../../tikv/raftstore/bootstrap.ts';
 import type { EntryContent } from '../../tikv/raftstore/event.ts';
 import { afterPrepare } from '../../tikv/raftstore/merge.ts';

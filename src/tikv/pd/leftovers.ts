@@ -4,7 +4,7 @@
 
 import type { RegionId } from '../ids.ts';
 import { canElect } from '../raftstore/recovery.ts';
-import { peerOn, type Region } from '../raftstore/region.ts';
+import { partsOutside, peerOn, type Region } from '../raftstore/region.ts';
 import type { PdCall } from './message.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { isUnheard, type StepPlace } from './stuck-step.ts';
@@ -26,8 +26,9 @@ export function successorsOf({ store, region, others }: Question, place: Place):
   const found = regions.scan(region.startKey, region.endKey, Infinity);
   const isSuccessor = (known: KnownRegion): boolean =>
     known.region.epoch.version > region.epoch.version && isAlive(known, place);
-  return found.every(isSuccessor) && leaveNoGap(found, region)
-    ? found.map((known) => known.region.id)
+  const successors = found.map((known) => known.region);
+  return found.every(isSuccessor) && partsOutside(region, successors).length === 0
+    ? successors.map(({ id }) => id)
     : [];
 }
 
@@ -39,15 +40,4 @@ function isAlive(known: KnownRegion, place: Place): boolean {
     .filter((id) => place.stores.get(id)?.liveness !== 'Connected');
   if (leader === null || silent.includes(leader.storeId)) return false;
   return canElect(region, silent) && !isUnheard(known, place);
-}
-
-/** Whether these Regions, which are in key order, hold every key of the range. */
-function leaveNoGap(found: readonly KnownRegion[], { startKey, endKey }: Region): boolean {
-  let next = startKey;
-  for (const { region } of found) {
-    if (region.startKey > next) return false;
-    if (region.endKey === '') return true;
-    next = region.endKey;
-  }
-  return endKey !== '' && next >= endKey;
 }

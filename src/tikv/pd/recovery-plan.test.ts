@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest';
 import { firstRegion } from '../raftstore/bootstrap.ts';
 import type { Region } from '../raftstore/region.ts';
-import { bestSurvivor, nextStage, type Survivor, type Tombstone } from './recovery-plan.ts';
+import { nextStage } from './recovery-plan.ts';
+import { bestSurvivor, type Survivor, type Tombstone } from './recovery-reports.ts';
 
 const WHOLE = firstRegion(3);
 

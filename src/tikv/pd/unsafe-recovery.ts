@@ -15,7 +15,8 @@ import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
 import { noteVersion, type PossibleVersions } from './possible-versions.ts';
-import { nextStage, type Planned, type Survivor, type Tombstone } from './recovery-plan.ts';
+import { nextStage, type Planned } from './recovery-plan.ts';
+import type { Survivor, Tombstone } from './recovery-reports.ts';
 import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
 

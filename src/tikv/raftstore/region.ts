@@ -41,8 +41,11 @@ export function regionHolds(region: Region, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);
 }
 
+/** A range of keys. An empty `endKey` means that it has no end. */
+export type Bounds = Pick<Region, 'startKey' | 'endKey'>;
+
 /** True if some key lies in both. */
-export function regionsOverlap(a: Region, b: Region): boolean {
+export function regionsOverlap(a: Bounds, b: Bounds): boolean {
   return (b.endKey === '' || a.startKey < b.endKey) && (a.endKey === '' || b.startKey < a.endKey);
 }
 
@@ -64,7 +67,10 @@ export const standingOf = ({ term, region: { epoch } }: { term: number; region: 
   term + epoch.confVer + epoch.version;
 
 /** What is left of `region` without the keys of `others`, in key order. */
-export function partsOutside(region: Region, others: readonly Region[]): Region[] {
+export function partsOutside<Range extends Bounds>(
+  region: Range,
+  others: readonly Bounds[],
+): Range[] {
   return others.reduce(
     (parts, other) =>
       parts.flatMap((part) => {

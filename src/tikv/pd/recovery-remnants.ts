@@ -1,0 +1,74 @@
+// Finds the keys that no surviving Region holds in an unsafe recovery, and the outdated replicas that still have them.
+
+import { areAdjacent } from '../raftstore/merge.ts';
+import { salvagesKeys } from '../raftstore/recovery-rules.ts';
+import { canElect } from '../raftstore/recovery.ts';
+import { partsOutside, regionsOverlap, type Bounds } from '../raftstore/region.ts';
+import {
+  bestSurvivor,
+  isListed,
+  lostRegions,
+  newestRegions,
+  withoutReplica,
+  type Reports,
+  type Survivor,
+} from './recovery-reports.ts';
+
+const ALL_KEYS: Bounds = { startKey: '', endKey: '' };
+
+const without = (holes: readonly Bounds[], taken: Bounds): Bounds[] =>
+  holes.flatMap((hole) => partsOutside(hole, [taken]));
+
+/** The two ranges must overlap. */
+const intersection = (a: Bounds, b: Bounds): Bounds => ({
+  startKey: a.startKey > b.startKey ? a.startKey : b.startKey,
+  endKey: b.endKey === '' || (a.endKey !== '' && a.endKey < b.endKey) ? a.endKey : b.endKey,
+});
+
+/** Keys that no newest Region holds, and the outdated replica that has the newest data for them. */
+export interface Remnant {
+  readonly holder: Survivor;
+  readonly ranges: readonly Bounds[];
+  /** Its Region has a majority, which may still bring it the split that it missed, or a forced leader will merge it. */
+  readonly mayCatchUp: boolean;
+}
+
+/** What outdated replicas hold of the keys between the newest Regions, and the keys that nobody holds. */
+export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Bounds[] } {
+  const { survivors, failed, broken = [] } = reports;
+  const newest = newestRegions(survivors);
+  let holes = partsOutside(ALL_KEYS, newest);
+  const remnants: Remnant[] = [];
+  if (!salvagesKeys(broken)) return { remnants, holes };
+  // A survivor that will lead has the split in its log, so its keys get their Regions.
+  const chosen = lostRegions(reports).flatMap(
+    (region) => bestSurvivor(region, survivors, broken) ?? [],
+  );
+  for (const { region } of chosen) holes = without(holes, region);
+  const newestFirst = survivors.toSorted(
+    (a, b) =>
+      b.region.epoch.version - a.region.epoch.version ||
+      b.lastTerm - a.lastTerm ||
+      b.lastIndex - a.lastIndex ||
+      a.store - b.store,
+  );
+  for (const holder of newestFirst) {
+    const ranges = holes
+      .filter((hole) => regionsOverlap(hole, holder.region))
+      .map((hole) => intersection(hole, holder.region));
+    if (ranges.length === 0) continue;
+    holes = without(holes, holder.region);
+    const region = newest.find(({ id }) => id === holder.region.id) ?? holder.region;
+    const absent = withoutReplica(region.id, region.peers, reports);
+    const isSource = chosen.some(
+      (target) =>
+        target.store === holder.store &&
+        target.hasCommitMerge &&
+        areAdjacent(target.region, holder.region),
+    );
+    const mayCatchUp =
+      isSource || (isListed(holder, region) && canElect(region, failed.concat(absent)));
+    remnants.push({ holder, ranges, mayCatchUp });
+  }
+  return { remnants, holes };
+}
