@@ -220,6 +220,13 @@ test('PD does not tell the last copy that it was removed', async () => {
   expect(without).toBe(null);
 });
 
+test('a tombstone does not tell the last copy either, although it has not had a plan yet', async () => {
+  const moved = [...ANN, 'isolate s3', ...move(1, 3, 4), ...move(1, 2, 5), ...destroy(1, 4, 5)];
+  const steps = [...moved, 4, 'heal', 2.5, recover(1, 4, 5), 3];
+  const { without } = await compare('pd/keep-last-copy', steps, { ...ON_THREE, stores: 5 });
+  expect(without).toBe(null);
+});
+
 test('a late word of a failed store destroys nothing, even after a restart', async () => {
   const held = [...LATER_TOMBSTONE, 'hold all from s1 to s3', 'cut s2 s3', 'restart s3', 3];
   const steps = [...held, ...lose(1, 2, 4, 5), 3, 'kill s3', 'restart s3', 1, 'release all', 1];

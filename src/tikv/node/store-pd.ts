@@ -105,7 +105,10 @@ export class StorePd {
 
   /** True if the answer belongs to one of these calls. */
   onAnswer(call: number, answer: PdAnswer): boolean {
-    if (answer.type === 'store-heartbeat') this.#onSlowness(answer.slowness);
+    if (answer.type === 'store-heartbeat') {
+      this.#onSlowness(answer.slowness);
+      this.#options.store.recovery.onStranded(answer.stranded ?? []);
+    }
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
       const { recovery } = this.#options.store;
       recovery.onOrder(answer.recovery);

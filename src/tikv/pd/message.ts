@@ -5,7 +5,7 @@ import type { FixedText, NodeId, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { ConfChangeType } from '../raft/conf-change.ts';
 import type { Message as RaftCoreMessage } from '../raft/message.ts';
 import type { RecoveryOrder, StoreReport } from '../raftstore/recovery.ts';
-import type { Peer, Region, RegionEpoch } from '../raftstore/region.ts';
+import type { Bounds, Peer, Region, RegionEpoch } from '../raftstore/region.ts';
 
 export interface StoreInfo {
   readonly id: StoreId;
@@ -159,6 +159,8 @@ export type PdAnswer =
       readonly type: 'store-heartbeat';
       readonly recovery?: RecoveryOrder;
       readonly slowness?: 'watched' | 'evicted';
+      /** The keys of Regions without a majority. An outdated replica may hold their last copy. */
+      readonly stranded?: readonly Bounds[];
     }
   | { readonly type: 'region-heartbeat' }
   | { readonly type: 'ask-batch-split'; readonly ids: readonly SplitIds[] }

@@ -229,7 +229,12 @@ export class PlacementDriver {
     if (reason !== null) return refused(reason);
     const { schedulers } = this.#cluster.coordinator;
     const slowness = schedulers.isFor('evict-slow-store-scheduler', store) ? 'evicted' : 'watched';
-    const answer = schedulers.wantsSlowScores ? ({ type, slowness } as const) : { type };
+    const stranded = this.#cluster.recovery.strandedWithout(store);
+    const answer = {
+      type,
+      ...(schedulers.wantsSlowScores && ({ slowness } as const)),
+      ...(stranded.length > 0 && { stranded }),
+    };
     const recovery = this.#cluster.recovery.onHeartbeat(store, report, heldUpBy);
     // No store may act on a plan while a power loss could still bring the failed stores back.
     return recovery === null

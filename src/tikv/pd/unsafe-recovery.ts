@@ -10,7 +10,7 @@ import {
   keepsLastCopy,
   outranksTombstones,
 } from '../raftstore/recovery-rules.ts';
-import { peerOn, sameEpoch } from '../raftstore/region.ts';
+import { peerOn, sameEpoch, type Bounds } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
@@ -76,6 +76,19 @@ export class UnsafeRecovery {
     const known = this.#parts.regions().find(({ region }) => region.id === regionId);
     if (known === undefined || peerOn(known.region, asker.number)?.role === 'Voter') return false;
     return this.isRunning || !canElect(known.region, this.#silentStores());
+  }
+
+  /**
+   * The keys of the Regions that have no majority, and of which this store is not a member. Only such a store can have
+   * an outdated replica of those keys, or a tombstone that would end one before a recovery reaches it.
+   */
+  strandedWithout(store: StoreId): Bounds[] {
+    const silent = this.#silentStores();
+    if (silent.length === 0 || !keepsLastCopy(this.#parts.broken.rules)) return [];
+    return this.#parts
+      .regions()
+      .filter(({ region }) => peerOn(region, store) === undefined && !canElect(region, silent))
+      .map(({ region: { startKey, endKey } }) => ({ startKey, endKey }));
   }
 
   #silentStores(): StoreId[] {

@@ -16,7 +16,7 @@ export const forcesFromApplied = (broken: Broken): boolean =>
 export const distrustsNews = (broken: Broken): boolean =>
   inForce('raftstore/distrust-lost-news', broken);
 
-/** Whether PD keeps a removal from a replica while its Region has no majority, or a recovery runs. */
+/** Whether PD and the stores keep a removal from a replica while its Region has no majority, or a recovery runs. */
 export const keepsLastCopy = (broken: Broken): boolean => inForce('pd/keep-last-copy', broken);
 
 /** Whether a recovered Region gets an epoch above those of its tombstones and of PD's old route, and drops the members that ended there. */

@@ -31,7 +31,7 @@ import {
   type Salvage,
   type StoreReport,
 } from './recovery.ts';
-import { regionsOverlap, sameEpoch, type Region } from './region.ts';
+import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
 import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
@@ -68,6 +68,8 @@ export interface SavedRecovery {
   forced: RegionId[];
   /** The stores whose messages it drops, which its disk may not name yet. */
   failed: readonly StoreId[];
+  /** The keys that had no majority at PD's last answer, in Regions of which this store is not a member. */
+  stranded: readonly Bounds[];
 }
 
 export class StoreRecovery {
@@ -88,6 +90,7 @@ export class StoreRecovery {
             coming: [],
             forced: [],
             failed: [],
+            stranded: [],
           }
         : clonePlain(saved);
     parts.engines.giveUp(this.#state.failed);
@@ -103,6 +106,19 @@ export class StoreRecovery {
     const { activeAt } = this.#state;
     const { sink, broken } = this.#parts;
     return activeAt !== null && sink.now < activeAt + QUIET_AFTER && distrustsNews(broken.rules);
+  }
+
+  /** The same holds for a replica of keys that have no majority, because a recovery may begin at any moment. */
+  spares(range: Bounds | null): boolean {
+    const { stranded } = this.#state;
+    return (
+      this.sparesReplicas ||
+      (range !== null && stranded.some((keys) => regionsOverlap(keys, range)))
+    );
+  }
+
+  onStranded(stranded: readonly Bounds[]): void {
+    this.#state.stranded = stranded;
   }
 
   /** The other stores that keep its forced leaders from finishing the plan. */

@@ -243,7 +243,7 @@ export class Store {
     const { regionId, toPeer } = envelope;
     if (toPeer.storeId !== storeId || this.#burials.isUnderWay(regionId)) return;
     if (engines.failedStores.includes(envelope.fromPeer.storeId)) return;
-    if (tellsOfRemoval(envelope) && this.recovery.sparesReplicas) return;
+    if (tellsOfRemoval(envelope) && this.recovery.spares(this.region(regionId))) return;
     const peer = this.#peers.get(regionId);
     const way =
       peer === undefined
@@ -331,9 +331,14 @@ export class Store {
     peer.step(envelope);
   }
 
-  #tell({ fromPeer }: RaftMessage, answer: RaftMessage | undefined): void {
-    // The receiver may not have heard of the recovery yet.
-    if (answer === undefined || this.recovery.sparesReplicas) return;
+  #tell(
+    { fromPeer, regionId, startKey, endKey }: RaftMessage,
+    answer: RaftMessage | undefined,
+  ): void {
+    // The receiver may not have heard from PD yet. It may also hold more keys than this store remembers.
+    const isRangeNamed = startKey !== undefined && endKey !== undefined;
+    const range = isRangeNamed ? { startKey, endKey } : this.region(regionId);
+    if (answer === undefined || this.recovery.spares(range)) return;
     this.#options.sink.send(storeNode(fromPeer.storeId), answer);
   }
 
