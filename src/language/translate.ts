@@ -52,6 +52,16 @@ export function inEnglish<Result>(write: () => Result): Result {
   }
 }
 
+/** Caches what is built from messages, and builds it again for another language. */
+export function perLanguage<Result extends object>(build: () => Result): () => Result {
+  const built = new WeakMap<Catalog, Result>();
+  return () => {
+    const result = built.get(current) ?? build();
+    built.set(current, result);
+    return result;
+  };
+}
+
 function parsed(message: string, hasTags: boolean): IntlMessageFormat {
   const cache = hasTags ? current.tagged : current.plain;
   const known = cache.get(message);

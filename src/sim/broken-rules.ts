@@ -30,22 +30,6 @@ export const RULE_NAMES: readonly string[] = [...KNOWN];
 /** The names of all mutations, for the error message about an unknown one. */
 export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
 
-/** Rules that do no harm when they alone are broken, and why. */
-export const HARMLESS_ALONE: Readonly<Record<string, string>> = {
-  'client/options-in-transactions': 'The leader gives the same answer as a follower.',
-  'client/release-unanswered-locks': 'A lock that is left behind expires.',
-  'pd/name-holdup': 'It changes only which store a failed recovery names.',
-  'raft/append-commit-bound':
-    'Appends begin where two logs part, so they leave nothing wrong behind.',
-  'raft/conf-change-joint': 'The store refuses such a change before Raft sees it.',
-  'raft/conf-change-pending': 'The store refuses such a change before Raft sees it.',
-  'raft/snapshot-member': 'The store refuses such a snapshot before Raft sees it.',
-  'raft/snapshot-newer': 'Snapshots arrive in the order in which they were sent.',
-  'raft/transfer-caught-up': 'A peer that lacks entries loses the election.',
-  'raft/vote-priority': 'All peers have the same priority.',
-  'raftstore/read-own-term': 'Raft checks the same before it answers.',
-};
-
 /** The id under which the engine knows a rule; null if there is none of that name. */
 export function ruleIdOf(name: string): string | null {
   if (KNOWN.has(name)) return name;

@@ -1,15 +1,16 @@
 // The tables of invariants.md, taken from the judges and the rules themselves.
 
 import { brokenName, mutations } from '../../projections/words/mutation-words.ts';
+import { HARMLESS_ALONE } from '../../projections/words/rule-reasons.ts';
 import { ruleWords } from '../../projections/words/rule-words.ts';
-import { HARMLESS_ALONE, RULE_NAMES } from '../../sim/broken-rules.ts';
+import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { code, codes, table, type Parts, type Row } from './markup.ts';
 import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
 
 function ruleRow(rule: string): Row {
-  const harmless = HARMLESS_ALONE[rule];
+  const harmless = HARMLESS_ALONE[rule]?.();
   const note = harmless === undefined ? '' : ` *Switching off only this rule is safe.* ${harmless}`;
   return [code(rule), ruleWords(rule) + note];
 }

@@ -37,7 +37,8 @@ export const lessonParts = (): Parts => ({
   terms: blocks(
     ...Object.entries(TERMS)
       .toSorted(([a], [b]) => a.localeCompare(b, 'en'))
-      .flatMap(([term, { is, why }]) => [
+      .map(([term, entry]) => ({ term, ...entry() }))
+      .flatMap(({ term, is, why }) => [
         `## ${ACRONYMS.has(term) ? term.toUpperCase() : capital(term)}`,
         `${is} ${why}`,
       ]),

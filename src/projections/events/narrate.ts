@@ -16,7 +16,7 @@ import { electionWords, unsettledWords } from '../words/election-words.ts';
 import { explanationOf, itemText, type BrokenRule } from '../words/history-words.ts';
 import { planWords, reasonWords } from '../words/operator-words.ts';
 import { missingVoters, repairWords, troubleWords } from '../words/outage-words.ts';
-import { canElect, NO_PD_LEADER, vacancyWords } from '../words/pd-group-words.ts';
+import { canElect, noPdLeader, vacancyWords } from '../words/pd-group-words.ts';
 import { callErrorWords } from '../words/failure-words.ts';
 import { loadWords, requestWords } from '../words/request-words.ts';
 import { transactionsSentence } from '../words/txn-sentence.ts';
@@ -156,7 +156,7 @@ const pdOut: Source = (world) =>
   pdLeader(world) !== null
     ? null
     : isPdGroup(world)
-      ? { what: NO_PD_LEADER, then: vacancyWords(world) }
+      ? { what: noPdLeader(), then: vacancyWords(world) }
       : {
           what: `${troubleWords(world, [PD_NODE])}.`,
           then: 'Regions work without PD, but no transaction can begin, and clients can’t look up a Region.',

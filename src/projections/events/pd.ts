@@ -15,7 +15,7 @@ import {
   ruleGroupWords,
   stepDoneWords,
 } from '../words/operator-words.ts';
-import { STEP_DOWN_WORDS } from '../words/pd-group-words.ts';
+import { stepDownReason } from '../words/pd-group-words.ts';
 import { verdictWords } from '../words/rule-words.ts';
 import { storeCounts } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
@@ -40,7 +40,7 @@ export const pd = {
     ofMember(
       node,
       strong(`${nameIn(world, node)} stopped leading PD`),
-      `, because ${STEP_DOWN_WORDS[why]}`,
+      `, because ${stepDownReason(why)}`,
     ),
   'pd/campaign-yielded': ({ to }, { world, node }) =>
     ofMember(

@@ -1,8 +1,7 @@
 // Why PD does not move a Region: the first thing in its way, by what PD itself believes.
 
-import { pdOutWords } from '../words/pd-group-words.ts';
 import { pdOutages } from './pd-leadership.ts';
-import { pdLeader, pdNode } from '../facts/pd-group.ts';
+import { isPdGroup, pdLeader, pdNode } from '../facts/pd-group.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import { leaderOf } from '../facts/questions.ts';
@@ -31,7 +30,9 @@ export function pdInaction(asked: Asked, region: RegionId): Inaction | null {
   const now = { from: world.at, to: world.at };
   if (pdLeader(world) === null)
     return {
-      sentence: `PD moves nothing, because it ${pdOutWords(world)}.`,
+      sentence: isPdGroup(world)
+        ? 'PD moves nothing, because it has no leader.'
+        : 'PD moves nothing, because it is not running.',
       causes: pdOutages(asked, now),
     };
   const stage = isRecovering(world.recovery)

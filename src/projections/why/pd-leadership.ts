@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { PD_NODE, type NodeId } from '../../tikv/ids.ts';
 import { isPdGroup, pdMembers } from '../facts/pd-group.ts';
 import { duration, nameIn } from '../state/format.ts';
-import { STEP_DOWN_WORDS } from '../words/pd-group-words.ts';
+import { stepDownReason } from '../words/pd-group-words.ts';
 import { chance, fact, type Cause } from './cause.ts';
 import { commandCause, diskTroubles, outages, silence, SLOW_DISK } from './obstacles.ts';
 import type { Asked, RecordOf } from './reason.ts';
@@ -30,7 +30,7 @@ function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): Cause {
   const { node } = record.id;
   const { why } = record.event;
   const span = leaseBefore(asked, record.at);
-  const sentence = `${nameIn(asked.world, node)} stopped leading PD, because ${STEP_DOWN_WORDS[why]}`;
+  const sentence = `${nameIn(asked.world, node)} stopped leading PD, because ${stepDownReason(why)}`;
   return fact(record, sentence, () => {
     if (why === 'resigned')
       return commandCause(lastCommand(asked, record, ({ type }) => type === 'pd'));

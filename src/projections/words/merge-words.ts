@@ -1,5 +1,6 @@
 // A merge in words: its headline, and its three phases with their times.
 
+import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { spanning } from '../../tikv/raftstore/merge.ts';
 import { mergedOn } from '../facts/merge.ts';
@@ -23,11 +24,19 @@ export interface MergePhase {
 }
 
 export function mergeSentence({ source, target, frozenAt, mergedAt, endedAt }: MergeMark): string {
-  if (endedAt === null) return `Region ${source.id} is merging into Region ${target.id}.`;
-  if (mergedAt !== null) return `One Region now holds ${rangeWords(spanning(target, source))}.`;
+  if (endedAt === null)
+    return t('Region {source} is merging into Region {target}.', {
+      source: source.id,
+      target: target.id,
+    });
+  if (mergedAt !== null)
+    return t('One Region now holds {range}.', { range: rangeWords(spanning(target, source)) });
   return frozenAt === null
-    ? `PD gave up merging Region ${source.id} into Region ${target.id}.`
-    : `The merge was rolled back. R${source.id} is serving again.`;
+    ? t('PD gave up merging Region {source} into Region {target}.', {
+        source: source.id,
+        target: target.id,
+      })
+    : t('The merge was rolled back. R{source} is serving again.', { source: source.id });
 }
 
 export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
@@ -37,34 +46,44 @@ export function mergePhases(world: StableWorld, mark: MergeMark): MergePhase[] {
   const phase = (from: Micros | null, to: Micros | null, progress: string) => {
     const end = from === null ? null : (to ?? endedAt);
     const state = from === null ? 'later' : end === null ? 'now' : 'done';
-    const words = { later: '', now: progress, done: to === null ? 'given up' : 'done' };
+    const words = { later: '', now: progress, done: to === null ? t('given up') : t('done') };
     return { from, to: end, state, progress: words[state] } as const;
   };
-  const stores = `${mergedOn(world, mark).length} of ${mapped(mark.target).stores.length} stores`;
+  const stores = t('{merged} of {total} stores', {
+    merged: mergedOn(world, mark).length,
+    total: mapped(mark.target).stores.length,
+  });
   return [
     {
-      name: 'Line up',
+      name: t('Line up'),
       command: null,
       says:
         moves.length === 0
-          ? 'Both Regions must be on the same stores. Here nothing has to move.'
-          : 'PD puts both Regions on the same stores. Only this phase copies data.',
+          ? t('Both Regions must be on the same stores. Here nothing has to move.')
+          : t('PD puts both Regions on the same stores. Only this phase copies data.'),
       ...phase(
         at,
         linedUpAt,
-        listed(moves.map(({ from, to }) => `${nodeName(from)} to ${nodeName(to)}`)),
+        listed(
+          moves.map(({ from, to }) =>
+            t('{fromStore} to {toStore}', { fromStore: nodeName(from), toStore: nodeName(to) }),
+          ),
+        ),
       ),
     },
     {
-      name: 'Freeze',
+      name: t('Freeze'),
       command: 'PrepareMerge',
-      says: `${source} stops serving, so no write can get lost during the handover.`,
-      ...phase(linedUpAt, frozenAt, 'ordered'),
+      says: t('{source} stops serving, so no write can get lost during the handover.', { source }),
+      ...phase(linedUpAt, frozenAt, t('ordered')),
     },
     {
-      name: 'Take over',
+      name: t('Take over'),
       command: 'CommitMerge',
-      says: `${target} extends its range over ${source}’s keys. They stay where they are on disk.`,
+      says: t(
+        '{target} extends its range over {source}’s keys. They stay where they are on disk.',
+        { target, source },
+      ),
       ...phase(frozenAt, mergedAt === null ? null : endedAt, stores),
     },
   ];

@@ -1,22 +1,26 @@
 // What a PD of several members is doing, in sentences.
 
+import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import type { StepDownReason } from '../../tikv/pd/event.ts';
-import { isPdGroup, memberRole, pdLeader, pdMembers } from '../facts/pd-group.ts';
+import { isPdGroup, memberRole, type MemberRole, pdLeader, pdMembers } from '../facts/pd-group.ts';
 import { canTalk } from '../facts/reach.ts';
+import type { NodeStatus } from '../state/cluster.ts';
 import { nameIn } from '../state/format.ts';
 import type { StableWorld } from '../state/world.ts';
 
-export const NO_PD_LEADER = 'PD has no leader. No timestamps or new orders.';
+export const noPdLeader = (): string => t('PD has no leader. No timestamps or new orders.');
 
-/** After `because`. */
-export const STEP_DOWN_WORDS: Readonly<Record<StepDownReason, string>> = {
-  'lease-expired': 'no majority renewed its lease in time',
-  'lost-raft': 'it is no longer the group’s Raft leader',
-  resigned: 'you asked it to',
-  'slow-disk': 'its disk is too slow',
-  'key-deleted': 'its leader key was deleted',
+const STEP_DOWN_REASONS: Readonly<Record<StepDownReason, () => string>> = {
+  'lease-expired': () => t('no majority renewed its lease in time'),
+  'lost-raft': () => t('it is no longer the group’s Raft leader'),
+  resigned: () => t('you asked it to'),
+  'slow-disk': () => t('its disk is too slow'),
+  'key-deleted': () => t('its leader key was deleted'),
 };
+
+/** Why a member stopped leading PD, as a complete clause. */
+export const stepDownReason = (why: StepDownReason): string => STEP_DOWN_REASONS[why]();
 
 /** Whether some running member can talk to a majority. */
 export function canElect(world: StableWorld): boolean {
@@ -31,29 +35,54 @@ export function vacancyWords(world: StableWorld): string {
   const { heir, last } = world.pd.group;
   const members = pdMembers(world).length;
   if (!canElect(world))
-    return `It needs ${(members + 1) / 2} of its ${members} members, running and connected, to elect one.`;
-  if (heir === null || world.nodes[heir]?.status !== 'up') return 'Its members are electing one.';
-  const old = last === null || last === heir ? 'the old leader' : nameIn(world, last);
-  return `${nameIn(world, heir)} won the election, and waits until the lease of ${old} has surely ended.`;
+    return t('It needs {majority} of its {members} members, running and connected, to elect one.', {
+      majority: (members + 1) / 2,
+      members,
+    });
+  if (heir === null || world.nodes[heir]?.status !== 'up')
+    return t('Its members are electing one.');
+  const winner = nameIn(world, heir);
+  return last === null || last === heir
+    ? t(
+        '{winner} won the election, and waits until the lease of the old leader has surely ended.',
+        { winner },
+      )
+    : t('{winner} won the election, and waits until the lease of {oldLeader} has surely ended.', {
+        winner,
+        oldLeader: nameIn(world, last),
+      });
 }
 
-/** Why PD does not serve, after `PD` or `it`. */
-export const pdOutWords = (world: StableWorld): string =>
-  isPdGroup(world) ? 'has no leader' : 'is not running';
-
 export const needsPdWords = (world: StableWorld): string =>
-  `This needs PD, which ${pdOutWords(world)}.`;
+  isPdGroup(world)
+    ? t('This needs PD, which has no leader.')
+    : t('This needs PD, which is not running.');
 
-/** A member's state in a word or two: `leader`, `down`. */
-export function memberWords(world: StableWorld, member: NodeId): string {
+type MemberState = MemberRole | Exclude<NodeStatus, 'up'>;
+
+/** A running member's role, or else why it has none. */
+export function memberState(world: StableWorld, member: NodeId): MemberState {
   const status = world.nodes[member]?.status ?? 'down';
   return status === 'up' ? memberRole(world, member) : status;
 }
 
+const MEMBER_LABELS: Readonly<Record<MemberState, () => string>> = {
+  leader: () => t('leader'),
+  follower: () => t('follower'),
+  candidate: () => t('candidate'),
+  elected: () => t('elected'),
+  paused: () => t('paused'),
+  down: () => t('down'),
+  destroyed: () => t('destroyed'),
+};
+
+export const memberWords = (world: StableWorld, member: NodeId): string =>
+  MEMBER_LABELS[memberState(world, member)]();
+
 /** What the group can survive, or what it waits for. */
 export function groupWords(world: StableWorld): readonly [what: string, then: string] {
   const leader = pdLeader(world);
-  if (leader === null) return [NO_PD_LEADER, vacancyWords(world)];
+  if (leader === null) return [noPdLeader(), vacancyWords(world)];
   const name = nameIn(world, leader);
   const members = pdMembers(world);
   const working = members.filter(
@@ -61,22 +90,32 @@ export function groupWords(world: StableWorld): readonly [what: string, then: st
   ).length;
   const then =
     working * 2 < members.length
-      ? 'It cannot reach a majority, so its lease is running out.'
+      ? t('It cannot reach a majority, so its lease is running out.')
       : (working - 1) * 2 > members.length
-        ? `If ${name} fails, the others elect a new leader.`
-        : 'If one more member fails, PD stops.';
-  return [`${name} leads PD.`, then];
+        ? t('If {leader} fails, the others elect a new leader.', { leader: name })
+        : t('If one more member fails, PD stops.');
+  return [t('{leader} leads PD.', { leader: name }), then];
 }
 
-const ROLE_WORDS: Readonly<Record<string, string>> = {
-  leader: 'holds the leader’s key, so it alone answers stores and clients',
-  follower: 'is a follower: it stores what the leader writes, and sends callers to the leader',
-  candidate: 'has not heard from a leader, and is asking the other members for their votes',
-  elected: 'leads the members’ Raft group, but does not serve as PD’s leader',
+const MEMBER_SENTENCES: Readonly<Record<MemberState, (member: string) => string>> = {
+  leader: (member) =>
+    t('{member} holds the leader’s key, so it alone answers stores and clients.', { member }),
+  follower: (member) =>
+    t(
+      '{member} is a follower: it stores what the leader writes, and sends callers to the leader.',
+      { member },
+    ),
+  candidate: (member) =>
+    t('{member} has not heard from a leader, and is asking the other members for their votes.', {
+      member,
+    }),
+  elected: (member) =>
+    t('{member} leads the members’ Raft group, but does not serve as PD’s leader.', { member }),
+  paused: (member) => t('{member} is paused.', { member }),
+  down: (member) => t('{member} is down.', { member }),
+  destroyed: (member) => t('{member} is destroyed.', { member }),
 };
 
 /** What a member does, as a sentence. */
-export function memberSentence(world: StableWorld, member: NodeId): string {
-  const state = memberWords(world, member);
-  return `${nameIn(world, member)} ${ROLE_WORDS[state] ?? `is ${state}`}.`;
-}
+export const memberSentence = (world: StableWorld, member: NodeId): string =>
+  MEMBER_SENTENCES[memberState(world, member)](nameIn(world, member));

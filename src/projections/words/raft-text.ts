@@ -1,21 +1,23 @@
 // The answers to `raft region`, `raft log` and `history`: a Raft group, its log, and what clients asked and got.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { RegionId } from '../../tikv/ids.ts';
 import type { Operation } from '../state/clients.ts';
 import { rangeWords } from '../facts/region.ts';
 import { entryAt } from '../state/log-window.ts';
 import { isAlive, isPaused, leaderOf, replicasOf } from '../facts/questions.ts';
-import type { Replica } from '../state/raft.ts';
+import type { Replica, Role } from '../state/raft.ts';
 import type { World } from '../state/world.ts';
 import { contentWords, entryStateWords } from './entry-words.ts';
 import { endedWords } from './outcome-words.ts';
 import { requestWords } from './request-words.ts';
-import { capital, clock, listed, nodeName, shown } from '../state/format.ts';
+import { capital, clock, listed, nodeName, series, shown } from '../state/format.ts';
 
-const unknown = (region: RegionId): string => `No store has a replica of Region ${region}.`;
+const unknown = (region: RegionId): string =>
+  t('No store has a replica of Region {region}.', { region });
 
-/** The answer to `raft region REGION`: the state of its group on each store, as tikv-ctl prints it of one. */
+/** The answer to `raft region REGION`: the state of its group on each store, which tikv-ctl prints for a single store. */
 export function raftRegionText(world: World, region: RegionId): string {
   const replicas = replicasOf(world, region);
   if (replicas.length === 0) return unknown(region);
@@ -23,28 +25,65 @@ export function raftRegionText(world: World, region: RegionId): string {
   const leader = leaderOf(world, region);
   return [
     known === undefined
-      ? `Region ${region}`
-      : `Region ${region}, keys ${rangeWords(known)}, epoch ${known.epoch.confVer}/${known.epoch.version}`,
+      ? t('Region {region}', { region })
+      : t('Region {region}, keys {range}, epoch {confVer}/{version}', {
+          region,
+          range: rangeWords(known),
+          confVer: known.epoch.confVer,
+          version: known.epoch.version,
+        }),
     ...replicas.map((replica) => replicaLine(world, replica)),
     ...(leader === null ? [] : progressLines(leader)),
   ].join('\n');
 }
 
+const ROLES: Readonly<Record<Role, () => string>> = {
+  follower: () => t('follower'),
+  'pre-candidate': () => t('pre-candidate'),
+  candidate: () => t('candidate'),
+  leader: () => t('leader'),
+};
+
 function replicaLine(world: World, replica: Replica): string {
   const { store, peer, role, term, vote, log, commit, applied, persistedIndex, disk } = replica;
-  const who = `${nodeName(store)}, peer ${peer}`;
+  const name = nodeName(store);
   if (!isAlive(world, store))
-    return `${who}: down; its disk has term ${disk.term} and the log up to ${disk.lastIndex}`;
-  const voted = vote === 0 ? 'no vote' : `voted for ${nodeName(replica.votedFor ?? `${vote}`)}`;
-  return `${who}: ${role}${isPaused(world, store) ? ', paused' : ''}, term ${term}, ${voted}, log ${log.firstIndex} to ${log.lastIndex}, on disk up to ${persistedIndex}, commit ${commit}, applied ${applied}`;
+    return t('{store}, peer {peer}: down; its disk has term {term} and the log up to {lastIndex}', {
+      store: name,
+      peer,
+      term: disk.term,
+      lastIndex: disk.lastIndex,
+    });
+  const facts = [
+    ROLES[role](),
+    ...(isPaused(world, store) ? [t('paused')] : []),
+    t('term {term}', { term }),
+    vote === 0
+      ? t('no vote')
+      : t('voted for {candidate}', { candidate: nodeName(replica.votedFor ?? `${vote}`) }),
+    t('log {first} to {last}', { first: log.firstIndex, last: log.lastIndex }),
+    t('on disk up to {index}', { index: persistedIndex }),
+    t('commit {index}', { index: commit }),
+    t('applied {index}', { index: applied }),
+  ];
+  return t('{store}, peer {peer}: {facts}', { store: name, peer, facts: series(facts) });
 }
 
 const progressLines = ({ store, progress }: Replica): string[] =>
   progress
     .filter((line) => line.store !== store)
-    .map(
-      (line) =>
-        `${nodeName(store)}'s progress of ${nodeName(line.store)}: ${capital(line.state)}, matched ${line.matched}, next ${line.next}, ${line.inflight} in flight`,
+    .map((line) =>
+      t(
+        "{leader}'s progress of {follower}: {state}, matched {matched}, next {next}, {inflight} in flight",
+        {
+          leader: nodeName(store),
+          follower: nodeName(line.store),
+          state: capital(line.state),
+          matched: line.matched,
+          next: line.next,
+          inflight: line.inflight,
+        },
+      ),
     );
 
 /** The newest entries that an answer lists. */
@@ -60,7 +99,12 @@ export function raftLogText(world: World, region: RegionId, index: number | null
   const indexes = Array.from({ length: (index ?? last) - from + 1 }, (_, i) => from + i);
   const lines = indexes.flatMap((at) => entryLines(world, replicas, at));
   if (lines.length > 0) return lines.join('\n');
-  return `No store has entry ${from} of Region ${region}. The log goes from ${first} to ${last}.`;
+  return t('No store has entry {index} of Region {region}. The log goes from {first} to {last}.', {
+    index: from,
+    region,
+    first,
+    last,
+  });
 }
 
 /** One line for each term that the entry has on some store: several are a conflict. */
@@ -73,10 +117,18 @@ function entryLines(world: World, replicas: readonly Replica[], index: number): 
   return terms.map((term) => {
     const those = having.filter(({ entry }) => entry.term === term);
     const content = those[0] === undefined ? '' : contentWords(world, those[0].entry.content);
-    const where = those.map(
-      ({ replica }) => `${nodeName(replica.store)} ${entryStateWords(world, replica, index)}`,
+    const where = those.map(({ replica }) =>
+      t('{store} {state}', {
+        store: nodeName(replica.store),
+        state: entryStateWords(world, replica, index),
+      }),
     );
-    return `${index}, term ${term}: ${content}; ${listed(where)}`;
+    return t('{index}, term {term}: {content}; {stores}', {
+      index,
+      term,
+      content,
+      stores: listed(where),
+    });
   });
 }
 
@@ -91,22 +143,34 @@ export function historyText(world: World, key: Bytes | null): string {
     .toSorted((a, b) => a.op - b.op);
   if (all.length === 0)
     return key === null
-      ? 'No client has sent a request yet.'
-      : `No client has asked for ${shown(key)}.`;
+      ? t('No client has sent a request yet.')
+      : t('No client has asked for {key}.', { key: shown(key) });
   const listedOnes = all.slice(-OPERATIONS_LISTED);
   const earlier = all.length - listedOnes.length;
   return [
-    ...(earlier === 0 ? [] : [`(${earlier} earlier)`]),
+    ...(earlier === 0 ? [] : [t('({earlier} earlier)', { earlier })]),
     ...listedOnes.map(operationLine),
   ].join('\n');
 }
 
 function operationLine(operation: Operation): string {
   const { op, client, request, startedAt, endedAt, outcome, abandoned } = operation;
-  const until = endedAt === null ? '' : ` to ${clock(endedAt)}`;
+  const start = clock(startedAt);
+  const when = endedAt === null ? start : t('{start} to {end}', { start, end: clock(endedAt) });
   const me = nodeName(client);
-  const head = `${op}. ${clock(startedAt)}${until}`;
-  if (outcome !== null) return `${head} ${endedWords(me, { ...operation, outcome })}.`;
-  const rest = abandoned ? 'then lost its power' : 'and has no answer yet';
-  return `${head} ${me} asked to ${requestWords(request)}, ${rest}.`;
+  if (outcome !== null)
+    return t('{op}. {when} {what}.', { op, when, what: endedWords(me, { ...operation, outcome }) });
+  return abandoned
+    ? t('{op}. {when} {client} asked to {request}, then lost its power.', {
+        op,
+        when,
+        client: me,
+        request: requestWords(request),
+      })
+    : t('{op}. {when} {client} asked to {request}, and has no answer yet.', {
+        op,
+        when,
+        client: me,
+        request: requestWords(request),
+      });
 }

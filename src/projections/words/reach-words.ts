@@ -1,5 +1,6 @@
 // How a picture marks a client that cannot reach everyone.
 
+import { t } from '../../language/translate.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { storesOf } from '../facts/questions.ts';
 import { cutFrom } from '../facts/reach.ts';
@@ -11,6 +12,9 @@ export function cutWords(world: World, client: NodeId): string | null {
   const lost = cutFrom(world, client);
   const [first] = lost;
   if (first === undefined) return null;
-  if (storesOf(world).every((store) => lost.includes(store))) return 'cut off';
-  return `no link to ${lost.length === 1 ? nameIn(world, first) : `${lost.length} nodes`}`;
+  if (storesOf(world).every((store) => lost.includes(store))) return t('cut off');
+  return t('{count, plural, =1 {no link to {node}} other {no link to # nodes}}', {
+    count: lost.length,
+    node: nameIn(world, first),
+  });
 }

@@ -1,6 +1,7 @@
 // Unsafe recovery in words: what it will cost, and what PD's stages do.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { storeNode, type RegionId } from '../../tikv/ids.ts';
 import type { RecoveryStage, StorePlan } from '../../tikv/pd/recovery-plan.ts';
 import {
@@ -10,7 +11,7 @@ import {
   type RecoveryForecast,
   type RegionForecast,
 } from '../facts/recovery-forecast.ts';
-import { capital, clock, counted, listed, nodeName, plural, shown } from '../state/format.ts';
+import { capital, clock, counted, listed, nodeName, shown } from '../state/format.ts';
 import type { StageMark } from '../state/recovery.ts';
 import type { World } from '../state/world.ts';
 import { rangeWords } from './operator-words.ts';
@@ -18,7 +19,9 @@ import { harmHeadline, harmWords } from './recovery-txn-words.ts';
 
 /** `ann = 60`, or `the deletion of ann` */
 export const writeWords = (key: Bytes, value: Bytes | null): string =>
-  value === null ? `the deletion of ${shown(key)}` : `${shown(key)} = ${shown(value)}`;
+  value === null
+    ? t('the deletion of {key}', { key: shown(key) })
+    : `${shown(key)} = ${shown(value)}`;
 
 /** Whether more confirmed writes may be lost than the forecast lists. */
 export const mayLoseMore = ({ regions, transactions }: RecoveryForecast): boolean =>
@@ -29,66 +32,119 @@ export const mayLoseMore = ({ regions, transactions }: RecoveryForecast): boolea
 export function forecastHeadline(forecast: RecoveryForecast): string {
   const { regions, transactions } = forecast;
   if (regions.length === 0)
-    return 'Every Region still has a majority, so recovery will change nothing.';
+    return t('Every Region still has a majority, so recovery will change nothing.');
   const count = lostWritesOf(forecast).length;
   if (count > 0)
-    return `Recovery will lose ${mayLoseMore(forecast) ? 'at least ' : ''}${counted(count)} confirmed ${count === 1 ? 'write' : 'writes'}.`;
+    return mayLoseMore(forecast)
+      ? t(
+          'Recovery will lose at least {number} confirmed {count, plural, one {write} other {writes}}.',
+          { number: counted(count), count },
+        )
+      : t('Recovery will lose {number} confirmed {count, plural, one {write} other {writes}}.', {
+          number: counted(count),
+          count,
+        });
   if (regions.some(({ hasMore }) => hasMore))
-    return 'Recovery will lose writes that Loom can no longer name.';
+    return t('Recovery will lose writes that Loom can no longer name.');
   if (transactions.length > 0) return harmHeadline(transactions);
   const unconfirmed = regions.flatMap((region) => region.unconfirmed).length;
-  if (unconfirmed === 0) return 'Recovery will lose nothing this time.';
-  return `Recovery will lose ${counted(unconfirmed)} unconfirmed ${unconfirmed === 1 ? 'write' : 'writes'}.`;
+  if (unconfirmed === 0) return t('Recovery will lose nothing this time.');
+  return t('Recovery will lose {number} unconfirmed {count, plural, one {write} other {writes}}.', {
+    number: counted(unconfirmed),
+    count: unconfirmed,
+  });
 }
 
 /** Writes that the text lists for one Region. The rest are counted. */
 const WRITES_LISTED = 20;
 
-const lostLine = ({ key, value, client, confirmedAt, txn }: LostWrite): string =>
-  `  ${writeWords(key, value)} will be lost. It was confirmed to ${client} at ${clock(confirmedAt)} s${txn === null ? '' : `, in transaction ${txn}`}.`;
+const indented = (line: string): string => `  ${line}`;
+
+function lostLine({ key, value, client, confirmedAt, txn }: LostWrite): string {
+  const write = writeWords(key, value);
+  const time = clock(confirmedAt);
+  return txn === null
+    ? t('{write} will be lost. It was confirmed to {client} at {time} s.', { write, client, time })
+    : t('{write} will be lost. It was confirmed to {client} at {time} s, in transaction {txn}.', {
+        write,
+        client,
+        time,
+        txn,
+      });
+}
 
 function lostLines(lost: readonly LostWrite[]): string[] {
   const more = lost.length - WRITES_LISTED;
   return [
     ...lost.slice(0, WRITES_LISTED).map(lostLine),
-    ...(more > 0 ? [`  So will ${plural(more, 'more write')}.`] : []),
+    ...(more > 0
+      ? [t('So will {more, plural, one {# more write} other {# more writes}}.', { more })]
+      : []),
   ];
 }
 
 function regionLine(forecast: RecoveryForecast, own: RegionForecast): string {
-  const { region, survivor, mergesInto, lost, unconfirmed, hasMore } = own;
+  const { region, survivor, mergesInto: target, lost, unconfirmed, hasMore } = own;
   const isEverything = region.startKey + region.endKey === '';
-  const keys = isEverything ? 'all keys' : rangeWords(region);
+  const keys = isEverything ? t('all keys') : rangeWords(region);
   if (survivor === null && isEverything)
-    return 'No replica is left at all, so PD will create an empty Region.';
+    return t('No replica is left at all, so PD will create an empty Region.');
   if (survivor === null)
-    return `No replica is left for ${keys}, so PD will create an empty Region.`;
+    return t('No replica is left for {keys}, so PD will create an empty Region.', { keys });
+  const { id } = region;
+  const store = nodeName(survivor);
   if (own.isSalvaged)
-    return `${capital(keys)} will get a new Region from ${nodeName(survivor)}’s outdated replica of Region ${region.id}.`;
+    return capital(
+      t('{keys} will get a new Region from {store}’s outdated replica of Region {id}.', {
+        keys,
+        store,
+        id,
+      }),
+    );
   const harms = lost.length + unconfirmed.length + transactionsHarmedIn(forecast, region).length;
-  const future = mergesInto === null ? 'go on from' : `be merged into Region ${mergesInto} on`;
-  return `Region ${region.id} (${keys}) will ${future} ${nodeName(survivor)}${harms > 0 || hasMore ? '' : ', which has every confirmed write'}.`;
+  const isComplete = harms === 0 && !hasMore;
+  if (target === null)
+    return isComplete
+      ? t('Region {id} ({keys}) will go on from {store}, which has every confirmed write.', {
+          id,
+          keys,
+          store,
+        })
+      : t('Region {id} ({keys}) will go on from {store}.', { id, keys, store });
+  return isComplete
+    ? t(
+        'Region {id} ({keys}) will be merged into Region {target} on {store}, which has every confirmed write.',
+        { id, keys, target, store },
+      )
+    : t('Region {id} ({keys}) will be merged into Region {target} on {store}.', {
+        id,
+        keys,
+        target,
+        store,
+      });
 }
 
 function regionLines(forecast: RecoveryForecast, own: RegionForecast): string[] {
   const { lost, unconfirmed, appearing, hasMore } = own;
-  return [
-    regionLine(forecast, own),
+  const details = [
     ...lostLines(lost),
-    ...(hasMore ? ['  It also lacks writes that Loom can no longer name.'] : []),
+    ...(hasMore ? [t('It also lacks writes that Loom can no longer name.')] : []),
     ...unconfirmed
       .slice(0, WRITES_LISTED)
-      .map(
-        ([key, value]) =>
-          `  ${writeWords(key, value)} will be lost. It took effect, but its client has no confirmation so far.`,
+      .map(([key, value]) =>
+        t('{write} will be lost. It took effect, but its client has no confirmation so far.', {
+          write: writeWords(key, value),
+        }),
       ),
     ...appearing
       .slice(0, WRITES_LISTED)
-      .map(
-        ([key, value]) =>
-          `  ${writeWords(key, value)} will take effect, though it was never confirmed.`,
+      .map(([key, value]) =>
+        t('{write} will take effect, though it was never confirmed.', {
+          write: writeWords(key, value),
+        }),
       ),
   ];
+  return [regionLine(forecast, own), ...details.map(indented)];
 }
 
 export function forecastText(forecast: RecoveryForecast): string {
@@ -98,62 +154,81 @@ export function forecastText(forecast: RecoveryForecast): string {
     ...regions.flatMap((region) => regionLines(forecast, region)),
     ...(lostElsewhere.length === 0
       ? []
-      : ['Other Regions keep their majority, but will roll back locks whose commit is lost.']),
-    ...lostLines(lostElsewhere),
-    ...transactions.flatMap((txn) => harmWords(txn)?.join(' ') ?? []),
+      : [t('Other Regions keep their majority, but will roll back locks whose commit is lost.')]),
+    ...lostLines(lostElsewhere).map(indented),
+    ...transactions.flatMap((txn) => {
+      const harm = harmWords(txn);
+      return harm === null ? [] : [paragraph(harm)];
+    }),
   ].join('\n');
 }
 
-const STAGES: Readonly<Record<RecoveryStage, string>> = {
-  CollectReport: 'PD asks the surviving stores what they have',
-  SalvageKeys: 'PD saves the keys that only outdated replicas hold',
-  ForceLeaderForCommitMerge: 'PD first forces leaders in the Regions that have to finish a merge',
-  ForceLeader: 'PD forces the survivor with the longest log to lead',
-  DemoteFailedVoter: 'The forced leaders take the votes away from the failed stores',
-  CreateEmptyRegion: 'PD creates empty Regions for keys of which no replica is left',
-  ExitForceLeader: 'PD tells the forced leaders to step down',
-  Finished: 'Unsafe recovery is finished',
-  Failed: 'Unsafe recovery failed',
+const STAGES: Readonly<Record<RecoveryStage, () => string>> = {
+  CollectReport: () => t('PD asks the surviving stores what they have'),
+  SalvageKeys: () => t('PD saves the keys that only outdated replicas hold'),
+  ForceLeaderForCommitMerge: () =>
+    t('PD first forces leaders in the Regions that have to finish a merge'),
+  ForceLeader: () => t('PD forces the survivor with the longest log to lead'),
+  DemoteFailedVoter: () => t('The forced leaders take the votes away from the failed stores'),
+  CreateEmptyRegion: () => t('PD creates empty Regions for keys of which no replica is left'),
+  ExitForceLeader: () => t('PD tells the forced leaders to step down'),
+  Finished: () => t('Unsafe recovery is finished'),
+  Failed: () => t('Unsafe recovery failed'),
 };
 
 /** `PD asks the surviving stores what they have` */
 export const stageWords = ({ stage, error }: Pick<StageMark, 'stage' | 'error'>): string =>
-  `${STAGES[stage]}${error === null ? '' : `, because ${error}`}`;
+  error === null
+    ? STAGES[stage]()
+    : t('{what}, because {reason}', { what: STAGES[stage](), reason: error });
 
 const regionsWords = (ids: readonly RegionId[]): string =>
-  `${ids.length === 1 ? 'Region' : 'Regions'} ${listed(ids.map(String))}`;
+  t('{count, plural, one {Region} other {Regions}} {ids}', {
+    count: ids.length,
+    ids: listed(ids.map(String)),
+  });
 
-/** What one store is told: `leads Regions 1 and 1001 by force`. */
-export function planActions({
-  force = [],
-  demote = [],
-  salvage = [],
-  bury = [],
-  create = [],
-}: StorePlan): string[] {
+/** What PD tells one store to do: `S1 leads Regions 1 and 1001 by force.` */
+export function planSentences(plan: StorePlan): string[] {
+  const { force = [], demote = [], salvage = [], bury = [], create = [] } = plan;
+  const store = nodeName(storeNode(plan.store));
+  const about = (ids: readonly RegionId[], sentence: (regions: string) => string): string[] =>
+    ids.length === 0 ? [] : [sentence(regionsWords(ids))];
   return [
-    ...(force.length > 0 ? [`leads ${regionsWords(force)} by force`] : []),
-    ...(demote.length > 0 ? [`demotes the failed voters of ${regionsWords(demote)}`] : []),
-    ...salvage.map(
-      ({ from, regions }) =>
-        `makes ${regionsWords(regions.map(({ id }) => id))} from its outdated replica of Region ${from.id}`,
+    ...about(force, (regions) => t('{store} leads {regions} by force.', { store, regions })),
+    ...about(demote, (regions) =>
+      t('{store} demotes the failed voters of {regions}.', { store, regions }),
     ),
-    ...(bury.length > 0 ? [`destroys its outdated replica of ${regionsWords(bury)}`] : []),
-    ...(create.length > 0 ? [`creates ${regionsWords(create.map(({ id }) => id))}`] : []),
+    ...salvage.map(({ from, regions }) =>
+      t('{store} makes {regions} from its outdated replica of Region {from}.', {
+        store,
+        regions: regionsWords(regions.map(({ id }) => id)),
+        from: from.id,
+      }),
+    ),
+    ...about(bury, (regions) =>
+      t('{store} destroys its outdated replica of {regions}.', { store, regions }),
+    ),
+    ...about(
+      create.map(({ id }) => id),
+      (regions) => t('{store} creates {regions}.', { store, regions }),
+    ),
   ];
 }
 
-export const FORGOTTEN =
-  'PD restarted or changed its leader, and has forgotten this recovery. Give the command again.';
+export const forgottenWords = (): string =>
+  t('PD restarted or changed its leader, and has forgotten this recovery. Give the command again.');
 
 /** The answer to `unsafe remove-failed-stores show`. */
 export function recoveryText({ recovery: { run } }: World): string {
-  if (run === null) return 'No unsafe recovery has been started.';
+  if (run === null) return t('No unsafe recovery has been started.');
   const lines = run.stages.flatMap((mark) => [
-    `${clock(mark.at)} s  ${mark.stage}: ${stageWords(mark)}.`,
-    ...mark.plans.flatMap((plan) =>
-      planActions(plan).map((action) => `  ${nodeName(storeNode(plan.store))} ${action}.`),
-    ),
+    t('{time} s  {stage}: {what}.', {
+      time: clock(mark.at),
+      stage: mark.stage,
+      what: stageWords(mark),
+    }),
+    ...mark.plans.flatMap(planSentences).map(indented),
   ]);
-  return [...lines, ...(run.isForgotten ? [FORGOTTEN] : [])].join('\n');
+  return [...lines, ...(run.isForgotten ? [forgottenWords()] : [])].join('\n');
 }

@@ -2,7 +2,7 @@
 
 export interface RuleWords {
   /** The rule as a sentence of its own. */
-  readonly rule: string;
-  /** What was found, after a colon; `f` gives a fact as text. */
+  readonly rule: () => string;
+  /** What a verdict found, as a complete clause. `f` gives one of its facts as text. */
   readonly found: (f: (name: string) => string, holds: boolean) => string;
 }

@@ -1,6 +1,7 @@
 // The rules by name: what each says, and what a verdict found. The numbers are the verdict's facts.
 
 import type { Plain } from '../../base/plain.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
 import { REASONS } from './rule-reasons.ts';
@@ -9,7 +10,7 @@ import { STORE_RULES } from './store-rules.ts';
 import { TXN_RULES } from './txn-rules.ts';
 import { inQuotes, yesOrNo } from './written-words.ts';
 
-/** Of any chapter. */
+/** A verdict from any chapter of the engine. */
 export interface AnyVerdict {
   readonly rule: string;
   readonly holds: boolean;
@@ -32,7 +33,10 @@ const factText = (value: Plain | undefined): string =>
 export function verdictWords(verdict: AnyVerdict): string {
   const { written } = verdict.facts;
   if (typeof written === 'string')
-    return `your rule said ${yesOrNo(verdict.holds)}, because ${inQuotes(written)}`;
+    return t('your rule said {answer}, because {reason}', {
+      answer: yesOrNo(verdict.holds),
+      reason: inQuotes(written),
+    });
   const words = RULES[verdict.rule];
   return words === undefined
     ? verdict.rule
@@ -41,13 +45,12 @@ export function verdictWords(verdict: AnyVerdict): string {
 
 /** The rule as a sentence; its id where it has no words yet. */
 export function ruleWords(rule: string): string {
-  return RULES[rule]?.rule ?? rule;
+  return RULES[rule]?.rule() ?? rule;
 }
 
 /** The rule with what would go wrong without it. */
 export function reasonedRule(rule: string): string {
-  const reason = REASONS[rule];
-  return reason === undefined ? ruleWords(rule) : `${ruleWords(rule)} ${reason}`;
+  return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
 }
 
 export const KNOWN_RULES: readonly string[] = Object.keys(RULES);

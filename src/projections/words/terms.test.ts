@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
+import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { brokenWords } from './broken-words.ts';
 import { KNOWN_RULES, reasonedRule, ruleWords } from './rule-words.ts';
 import { TERMS, termsIn, termsOf } from './terms.ts';
 
 test('a term is explained in two short lines, and not with itself', () => {
-  for (const [term, { is, why }] of Object.entries(TERMS)) {
+  for (const [term, entry] of Object.entries(TERMS)) {
+    const { is, why } = entry();
     for (const line of [is, why]) expect(line.length, line).toBeLessThanOrEqual(130);
     expect(is.toLowerCase().split(/\W+/).slice(0, 3), is).not.toContain(term);
   }
@@ -42,6 +44,19 @@ test.each([
   ['It is cheaper in terms of time.', 'terms', undefined],
 ])('in “%s”, %s links to %s', (sentence, word, term) => {
   expect(termsIn(sentence).find(({ text }) => text === word)?.term).toBe(term);
+});
+
+test('a translation brings its own forms, which need no spaces around them', () => {
+  const translate = (message: string) =>
+    message === 'leader|leaders' ? '领导者|主副本' : undefined;
+  setLanguage({ locale: 'zh-CN', translate });
+  try {
+    expect(termsOf('S1主副本，leader')).toEqual(['leader']);
+    expect(termsIn('S1是领导者。')[1]).toEqual({ text: '领导者', term: 'leader' });
+  } finally {
+    setLanguage(ENGLISH);
+  }
+  expect(termsOf('主副本')).toEqual([]);
 });
 
 test('each rule says what would go wrong without it', () => {

@@ -18,7 +18,11 @@ const ICONS: Readonly<Record<CostPoint['tone'], IconName>> = {
 
 export const CostSentence = ({ cost }: { readonly cost: Cost }) => (
   <span>
-    {cost.condition} <span className={cost.isHarmful ? 'cost-harm' : undefined}>{cost.result}</span>
+    {cost.summary.map(({ text, tone }, i) => (
+      <span key={i} className={tone === 'strong' && cost.isHarmful ? 'cost-harm' : undefined}>
+        {text}
+      </span>
+    ))}
   </span>
 );
 

@@ -33,7 +33,7 @@ function ChosenStore({ node, selection }: { node: NodeId; selection: Selection }
       cardsModel(world, now, region).cards.find((card) => card.node === node)?.word ?? '',
     [node],
   );
-  const term = TERMS[role];
+  const term = TERMS[role]?.();
   return (
     <section className="chosen" aria-label={longName(node)}>
       <header className="panel-head">

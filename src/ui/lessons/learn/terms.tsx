@@ -62,7 +62,7 @@ function Asked({ text, term }: { text: string; term: string }) {
 }
 
 function Lines({ term }: { term: string }) {
-  const lines = TERMS[term];
+  const lines = TERMS[term]?.();
   return (
     lines && (
       <div role="status">

@@ -1,7 +1,6 @@
 // A client's cached map beside the true one, row by row, and the calls of its newest request.
 
-import { pdOutWords } from '../../../projections/words/pd-group-words.ts';
-import { pdLeader } from '../../../projections/facts/pd-group.ts';
+import { isPdGroup, pdLeader } from '../../../projections/facts/pd-group.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import { orderedMap, rangeWords, type MapKey } from '../../../projections/facts/ordered-map.ts';
 import { mapped } from '../../../projections/facts/region-map.ts';
@@ -134,7 +133,10 @@ function retriesOf(tries: readonly Try[]): Try[] {
 }
 
 function pdWords(world: World, regions: readonly Region[]): string {
-  if (pdLeader(world) === null) return `It ${pdOutWords(world)}. Cached Regions still work.`;
+  if (pdLeader(world) === null)
+    return isPdGroup(world)
+      ? 'It has no leader. Cached Regions still work.'
+      : 'It is not running. Cached Regions still work.';
   const known = regions.filter(
     ({ id, epoch }) => world.pd.regions[id]?.region.epoch.version === epoch.version,
   ).length;

@@ -4,7 +4,7 @@ import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { canTalk } from '../../../projections/facts/reach.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { memberWords } from '../../../projections/words/pd-group-words.ts';
+import { memberState, memberWords } from '../../../projections/words/pd-group-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
 export interface MemberModel {
@@ -30,7 +30,7 @@ export function memberModels(world: World): MemberModel[] {
   return members.map((node) => {
     const name = nameIn(world, node);
     const state = memberWords(world, node);
-    const look = LOOKS[state] ?? 'out';
+    const look = LOOKS[memberState(world, node)] ?? 'out';
     const isCutOff = members.every((other) => other === node || !canTalk(world, node, other));
     const saysCut = isCutOff && look !== 'out' && look !== 'leader';
     return {

@@ -1,9 +1,10 @@
 // PD's members on one line under a picture, and what the group is doing. Tools and menus work on them as on stores.
 
 import { Fragment, memo } from 'react';
+import { pdLeader } from '../../../projections/facts/pd-group.ts';
 import { canTalk } from '../../../projections/facts/reach.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { groupWords, NO_PD_LEADER } from '../../../projections/words/pd-group-words.ts';
+import { groupWords } from '../../../projections/words/pd-group-words.ts';
 import { useTouch } from '../../controls/faults/use-touch.ts';
 import { useModel } from '../../session/live.ts';
 import { useViewer } from '../../session/viewer-store.ts';
@@ -16,11 +17,11 @@ function rowOf(world: World) {
   const members = memberModels(world);
   const [what, then] = groupWords(world);
   const cuts = members.map(({ node }, i) => !canTalk(world, members[i - 1]?.node ?? node, node));
-  return { members, cuts, what, then };
+  return { members, cuts, what, then, hasLeader: pdLeader(world) !== null };
 }
 
 export const PdRow = memo(function PdRow() {
-  const { members, cuts, what, then } = useModel(rowOf);
+  const { members, cuts, what, then, hasLeader } = useModel(rowOf);
   const { chooseNode } = useTouch(null);
   const chosen = useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
   return (
@@ -45,7 +46,7 @@ export const PdRow = memo(function PdRow() {
           </button>
         </Fragment>
       ))}
-      <p className="pd-row-words" data-out={what === NO_PD_LEADER} title={`${what} ${then}`}>
+      <p className="pd-row-words" data-out={!hasLeader} title={`${what} ${then}`}>
         <strong>{what}</strong> <span>{then}</span>
       </p>
     </div>

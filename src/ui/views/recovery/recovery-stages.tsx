@@ -1,10 +1,13 @@
 // How far the newest unsafe recovery has come, whoever started it, and the way to abort it.
 
-import { clock, nodeName } from '../../../projections/state/format.ts';
+import { clock } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { FORGOTTEN, planActions, stageWords } from '../../../projections/words/recovery-words.ts';
-import { storeNode } from '../../../tikv/ids.ts';
+import {
+  forgottenWords,
+  planSentences,
+  stageWords,
+} from '../../../projections/words/recovery-words.ts';
 import { Button } from '../../kit/button.tsx';
 import { Window } from '../../kit/window.tsx';
 import { useLive, useLiveModel } from '../../session/live.ts';
@@ -20,9 +23,7 @@ const stagesOf = ({ recovery }: World) => ({
   stages: (recovery.run?.stages ?? []).map((mark) => ({
     when: `${clock(mark.at)} s · ${mark.stage}`,
     words: stageWords(mark),
-    plans: mark.plans.flatMap((plan) =>
-      planActions(plan).map((action) => `${nodeName(storeNode(plan.store))} ${action}.`),
-    ),
+    plans: mark.plans.flatMap(planSentences),
   })),
 });
 
@@ -44,7 +45,7 @@ export function RecoveryStages() {
           </li>
         ))}
       </ol>
-      {isForgotten && <p className="recovery-problem">{FORGOTTEN}</p>}
+      {isForgotten && <p className="recovery-problem">{forgottenWords()}</p>}
       {isRunning && <p>If you abort it, what is already lost stays lost.</p>}
       <div className="dialog-actions">
         {isRunning && (
