@@ -1,7 +1,7 @@
 // What the commands of a script cause first, told as it comes: under the line that made time pass.
 
-import { RecordNumbers } from '../projections/causes/causes.ts';
-import { Consequences } from '../projections/causes/consequences.ts';
+import { RecordNumbers } from '../projections/triggers/triggers.ts';
+import { Consequences } from '../projections/triggers/consequences.ts';
 import { listRecord, newEventList } from '../projections/events/event-list.ts';
 import { clock } from '../projections/state/format.ts';
 import { lineText, type Line } from '../projections/words/line.ts';

@@ -13,6 +13,7 @@ import {
   type Vocabulary,
   type VocabularyFunction,
 } from '../../base/expression.ts';
+import { inEnglish } from '../../language/translate.ts';
 import { parseNodeId, type Micros, type NodeId } from '../../tikv/ids.ts';
 import type { Operation } from '../../projections/state/clients.ts';
 import { votersFor } from '../../projections/facts/vote.ts';
@@ -34,6 +35,7 @@ import type { Replica } from '../../projections/state/raft.ts';
 import type { World } from '../../projections/state/world.ts';
 import { whyWords } from '../../projections/words/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import { type EventView, type JournalTail, viewOf } from './journal-tail.ts';
 import {
   lockView,
@@ -116,7 +118,9 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
 }
 
 const messageView = ({ beads, ...flight }: Flight): Value => {
-  const { id, from, to, kind, label, region, term } = flight;
+  const { id, from, to, kind, region, term } = flight;
+  // A condition may compare the label, so it must not depend on the reader's language.
+  const label = inEnglish(() => messageLabel(flight.message));
   return { id, from, to, kind, label, region, term, entries: beads };
 };
 

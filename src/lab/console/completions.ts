@@ -16,6 +16,7 @@ import { takeClient, withoutTools } from './console.ts';
 import { eventWords, expressionWords, fieldWords } from '../conditions/expression-words.ts';
 import { Args, type Names } from '../syntax/line-args.ts';
 import { wordOf } from '../../projections/words/line-word.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
 import { VERBS, verbOf } from './all.ts';
@@ -267,9 +268,9 @@ function keyOptions(world: World): Completion[] {
 function messageOptions(world: World): Completion[] {
   return world.flights
     .filter(({ twinOf }) => twinOf === null)
-    .map(({ id, label, from, to }) => ({
+    .map(({ id, message, from, to }) => ({
       text: id,
-      means: `${label}, ${nodeName(from)} to ${nodeName(to)}`,
+      means: `${messageLabel(message)}, ${nodeName(from)} to ${nodeName(to)}`,
     }));
 }
 

@@ -9,6 +9,7 @@ import { fault, mending, type EventLine } from '../words/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../state/format.ts';
 import { strong } from '../words/line.ts';
 import { linkKey, type World } from '../state/world.ts';
+import { messageLabel } from '../words/message-label.ts';
 import { asks, breaks, mends, type Back, type WordsTable } from './table.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {
@@ -167,7 +168,8 @@ function messageLine(world: World, { node, n }: RecordId, done: string, by = '')
   const flight = flightSentBy(world, { node, n });
   if (flight === undefined)
     return fault([node], strong(`You ${done} a message of ${nameIn(world, node)}`));
-  const { from, to, label } = flight;
+  const { from, to } = flight;
+  const label = messageLabel(flight.message);
   return fault(
     [from, to],
     strong(`You ${done} a message${by}`),

@@ -8,6 +8,7 @@ import type { EventLine } from '../words/event-line.ts';
 import { entriesWord, nameIn, nodeName } from '../state/format.ts';
 import { lossWords } from '../words/loss-words.ts';
 import type { World } from '../state/world.ts';
+import { messageLabel } from '../words/message-label.ts';
 import type { LinesTable } from './table.ts';
 
 export const network = {
@@ -16,7 +17,7 @@ export const network = {
   'network/lost': ({ sent, reason }, { world }) => {
     const flight = flightSentBy(world, sent);
     if (flight === undefined || isHeartbeat(flight.kind)) return null;
-    const { from, to, label, region, message } = flight;
+    const { from, to, region, message } = flight;
     // Callers ask every member of a PD group who leads, several times a second.
     if (message.type === 'pd-request' && message.call.type === 'get-members') return null;
     const whose = `${nameIn(world, from)}'s message to ${nameIn(world, to)}`;
@@ -25,7 +26,7 @@ export const network = {
       family: 'messages',
       nodes: [from, to],
       ...(region === null ? {} : { region }),
-      pieces: [`${whose} was lost: ${lossWords(flight, reason, world)} (${label})`],
+      pieces: [`${whose} was lost: ${lossWords(flight, reason, world)} (${messageLabel(message)})`],
     };
   },
 } satisfies LinesTable<'network'>;

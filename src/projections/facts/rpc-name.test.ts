@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Message } from '../../tikv/node/message.ts';
 import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
-import { traitsOf } from './message-kind.ts';
+import { messageLabel } from '../words/message-label.ts';
 import { rpcName } from './rpc-name.ts';
 
 const context = {
@@ -53,5 +53,5 @@ test.each(CASES)('a message has the name of its call', (message, name) => {
 
 test('a question to PD names the key as people write it', () => {
   const call = { type: 'get-region', key: encodeRawKey('ann') } as const;
-  expect(traitsOf({ type: 'pd-request', id: 1, call }).label).toBe('which Region holds ann?');
+  expect(messageLabel({ type: 'pd-request', id: 1, call })).toBe('which Region holds ann?');
 });

@@ -83,7 +83,6 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
   addFlight(world, {
     // Field by field: a spread with so many fields after it would be half of what a fold costs.
     kind: traits.kind,
-    label: traits.label,
     region: traits.region,
     term: traits.term,
     beads: traits.beads,

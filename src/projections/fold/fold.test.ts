@@ -10,6 +10,7 @@ import type { Replica } from '../state/raft.ts';
 import { keepWorld } from '../state/copy-on-write.ts';
 import { newWorld, type World } from '../state/world.ts';
 import { worldOf } from '../../testing/fixtures/world-of.ts';
+import { messageLabel } from '../words/message-label.ts';
 
 const replica = (world: World, store: string): Replica => must(world.replicas[store]?.[1], store);
 
@@ -63,7 +64,13 @@ describe('the picture "ring"', () => {
   test('the messages under way: one will be lost, one will arrive', () => {
     const flights = world.flights.filter((flight) => flight.term === 7);
     expect(
-      flights.map(({ from, to, label, sign, doomed }) => [from, to, label, sign, doomed?.reason]),
+      flights.map(({ from, to, message, sign, doomed }) => [
+        from,
+        to,
+        messageLabel(message),
+        sign,
+        doomed?.reason,
+      ]),
     ).toEqual([
       ['s2', 's1', 'vote request, term 7', null, 'receiver-down'],
       ['s3', 's2', 'vote granted, term 7', '+', undefined],

@@ -9,6 +9,7 @@ import { traitsOf } from '../facts/message-kind.ts';
 import { nodeName } from '../state/format.ts';
 import type { MessageKind } from '../state/messages.ts';
 import type { Span } from '../why/search.ts';
+import { messageLabel } from '../words/message-label.ts';
 import { regionOf, type Filter } from './focus.ts';
 import { idText, isInPast, laneOf, type Past } from './happens-before.ts';
 import { signOf, type Shape } from './marks.ts';
@@ -174,11 +175,12 @@ export class Diagram {
   #send({ id, n, at }: JournalRecord, sent: Extract<LoomEvent, { type: 'network/sent' }>): void {
     const { from, to, message } = sent;
     const traits = traitsOf(message);
-    const { kind, label, region } = traits;
+    const { kind, region } = traits;
     if (!this.#showsHeartbeats && this.#routine.has(at, sent, traits)) {
       this.heartbeats.push(at);
       return;
     }
+    const label = messageLabel(message);
     const due = sent.arrivesAt ?? sent.lostAt;
     const arrow: Arrow = { type: 'message', n, at, label, region, from, to, kind, due, end: null };
     this.#reach(at);

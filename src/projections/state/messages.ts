@@ -34,8 +34,6 @@ export interface Flight {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly kind: MessageKind;
-  /** A few words: `vote request, term 7`. */
-  readonly label: string;
   readonly region: RegionId | null;
   readonly term: number | null;
   /** Entries that it carries. */

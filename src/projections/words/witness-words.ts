@@ -1,8 +1,8 @@
 // A record as evidence of a broken promise: a short sentence that needs no world around it, and what it is about.
 
 import type { JournalRecord } from '../../sim/record.ts';
-import { traitsOf } from '../facts/message-kind.ts';
 import { commas, entriesWord, nodeName } from '../state/format.ts';
+import { messageLabel } from './message-label.ts';
 
 export interface Witness {
   readonly words: string;
@@ -54,7 +54,7 @@ export function witnessOf({ id, event }: JournalRecord): Witness {
       return of(`${me} switched to ${event.confState.voters.length} voters`);
     case 'network/sent':
       return of(
-        `${nodeName(event.from)} sent to ${nodeName(event.to)}: ${traitsOf(event.message).label}`,
+        `${nodeName(event.from)} sent to ${nodeName(event.to)}: ${messageLabel(event.message)}`,
       );
     case 'node/killed':
       return of(`${nodeName(event.node)} lost its power`);

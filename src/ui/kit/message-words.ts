@@ -4,11 +4,9 @@ import type { Flight } from '../../projections/state/messages.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { doomWords } from '../../projections/words/loss-words.ts';
 import { commas } from '../../projections/state/format.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import { stopwatch } from './words.ts';
 import { remainsOf } from './message-path.ts';
-
-/** First line in full: `vote request, term 7`. */
-export const fullLabel = (flight: Flight): string => flight.label;
 
 /** First line where space is short: `42`, `36 to 39`, `has 42`; null where the mark alone says enough. */
 export function shortLabel(flight: Flight): string | null {
@@ -27,13 +25,14 @@ export function shortLabel(flight: Flight): string | null {
   if (flight.kind === 'vote') return 'vote?';
   if (flight.kind === 'pre-vote-answer' || flight.kind === 'vote-answer')
     return flight.sign === '−' ? 'no' : 'yes';
-  if (flight.kind === 'client' || flight.kind === 'client-answer') return flight.label;
+  if (flight.kind === 'client' || flight.kind === 'client-answer')
+    return messageLabel(flight.message);
   return null;
 }
 
 /** For somebody who knows nothing yet: `vote for me?`; null where the mark alone says enough. */
-export function plainLabel({ kind, sign, label }: Flight): string | null {
-  if (kind === 'client' || kind === 'client-answer') return label;
+export function plainLabel({ kind, sign, message }: Flight): string | null {
+  if (kind === 'client' || kind === 'client-answer') return messageLabel(message);
   const no = sign === '−';
   if (kind === 'pre-vote') return 'would you vote for me?';
   if (kind === 'pre-vote-answer') return no ? 'no' : 'I would';

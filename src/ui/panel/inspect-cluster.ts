@@ -29,6 +29,7 @@ import type { NodeState } from '../../projections/state/cluster.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import { commitOf, leaderOf, operation as operationOf } from '../../projections/facts/questions.ts';
 import { linkKey, type World } from '../../projections/state/world.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
 import { elsewhereWord, servedWord } from '../kit/words.ts';
@@ -366,7 +367,7 @@ export function inspectLink(world: World, from: NodeId, to: NodeId): Inspected |
         numeric: [1],
         rows: under.slice(0, 8).map((each) => ({
           key: each.id,
-          cells: [each.label, clock(each.sentAt)],
+          cells: [messageLabel(each.message), clock(each.sentAt)],
           to: { type: 'message', id: each.id },
         })),
       },

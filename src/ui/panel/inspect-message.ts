@@ -13,6 +13,7 @@ import type { Flight } from '../../projections/state/messages.ts';
 import { operationOfCall } from '../../projections/facts/questions.ts';
 import { rpcName } from '../../projections/facts/rpc-name.ts';
 import type { World } from '../../projections/state/world.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import type { Message } from '../../tikv/node/message.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { field, NOTHING, type Field, type Inspected, type Way } from './inspected.ts';
@@ -25,7 +26,7 @@ export function inspectMessage(
 ): Inspected {
   return {
     ...NOTHING,
-    title: capital(flight.label),
+    title: capital(messageLabel(flight.message)),
     under: `${rpcName(flight.message)}, ${nodeName(flight.from)} to ${nodeName(flight.to)}, sent ${clock(flight.sentAt)}`,
     fields: [...snapshotFields(flight), ...fieldsOf(flight.message)],
     ways: waysOf(world, flight),

@@ -1,7 +1,7 @@
 // What led to a row of the event log, what follows from it, and how to go to its moment.
 
 import { useCallback, useState } from 'react';
-import { causeOf, effectsOf } from '../../projections/causes/causes.ts';
+import { triggerOf, triggeredBy } from '../../projections/triggers/triggers.ts';
 import { lineKey, type Line } from '../../projections/words/line.ts';
 import { select } from '../session/viewer-store.ts';
 import type { WorldSource } from '../session/world-source.ts';
@@ -30,8 +30,8 @@ export function useLinks(source: WorldSource) {
     (line: Line | null) => {
       if (line === null) return setLit(NOT_LIT);
       const told = source.told();
-      const cause = causeOf(told, line);
-      const effects = new Set(effectsOf(told, line).map(lineKey));
+      const cause = triggerOf(told, line);
+      const effects = new Set(triggeredBy(told, line).map(lineKey));
       return setLit({ cause: cause === null ? null : lineKey(cause), effects });
     },
     [source],

@@ -2,7 +2,7 @@
 // each a line of the event list that leads to its moment.
 
 import { useMemo } from 'react';
-import { wayOf } from '../../projections/causes/causes.ts';
+import { wayOf } from '../../projections/triggers/triggers.ts';
 import { clock } from '../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../projections/words/line.ts';
 import { useAllLines, useLive } from '../session/live.ts';

@@ -4,7 +4,7 @@
 // world, folded to a past instant (look-back.ts), while this one goes on.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
-import { RecordNumbers, type EventIndex } from '../../projections/causes/causes.ts';
+import { RecordNumbers, type EventIndex } from '../../projections/triggers/triggers.ts';
 import { foldRecord } from '../../projections/fold/fold.ts';
 import { listRecord, newEventList, rewoundList } from '../../projections/events/event-list.ts';
 import { newWorld, type World } from '../../projections/state/world.ts';

@@ -7,6 +7,7 @@ import type { World } from '../../projections/state/world.ts';
 import { isHeartbeat } from '../../projections/facts/message-kind.ts';
 import { doomWords } from '../../projections/words/loss-words.ts';
 import { clock, nodeName, withStop } from '../../projections/state/format.ts';
+import { messageLabel } from '../../projections/words/message-label.ts';
 import { txnStateWords } from '../../projections/words/txn-words.ts';
 import { momentOf } from '../../projections/words/moment.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
@@ -49,7 +50,9 @@ function inFlight(world: World, now: Micros): string[] {
     const doom = doomWords(flight);
     const held = flight.heldAt === null ? '' : ', held';
     const way = `${nodeName(flight.from)} to ${nodeName(flight.to)}`;
-    listed.push(`${flight.label}, ${way}${held}${doom === null ? '' : `, ${doom}`}`);
+    listed.push(
+      `${messageLabel(flight.message)}, ${way}${held}${doom === null ? '' : `, ${doom}`}`,
+    );
   }
   return listed;
 }

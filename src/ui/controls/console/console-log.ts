@@ -2,7 +2,7 @@
 
 import { create } from 'zustand';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
-import type { Consequences } from '../../../projections/causes/consequences.ts';
+import type { Consequences } from '../../../projections/triggers/consequences.ts';
 import { setViewer } from '../../session/viewer-store.ts';
 
 export interface LogEntry {

@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'react';
 import { Button } from '../../kit/button.tsx';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { exampleNow, GROUPS, verbOf, whatOf, type NamedVerb } from '../../../lab/console/all.ts';
-import { Consequences } from '../../../projections/causes/consequences.ts';
+import { Consequences } from '../../../projections/triggers/consequences.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { lineKey, lineText, type Line } from '../../../projections/words/line.ts';
 import { copy } from '../../session/copy.ts';

@@ -7,6 +7,7 @@ import { rpcName } from '../../../projections/facts/rpc-name.ts';
 import { lossWords } from '../../../projections/words/loss-words.ts';
 import { clock, nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { messageLabel } from '../../../projections/words/message-label.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { fateLine } from '../../kit/message-words.ts';
 
@@ -70,5 +71,5 @@ function lossRow({ flight, at, reason }: Loss): MessageRow {
 const about = (flight: Flight): Pick<MessageRow, 'name' | 'way' | 'label'> => ({
   name: rpcName(flight.message),
   way: `${nodeName(flight.from)} to ${nodeName(flight.to)}`,
-  label: flight.label,
+  label: messageLabel(flight.message),
 });

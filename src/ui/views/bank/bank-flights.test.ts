@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { regionOfKey } from '../../../projections/facts/key-home.ts';
+import { messageLabel } from '../../../projections/words/message-label.ts';
 import { labOf, runAll } from '../../../storm/lab-of.ts';
 import { bankMessages } from './bank-flights.ts';
 
@@ -25,7 +26,7 @@ test.each([
     const drawn = bankMessages(world, conductor.now, ['c1', 'c2'], places);
     expect(
       drawn.map(({ id }) => id),
-      flying.map(({ label }) => label).join(),
+      flying.map(({ message }) => messageLabel(message)).join(),
     ).toEqual(flying.map(({ id }) => id));
     for (const { word } of drawn) seen.add(word);
     await lab.pass(10_000);

@@ -5,6 +5,7 @@ import { memo, useCallback, useState } from 'react';
 import type { Flight, Loss } from '../../../projections/state/messages.ts';
 import { isHeartbeat } from '../../../projections/facts/message-kind.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { messageLabel } from '../../../projections/words/message-label.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { Box, Point } from '../../kit/geometry.ts';
 import { button } from '../../kit/press.ts';
@@ -22,7 +23,7 @@ import { MessageMark } from './message-mark.tsx';
 import { ChosenWay, drawTwins, TwinLine } from './moved-messages.tsx';
 import { aside, parkedParts } from './parked.ts';
 import { endOf, lostPart, progressOf, spotOn, type Spot } from '../../kit/message-path.ts';
-import { fateLine, fullLabel, plainLabel, shortLabel } from '../../kit/message-words.ts';
+import { fateLine, plainLabel, shortLabel } from '../../kit/message-words.ts';
 
 export interface MessageLayerProps {
   readonly lanes: Lanes;
@@ -252,7 +253,7 @@ function wordsFor(
     (isHeartbeat(flight.kind) && flight.heldAt === null) || (isPdReport(flight) && !still);
   if (words === 'none' || routine) return [null, null];
   if (words === 'plain') return [flight.doomed === null ? plainLabel(flight) : null, null];
-  if (words === 'full') return [fullLabel(flight), fateLine(flight, now)];
+  if (words === 'full') return [messageLabel(flight.message), fateLine(flight, now)];
   if (flight.heldAt !== null) return [shortLabel(flight) ?? '', fateLine(flight, now)];
   return [shortLabel(flight), flight.doomed === null ? null : fateLine(flight, now)];
 }
@@ -303,7 +304,7 @@ function FlyingMark(props: FlyingMarkProps) {
       data-mark={markOf(flight)}
       {...button(({ shiftKey }) => onChoose(flight.id, shiftKey))}
       {...(still
-        ? { 'aria-label': `${flight.label}, ${flight.from} to ${flight.to}${held}` }
+        ? { 'aria-label': `${messageLabel(flight.message)}, ${flight.from} to ${flight.to}${held}` }
         : { 'aria-hidden': true, role: undefined, tabIndex: undefined })}
     >
       <circle className="message-focus" r={radius + 8} />

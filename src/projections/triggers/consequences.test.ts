@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
-import { RecordNumbers } from './causes.ts';
+import { RecordNumbers } from './triggers.ts';
 import { Consequences } from './consequences.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';

@@ -1,6 +1,5 @@
-// What led to what: each record names its cause, so that one can walk back from a line of the event list to the line
-// that it follows from, and on to the lines that follow from it. Records that tell nothing of their own, a message that
-// arrives or a write that is durable, are steps on the way.
+// Leads from a line of the event list to the line that triggered it, and to the lines that it triggered. Each record
+// names its trigger in `cause`. A record without a line, such as a message that arrives, is a step on the way.
 
 import { countWhile } from '../../base/sorted.ts';
 import type { JournalRecord, RecordId } from '../../sim/record.ts';
@@ -49,11 +48,11 @@ export interface EventIndex {
   readonly numbers: RecordNumbers;
 }
 
-/** How far one looks: steps back, records on, and lines. */
+/** A search ends after this many steps back, records ahead, and lines found. */
 const STEPS = 24;
 const AHEAD = 6000;
 const MOST = 24;
-/** Records of one input that one looks through. */
+/** A search looks through this many records of one input. */
 const SIBLINGS = 40;
 
 const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
@@ -91,24 +90,24 @@ function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | nul
   return last.findLast(({ family }) => family === 'elections') ?? last.at(-1) ?? null;
 }
 
-/** Of one input, one thing comes after the other: the line before this one. */
-function elderOf({ lines, kept }: EventIndex, line: Line, record: JournalRecord): Line | null {
+/** The lines of one input follow from each other, so this finds the one before. */
+function previousOf({ lines, kept }: EventIndex, line: Line, record: JournalRecord): Line | null {
   for (let n = line.n - 1; n >= line.n - SIBLINGS; n--) {
-    const elder = recordOf(kept, n);
-    if (elder?.at !== record.at) return null;
-    if (elder.id.node !== record.id.node || !isSame(elder.cause, record.cause)) continue;
+    const previous = recordOf(kept, n);
+    if (previous?.at !== record.at) return null;
+    if (previous.id.node !== record.id.node || !isSame(previous.cause, record.cause)) continue;
     const before = lineOfRecord(lines, n);
     if (before !== null && before !== line) return before;
   }
   return null;
 }
 
-/** The line that this one follows from; null where it is not told, or not kept. */
-export function causeOf(told: EventIndex, line: Line): Line | null {
+/** The line that triggered this one, or null if the trigger has no line or is no longer kept. */
+export function triggerOf(told: EventIndex, line: Line): Line | null {
   const { kept, numbers } = told;
   let record = recordOf(kept, line.n);
-  const elder = record === undefined ? null : elderOf(told, line, record);
-  if (elder !== null) return elder;
+  const previous = record === undefined ? null : previousOf(told, line, record);
+  if (previous !== null) return previous;
   for (let step = 0; step < STEPS && record?.cause; step++) {
     const n = numbers.of(record.cause);
     record = n === null ? undefined : recordOf(kept, n);
@@ -118,8 +117,8 @@ export function causeOf(told: EventIndex, line: Line): Line | null {
   return null;
 }
 
-/** The lines that follow from this one, each directly, in order. */
-export function effectsOf(told: EventIndex, line: Line): Line[] {
+/** The lines that this one triggered directly, in order. */
+export function triggeredBy(told: EventIndex, line: Line): Line[] {
   const { kept, numbers } = told;
   const own = recordOf(kept, line.n);
   if (own === undefined) return [];
@@ -154,7 +153,7 @@ export function wayOf(told: EventIndex, op: number): Line[] {
   for (let step = 0; line !== null && step < STEPS; step++) {
     if (line.n < first.n) break;
     way.set(line.n, line);
-    line = causeOf(told, line);
+    line = triggerOf(told, line);
   }
   return [...way.values()].toSorted((a, b) => a.n - b.n);
 }

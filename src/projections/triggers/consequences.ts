@@ -2,7 +2,7 @@
 // journal is looked at once, as it comes; after a few lines, or a while, nobody looks any more.
 
 import type { Micros } from '../../tikv/ids.ts';
-import { lineOfRecord, type EventIndex } from './causes.ts';
+import { lineOfRecord, type EventIndex } from './triggers.ts';
 import type { Line } from '../words/line.ts';
 
 /** Lines that are told, beside the command's own. */

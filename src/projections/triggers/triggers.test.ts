@@ -4,13 +4,13 @@ import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import {
-  causeOf,
-  effectsOf,
+  triggerOf,
+  triggeredBy,
   lineOfRecord,
   RecordNumbers,
   wayOf,
   type EventIndex,
-} from './causes.ts';
+} from './triggers.ts';
 import { foldRecord } from '../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import { lineText, type Glyph, type Line } from '../words/line.ts';
@@ -51,19 +51,19 @@ describe('cause and effect between lines', async () => {
   const glyphs = (lines: readonly Line[]) => lines.map(({ glyph }) => glyph);
 
   test('a candidacy leads to the votes, the votes to the leader, the leader to its first entry', () => {
-    const effects = glyphs(effectsOf(told, line('vote-asked')));
+    const effects = glyphs(triggeredBy(told, line('vote-asked')));
     expect(effects.filter((glyph) => glyph === 'vote-yes')).toHaveLength(2);
     const leads = line('leader');
-    const won = must(causeOf(told, leads), 'a cause');
+    const won = must(triggerOf(told, leads), 'a cause');
     expect(won.glyph).toBe('vote-yes');
-    expect(effectsOf(told, won)).toContain(leads);
-    expect(effectsOf(told, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
+    expect(triggeredBy(told, won)).toContain(leads);
+    expect(triggeredBy(told, leads)).toContainEqual(expect.objectContaining({ index: 6 }));
   });
 
   test('from the answer one gets back to the question', () => {
     let at = line('answer');
     const way = [lineText(at)];
-    for (let cause = causeOf(told, at); cause !== null; cause = causeOf(told, at)) {
+    for (let cause = triggerOf(told, at); cause !== null; cause = triggerOf(told, at)) {
       expect(cause.n).toBeLessThan(at.n);
       way.push(lineText(cause));
       at = cause;
@@ -85,7 +85,7 @@ describe('cause and effect between lines', async () => {
 
   test('an effect has its line as its cause, where one cause is all that it has', () => {
     for (const each of told.lines)
-      for (const effect of effectsOf(told, each)) expect(causeOf(told, effect)).not.toBeNull();
+      for (const effect of triggeredBy(told, each)) expect(triggerOf(told, effect)).not.toBeNull();
   });
 
   test('a record finds the line that tells of it, and no other', () => {
