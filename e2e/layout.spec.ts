@@ -1,6 +1,6 @@
 // The layout sweep: every lesson and challenge at every size with every panel, and the proof that its checks can fail.
 
-import { EXERCISES } from '../src/exercises/catalog.ts';
+import { builtInExercises } from '../src/exercises/catalog.ts';
 import type { FaultKind } from './support/layout-faults.ts';
 import { faultsWith, MOMENTS, openMoment, sweep, sweepRule } from './support/sweep.ts';
 import { expect, test } from './support/test.ts';
@@ -11,7 +11,9 @@ for (const moment of MOMENTS)
   });
 
 // The exercises share their screens, so the widest picture of logs and one of timestamps stand for all.
-for (const exercise of EXERCISES.filter(({ name }) => name === 'fit' || name === 'conflict'))
+for (const exercise of builtInExercises().filter(
+  ({ name }) => name === 'fit' || name === 'conflict',
+))
   test(`the rule screens of ${exercise.name} fit every size`, async ({ page }) => {
     expect(await sweepRule(page, exercise)).toEqual([]);
   });

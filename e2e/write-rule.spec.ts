@@ -1,6 +1,6 @@
 // Rule exercises and true stories, as a student meets them: from the list of lessons, by mouse, keyboard and touch.
 
-import { EXERCISES } from '../src/exercises/catalog.ts';
+import { builtInExercises } from '../src/exercises/catalog.ts';
 import { openStopped, reload } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
@@ -98,11 +98,11 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await expect(headline(page)).toHaveText('Your rule is safe, but nobody can win.');
   await button(page, 'Fix the rule').click();
 
-  await editor(page).fill(EXERCISES[0]?.answer ?? '');
+  await editor(page).fill(builtInExercises()[0]?.answer ?? '');
   await button(page, 'Test my rule').click();
   await button(page, 'Stop the test').click();
   await expect(page.getByText('You stopped the test')).toBeVisible();
-  await judge(page, EXERCISES[0]?.answer ?? '', 'Your rule holds.');
+  await judge(page, builtInExercises()[0]?.answer ?? '', 'Your rule holds.');
   await button(page, 'Next rule').click();
   await judge(page, 'votedFor == null', /found no harm/);
   await expect(picture(page)).toContainText('Your rule says no.');
@@ -179,7 +179,7 @@ test.describe('on a phone', () => {
 
   test('every picture answers a tap, fits the screen and passes axe', async ({ page }) => {
     await openStopped(page, `${CHEAP}&rule=1`);
-    for (const { title, answer, facts } of EXERCISES) {
+    for (const { title, answer, facts } of builtInExercises()) {
       await button(page, 'Lessons').tap();
       await button(page, title).tap();
       await button(page, new RegExp(`^Insert ${facts[0]?.name}$`)).tap();

@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { hasKinds } from '../exercises/cases.ts';
-import { EXERCISES, findExercise } from '../exercises/catalog.ts';
+import { builtInExercises, findExercise } from '../exercises/catalog.ts';
 import type { ExerciseFile } from '../exercises/exercise-file.ts';
 import { isExerciseText, readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise } from '../exercises/exercise.ts';
@@ -78,7 +78,7 @@ function exerciseNamed(which: string): Exercise {
   if (text !== null) return exerciseIn(which, text).exercise;
   if (existsSync(which))
     throw new ExitError(2, `${which} cannot be read, or is too large for an exercise.`);
-  const names = EXERCISES.map(({ name }) => name);
+  const names = builtInExercises().map(({ name }) => name);
   const near = closestWord(which, names);
   const meant =
     near === null
@@ -127,7 +127,7 @@ function printEvidence(exercise: Exercise, { progress, story, text, think }: Rul
 export async function judgeAnswer(args: string[]): Promise<number> {
   const { which, text, save, json } = readArgs(args);
   if (which === undefined) {
-    for (const { number, name, title } of EXERCISES)
+    for (const { number, name, title } of builtInExercises())
       say(`${String(number).padStart(2)}  ${name.padEnd(10)}  ${title}`);
     return 0;
   }

@@ -1,11 +1,18 @@
 // The ten built-in exercises. This file does not load the engine, so a page can list them cheaply.
 
+import { perLanguage } from '../language/translate.ts';
 import type { Exercise } from './exercise.ts';
-import { RAFT_EXERCISES } from './raft-exercises.ts';
-import { TXN_EXERCISES } from './txn-exercises.ts';
+import { raftExercises } from './raft-exercises.ts';
+import { txnExercises } from './txn-exercises.ts';
 
-export const EXERCISES: readonly Exercise[] = [...RAFT_EXERCISES, ...TXN_EXERCISES];
+/** Each call returns the same objects until the language changes, so an exercise can be the key of a cache. */
+export const builtInExercises: () => readonly Exercise[] = perLanguage(() => [
+  ...raftExercises(),
+  ...txnExercises(),
+]);
 
 /** By its name or its number. */
 export const findExercise = (which: string | number): Exercise | null =>
-  EXERCISES.find(({ name, number }) => name === which || String(number) === String(which)) ?? null;
+  builtInExercises().find(
+    ({ name, number }) => name === which || String(number) === String(which),
+  ) ?? null;

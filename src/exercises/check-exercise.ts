@@ -1,5 +1,6 @@
 // What a teacher wants to know about an exercise before a class gets it.
 
+import { t } from '../language/translate.ts';
 import { yesOrNo } from '../projections/words/written-words.ts';
 import { STUDENTS_COPY } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
@@ -8,12 +9,20 @@ import { playScene } from './play-scene.ts';
 import { playStorm } from './play-storm.ts';
 import { judgeRule } from './referee.ts';
 import { scenesOf } from './scenes.ts';
+import type { VerdictKind } from './verdict.ts';
 import type { Witness } from './witness.ts';
 
 export interface Check {
   readonly ok: boolean;
   readonly says: string;
 }
+
+const VERDICTS: Readonly<Record<VerdictKind, () => string>> = {
+  unsafe: () => t('unsafe'),
+  stuck: () => t('stuck'),
+  differs: () => t('differs'),
+  right: () => t('right'),
+};
 
 const STORMS_TO_COMPARE = 6;
 
@@ -30,9 +39,12 @@ export async function checkExercise(
   ];
   for (const { text, isRight } of tries) {
     const judged = await judgeRule(given, text);
-    const kind = judged.ok ? judged.verdict.kind : judged.problem.message;
-    const ok = judged.ok && (kind === 'right') === isRight;
-    checks.push({ ok, says: `The ${isRight ? 'right' : 'wrong'} answer ${text}: ${kind}` });
+    const ok = judged.ok && (judged.verdict.kind === 'right') === isRight;
+    const verdict = judged.ok ? VERDICTS[judged.verdict.kind]() : judged.problem.message;
+    const says = isRight
+      ? t('The right answer {text}: {verdict}', { text, verdict })
+      : t('The wrong answer {text}: {verdict}', { text, verdict });
+    checks.push({ ok, says });
   }
   return checks;
 }
@@ -47,20 +59,30 @@ async function checkRuns(exercise: Exercise): Promise<Check[]> {
     if (exercise.scenes?.includes(scene) !== true) continue;
     // A scene may wait in vain for what only a wrong rule allows.
     const ok = brokeOff === null || brokeOff.reason.startsWith('This did not happen');
-    const how =
-      brokeOff === null ? 'plays to its end' : `ends at ${brokeOff.line}: ${brokeOff.reason}`;
-    checks.push({ ok, says: `The scene “${scene.title}” ${how}` });
+    const { title } = scene;
+    const says =
+      brokeOff === null
+        ? t('The scene “{title}” plays to its end', { title })
+        : t('The scene “{title}” ends at {line}: {reason}', {
+            title,
+            line: brokeOff.line,
+            reason: brokeOff.reason,
+          });
+    checks.push({ ok, says });
   }
   for (let seed = 1; seed <= STORMS_TO_COMPARE; seed++)
     witnesses.push((await playStorm(exercise, exercise.answer, seed)).witness);
   const asked = witnesses.reduce((sum, witness) => sum + witness.asked, 0);
   const other = witnesses.find(({ departure }) => departure !== null)?.departure;
   if (asked === 0)
-    checks.push({ ok: false, says: 'No run asks this rule. Add a scene that does.' });
+    checks.push({ ok: false, says: t('No run asks this rule. Add a scene that does.') });
   else if (!other)
-    checks.push({ ok: true, says: `The answer agrees with TiKV all ${asked} times` });
+    checks.push({ ok: true, says: t('The answer agrees with TiKV all {asked} times', { asked }) });
   else {
-    const says = `The answer says ${yesOrNo(other.said)} to ${JSON.stringify(other.facts)}, and TiKV does not`;
+    const says = t('The answer says {answer} to {facts}, and TiKV does not', {
+      answer: yesOrNo(other.said),
+      facts: JSON.stringify(other.facts),
+    });
     checks.push({ ok: false, says });
   }
   return checks;

@@ -1,17 +1,23 @@
 // Reads a teacher's exercise from YAML. Each error has its line.
 
 import { refuse } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
 import { LONGEST } from '../scenes/scene-text.ts';
 import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
 import { readExercise, type ExerciseFile } from './exercise-file.ts';
 
-/** Whether a text means to be an exercise, as against a scene. */
+/** Whether a text means to be an exercise, rather than a scene. */
 export const isExerciseText = (text: string): boolean =>
   /format"?\s*:\s*["']?loom-rule\//i.test(text);
 
 /** Never throws for what is in the text. */
 export function readExerciseText(text: string): YamlRead<ExerciseFile> {
   if (text.length > LONGEST)
-    return refuse(`The exercise has ${text.length} characters, and Loom reads at most ${LONGEST}.`);
-  return readYaml<ExerciseFile>(text, 'An exercise', readExercise, 20);
+    return refuse(
+      t('The exercise has {length} characters, and Loom reads at most {most}.', {
+        length: text.length,
+        most: LONGEST,
+      }),
+    );
+  return readYaml<ExerciseFile>(text, t('An exercise'), readExercise, 20);
 }

@@ -101,6 +101,9 @@ export interface RuleScene {
   readonly script: string;
 }
 
+/** The line of a script that holds a caption. */
+export const caption = (text: string): string => `# ${text}`;
+
 /** The learner's text as a rule over the exercise's facts, or its first mistake with the place. */
 export const checkAnswer = (exercise: Pick<Exercise, 'facts'>, text: string): Compiled =>
   compileRule(text, Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type])));

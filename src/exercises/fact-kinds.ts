@@ -1,6 +1,6 @@
-// Shorthands for the facts and tables of the built-in exercises.
+// Shorthands for the facts of the built-in exercises.
 
-import type { Fact, Kind } from './exercise.ts';
+import type { Fact } from './exercise.ts';
 
 export const upTo = (last: number): number[] => Array.from({ length: last }, (_, i) => i + 1);
 
@@ -15,6 +15,7 @@ export const countOrNull = (name: string, about: string, values: readonly number
   name,
   about,
   values: [null, ...values],
+  // Untranslated: this is the name of a type.
   type: 'number or null',
 });
 
@@ -24,7 +25,3 @@ export const flag = (name: string, about: string): Fact => ({
   values: [false, true],
   type: 'boolean',
 });
-
-/** From each label to its condition. */
-export const kinds = (conditions: Readonly<Record<string, string>>): Kind[] =>
-  Object.entries(conditions).map(([label, when]) => ({ label, when }));

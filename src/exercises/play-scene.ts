@@ -2,6 +2,7 @@
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';
+import { t } from '../language/translate.ts';
 import { leaderOf, replicasOf, storesOf } from '../projections/facts/questions.ts';
 import type { Recording } from '../sim/recording.ts';
 import { labOf } from '../storm/lab-of.ts';
@@ -139,10 +140,11 @@ class Play {
     for (const { id, status } of Object.values(world.nodes))
       if (status === 'paused') await lab.give({ type: 'resume', node: id });
     if (Object.values(world.links).some(({ cut }) => cut)) await lab.run('heal');
+    // Untranslated: this is a console line.
     await lab.run('release all');
     if (down.length * 2 >= stores.length)
       for (const node of down) await lab.give({ type: 'restart', node });
-    if (lab.conductor.commands.length > before) this.#caption('Every link works again.');
+    if (lab.conductor.commands.length > before) this.#caption(t('Every link works again.'));
     const hasLeader = () => leaderOf(world, 1) !== null;
     if (!(await this.#within(hasLeader))) return this.#stall({ what: 'leader' });
     const stall = isTransactional ? await this.#transact() : await this.#writeAndRead();
@@ -167,11 +169,14 @@ class Play {
   }
 
   async #writeAndRead(): Promise<Stall | null> {
+    // Untranslated: this is a console line.
     if (!(await this.#serves(['put zoe 9']))) return { what: 'write' };
+    // Untranslated: this is a console line.
     return (await this.#serves(['get zoe'])) ? null : { what: 'read' };
   }
 
   async #transact(): Promise<Stall | null> {
+    // Untranslated: these are console lines.
     const lines = ['begin', 'get ann', 'put ann 9', 'commit'];
     return (await this.#serves(lines)) ? null : { what: 'transaction' };
   }

@@ -1,5 +1,6 @@
 // Runs one short storm on a learner's rule, and shrinks it to a story if it does harm.
 
+import { t } from '../language/translate.ts';
 import { replay } from '../sim/replay.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { Violation } from '../sim/judges/judge.ts';
@@ -96,8 +97,13 @@ export async function shrinkStorm(
   const hash = (await replay(recording, { hosts: memoryHosts(), onRecords })).hash();
   const told = await storySteps({ recording });
   const steps = told
-    .filter(({ line }) => line?.startsWith('rule ') !== true)
-    .map(({ at, records, words }) => ({ at, records, text: `${words}.`, kind: 'step' as const }));
+    .filter(({ command }) => command !== 'write-rule')
+    .map(({ at, records, words }) => ({
+      at,
+      records,
+      text: t('{clause}.', { clause: words }),
+      kind: 'step' as const,
+    }));
   const harms = [witness.harm, witness.wrongAnswers()].filter((harm) => harm !== null);
   return {
     title,

@@ -5,7 +5,7 @@ import { replayProblem } from '../storm/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
 import { WRITABLE_RULES } from '../tikv/writable-rules.ts';
 import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } from './cases.ts';
-import { EXERCISES, findExercise } from './catalog.ts';
+import { builtInExercises, findExercise } from './catalog.ts';
 import { readExerciseText } from './exercise-text.ts';
 import { checkAnswer } from './exercise.ts';
 import { playScene } from './play-scene.ts';
@@ -18,18 +18,21 @@ const named = (name: string) => must(findExercise(name), name);
 const vote = named('vote');
 
 describe('the cases', () => {
-  test.each(EXERCISES)('$name has the engine’s facts, and words for every case', (exercise) => {
-    const types = Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type]));
-    expect(types).toEqual(WRITABLE_RULES.get(exercise.rule));
-    expect(canOccur(exercise, exercise.example)).toBe(true);
-    expect(
-      smallCases(exercise)
-        .slice(0, 200)
-        .filter((each) => !mistakeAt(exercise, each)),
-    ).toEqual([]);
-    const cells = caseTable(exercise, ownRule(exercise, exercise.answer)).flat();
-    expect(cells.filter((cell) => cell?.says === 'depends')).toEqual([]);
-  });
+  test.each(builtInExercises())(
+    '$name has the engine’s facts, and words for every case',
+    (exercise) => {
+      const types = Object.fromEntries(exercise.facts.map(({ name, type }) => [name, type]));
+      expect(types).toEqual(WRITABLE_RULES.get(exercise.rule));
+      expect(canOccur(exercise, exercise.example)).toBe(true);
+      expect(
+        smallCases(exercise)
+          .slice(0, 200)
+          .filter((each) => !mistakeAt(exercise, each)),
+      ).toEqual([]);
+      const cells = caseTable(exercise, ownRule(exercise, exercise.answer)).flat();
+      expect(cells.filter((cell) => cell?.says === 'depends')).toEqual([]);
+    },
+  );
 
   test('tell every wrong answer of the table from every right one', () => {
     const misjudged = RULE_ANSWERS.filter(({ exercise, text, kind }) => {
@@ -37,7 +40,7 @@ describe('the cases', () => {
       return (wrongCase === null) !== (kind === 'right');
     });
     expect(misjudged).toEqual([]);
-    for (const { name } of EXERCISES) {
+    for (const { name } of builtInExercises()) {
       const rows = RULE_ANSWERS.filter(({ exercise }) => exercise === name);
       const right = rows.filter(({ kind }) => kind === 'right').length;
       expect([right >= 3, rows.length - right >= 8], name).toEqual([true, true]);

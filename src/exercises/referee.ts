@@ -3,6 +3,7 @@
 
 import type { ExpressionProblem } from '../base/expression.ts';
 import { oneLine, type FlatRule } from '../base/flat-rule.ts';
+import { t } from '../language/translate.ts';
 import { compareOnCases, ownRule } from './cases.ts';
 import { checkAnswer, type Exercise } from './exercise.ts';
 import { playScene, type Played } from './play-scene.ts';
@@ -121,7 +122,7 @@ class Trial {
       await this.#report({ storms: this.#progress.storms.with(i, failed ? 'failed' : 'passed') });
       if (failed === null) continue;
       const onRun = () => this.#report({ stage: 'shrinking' });
-      return shrinkStorm(this.#exercise, `Storm ${i + 1}`, failed, onRun);
+      return shrinkStorm(this.#exercise, t('Storm {number}', { number: i + 1 }), failed, onRun);
     }
     return null;
   }

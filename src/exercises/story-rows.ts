@@ -1,5 +1,6 @@
 // What the picture of a story's step shows: a row of cells for each store's log, or for each key.
 
+import { t } from '../language/translate.ts';
 import { lastIndexOf } from '../projections/facts/entry.ts';
 import { isAlive, isPaused, replicasOf } from '../projections/facts/questions.ts';
 import { canTalk } from '../projections/facts/reach.ts';
@@ -30,9 +31,14 @@ export interface Cell {
   readonly look: 'first' | 'open' | 'committed' | 'confirmed' | 'lock';
 }
 
+type StoreState = 'leader' | 'follower' | 'candidate' | 'frozen' | 'down';
+
 export interface Row {
   readonly id: string;
   readonly name: string;
+  /** For a store's row, the style sheet goes by this. */
+  readonly state: StoreState | null;
+  /** The label beside the name. */
   readonly role: string;
   /** It cannot talk to the store in the row above. */
   readonly isCut: boolean;
@@ -81,11 +87,16 @@ class Past {
 function entryCell(world: World, region: RegionId, entry: LogEntry, past: Past) {
   const { index, term, content } = entry;
   const isCommitted = past.committed.has(idOf(entry));
-  const cell = { index, when: `term ${term}` };
+  const cell = { index, when: t('term {term}', { term }) };
   if (content.type === 'empty') {
     const leader = world.timeline.terms[region]?.find((span) => span.term === term)?.leader;
-    const what = leader ? `${nodeName(leader)} elected` : 'new term';
-    return { ...cell, what, short: `T${term}`, look: isCommitted ? 'first' : 'open' } as const;
+    const what = leader ? t('{store} elected', { store: nodeName(leader) }) : t('new term');
+    return {
+      ...cell,
+      what,
+      short: t('T{term}', { term }),
+      look: isCommitted ? 'first' : 'open',
+    } as const;
   }
   const short = 'key' in content ? shown(content.key) : content.type;
   const what = 'value' in content ? `${short} = ${shown(content.value)}` : short;
@@ -93,7 +104,15 @@ function entryCell(world: World, region: RegionId, entry: LogEntry, past: Past) 
   return { ...cell, what, short, look } as const;
 }
 
-function roleOf(world: World, { store, role }: Replica): string {
+const STATE_LABELS: Readonly<Record<StoreState, () => string>> = {
+  leader: () => t('leader'),
+  follower: () => t('follower'),
+  candidate: () => t('candidate'),
+  frozen: () => t('frozen'),
+  down: () => t('down'),
+};
+
+function stateOf(world: World, { store, role }: Replica): StoreState {
   if (!isAlive(world, store)) return 'down';
   if (isPaused(world, store)) return 'frozen';
   return role === 'pre-candidate' ? 'candidate' : role;
@@ -118,13 +137,21 @@ function logWords(world: World, replica: Replica, cells: readonly Cell[], past: 
   const unsure =
     open === 0
       ? ''
-      : `${capital(counted(open))} ${open === 1 ? 'entry is' : 'entries are'} not committed.`;
-  const ends = cells.length === 0 ? `Its log ends at ${lastIndexOf(world, replica)}.` : unsure;
-  if (lacked.length > 0) return { head: `Without ${keys(lacked)}`, note: ends };
+      : capital(
+          t('{number} {open, plural, one {entry is} other {entries are}} not committed.', {
+            number: counted(open),
+            open,
+          }),
+        );
+  const ends =
+    cells.length === 0
+      ? t('Its log ends at {index}.', { index: lastIndexOf(world, replica) })
+      : unsure;
+  if (lacked.length > 0) return { head: t('Without {keys}', { keys: keys(lacked) }), note: ends };
   if (newest === undefined) return { head: '', note: ends };
   return {
-    head: `With ${keys(telling)}`,
-    note: `${newest.client} heard that ${newest.key} is saved.`,
+    head: t('With {keys}', { keys: keys(telling) }),
+    note: t('{client} heard that {key} is saved.', { client: newest.client, key: newest.key }),
   };
 }
 
@@ -151,10 +178,12 @@ export function logRows(
         .filter(({ index }) => index >= from && index <= lastIndexOf(world, replica))
         .map((entry) => ({ ...entryCell(world, region, entry, past), column: entry.index - from }));
       const above = replicas[i - 1];
+      const state = stateOf(world, replica);
       return {
         id: store,
         name: nodeName(store),
-        role: roleOf(world, replica),
+        state,
+        role: STATE_LABELS[state](),
         cells,
         isCut: above !== undefined && !canTalk(world, above.store, store),
         ...logWords(world, replica, cells, past),
@@ -171,22 +200,27 @@ function keyRow(world: World, versions: KeyVersions): Row {
     .map((write): Loose => {
       const name = txnName(world, write.startTs);
       if (!isVersion(write))
-        return { what: name, when: 'rolled back', short: 'undo', look: 'first' };
+        return { what: name, when: t('rolled back'), short: t('undo'), look: 'first' };
       const value = valueOf(versions, write);
-      const short = value === null ? 'deleted' : shown(value);
-      const when = `commit ${tsWord(world, write.commitTs)}`;
-      return { what: `${name}: ${short}`, when, short, look: 'confirmed' };
+      const short = value === null ? t('deleted') : shown(value);
+      const when = t('commit {ts}', { ts: tsWord(world, write.commitTs) });
+      return {
+        what: t('{txn}: {value}', { txn: name, value: short }),
+        when,
+        short,
+        look: 'confirmed',
+      };
     });
   if (lock !== null) {
-    const what = `lock of ${txnName(world, lock.startTs)}`;
+    const what = t('lock of {txn}', { txn: txnName(world, lock.startTs) });
     written.push({
       what,
-      when: `start ${tsWord(world, lock.startTs)}`,
-      short: 'lock',
+      when: t('start {ts}', { ts: tsWord(world, lock.startTs) }),
+      short: t('lock'),
       look: 'lock',
     });
   }
-  const stored = { id: `key ${key}`, name: shown(key), role: 'key', isCut: false };
+  const stored = { id: `key:${key}`, name: shown(key), state: null, role: t('key'), isCut: false };
   return { ...stored, cells: inColumns(written), head: '', note: '' };
 }
 
@@ -203,27 +237,30 @@ function transactionRow(world: World, txn: Transaction): Row {
     look,
     short: '',
   });
+  const at = (ts: number): string => t('at {ts}', { ts: tsWord(world, ts) });
   const isCommitted = phase === 'committed';
   const cells = [
-    did('starts', `at ${tsWord(world, startTs)}`),
+    did(t('starts'), at(startTs)),
     ...reads.slice(-2).map(({ key, commitTs: found }) => {
-      return did(`reads ${shown(key)}`, found === null ? 'empty' : `from ${tsWord(world, found)}`);
+      const when = found === null ? t('empty') : t('from {ts}', { ts: tsWord(world, found) });
+      return did(t('reads {key}', { key: shown(key) }), when);
     }),
     ...buffer.slice(-2).map(([key, value]) => {
-      const when = value === null ? 'deleted' : shown(value);
-      return did(`writes ${shown(key)}`, when, isCommitted ? 'confirmed' : 'open');
+      const when = value === null ? t('deleted') : shown(value);
+      return did(t('writes {key}', { key: shown(key) }), when, isCommitted ? 'confirmed' : 'open');
     }),
-    ...(isCommitted && commitTs !== null ? [did('commits', `at ${tsWord(world, commitTs)}`)] : []),
+    ...(isCommitted && commitTs !== null ? [did(t('commits'), at(commitTs))] : []),
   ];
   return {
-    id: `txn ${startTs}`,
+    id: `txn:${startTs}`,
     name,
-    role: `on ${client}`,
+    state: null,
+    role: t('on {client}', { client }),
     isCut: false,
     isClient: true,
     cells: inColumns(cells),
     head: '',
-    note: `${capital(txnStateWords(world, txn))}.`,
+    note: capital(t('{clause}.', { clause: txnStateWords(world, txn) })),
   };
 }
 

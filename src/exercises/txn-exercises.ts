@@ -1,154 +1,181 @@
 // The three exercises on transactions. PD never issues a timestamp twice, so two different ones are never equal here.
+// Untranslated file: the strings outside messages are expressions.
 
+import { t } from '../language/translate.ts';
 import type { Exercise } from './exercise.ts';
-import { count, countOrNull, flag, kinds, upTo } from './fact-kinds.ts';
+import { count, countOrNull, flag, upTo } from './fact-kinds.ts';
 
 const TIMESTAMPS = [...upTo(9), 40];
 
-const CONFLICT: Exercise = {
+const conflict = (): Exercise => ({
   name: 'conflict',
   number: 8,
   rule: 'conflict',
   source: 'TiKV',
   picture: 'transactions',
-  title: 'Is this a write conflict?',
-  intro:
+  title: t('Is this a write conflict?'),
+  intro: t(
     'Your transaction read a snapshot as of its start, and now wants to write a key. Another transaction has committed the newest version of that key.',
-  prompt: 'Abort with a write conflict if',
+  ),
+  prompt: t('Abort with a write conflict if'),
   facts: [
-    count('myStart', 'your start timestamp', TIMESTAMPS),
-    count('theirStart', 'the other transaction’s start timestamp', TIMESTAMPS),
-    count('theirCommit', 'its commit timestamp', TIMESTAMPS),
+    count('myStart', t('your start timestamp'), TIMESTAMPS),
+    count('theirStart', t('the other transaction’s start timestamp'), TIMESTAMPS),
+    count('theirCommit', t('its commit timestamp'), TIMESTAMPS),
   ],
   possible: 'theirStart < theirCommit && myStart != theirStart && myStart != theirCommit',
   answer: 'theirCommit > myStart',
   hints: [
-    'Which versions does your snapshot contain?',
-    'A version becomes visible when its transaction commits, not when it starts.',
+    t('Which versions does your snapshot contain?'),
+    t('A version becomes visible when its transaction commits, not when it starts.'),
   ],
   example: { myStart: 4, theirStart: 2, theirCommit: 6 },
   table: {
-    caption: 'What your rule says, by when you started.',
-    rows: kinds({ 'you started': 'true' }),
-    columns: kinds({
-      'before them': 'myStart < theirStart',
-      'while they ran': 'theirStart < myStart && myStart < theirCommit',
-      'after their commit': 'theirCommit < myStart',
-    }),
+    caption: t('What your rule says, by when you started.'),
+    rows: [{ label: t('you started'), when: 'true' }],
+    columns: [
+      { label: t('before them'), when: 'myStart < theirStart' },
+      { label: t('while they ran'), when: 'theirStart < myStart && myStart < theirCommit' },
+      { label: t('after their commit'), when: 'theirCommit < myStart' },
+    ],
   },
   mistakes: [
     {
       when: 'theirCommit > myStart',
       unsafe: true,
-      cost: 'Your snapshot does not contain their write, so yours would overwrite an update that you never saw.',
-      think: 'Did your snapshot contain their write?',
+      cost: t(
+        'Your snapshot does not contain their write, so yours would overwrite an update that you never saw.',
+      ),
+      think: t('Did your snapshot contain their write?'),
     },
     {
       when: 'true',
-      cost: 'Your snapshot contains their write, so the transaction is aborted for nothing.',
-      think: 'They committed before you started. What could you have missed?',
+      cost: t('Your snapshot contains their write, so the transaction is aborted for nothing.'),
+      think: t('They committed before you started. What could you have missed?'),
     },
   ],
-};
+});
 
-const LOCK: Exercise = {
+const lock = (): Exercise => ({
   name: 'lock',
   number: 9,
   rule: 'lock',
   source: 'TiKV',
   picture: 'lock',
-  title: 'Must a reader stop at this lock?',
-  intro:
+  title: t('Must a reader stop at this lock?'),
+  intro: t(
     'A lock marks a write whose outcome this key does not know yet. A reader that stops asks the transaction’s primary key. One that passes reads the older version.',
-  prompt: 'Stop at the lock if',
+  ),
+  prompt: t('Stop at the lock if'),
   facts: [
-    count('lockStart', 'the start timestamp of the lock’s transaction', TIMESTAMPS),
-    count('readAt', 'the timestamp of your snapshot', TIMESTAMPS),
-    flag('expired', 'whether the lock has outlived its time to live'),
+    count('lockStart', t('the start timestamp of the lock’s transaction'), TIMESTAMPS),
+    count('readAt', t('the timestamp of your snapshot'), TIMESTAMPS),
+    flag('expired', t('whether the lock has outlived its time to live')),
   ],
   possible: 'lockStart != readAt',
   answer: 'lockStart <= readAt',
   hints: [
-    'Could the lock’s transaction get a commit timestamp below readAt?',
-    'A client can die after its commit, and leave locks behind.',
+    t('Could the lock’s transaction get a commit timestamp below readAt?'),
+    t('A client can die after its commit, and leave locks behind.'),
   ],
   example: { lockStart: 3, readAt: 6, expired: false },
   table: {
-    caption: 'What your rule says to each kind of lock.',
-    rows: kinds({ 'live lock': '!expired', 'expired lock': 'expired' }),
-    columns: kinds({
-      'before your snapshot': 'lockStart < readAt',
-      'after your snapshot': 'lockStart > readAt',
-    }),
+    caption: t('What your rule says to each kind of lock.'),
+    rows: [
+      { label: t('live lock'), when: '!expired' },
+      { label: t('expired lock'), when: 'expired' },
+    ],
+    columns: [
+      { label: t('before your snapshot'), when: 'lockStart < readAt' },
+      { label: t('after your snapshot'), when: 'lockStart > readAt' },
+    ],
   },
   mistakes: [
     {
       when: 'lockStart > readAt',
-      cost: 'This transaction started after your snapshot, so you can never see its write. Stopping only makes the read slower.',
-      think: 'Can a transaction commit before it starts?',
+      cost: t(
+        'This transaction started after your snapshot, so you can never see its write. Stopping only makes the read slower.',
+      ),
+      think: t('Can a transaction commit before it starts?'),
     },
     {
       when: 'expired',
       unsafe: true,
-      cost: 'The client may have died after it committed its primary key. A reader that passes sees half of the transaction.',
-      think: 'The lock’s client is gone. Does that tell you whether it committed?',
+      cost: t(
+        'The client may have died after it committed its primary key. A reader that passes sees half of the transaction.',
+      ),
+      think: t('The lock’s client is gone. Does that tell you whether it committed?'),
     },
     {
       when: 'true',
       unsafe: true,
-      cost: 'This transaction may commit below your timestamp. A reader that passes misses a write that belongs in its snapshot.',
-      think: 'The lock is older than your snapshot. What do you know about its commit timestamp?',
+      cost: t(
+        'This transaction may commit below your timestamp. A reader that passes misses a write that belongs in its snapshot.',
+      ),
+      think: t(
+        'The lock is older than your snapshot. What do you know about its commit timestamp?',
+      ),
     },
   ],
-};
+});
 
-const COMMIT_KEY: Exercise = {
+const commitKey = (): Exercise => ({
   name: 'commit-key',
   number: 10,
   rule: 'commit-key',
   source: 'TiKV',
   picture: 'own-lock',
-  title: 'Can I commit this key?',
-  intro:
+  title: t('Can I commit this key?'),
+  intro: t(
     'Your transaction locked this key, and now its commit arrives. If you were slow, another client may have rolled you back in the meantime.',
-  prompt: 'Commit the key if',
+  ),
+  prompt: t('Commit the key if'),
   facts: [
-    countOrNull('lockStart', 'the start timestamp in the key’s lock, or null', TIMESTAMPS),
-    count('myStart', 'your start timestamp', TIMESTAMPS),
+    countOrNull('lockStart', t('the start timestamp in the key’s lock, or null'), TIMESTAMPS),
+    count('myStart', t('your start timestamp'), TIMESTAMPS),
   ],
   possible: 'true',
   answer: 'lockStart == myStart',
-  hints: ['What does a rollback do to your lock?', 'A lock on the key is not always your lock.'],
+  hints: [
+    t('What does a rollback do to your lock?'),
+    t('A lock on the key is not always your lock.'),
+  ],
   example: { lockStart: 6, myStart: 3 },
   table: {
-    caption: 'What your rule says to each kind of lock.',
-    rows: kinds({ 'the key has': 'true' }),
-    columns: kinds({
-      'no lock': 'lockStart == null',
-      'an older lock': 'lockStart < myStart',
-      'your lock': 'lockStart == myStart',
-      'a newer lock': 'lockStart > myStart',
-    }),
+    caption: t('What your rule says to each kind of lock.'),
+    rows: [{ label: t('the key has'), when: 'true' }],
+    columns: [
+      { label: t('no lock'), when: 'lockStart == null' },
+      { label: t('an older lock'), when: 'lockStart < myStart' },
+      { label: t('your lock'), when: 'lockStart == myStart' },
+      { label: t('a newer lock'), when: 'lockStart > myStart' },
+    ],
   },
   mistakes: [
     {
       when: 'lockStart == null',
       unsafe: true,
-      cost: 'Your lock is gone, so you may have been rolled back. Committing now would undo a decision that others rely on.',
-      think: 'Who could have removed your lock, and what did they tell their reader?',
+      cost: t(
+        'Your lock is gone, so you may have been rolled back. Committing now would undo a decision that others rely on.',
+      ),
+      think: t('Who could have removed your lock, and what did they tell their reader?'),
     },
     {
       when: 'lockStart != myStart',
       unsafe: true,
-      cost: 'This lock belongs to another transaction, so yours is gone and may have been rolled back.',
-      think: 'There is a lock on the key. How do you know whose it is?',
+      cost: t(
+        'This lock belongs to another transaction, so yours is gone and may have been rolled back.',
+      ),
+      think: t('There is a lock on the key. How do you know whose it is?'),
     },
     {
       when: 'true',
-      cost: 'This is your own lock. If it cannot be committed, the transaction can never finish.',
-      think: 'What does the key look like when nothing has gone wrong?',
+      cost: t(
+        'This is your own lock. If it cannot be committed, the transaction can never finish.',
+      ),
+      think: t('What does the key look like when nothing has gone wrong?'),
     },
   ],
-};
+});
 
-export const TXN_EXERCISES = [CONFLICT, LOCK, COMMIT_KEY];
+export const txnExercises = (): Exercise[] => [conflict(), lock(), commitKey()];

@@ -1,6 +1,8 @@
 // Scenes that trip wrong rules of transactions. Keys start without a version, so the first write asks no rule.
+// Untranslated file: a script is console lines, and only its captions are messages.
 
-import type { RuleScene } from './exercise.ts';
+import { t } from '../language/translate.ts';
+import { caption, type RuleScene } from './exercise.ts';
 
 /** Lines of one client, each after the answer to the one before. */
 const by = (client: string, ...lines: string[]): string =>
@@ -17,56 +19,57 @@ const scene = (title: string, script: string): RuleScene => ({
 export const oneAfterAnother = (title: string): RuleScene =>
   scene(
     title,
-    `# Transaction A writes ann = 1, and asks to commit.
+    `${caption(t('Transaction A writes ann = 1, and asks to commit.'))}
 ${by('c1', 'begin as A', 'put ann 1', 'commit')}
-# Then B writes ann = 2, and asks to commit.
+${caption(t('Then B writes ann = 2, and asks to commit.'))}
 ${by('c2', 'begin as B', 'put ann 2', 'commit')}`,
   );
 
 export function overlapping(title: string, first: 'A' | 'B'): RuleScene {
+  const second = first === 'A' ? 'B' : 'A';
   const begins = [by('c1', 'begin as A', 'get ann'), by('c2', 'begin as B', 'get ann')];
   return scene(
     title,
-    `# Transaction ${first} starts, and then ${first === 'A' ? 'B' : 'A'}. Both find ann empty.
+    `${caption(t('Transaction {first} starts, and then {second}. Both find ann empty.', { first, second }))}
 ${(first === 'A' ? begins : begins.toReversed()).join('\n')}
-# B deposits 10, and commits ann = 10.
+${caption(t('B deposits 10, and commits ann = 10.'))}
 ${by('c2', 'put ann 10', 'commit')}
 wait until {txn('B').committed} within 1s
-# A deposits 5, and asks to commit ann = 5.
+${caption(t('A deposits 5, and asks to commit ann = 5.'))}
 ${by('c1', 'put ann 5', 'commit')}`,
   );
 }
 
-const EXPIRES = (key: string): string =>
+const expires = (key: string): string =>
   `wait until {lock('${key}').expired} within 30s\nwait 300ms`;
 
 export const halfCommitted = (title: string, isExpired: boolean): RuleScene =>
   scene(
     title,
-    `# ann and bob are in two Regions.
+    `${caption(t('ann and bob are in two Regions.'))}
 wait 1s\nsplit bob --txn
 wait until {regions().filter(r => r.leader).length == 2} within 10s
-# Transaction A writes ann and bob. It commits ann, its primary key, and then its client dies.
+${caption(t('Transaction A writes ann and bob. It commits ann, its primary key, and then its client dies.'))}
 ${by('c1', 'begin as A', 'put ann 70', 'put bob 30')}
 kill c1 at before-secondary-commit
 commit
 wait until {!client('c1').up && txn('A').committed} within 5s
-${isExpired ? `# The lock on bob expires.\n${EXPIRES('bob')}` : ''}
-# c2 reads both keys.
+${isExpired ? `${caption(t('The lock on bob expires.'))}\n${expires('bob')}` : ''}
+${caption(t('c2 reads both keys.'))}
 ${by('c2', 'read ann bob')}`,
   );
 
 export const laterLock = (title: string): RuleScene =>
   scene(
     title,
-    `# Transaction B starts.
+    `${caption(t('Transaction B starts.'))}
 ${by('c2', 'begin as B')}
-# A starts later, and locks ann. Its client dies.
+${caption(t('A starts later, and locks ann. Its client dies.'))}
 ${by('c1', 'begin as A', 'put ann 70')}
 kill c1 at before-primary-commit
 commit
 wait until {!client('c1').up} within 5s
-# B reads ann.
+${caption(t('B reads ann.'))}
 ${by('c2', 'get ann', 'rollback')}`,
   );
 
@@ -75,19 +78,19 @@ export function lateCommit(title: string, other: 'none' | 'older' | 'newer'): Ru
   const begin = by('c2', 'begin pessimistic as B');
   return scene(
     title,
-    `${other === 'older' ? `# Transaction B starts.\n${begin}` : ''}
-# Transaction A locks ann. Its commit is delayed, and its client freezes.
+    `${other === 'older' ? `${caption(t('Transaction B starts.'))}\n${begin}` : ''}
+${caption(t('Transaction A locks ann. Its commit is delayed, and its client freezes.'))}
 ${by('c1', 'begin as A', 'put ann 70')}
 hold kv-commit from c1
 commit
 wait until {seen('network/sent', e => e.from == 'c1' && e.message.request.type == 'commit')} within 5s
 pause c1
-# The lock expires, and a reader rolls A back.
-${EXPIRES('ann')}
+${caption(t('The lock expires, and a reader rolls A back.'))}
+${expires('ann')}
 ${by('c3', 'begin as R', 'get ann', 'rollback')}
 wait until {lock('ann') == null} within 1s
-${other === 'none' ? '' : `# B locks ann.\n${other === 'newer' ? begin : ''}\n${by('c2', 'lock ann')}`}
-# A’s commit arrives.
+${other === 'none' ? '' : `${caption(t('B locks ann.'))}\n${other === 'newer' ? begin : ''}\n${by('c2', 'lock ann')}`}
+${caption(t('A’s commit arrives.'))}
 resume c1
 release all
 wait until {client('c1').last.ended} within 3s

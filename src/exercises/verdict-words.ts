@@ -1,7 +1,8 @@
 // Turns what the referee found into a verdict: its sentences, and the story with the moment of the wrong answer.
 
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
-import { capital, nodeName, plural } from '../projections/state/format.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { capital, nodeName, series } from '../projections/state/format.ts';
 import { brokenWords } from '../projections/words/broken-words.ts';
 import { yesOrNo } from '../projections/words/written-words.ts';
 import { endOf } from '../storm/story-edits.ts';
@@ -22,62 +23,104 @@ import type { RuleHarm } from './witness.ts';
 export type Finding = Omit<RuleVerdict, 'progress'>;
 type Words = readonly [headline: string, label: string];
 
-const sentence = (text: string): string =>
-  (/^c\d/.test(text) ? text : capital(text)).replace(/([^.])$/, '$1.');
+const lostEntry = (): Words => [
+  t('Your rule lost a committed entry.'),
+  t('A committed entry is lost'),
+];
+const diverged = (): Words => [t('Your rule let the replicas diverge.'), t('The replicas differ')];
 
-const LOST_ENTRY: Words = ['Your rule lost a committed entry.', 'A committed entry is lost'];
-const DIVERGED: Words = ['Your rule let the replicas diverge.', 'The replicas differ'];
-const HARM_WORDS: Readonly<Record<string, Words>> = {
-  'leader-completeness': LOST_ENTRY,
-  'commit-stable': LOST_ENTRY,
-  'log-matching': DIVERGED,
-  'state-machine-safety': DIVERGED,
-  'replica-agreement': DIVERGED,
-  'election-safety': ['Your rule allowed two leaders in one term.', 'One term has two leaders'],
-  history: ['Your rule let a read return old data.', 'A read missed a confirmed write'],
-  'no-lost-update': ['Your rule lost an update.', 'An update is lost'],
-  'snapshot-read': ['Your rule let a reader miss a commit.', 'A read got the wrong version'],
-  'one-outcome': [
-    'Your rule committed a rolled-back transaction.',
-    'A transaction has two outcomes',
+/** If a client also got a wrong answer, these harms are told as a lost write. */
+const LOG_HARMS: Readonly<Record<string, () => Words>> = {
+  'leader-completeness': lostEntry,
+  'commit-stable': lostEntry,
+  'log-matching': diverged,
+  'state-machine-safety': diverged,
+  'replica-agreement': diverged,
+};
+
+const OTHER_HARMS: Readonly<Record<string, () => Words>> = {
+  'election-safety': () => [
+    t('Your rule allowed two leaders in one term.'),
+    t('One term has two leaders'),
+  ],
+  history: () => [t('Your rule let a read return old data.'), t('A read missed a confirmed write')],
+  'no-lost-update': () => [t('Your rule lost an update.'), t('An update is lost')],
+  'snapshot-read': () => [
+    t('Your rule let a reader miss a commit.'),
+    t('A read got the wrong version'),
+  ],
+  'one-outcome': () => [
+    t('Your rule committed a rolled-back transaction.'),
+    t('A transaction has two outcomes'),
   ],
 };
 
 function harmWords([first, answers]: readonly RuleHarm[]): Words {
   const { name = '', node = '' } = first ?? {};
+  const store = nodeName(node);
   if (name === 'stopped')
-    return [`Your rule stopped ${nodeName(node)}.`, `${nodeName(node)} stopped`];
-  const words = HARM_WORDS[name] ?? ['Your rule broke a promise.', brokenWords(name)];
-  const isLost = answers !== undefined && (words === LOST_ENTRY || words === DIVERGED);
-  return isLost ? ['Your rule lost a confirmed write.', 'A confirmed write is lost'] : words;
+    return [t('Your rule stopped {store}.', { store }), t('{store} stopped', { store })];
+  if (answers !== undefined && name in LOG_HARMS)
+    return [t('Your rule lost a confirmed write.'), t('A confirmed write is lost')];
+  return (
+    (LOG_HARMS[name] ?? OTHER_HARMS[name])?.() ?? [
+      t('Your rule broke a promise.'),
+      brokenWords(name),
+    ]
+  );
 }
 
-const harmText = ({ name, node, text }: RuleHarm): string =>
-  sentence(name === 'stopped' ? `${nodeName(node)} could not go on: ${text}` : text);
+/** A harm's text comes from a judge or the engine, so it is always English. A client's name stays in lowercase. */
+function harmText({ name, node, text }: RuleHarm): string {
+  const finding = text.endsWith('.') ? text : `${text}.`;
+  if (name === 'stopped')
+    return t('{store} could not go on: {finding}', { store: nodeName(node), finding });
+  return /^c\d/.test(finding) ? finding : capital(finding);
+}
 
 function stallWords(stall: Stall): readonly [...Words, text: string] {
-  const time = `${PATIENCE / 1e6} s`;
-  const yet = 'A majority of the stores is up and connected, yet';
-  const safe = 'Your rule is safe, but';
+  const seconds = PATIENCE / 1e6;
   switch (stall.what) {
     case 'leader':
-      return [`${safe} nobody can win.`, `No leader for ${time}`, `${yet} nobody is elected.`];
+      return [
+        t('Your rule is safe, but nobody can win.'),
+        t('No leader for {seconds} s', { seconds }),
+        t('A majority of the stores is up and connected, yet nobody is elected.'),
+      ];
     case 'write':
-      return [`${safe} nothing commits.`, `No write for ${time}`, `${yet} no write is confirmed.`];
+      return [
+        t('Your rule is safe, but nothing commits.'),
+        t('No write for {seconds} s', { seconds }),
+        t('A majority of the stores is up and connected, yet no write is confirmed.'),
+      ];
     case 'read':
-      return [`${safe} nobody can read.`, `No read for ${time}`, `${yet} no read is answered.`];
-    case 'transaction': {
-      const text = 'Nothing competes with c3’s transaction, yet it never commits.';
-      return [`${safe} transactions cannot commit.`, `No commit for ${time}`, text];
-    }
+      return [
+        t('Your rule is safe, but nobody can read.'),
+        t('No read for {seconds} s', { seconds }),
+        t('A majority of the stores is up and connected, yet no read is answered.'),
+      ];
+    case 'transaction':
+      return [
+        t('Your rule is safe, but transactions cannot commit.'),
+        t('No commit for {seconds} s', { seconds }),
+        t('Nothing competes with c3’s transaction, yet it never commits.'),
+      ];
     case 'replica': {
-      const text = `${nodeName(stall.store)} is up and connected, yet its log stays behind.`;
-      return [`${safe} a replica never catches up.`, `${nodeName(stall.store)} stays behind`, text];
+      const store = nodeName(stall.store);
+      return [
+        t('Your rule is safe, but a replica never catches up.'),
+        t('{store} stays behind', { store }),
+        t('{store} is up and connected, yet its log stays behind.', { store }),
+      ];
     }
-    case 'talk': {
-      const text = `${nodeName(stall.store)} and a peer exchanged the same messages until Loom ended it.`;
-      return [`${safe} the stores talk forever.`, 'Endless messages', text];
-    }
+    case 'talk':
+      return [
+        t('Your rule is safe, but the stores talk forever.'),
+        t('Endless messages'),
+        t('{store} and a peer exchanged the same messages until Loom ended it.', {
+          store: nodeName(stall.store),
+        }),
+      ];
   }
 }
 
@@ -105,7 +148,11 @@ function suspects(exercise: Exercise, wrong: readonly Decision[], unsafe: boolea
 
 function storyOf(played: Played, decisions: Decision[], ends: RuleStoryStep[]): RuleStory {
   const said = decisions.map(({ at, seq, node, said, filledIn }): RuleStoryStep => {
-    const text = `Your rule says ${yesOrNo(said)} on ${nodeName(node)}: ${filledIn}.`;
+    const text = t('Your rule says {answer} on {store}: {filledIn}.', {
+      answer: yesOrNo(said),
+      store: nodeName(node),
+      filledIn,
+    });
     return { at, records: seq + 1, text, kind: 'decision' };
   });
   const steps = [...played.steps];
@@ -133,7 +180,7 @@ function withEvidence(exercise: Exercise, story: RuleStory, text: string, sequel
   const { decision } = story;
   const mistake = decision && mistakeAt(exercise, decision.facts);
   return {
-    text: mistake === null ? text : `${mistake.cost} ${sequel}`.trim(),
+    text: mistake === null ? text : paragraph([mistake.cost, sequel]),
     think: mistake?.think ?? exercise.hints[0] ?? null,
     wrongCase: decision && {
       facts: decision.facts,
@@ -180,13 +227,19 @@ export function stuck(exercise: Exercise, rule: FlatRule, played: Played, stall:
 export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): Finding {
   const { facts, said, filledIn } = readable(exercise, rule, wrong);
   const mistake = mistakeAt(exercise, facts);
-  const where = exercise.facts.map(({ name }) => `${name} = ${facts[name]}`).join(', ');
-  const answers = `your rule says ${yesOrNo(said)}, and ${exercise.source} says ${yesOrNo(!said)}`;
+  const where = series(exercise.facts.map(({ name }) => `${name} = ${facts[name]}`));
+  const { source } = exercise;
+  const answers = t('With {facts}, your rule says {yours}, and {source} says {theirs}.', {
+    facts: where,
+    yours: yesOrNo(said),
+    source,
+    theirs: yesOrNo(!said),
+  });
   return {
     kind: 'differs',
-    headline: `Loom found no harm, but your rule differs from ${exercise.source}’s.`,
-    label: `Differs from ${exercise.source}`,
-    text: `With ${where}, ${answers}. ${mistake?.cost ?? ''}`.trim(),
+    headline: t('Loom found no harm, but your rule differs from {source}’s.', { source }),
+    label: t('Differs from {source}', { source }),
+    text: paragraph([answers, mistake?.cost ?? null]),
     think: mistake?.think ?? exercise.hints[0] ?? null,
     wrongCase: { facts, said, filledIn },
     story: null,
@@ -195,9 +248,12 @@ export function differs(exercise: Exercise, rule: FlatRule, wrong: WrongCase): F
 
 export const right = ({ scenes, storms }: RefereeProgress): Finding => ({
   kind: 'right',
-  headline: 'Your rule holds.',
-  label: 'Solved',
-  text: `It passed ${plural(scenes.length, 'scene')} and ${plural(storms.length, 'storm')}.`,
+  headline: t('Your rule holds.'),
+  label: t('Solved'),
+  text: t(
+    'It passed {scenes, plural, one {# scene} other {# scenes}} and {storms, plural, one {# storm} other {# storms}}.',
+    { scenes: scenes.length, storms: storms.length },
+  ),
   think: null,
   wrongCase: null,
   story: null,

@@ -1,6 +1,7 @@
 // What the referee reports: its progress, and a verdict with the evidence. All of it is plain data.
 
 import type { Facts } from '../base/flat-rule.ts';
+import { t } from '../language/translate.ts';
 import type { Recording } from '../sim/recording.ts';
 import type { Micros } from '../tikv/ids.ts';
 
@@ -15,9 +16,13 @@ export function tally(outcomes: readonly Outcome[]): string {
   const passed = count('passed');
   const failed = count('failed');
   const all = outcomes.length;
-  if (failed === 0) return count('skipped') > 0 ? 'skipped' : `${passed} of ${all} passed`;
-  if (passed + failed === all) return `${failed} of ${all} failed`;
-  return `${passed > 0 ? `${passed} passed, ` : ''}${failed} failed, ${all - passed - failed} not run`;
+  if (failed === 0)
+    return count('skipped') > 0 ? t('skipped') : t('{passed} of {all} passed', { passed, all });
+  if (passed + failed === all) return t('{failed} of {all} failed', { failed, all });
+  const left = all - passed - failed;
+  return passed > 0
+    ? t('{passed} passed, {failed} failed, {left} not run', { passed, failed, left })
+    : t('{failed} failed, {left} not run', { failed, left });
 }
 
 export interface RefereeProgress {

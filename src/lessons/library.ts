@@ -1,9 +1,9 @@
 // The built-in scenes and rule exercises, as assignments name them.
 
-import { EXERCISES } from '../exercises/catalog.ts';
+import { builtInExercises } from '../exercises/catalog.ts';
 import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
-import type { Library } from '../grading/assignment.ts';
+import type { Library, RuleTask } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
@@ -23,6 +23,13 @@ export const LIBRARY: Library = {
     return revisions;
   },
   needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
-  rules: EXERCISES.map(({ name, title }) => ({ kind: 'rule', id: name, title, own: null })),
+  get rules() {
+    return builtInExercises().map(({ name, title }): RuleTask => ({
+      kind: 'rule',
+      id: name,
+      title,
+      own: null,
+    }));
+  },
   ownRule: readOwnRule,
 };

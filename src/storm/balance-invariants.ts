@@ -1,5 +1,6 @@
 // What must hold once PD has nothing left to do: each key has one owner, PD and the stores agree on it, and the stores
 // are as balanced as the schedulers promise.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { SETTINGS } from '../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../tikv/ids.ts';

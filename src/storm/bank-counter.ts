@@ -1,5 +1,6 @@
 // One client's work in a bank storm. It moves money with every kind of transaction, sums the accounts now and in the
 // past, occasionally collects garbage, and sometimes idles with a transaction open.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, pick, type Rng } from '../base/rng.ts';
 import type { ClientOutcome, ClientRequest, ReadPath, TxnMode } from '../tikv/client/request.ts';

@@ -1,5 +1,6 @@
 // Bank storms: clients move money between accounts in Regions that split and move, while clients, stores and PD lose
 // power at every step.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { must } from '../base/assert.ts';
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';

@@ -1,5 +1,6 @@
 // The clients of a bank during a storm, and the audit after it. The total never changes, no acknowledged payment is lost, and an
 // expired lock is gone once a client has run into it.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { pdNode } from '../projections/facts/pd-group.ts';
 import { between, newRng } from '../base/rng.ts';

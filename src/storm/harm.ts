@@ -2,6 +2,7 @@
 
 import { isTrue } from '../base/expression-interpreter.ts';
 import { Lab } from '../lab/lab.ts';
+import { t } from '../language/translate.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { ClientHistory } from '../sim/judges/history.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
@@ -59,7 +60,16 @@ export const violation =
           offer({ ...harmOf(each.judge, each.name, each.text), knownCause: knownCauseOf(each) });
         for (const { event } of records)
           if (event.type === 'node/panicked')
-            offer(harmOf('bug', 'no-bug', `${event.node} stopped with a bug: ${event.message}`));
+            offer(
+              harmOf(
+                'bug',
+                'no-bug',
+                t('{node} stopped with a bug: {message}', {
+                  node: event.node,
+                  message: event.message,
+                }),
+              ),
+            );
       },
       look: () => found,
     };
@@ -104,6 +114,7 @@ export const conditions =
         if (conductor.now < due && !isEnd) return null;
         due = conductor.now + CONDITION_EVERY;
         lab.attach(conductor);
+        // Untranslated: only the command line shrinks toward conditions.
         return expressions.every(holds)
           ? harmOf('condition', 'condition', expressions.join(' and '))
           : null;

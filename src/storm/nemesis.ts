@@ -1,5 +1,6 @@
 // The nemesis draws a storm's faults and load from its seed. A profile aims it at one chapter of the engine, never at
 // one particular schedule.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import type { Command } from '../sim/command.ts';

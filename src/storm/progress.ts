@@ -1,6 +1,7 @@
 // Judges of progress. Once the faults have ended, every operation ends, every Region gets a leader and the replicas
 // that its rules ask for, PD runs out of work, and deleted stores become tombstones. Each judge returns a sentence for
 // each thing that is stuck.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { leaderOf, openOperations } from '../projections/facts/questions.ts';
 import type { OperatorState } from '../projections/state/pd.ts';

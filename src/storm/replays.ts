@@ -1,5 +1,6 @@
 // Replays a recording in three ways: as it ran, with time cut into different windows, and with everything saved and
 // loaded along the way. Each way returns the journal's hash.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, newRng } from '../base/rng.ts';
 import { Conductor } from '../sim/conductor.ts';

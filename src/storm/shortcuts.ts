@@ -1,5 +1,6 @@
 // Two shortcuts spell out the fields of frequent events: the journal's hash, and the packing of records for the page. This
 // compares both with the generic path, which finds every field by itself.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { equalPlain } from '../base/plain.ts';
 import { ofPlain } from '../base/field-hash.ts';

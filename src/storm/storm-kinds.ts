@@ -8,6 +8,7 @@
 // generic: the property of TinyKV's GenericTest (kv/test_raftstore/test_test.go), that a scan reads exactly the
 // acknowledged writes. One bit of the seed each turns on a second writer, lost and reordered messages, partitions,
 // crashes, membership changes and splits.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { below, between, luck, newRng, pick, type Rng } from '../base/rng.ts';
 import { openOperations, storesOf } from '../projections/facts/questions.ts';

@@ -1,5 +1,6 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
+import { t } from '../language/translate.ts';
 import { HARMLESS_ALONE } from '../projections/words/rule-reasons.ts';
 import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
@@ -76,7 +77,9 @@ export const rulesToTry = (rules: readonly string[]): string[] =>
 
 /** Why no storm can do harm with only this rule off; null if one may. */
 export const whyHarmless = (rule: string): string | null =>
-  isDecoy(rule) ? 'It is a decoy, which only looks dangerous.' : (HARMLESS_ALONE[rule]?.() ?? null);
+  isDecoy(rule)
+    ? t('It is a decoy, which only looks dangerous.')
+    : (HARMLESS_ALONE[rule]?.() ?? null);
 
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [

@@ -1,4 +1,5 @@
 // Runs one storm: a cluster, its faults, the calm after them, the verdict, and a replay of the recording.
+// Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Lab } from '../lab/lab.ts';
 import { leaderOf, replicasOf } from '../projections/facts/questions.ts';

@@ -67,7 +67,7 @@ export function groupsOf(command: Command): string[] {
   if ('node' in command && command.node !== null) groups.push(command.node);
   if ('message' in command) groups.push('messages');
   if (command.type === 'request' && 'key' in command.request)
-    groups.push(`key ${command.request.key}`);
+    groups.push(`key:${command.request.key}`);
   return groups;
 }
 

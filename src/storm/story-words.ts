@@ -1,9 +1,10 @@
 // A story for people: as console lines with their times, and as plain sentences.
 
 import { printCommand } from '../lab/commands/print-command.ts';
+import { t } from '../language/translate.ts';
 import { commandMark, commandWords } from '../projections/commands/all.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
-import { capital, clock, nodeName, plural } from '../projections/state/format.ts';
+import { capital, clock, nodeName, series } from '../projections/state/format.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { brokenWords } from '../projections/words/broken-words.ts';
 import { wordsOf } from '../projections/words/line.ts';
@@ -18,23 +19,24 @@ import { endOf } from './story-edits.ts';
 
 export function clusterWords({ seed, cluster }: Recording): string {
   const { stores, clients, settings, broken = [] } = cluster;
-  return [
-    plural(stores, 'store'),
-    plural(clients, 'client'),
-    `seed ${seed}`,
+  return series([
+    t('{stores, plural, one {# store} other {# stores}}', { stores }),
+    t('{clients, plural, one {# client} other {# clients}}', { clients }),
+    t('seed {seed}', { seed }),
     ...Object.entries(settings).map(([name, value]) => `${name} = ${value}`),
-    ...broken.map((rule) => `${brokenName(rule)} broken`),
-  ].join(', ');
+    ...broken.map((rule) => t('{rule} broken', { rule: brokenName(rule) })),
+  ]);
 }
 
 /** The harm in a few words, for people who do not know the invariant's name. */
 export function harmHeadline({ id, name }: Harm): string {
-  if (id === 'history') return 'Clients got answers that contradict each other';
+  if (id === 'history') return t('Clients got answers that contradict each other');
   return id === 'bug'
-    ? 'A node reached a state that it cannot handle, and stopped'
+    ? t('A node reached a state that it cannot handle, and stopped')
     : brokenWords(name);
 }
 
+// Untranslated: only the command line prints this.
 function harmLine({ id, name, text }: Harm): string {
   if (id === 'condition') return `${text} is true`;
   return id.startsWith('inv:') ? `${id} ${name} is broken: ${text}` : text;
@@ -56,11 +58,15 @@ export interface StoryStep {
   readonly words: string;
   /** The console line. Null for an election, which nobody commands but without which few stories make sense. */
   readonly line: string | null;
+  readonly command: Command['type'] | null;
 }
 
 function stepWords(command: Command, world: World): string {
   if (command.type === 'request')
-    return `${nodeName(command.client)} asked to ${requestWords(command.request)}`;
+    return t('{client} asked to {operation}', {
+      client: nodeName(command.client),
+      operation: requestWords(command.request),
+    });
   const line = commandWords(command).line(command, world);
   return line === null ? capital(commandMark(command).text) : wordsOf(line.pieces);
 }
@@ -79,11 +85,20 @@ export async function storySteps({ recording }: Pick<Story, 'recording'>): Promi
             records: record.n + 1,
             words: stepWords(event.command, world),
             line: printCommand(event.command),
+            command: event.command.type,
           });
         else if (event.type === 'raft/became-leader') {
-          const of = Object.keys(world.regions).length > 1 ? ` of Region ${event.region}` : '';
-          const words = `${nodeName(id.node)} became the leader${of} in term ${event.term}`;
-          steps.push({ at, records: record.n + 1, words, line: null });
+          const store = nodeName(id.node);
+          const { region, term } = event;
+          const words =
+            Object.keys(world.regions).length > 1
+              ? t('{store} became the leader of Region {region} in term {term}', {
+                  store,
+                  region,
+                  term,
+                })
+              : t('{store} became the leader in term {term}', { store, term });
+          steps.push({ at, records: record.n + 1, words, line: null, command: null });
         }
         foldRecord(world, record);
       }

@@ -165,6 +165,7 @@ export function drawMix(seed: number): Mix {
     if (late === true && seed <= LAST_PINNED_SEED) return false;
     if (needs !== undefined && !isDrawn(needs)) return false;
     const share = percent ?? (chapters.includes(chapter) ? OWN : OTHER);
+    // Untranslated: this names a stream of random numbers.
     return below(newRng(seed, `mix ${name}`), 100) < share;
   };
   const drawn = INGREDIENT_NAMES.filter(isDrawn);
@@ -192,6 +193,7 @@ export const settingsOf = ({ drawn }: Mix): SettingChanges =>
     ...drawn.map((name) => INGREDIENTS[name].settings),
   ) as SettingChanges;
 
+// Untranslated: only `loom storm` prints this.
 export const mixText = ({ stores, clients, seconds, drawn }: Mix): string =>
   `${stores} stores, ${clients} clients, ${seconds} s: ${drawn.join(' ')}`;
 

@@ -1,7 +1,7 @@
 // How long a learner waits for the referee, over every wrong answer of the table and one right answer to each exercise.
 
 import { assert, must } from '../../base/assert.ts';
-import { EXERCISES, findExercise } from '../../exercises/catalog.ts';
+import { builtInExercises, findExercise } from '../../exercises/catalog.ts';
 import { judgeRule } from '../../exercises/referee.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 import { percentile, type Figure } from './figures.ts';
@@ -33,7 +33,7 @@ export async function measureRules(): Promise<Figure[]> {
   for (const { exercise, text, kind } of RULE_ANSWERS)
     if (kind !== 'right') wrong.push(await judge(exercise, text));
   const right = [];
-  for (const { name, answer } of EXERCISES) right.push((await judge(name, answer)).whole);
+  for (const { name, answer } of builtInExercises()) right.push((await judge(name, answer)).whole);
   const stories = wrong.filter(({ hasStory }) => hasStory).map(({ whole }) => whole);
   const firsts = wrong.map(({ first }) => first);
   return [

@@ -1,7 +1,7 @@
 // With LOOM_ANSWER=2, the outside cases run on the second right answer to each of the ten rule exercises.
 
 import { must } from '../../base/assert.ts';
-import { EXERCISES } from '../../exercises/catalog.ts';
+import { builtInExercises } from '../../exercises/catalog.ts';
 import { writtenEntry } from '../../tikv/written-rules.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 
@@ -10,7 +10,7 @@ const which = process.env.LOOM_ANSWER;
 export const ANSWERS: readonly (readonly [rule: string, text: string])[] =
   which === undefined
     ? []
-    : EXERCISES.map(({ name, rule }) => {
+    : builtInExercises().map(({ name, rule }) => {
         const rights = RULE_ANSWERS.filter((row) => row.exercise === name && row.kind === 'right');
         return [rule, must(rights[Number(which) - 1], `right answer ${which}`).text];
       });

@@ -1,7 +1,7 @@
 // All lessons in their groups, and the challenges. Each lesson is the question that one can answer after it.
 
 import { useEffect } from 'react';
-import { EXERCISES } from '../../exercises/catalog.ts';
+import { builtInExercises } from '../../exercises/catalog.ts';
 import { inLanguage, type SceneSource } from '../../scenes/scene-format.ts';
 import {
   CHALLENGES,
@@ -194,17 +194,19 @@ function useRuleSection(): Section {
   return {
     title: 'Write the rule',
     about: 'You write one line, the cluster runs on it, and Loom tries to break it.',
-    cards: [...EXERCISES, ...own.map(({ exercise }) => exercise)].map(({ name, number, title }) => {
-      const { solved, tries } = workOn(name, works);
-      const tried = tries === 0 ? '' : ` · ${tries} ${tries === 1 ? 'try' : 'tries'}`;
-      return {
-        id: name,
-        title,
-        done: solved !== null,
-        note: `${number === null ? 'Your own' : `Rule ${number}`}${tried}`,
-        open: () => void closeScene().then(() => setViewer({ rule: name, courseOpen: false })),
-      };
-    }),
+    cards: [...builtInExercises(), ...own.map(({ exercise }) => exercise)].map(
+      ({ name, number, title }) => {
+        const { solved, tries } = workOn(name, works);
+        const tried = tries === 0 ? '' : ` · ${tries} ${tries === 1 ? 'try' : 'tries'}`;
+        return {
+          id: name,
+          title,
+          done: solved !== null,
+          note: `${number === null ? 'Your own' : `Rule ${number}`}${tried}`,
+          open: () => void closeScene().then(() => setViewer({ rule: name, courseOpen: false })),
+        };
+      },
+    ),
   };
 }
 

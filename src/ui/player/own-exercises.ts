@@ -1,7 +1,7 @@
 // Teachers' rule exercises: from a file, a link or the server. Each is kept in this browser as the text that it came in.
 
 import { create } from 'zustand';
-import { findExercise, EXERCISES } from '../../exercises/catalog.ts';
+import { findExercise, builtInExercises } from '../../exercises/catalog.ts';
 import type { ExerciseFile } from '../../exercises/exercise-file.ts';
 import { readExerciseText } from '../../exercises/exercise-text.ts';
 import type { Exercise } from '../../exercises/exercise.ts';
@@ -95,7 +95,9 @@ export async function exerciseAt(which: string, fragment: string): Promise<Found
   }
   const own = ownNamed(which);
   if (own !== undefined) return { ok: true, exercise: own.exercise };
-  const names = EXERCISES.map(({ name }) => name).join(', ');
+  const names = builtInExercises()
+    .map(({ name }) => name)
+    .join(', ');
   return refuse(`There is no exercise \`${which.slice(0, 40)}\`. Use one of: ${names}.`);
 }
 

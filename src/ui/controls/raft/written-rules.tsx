@@ -1,6 +1,6 @@
 // The notice that a cluster runs on a rule that somebody wrote, with the way back.
 
-import { EXERCISES } from '../../../exercises/catalog.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
 import { Button } from '../../kit/button.tsx';
 import { useSession } from '../../session/live.ts';
 import { act } from '../../session/tools.ts';
@@ -9,7 +9,7 @@ import { setViewer } from '../../session/viewer-store.ts';
 export function WrittenRules({ written }: { written: Readonly<Record<string, string>> }) {
   const session = useSession();
   return Object.entries(written).map(([rule, text]) => {
-    const exercise = EXERCISES.find((each) => each.rule === rule);
+    const exercise = builtInExercises().find((each) => each.rule === rule);
     return (
       <div key={rule} className="notice notice-written">
         <p>

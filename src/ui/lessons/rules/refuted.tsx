@@ -239,7 +239,7 @@ function StoryRow({ row, facts, names, judged, theirs, small, shows }: StoryRowP
       hidden={phone && small && !shows}
       data-theirs={theirs || undefined}
       data-small={small || undefined}
-      data-role={row.role}
+      data-role={row.state}
       data-cut={(row.isCut && shows) || undefined}
     >
       <div className="rule-who">

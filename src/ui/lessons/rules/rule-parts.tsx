@@ -5,7 +5,7 @@ import { Fragment, type ReactNode } from 'react';
 import type { Expression } from '../../../base/expression.ts';
 import { isTrue } from '../../../base/expression-interpreter.ts';
 import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../base/flat-rule.ts';
-import { EXERCISES } from '../../../exercises/catalog.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise, Picture } from '../../../exercises/exercise.ts';
 import { useRuleWork, workOn } from '../../player/rule-work.ts';
 
@@ -15,10 +15,10 @@ export function RuleCount({ exercise }: { exercise: Exercise }) {
   return (
     <div className="lesson-count">
       <span>
-        Rule {exercise.number} of {EXERCISES.length}
+        Rule {exercise.number} of {builtInExercises().length}
       </span>
       <span className="lesson-dots" aria-hidden="true">
-        {EXERCISES.map(({ name }) => (
+        {builtInExercises().map(({ name }) => (
           <i
             key={name}
             data-done={workOn(name, works).solved !== null}

@@ -2,10 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { canOccur, smallCases } from '../../../exercises/cases.ts';
-import { EXERCISES } from '../../../exercises/catalog.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
 import { ENDS, factsOf, logsOf, withNextTerm, type LogPicture } from './two-logs.ts';
 
-const WITH_LOGS = EXERCISES.filter(({ picture }) => picture in ENDS);
+const WITH_LOGS = builtInExercises().filter(({ picture }) => picture in ENDS);
 
 test.each(WITH_LOGS.map((exercise) => [exercise.name, exercise] as const))(
   'the logs of %s show every small case',

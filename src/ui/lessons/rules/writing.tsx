@@ -3,7 +3,7 @@
 
 import type { EditorView } from '@codemirror/view';
 import { useEffect, useRef, type RefObject } from 'react';
-import { EXERCISES } from '../../../exercises/catalog.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { Button } from '../../kit/button.tsx';
@@ -182,7 +182,7 @@ function mainAction(attempt: Attempt, homework: boolean): { label: string; act: 
   if (test.type === 'running') return { label: 'Stop the test', act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
     return { label: 'Test my rule', act: () => attempt.start() };
-  const next = EXERCISES.find(({ number }) => number === (exercise.number ?? -1) + 1);
+  const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
   return next === undefined || homework
     ? {
         label: homework ? 'All tasks' : 'All lessons',

@@ -1,0 +1,49 @@
+// The referee judges by facts, so the reader's language changes only the sentences of a verdict.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
+import { inScrambled } from '../testing/scrambled-language.ts';
+import { builtInExercises, findExercise } from './catalog.ts';
+import { judgeRule } from './referee.ts';
+import type { RuleVerdict } from './verdict.ts';
+
+async function verdictOn(name: string, text: string): Promise<RuleVerdict> {
+  const judged = await judgeRule(must(findExercise(name), name), text);
+  if (!judged.ok) throw new Error(judged.problem.message);
+  return judged.verdict;
+}
+
+const factsOf = ({ kind, wrongCase, story, progress }: RuleVerdict) => ({
+  kind,
+  wrongCase,
+  cases: progress.cases,
+  scenes: progress.scenes.map(({ outcome }) => outcome),
+  storms: progress.storms,
+  story: story && {
+    recording: story.recording,
+    hash: story.hash,
+    decisions: story.decisions,
+    steps: story.steps.map(({ at, records, kind }) => ({ at, records, kind })),
+  },
+});
+
+const answers = builtInExercises().flatMap(({ name, answer }) => {
+  const unsafe = RULE_ANSWERS.find(({ exercise, kind }) => exercise === name && kind === 'unsafe');
+  return [
+    { name, kind: 'right', text: answer },
+    { name, kind: 'unsafe', text: must(unsafe, 'an unsafe answer').text },
+  ];
+});
+
+test.each(answers)(
+  '$name: the verdict $kind is the same in any language',
+  async ({ name, kind, text }) => {
+    const english = await verdictOn(name, text);
+    const scrambled = await inScrambled(() => verdictOn(name, text));
+    expect(english.kind).toBe(kind);
+    expect(factsOf(scrambled)).toEqual(factsOf(english));
+    expect(scrambled.headline).not.toBe(english.headline);
+  },
+  120_000,
+);
