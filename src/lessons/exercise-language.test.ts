@@ -1,0 +1,32 @@
+// What is stored about an exercise is the same in every language: its task in an assignment, and the name of its work.
+
+import { expect, test } from 'vitest';
+import { builtInExercises } from '../exercises/catalog.ts';
+import { writeAssignmentLink } from '../grading/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import { inScrambled } from '../testing/scrambled-language.ts';
+import { LIBRARY } from './library.ts';
+
+/** The teacher's exercise leaves out its facts and its prompt, so Loom fills them in. */
+function stored(name: string, rule: string, answer: string) {
+  const own = `format: loom-rule/1\nname: mine\ntitle: Mine\nrule: ${rule}\nanswer: "${answer}"`;
+  const tasks = `  - rule: ${name}\n  - rule: mine.yaml`;
+  const text = `format: loom-assignment/1\nid: a\ntitle: A\ntasks:\n${tasks}`;
+  const read = readAssignmentText(text, LIBRARY, () => own);
+  if (!read.ok) throw new Error(read.reason);
+  const { assignment } = read;
+  return {
+    link: writeAssignmentLink(assignment),
+    file: writeAssignmentText(assignment),
+    owns: assignment.tasks.map((task) => (task.kind === 'rule' ? task.own : null)),
+  };
+}
+
+test.each(builtInExercises())(
+  'an assignment stores $name alike in any language',
+  async ({ name, rule, answer }) => {
+    const english = stored(name, rule, answer);
+    expect(english.owns[1]?.workName).toMatch(/^mine-/);
+    expect(await inScrambled(() => stored(name, rule, answer))).toEqual(english);
+  },
+);
