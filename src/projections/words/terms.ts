@@ -309,7 +309,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   rollback: () => ({
     forms: t('rollback|rollbacks'),
-    labelForms: t('undo'),
+    labelForms: t('undo|undoes'),
     is: t('The transaction is aborted: its locks are removed, and no value changes.'),
     why: t('A rollback record stays behind, so that a late message cannot revive it.'),
   }),
