@@ -24,7 +24,7 @@ import { Marker } from '../grading/marks.ts';
 import { readRoster } from '../grading/roster.ts';
 import { scormPackage } from '../grading/scorm.ts';
 import { gradebookCsv, resultsCsv, summaryLines } from '../grading/tables.ts';
-import { STUDENTS_COPY } from '../scenes/for-students.ts';
+import { studentsCopyWords } from '../scenes/for-students.ts';
 import { ExitError, orExit, readOptions } from './exit-error.ts';
 import { gradeFolder } from './grade.ts';
 import { say } from './program.ts';
@@ -59,7 +59,7 @@ function assignmentIn(file: string): Assignment {
     return existsSync(path) ? textOf(path, SCENE_BYTES_MAX) : null;
   });
   if (!read.ok) throw new ExitError(2, `${file}: ${read.reason}`);
-  if (isStudentsCopy(read.assignment)) throw new ExitError(2, `${file}: ${STUDENTS_COPY}`);
+  if (isStudentsCopy(read.assignment)) throw new ExitError(2, `${file}: ${studentsCopyWords()}`);
   return read.assignment;
 }
 

@@ -2,7 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { yesOrNo } from '../projections/words/written-words.ts';
-import { STUDENTS_COPY } from '../scenes/for-students.ts';
+import { studentsCopyWords } from '../scenes/for-students.ts';
 import type { ExerciseFile } from './exercise-file.ts';
 import type { Exercise } from './exercise.ts';
 import { playScene } from './play-scene.ts';
@@ -31,7 +31,7 @@ export async function checkExercise(
   { exercise, right, wrong }: ExerciseFile,
   given: Exercise = exercise,
 ): Promise<Check[]> {
-  if (exercise.outcomes !== undefined) return [{ ok: false, says: STUDENTS_COPY }];
+  if (exercise.outcomes !== undefined) return [{ ok: false, says: studentsCopyWords() }];
   const checks = await checkRuns(exercise);
   const tries = [
     ...[exercise.answer, ...right].map((text) => ({ text, isRight: true })),

@@ -15,7 +15,8 @@ import { sourceWords } from './submission.ts';
 import { Lab } from '../lab/lab.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
-import { unmetOf, type Attempt, refereeIn } from '../scenes/referee.ts';
+import { attemptFailureWords, unmetOf, type Attempt } from '../scenes/attempt.ts';
+import { refereeIn } from '../scenes/referee.ts';
 import type { Challenge, Scene } from '../scenes/scene-format.ts';
 
 export type Result =
@@ -177,7 +178,7 @@ const OTHER_VERSION = 'This version replays it differently.';
 const EDITED = 'It was edited: replayed, it does not lead where it says.';
 
 function whyNot(challenge: Challenge, attempt: Attempt): string {
-  if (attempt.failed !== null) return attempt.failed;
+  if (attempt.failed !== null) return attemptFailureWords(challenge, attempt.failed);
   return `Not reached: ${unmetOf(challenge, attempt).join('; ')}.`;
 }
 

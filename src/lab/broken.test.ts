@@ -6,6 +6,7 @@ import type { Command } from '../sim/command.ts';
 import type { Conductor } from '../sim/conductor.ts';
 import { brokenThings, mendAll } from '../projections/facts/broken.ts';
 import type { World } from '../projections/state/world.ts';
+import { faultWords } from '../projections/words/fault-words.ts';
 import { liveWorld } from '../testing/fixtures/world-of.ts';
 
 async function cluster(): Promise<{ world: World; conductor: Conductor }> {
@@ -67,7 +68,7 @@ test.each(FAULTS)('$type is said, and its mending is whole', async (command, wor
   await conductor.give(command);
   const [thing, ...more] = brokenThings(world);
   expect(more).toEqual([]);
-  expect(thing?.words).toMatch(words);
+  expect(thing && faultWords(world, thing.fault).words).toMatch(words);
   expect(thing?.mend.map(printCommand)).toEqual(lines);
   for (const mend of thing?.mend ?? [])
     expect(await conductor.give(mend)).toMatchObject({ ok: true });

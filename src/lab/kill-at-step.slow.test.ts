@@ -62,7 +62,7 @@ test.each(LEFT)('%s: ann %s, bob %s, and then %s', async (step, ann, bob, after)
   await runAll(lab, [`kill c1 at ${step}`]);
   expect(lab.world.clients['c1']?.trap).toBe(step);
   expect(brokenThings(lab.world)).toMatchObject([
-    { words: 'c1 dies in its next commit', mend: [{ type: 'kill-at', node: 'c1', step: null }] },
+    { fault: { type: 'trap', node: 'c1' }, mend: [{ type: 'kill-at', node: 'c1', step: null }] },
   ]);
   records.length = 0;
   await runAll(lab, ['move 30 ann bob', "wait until {seen('client/trap-met')}", 'wait 1s']);

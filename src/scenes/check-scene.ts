@@ -3,9 +3,10 @@
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
-import { plural } from '../projections/state/format.ts';
+import { t } from '../language/translate.ts';
+import { unmetOf, attemptFailureWords } from './attempt.ts';
 import { playScene, type Played } from './play-scene.ts';
-import { unmetOf, type Referee } from './referee.ts';
+import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
@@ -23,13 +24,9 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
   if (failed !== undefined && !failed.ok)
     return [...typos, { ok: false, says: failureWords(failed) }];
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
-  const count = plural(steps.length, 'step happens', 'steps happen');
   return [
     ...typos,
-    {
-      ok: true,
-      says: questions === 0 ? count : `${count}, ${plural(questions, 'question')} answered`,
-    },
+    { ok: true, says: summary(steps.length, questions) },
     ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
     ...warningsOf(scene, lab.world),
@@ -38,13 +35,26 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
   ];
 }
 
+const summary = (steps: number, questions: number): string =>
+  questions === 0
+    ? t('{steps, plural, one {# step happens} other {# steps happen}}', { steps })
+    : t(
+        '{steps, plural, one {# step happens} other {# steps happen}}, {questions, plural, one {# question} other {# questions}} answered',
+        { steps, questions },
+      );
+
 /** Only the author can tell whether the option that wins is the one that was meant. */
 const winners = ({ script }: Scene, steps: Played['steps']): Finding[] =>
   script.flatMap(({ id, ask }, i) => {
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
     if (right === undefined) return [];
-    return [{ ok: true, says: `step ${id}: the option that wins is ${right.id}, “${right.text}”` }];
+    const says = t('step {step}: the option that wins is {option}, “{text}”', {
+      step: id,
+      option: right.id,
+      text: right.text,
+    });
+    return [{ ok: true, says }];
   });
 
 /** Only wrong answers show their `why`, so a right one that has it was meant to be wrong. */
@@ -53,7 +63,10 @@ const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>
     const step = steps[i];
     const right = ask?.options.find((option) => step?.ok && option.id === step.answer);
     if (right === undefined || right.why === null) return [];
-    const says = `step ${id}: the right answer is ${right.id}, but its \`why\` says what is wrong with it. Correct \`answer\`, or remove that \`why\``;
+    const says = t(
+      'step {step}: the right answer is {option}, but its `why` says what is wrong with it. Correct `answer`, or remove that `why`',
+      { step: id, option: right.id },
+    );
     return [{ ok: false, says }];
   });
 
@@ -64,14 +77,25 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
       if (option.world === null) continue;
       const { run } = await playScene(scene, { steps: i });
       const shown = await run.other(option.world);
-      const name = `the world where ${option.world.name} (step ${id})`;
-      if (!shown.ok) findings.push({ ok: false, says: `${name}: ${failureWords(shown)}` });
+      const world = t('the world where {name} (step {step})', {
+        name: option.world.name,
+        step: id,
+      });
+      if (!shown.ok)
+        findings.push({
+          ok: false,
+          says: t('{world}: {failure}', { world, failure: failureWords(shown) }),
+        });
       else if (shown.answer !== option.id)
         findings.push({
           ok: false,
-          says: `${name}: the right answer there is ${shown.answer}, not ${option.id}`,
+          says: t('{world}: the right answer there is {found}, not {option}', {
+            world,
+            found: String(shown.answer),
+            option: option.id,
+          }),
         });
-      else findings.push({ ok: true, says: `${name} shows it` });
+      else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
   return findings;
 }
@@ -81,13 +105,18 @@ async function checkChallenge(scene: Scene): Promise<Finding[]> {
   const { solution, wrong } = scene.challenge;
   const findings: Finding[] = [];
   const attempts = [
-    ...solution.map((lines, i) => [`solution ${i + 1}`, lines, true] as const),
-    ...wrong.map((lines, i) => [`wrong way ${i + 1}`, lines, false] as const),
-    ['doing nothing', [], false] as const,
+    ...solution.map(
+      (lines, i) => [t('solution {number}', { number: i + 1 }), lines, true] as const,
+    ),
+    ...wrong.map((lines, i) => [t('wrong way {number}', { number: i + 1 }), lines, false] as const),
+    [t('doing nothing'), [], false] as const,
   ];
   for (const [name, lines, solves] of attempts) {
     const { solved, says } = await attemptWith(scene, lines);
-    findings.push({ ok: solved === solves, says: `${name}: ${says}` });
+    findings.push({
+      ok: solved === solves,
+      says: t('{attempt}: {outcome}', { attempt: name, outcome: says }),
+    });
   }
   return findings;
 }
@@ -103,13 +132,23 @@ export async function attemptWith(
     const answer = await lab.run(line);
     // With another seed, the win may come before the last line.
     if (judge.attempt.solvedAt !== null) break;
-    if (!answer.ok) return { solved: false, says: `\`${line}\` is refused: ${answer.reason}` };
+    if (!answer.ok)
+      return {
+        solved: false,
+        says: t('`{line}` is refused: {reason}', { line, reason: answer.reason }),
+      };
   }
   await settle(lab, judge);
   const { solvedAt, failed, actions } = judge.attempt;
-  if (solvedAt !== null) return { solved: true, says: `solved in ${actions} actions` };
-  const left = unmetOf(must(scene.challenge, 'a challenge'), judge.attempt);
-  return { solved: false, says: failed ?? `not solved: ${left.join('; ')}` };
+  if (solvedAt !== null)
+    return {
+      solved: true,
+      says: t('solved in {actions, plural, one {# action} other {# actions}}', { actions }),
+    };
+  const challenge = must(scene.challenge, 'a challenge');
+  if (failed !== null) return { solved: false, says: attemptFailureWords(challenge, failed) };
+  const goals = unmetOf(challenge, judge.attempt).join('; ');
+  return { solved: false, says: t('not solved: {goals}', { goals }) };
 }
 
 async function settle(lab: Played['lab'], referee: Referee): Promise<void> {

@@ -1,6 +1,7 @@
-// Text that YAML has cut without a word: at a `#`, which starts a comment, at a comma between brackets, or after a `!`.
+// Finds text that YAML has silently cut: at a `#`, which starts a comment, at a comma between brackets, or after a `!`.
 
 import { isMap, isPair, isScalar, isSeq, visit, type Document, type Scalar } from 'yaml';
+import { t } from '../language/translate.ts';
 
 export interface Cut {
   /** The offset in the scene's text. */
@@ -23,7 +24,10 @@ export function cutsIn(document: Document.Parsed, text: string): Cut[] {
   const comma = (before: Scalar, after: Scalar) => {
     const at = before.range?.[0] ?? 0;
     const end = after.range?.[1] ?? 0;
-    const message = `A comma ends this text after \`${wordsOf(before).slice(-40)}\`. Text with a comma needs quotes: ${shown(text.slice(at, end))}.`;
+    const message = t(
+      'A comma ends this text after `{before}`. Text with a comma needs quotes: {quoted}.',
+      { before: wordsOf(before).slice(-40), quoted: shown(text.slice(at, end)) },
+    );
     cuts.push({ at, message });
   };
   visit(document, (key, node, path) => {
@@ -70,12 +74,18 @@ function atHash(node: Scalar, field: string, text: string): Cut[] {
   if (comment === undefined) return [];
   const isOpen = gap.length <= 1 && !ENDS.test(wordsOf(node));
   const isCut = /^[^\s#]|^ \d/.test(comment) || (isOpen && (isSentence || ENDS.test(comment)));
-  const whole = shown(`${wordsOf(node)}${gap}#${comment}`.trim());
-  const message = `\`#\` starts a comment, so the rest of this line is lost. Put the text in quotes: ${whole}. Or move the comment to a line of its own.`;
+  const quoted = shown(`${wordsOf(node)}${gap}#${comment}`.trim());
+  const message = t(
+    '`#` starts a comment, so the rest of this line is lost. Put the text in quotes: {quoted}. Or move the comment to a line of its own.',
+    { quoted },
+  );
   return isCut ? [{ at, message }] : [];
 }
 
-const TAG = 'YAML takes a `!` at the start for a tag, and drops it. Put the whole text in quotes.';
-
-const atTag = ({ tag, range }: Scalar): Cut[] =>
-  tag?.startsWith('!') === true ? [{ at: range?.[0] ?? 0, message: TAG }] : [];
+function atTag({ tag, range }: Scalar): Cut[] {
+  if (tag?.startsWith('!') !== true) return [];
+  const message = t(
+    'YAML takes a `!` at the start for a tag, and drops it. Put the whole text in quotes.',
+  );
+  return [{ at: range?.[0] ?? 0, message }];
+}

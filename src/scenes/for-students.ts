@@ -1,5 +1,6 @@
 // A scene as students get it: it plays and is judged like the teacher's, but nothing in it says how to solve it.
 
+import { t } from '../language/translate.ts';
 import { WITHHELD, type Scene, type Step } from './scene-format.ts';
 
 /** A challenge must have a solution to be read. One without lines gives nothing away. */
@@ -29,6 +30,7 @@ function withoutAnswer(step: Step): Step {
     expect: [],
     highlight: [],
     title: null,
+    // Untranslated: this becomes the text of a stored scene, which must be the same from every teacher's browser.
     say: 'The picture shows what the cluster did. Your teacher has the answer.',
   };
 }
@@ -53,5 +55,5 @@ export function unpackScene(data: unknown): unknown {
   return { ...(data as object), challenge: { solution: NO_SOLUTION, ...challenge } };
 }
 
-export const STUDENTS_COPY =
-  'This is a copy for students: its solutions or answers are missing. Use the teacher’s file.';
+export const studentsCopyWords = (): string =>
+  t('This is a copy for students: its solutions or answers are missing. Use the teacher’s file.');

@@ -1,5 +1,6 @@
 // A scene's golden values: the journal's final hash and the time of each step. They are stored next to the scenes, and
 // change only on purpose.
+// Untranslated file: only the command line and the tests compare golden values.
 
 import type { Played } from './play-scene.ts';
 

@@ -5,6 +5,7 @@ import type { Bytes } from '../base/bytes.ts';
 import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
 import { placementOf, type Placement, type ScanRange } from '../projections/facts/placement.ts';
 import type { Command } from '../sim/command.ts';
 import type { RawClientRequest } from '../tikv/client/request.ts';
@@ -23,7 +24,11 @@ export const TRIAL_REGIONS_MAX = 6;
 export const TRIAL_KEYS_MAX = 100;
 
 /** PD can split a Region only once its leader has reported to it. */
+// Untranslated: this is an expression.
 const PD_IS_READY = 'now > 3000 && quiet()';
+const ALL_ENDED = 'ops().every(o => o.ended)';
+// Untranslated: this is an expression.
+const hasRegions = (count: number): string => `regions().length == ${count} && quiet()`;
 
 /** The keys in the answer are the trial's own, without their hash. */
 export async function runTrial(trial: Trial): Promise<Read<{ readonly placement: Placement }>> {
@@ -31,7 +36,10 @@ export async function runTrial(trial: Trial): Promise<Read<{ readonly placement:
   const count = borders.length + 1;
   if (count > TRIAL_REGIONS_MAX || keys.length + written.length > TRIAL_KEYS_MAX)
     return refuse(
-      `This picture compares up to ${TRIAL_REGIONS_MAX} Regions and ${TRIAL_KEYS_MAX} keys.`,
+      t('This picture compares up to {regions} Regions and {keys} keys.', {
+        regions: TRIAL_REGIONS_MAX,
+        keys: TRIAL_KEYS_MAX,
+      }),
     );
   const hashes = Array.from({ length: count }, (_, hash) => hash);
   const put = (key: Bytes): Command =>
@@ -39,14 +47,12 @@ export async function runTrial(trial: Trial): Promise<Read<{ readonly placement:
   const ranges = scan === null ? [] : by === 'hash' ? hashes.map((n) => under(n, scan)) : [scan];
   const splits = by === 'hash' ? hashes.slice(1).map((hash) => `${hash}/`) : borders;
   const lab = await startInMemory({ seed: 2 });
-  const ready = `regions().length == ${count} && quiet()`;
-  const ended = 'ops().every(o => o.ended)';
   const problem =
     (await play(lab, [], PD_IS_READY)) ??
-    (await play(lab, splits.length === 0 ? [] : [splitAt(splits)], ready)) ??
-    (await play(lab, keys.map(put), ended)) ??
-    (await play(lab, ranges.map(scanOf), ended)) ??
-    (await play(lab, written.map(put), ended));
+    (await play(lab, splits.length === 0 ? [] : [splitAt(splits)], hasRegions(count))) ??
+    (await play(lab, keys.map(put), ALL_ENDED)) ??
+    (await play(lab, ranges.map(scanOf), ALL_ENDED)) ??
+    (await play(lab, written.map(put), ALL_ENDED));
   if (problem !== null) return refuse(problem);
   const placement = placementOf(lab.world, Math.max(1, ranges.length));
   return { ok: true, placement: by === 'hash' ? withoutHashes(placement, scan) : placement };

@@ -67,7 +67,7 @@ test('the referee refuses what is not allowed, and counts what is done', async (
   expect(await reasonOf('put a 1')).toBe('taken');
   await lab.pass(500_000);
   expect(await reasonOf('destroy s1')).toBe('taken');
-  expect(referee?.attempt).toMatchObject({ actions: 2, failed: 'A store was destroyed.' });
+  expect(referee?.attempt).toMatchObject({ actions: 2, failed: { kind: 'never', index: 0 } });
   expect(await reasonOf('kill s2')).toBe(
     'This attempt is over: A store was destroyed. Start again.',
   );

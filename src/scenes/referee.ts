@@ -1,10 +1,11 @@
-// The referee of a challenge: it looks at every record and says which goals are met, what was not allowed, and when the
-// challenge is solved. It reads the journal alone, so a recording that is replayed is judged in the same way.
+// The referee of a challenge. It sees every record, and tells which goals are met, what was not allowed, and when the
+// challenge is solved. It reads only the journal, so a replay is judged in the same way.
 
+import { assert } from '../base/assert.ts';
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import { BadArgument, type Expression, type Vocabulary } from '../base/expression.ts';
-import { withStop } from '../projections/state/format.ts';
+import { withStop, series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
@@ -15,24 +16,8 @@ import { printCommand } from '../lab/commands/print-command.ts';
 import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
 import type { Lab } from '../lab/lab.ts';
-
-export interface Attempt {
-  /** For each goal the milliseconds at which it was met; null: not yet. A goal for the end is met only while it holds. */
-  readonly goals: readonly (number | null)[];
-  /** What the referee objects to: the names of broken promises, in their order. */
-  readonly broken: readonly string[];
-  readonly actions: number;
-  /** The rule that is switched off. */
-  readonly rule: string | null;
-  /** Why the attempt is over; null: it is not. */
-  readonly failed: string | null;
-  /** Milliseconds; null: it is not solved. */
-  readonly solvedAt: number | null;
-  /** Why it worked, in the challenge's words; null: it is not solved, or no reason fits. */
-  readonly because: string | null;
-  /** Milliseconds at which the time is over; null: there is no limit. */
-  readonly endsAt: number | null;
-}
+import { t } from '../language/translate.ts';
+import { attemptFailureWords, type Attempt, type Foul } from './attempt.ts';
 
 const FRESH = {
   broken: [],
@@ -43,12 +28,6 @@ const FRESH = {
   because: null,
   endsAt: null,
 };
-
-/** Why an attempt that has not failed is not solved either. */
-export function unmetOf({ goals }: Challenge, attempt: Attempt): string[] {
-  const left = goals.filter((_, i) => attempt.goals[i] === null).map(({ text }) => text);
-  return left.length > 0 ? left : ['The goals still hold once the cluster has settled'];
-}
 
 /** What goals can ask beside the vocabulary of conditions. */
 export function refereeFunctions(
@@ -63,7 +42,9 @@ export function refereeFunctions(
       max: 1,
       call: ([name]) => {
         if (name !== undefined && !known.includes(name as string))
-          throw new BadArgument(`No promise has that name. Use one of: ${known.join(', ')}.`);
+          throw new BadArgument(
+            t('No promise has that name. Use one of: {names}.', { names: series(known) }),
+          );
         return verdicts().some((each) => !each.holds && (name ?? each.name) === each.name);
       },
     },
@@ -73,14 +54,14 @@ export function refereeFunctions(
       max: 1,
       call: ([name]) => {
         const id = typeof name === 'string' ? ruleIdOf(name) : null;
-        if (id === null) throw new BadArgument("Name a rule in quotes, such as ruleOff('M01').");
+        if (id === null) throw new BadArgument(t("Name a rule in quotes, such as ruleOff('M01')."));
         return id === ruleOff();
       },
     },
   };
 }
 
-/** What one tool does has one name: whoever may cut may mend. */
+/** The commands of one tool share a name, so a student who may cut may also mend. */
 const SAME: Readonly<Record<string, string>> = {
   mend: 'cut',
   partition: 'cut',
@@ -112,7 +93,7 @@ export class Referee {
   readonly #vocabulary: Vocabulary;
   readonly #goals: readonly Expression[];
   readonly #never: readonly Expression[];
-  readonly #bench = new InvariantMonitor();
+  readonly #monitor = new InvariantMonitor();
   /** Commands of the script that are still to come; after the last one the visitor acts. */
   #before: number;
   #attempt: Attempt;
@@ -127,12 +108,12 @@ export class Referee {
     this.#world = seen.world;
     const { names, functions } = seen.vocabulary;
     this.#vocabulary = {
-      // The clock of whoever moves time may be ahead of the record.
+      // The conductor's clock may be ahead of the record.
       names: { ...names, now: () => this.#world.at / 1000 },
       functions: {
         ...functions,
         ...refereeFunctions(
-          () => this.#bench.verdicts(),
+          () => this.#monitor.verdicts(),
           () => this.#attempt.rule,
         ),
       },
@@ -154,25 +135,36 @@ export class Referee {
 
   /** Why the visitor cannot do this now; null where it is allowed. */
   refusal(command: Command): string | null {
+    const { failed, solvedAt } = this.#attempt;
+    if (solvedAt !== null) return t('The challenge is solved. Start again to try another way.');
+    if (failed !== null) {
+      // An author may leave out the full stop of a forbidden condition's text.
+      const words = attemptFailureWords(this.#challenge, failed);
+      const reason = failed.kind === 'never' ? withStop(words) : words;
+      return t('This attempt is over: {reason} Start again.', { reason });
+    }
+    const foul = this.#foulOf(command);
+    return foul === null ? null : attemptFailureWords(this.#challenge, foul);
+  }
+
+  #foulOf(command: Command): Foul | null {
     const { allow, budget, rules } = this.#challenge;
-    const { actions, failed, rule, solvedAt } = this.#attempt;
-    if (solvedAt !== null) return 'The challenge is solved. Start again to try another way.';
-    if (failed !== null) return `This attempt is over: ${withStop(failed)} Start again.`;
+    const { actions, rule } = this.#attempt;
     if (command.type === 'mutate') {
       if (!rules.some((each) => ruleIdOf(each.rule) === command.rule))
-        return 'You cannot break this rule here.';
-      return command.on && rule !== null && rule !== command.rule
-        ? 'You may break only one rule.'
-        : null;
+        return { kind: 'rule-not-offered' };
+      return command.on && rule !== null && rule !== command.rule ? { kind: 'second-rule' } : null;
     }
-    const word = verbWord(command);
-    if (!allow.includes(word)) return `\`${word}\` is not allowed here. Use: ${allow.join(', ')}.`;
-    return budget.actions !== null && actions >= budget.actions ? 'No actions left.' : null;
+    const verb = verbWord(command);
+    if (!allow.includes(verb)) return { kind: 'verb-not-allowed', verb };
+    return budget.actions !== null && actions >= budget.actions
+      ? { kind: 'no-actions-left' }
+      : null;
   }
 
   /** The next record, which the world and the vocabulary know already. */
   take(record: JournalRecord): void {
-    const found = this.#bench.observe([record]);
+    const found = this.#monitor.observe([record]);
     const { at, event } = record;
     if (this.#before > 0) {
       if (event.type === 'command/given') this.#before -= 1;
@@ -183,28 +175,28 @@ export class Referee {
     if (event.type === 'command/given' && event.command.type !== 'upgrade')
       this.#count(event.command);
     if (found.length > 0) {
-      const broken = this.#bench.verdicts().filter(({ holds }) => !holds);
+      const broken = this.#monitor.verdicts().filter(({ holds }) => !holds);
       this.#change({ broken: broken.map(({ name }) => name) });
     }
     this.#judge(at);
   }
 
   #count(command: Command): void {
-    const refusal = this.refusal(command);
-    if (refusal !== null) return this.#change({ failed: refusal });
+    const foul = this.#foulOf(command);
+    if (foul !== null) return this.#change({ failed: foul });
     if (command.type === 'mutate') return this.#change({ rule: command.on ? command.rule : null });
     this.#change({ actions: this.#attempt.actions + 1 });
   }
 
   #judge(at: number): void {
-    const { never, goals, budget, because } = this.#challenge;
+    const { goals, budget, because } = this.#challenge;
     const wrong = this.#never.findIndex((when) => this.#holds(when));
-    if (wrong >= 0) return this.#change({ failed: never[wrong]?.text ?? '' });
+    if (wrong >= 0) return this.#change({ failed: { kind: 'never', index: wrong } });
     const limit = budget.time === null ? null : durationOf(budget.time);
     if (limit !== null && this.#attempt.endsAt === null)
       this.#change({ endsAt: (at + limit) / 1000 });
     if (at / 1000 > (this.#attempt.endsAt ?? Infinity))
-      return this.#change({ failed: 'The time is over.' });
+      return this.#change({ failed: { kind: 'time-over' } });
     const met = this.#attempt.goals.map((was, i) => {
       const goal = this.#goals[i];
       if (goal === undefined || (was !== null && goals[i]?.end !== true)) return was;
@@ -219,7 +211,7 @@ export class Referee {
 
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
-    if (!parsed.ok) throw new Error(`a goal that was checked: ${parsed.problem.message}`);
+    assert(parsed.ok, 'the scene reader has checked every goal');
     return parsed.expression;
   }
 

@@ -39,8 +39,12 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
       HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
     );
   const part = field === undefined ? PARTS[parent] : undefined;
-  const fields: Readonly<Record<string, string>> = part === undefined ? {} : SCENE_FIELDS[part];
-  const options = Object.entries(fields).map(([name, means]) => ({ text: `${name}: `, means }));
+  const fields: Readonly<Record<string, () => string>> =
+    part === undefined ? {} : SCENE_FIELDS[part];
+  const options = Object.entries(fields).map(([name, means]) => ({
+    text: `${name}: `,
+    means: means(),
+  }));
   return starting(value, cursor, options);
 }
 
@@ -58,6 +62,7 @@ const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimS
 
 /** As in the console; a condition is one in braces. */
 function inside(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
+  // Untranslated: this is a console line.
   const line = opens === '' ? typed : `wait until {${typed}`;
   const found = completions(line, line.length, world);
   const shift = cursor - line.length;

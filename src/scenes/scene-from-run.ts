@@ -16,9 +16,14 @@ import { printCommand } from '../lab/commands/print-command.ts';
 import { printDuration } from '../lab/syntax/print-duration.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
+import { t } from '../language/translate.ts';
+import { statements } from '../projections/words/failure-words.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { readScene, STEPS_MAX } from './scene-reader.ts';
 import { failureWords } from './scene-run.ts';
+
+/** A step's text is cut here, which leaves its author room to add to it. */
+const LONGEST_DRAFT = 300;
 
 /** `id` and `title` are the scene's. */
 export async function sceneFromRun(
@@ -29,28 +34,34 @@ export async function sceneFromRun(
   const { stores, clients, settings, broken = [], accounts = [] } = cluster;
   if (base !== undefined || cluster.joined !== undefined || cluster.begins !== undefined)
     return refuse(
-      'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
+      t(
+        'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
+      ),
     );
   const instants = instantsOf(recording.commands.filter(({ command }) => isAction(command)));
-  if (instants.length === 0) return refuse('You have done nothing in this cluster yet.');
+  if (instants.length === 0) return refuse(t('You have done nothing in this cluster yet.'));
   if (instants.length >= STEPS_MAX)
     return refuse(
-      `You acted at ${instants.length} moments, and a lesson has at most ${STEPS_MAX} steps. Start over, and do only what the lesson needs.`,
+      t(
+        'You acted at {moments} moments, and a lesson has at most {most} steps. Start over, and do only what the lesson needs.',
+        { moments: instants.length, most: STEPS_MAX },
+      ),
     );
   const told = await sentencesOf(recording);
   const first = instants[0]?.at ?? 0;
   const script: StepSource[] = [
     ...(first === 0
       ? []
-      : [{ id: 'start', until: printDuration(first), say: 'The cluster starts.' }]),
+      : [{ id: 'start', until: printDuration(first), say: t('The cluster starts.') }]),
     ...instants.map(({ at, commands }, i) => {
       const lasts = (instants[i + 1]?.at ?? end?.at ?? at) - at;
       const says = commands.map(() => told.shift() ?? '').filter((each) => each !== '');
+      const [said = '', ...more] = new Set(says);
       return {
         id: `step-${i + 1}`,
         do: commands.map(({ command }) => printCommand(command)),
         ...(lasts === 0 ? {} : { until: printDuration(lasts) }),
-        say: `${[...new Set(says)].join('. ').slice(0, 300)}.`,
+        say: t('{statement}.', { statement: statements(said, ...more).slice(0, LONGEST_DRAFT) }),
       };
     }),
   ];
@@ -132,4 +143,9 @@ async function sentencesOf(recording: Recording): Promise<string[]> {
 
 /** The event list shows only a request's results, so the request itself is worded here. */
 const askedWords = (command: Command): string =>
-  command.type === 'request' ? `${command.client} asks to ${requestWords(command.request)}` : '';
+  command.type === 'request'
+    ? t('{client} asks to {operation}', {
+        client: command.client,
+        operation: requestWords(command.request),
+      })
+    : '';

@@ -5,6 +5,7 @@
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
+import { t } from '../language/translate.ts';
 import type { Scene } from './scene-format.ts';
 import { forClass, packScene, unpackScene } from './for-students.ts';
 import { readScene, writeScene } from './scene-reader.ts';
@@ -19,7 +20,10 @@ export function writeSceneLink(scene: Scene): Read<{ readonly fragment: string }
   return fragment.length <= MADE_MAX
     ? { ok: true, fragment }
     : refuse(
-        `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Put the file beside Loom on your server, and use ?scene=lesson.yaml`,
+        t(
+          'This link would have {length} characters, and many programs cut off links longer than {most}. Put the file beside Loom on your server, and use ?scene=lesson.yaml',
+          { length: fragment.length, most: MADE_MAX },
+        ),
       );
 }
 
@@ -27,7 +31,7 @@ export const isSceneLink = (fragment: string): boolean => fragment.startsWith(MA
 
 /** Never throws for bad input. */
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
-  const body = readBody(fragment.slice(MARK.length).trim(), 'the lesson');
+  const body = readBody(fragment.slice(MARK.length).trim(), t('the lesson'));
   if (!body.ok) return body;
   const read = readScene(unpackScene(body.content));
   return read.ok ? read : refuse(problemWords(read.problem, body.content));

@@ -18,7 +18,8 @@ import { refProblem } from './scene-refs.ts';
 import { boundNames, textProblem } from './scene-words.ts';
 import { VERBS } from '../lab/console/all.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
-import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { type FieldPath, type FieldProblem, atCharacter } from '../lab/syntax/field-path.ts';
+import { t } from '../language/translate.ts';
 
 type Problem = FieldProblem | null;
 
@@ -42,12 +43,17 @@ function pictureWrong({ picture, cluster: { accounts } }: Scene): Problem {
   if (picture !== 'bank' || (accounts.length > 0 && accounts.length <= ACCOUNTS_SHOWN)) return null;
   return at(
     ['picture'],
-    `The bank shows 1 to ${ACCOUNTS_SHOWN} accounts, and this cluster has ${accounts.length}. Write them in the cluster: accounts: [ann, bob].`,
+    t(
+      'The bank shows 1 to {most} accounts, and this cluster has {count}. Write them in the cluster: accounts: [ann, bob].',
+      { most: ACCOUNTS_SHOWN, count: accounts.length },
+    ),
   );
 }
 
 const noRule = (name: string): string =>
-  `There is no rule ${name.slice(0, 40)}. Use a number such as M03, or a name such as raft/vote-log.`;
+  t('There is no rule {name}. Use a number such as M03, or a name such as raft/vote-log.', {
+    name: name.slice(0, 40),
+  });
 
 function clusterWrong({ cluster }: Scene): Problem {
   const { stores, clients, config, mutations } = cluster;
@@ -67,7 +73,8 @@ function steerWrong(scene: Scene): Problem {
   return null;
 }
 
-/** The console lines that steering is. */
+/** The console lines that carry out one entry of `steer`. */
+// Untranslated: these are console lines.
 export function steerLines(steer: Scene['steer'][number]): string[] {
   if ('electionTimeout' in steer) {
     const timers = Object.entries(steer.electionTimeout).map(([node, wait]) => `${node} ${wait}`);
@@ -88,7 +95,7 @@ function scriptWrong(scene: Scene): Problem {
   if ((scene.script[0]?.ask ?? null) !== null)
     return at(
       ['script', 0, 'ask'],
-      'The first step cannot ask: nothing is on the screen yet. Add a step before it.',
+      t('The first step cannot ask: nothing is on the screen yet. Add a step before it.'),
     );
   const check = new Check(scene);
   return stepsWrong(scene.script, ['script'], check) ?? challengeWrong(scene, check);
@@ -100,7 +107,7 @@ function stepsWrong(steps: readonly Step[], path: FieldPath, check: Check): Prob
     if (ids.has(step.id))
       return at(
         [...path, i, 'id'],
-        `An earlier step already has the id ${step.id}. Give this one another id.`,
+        t('An earlier step already has the id {id}. Give this one another id.', { id: step.id }),
       );
     ids.add(step.id);
     const problem = stepWrong(step, [...path, i], check);
@@ -139,7 +146,12 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
 }
 
 const circle = (name: string, other: string): string =>
-  `${name === other ? `${name} depends on itself` : `${name} and ${other} depend on each other`}. Bind ${other} in an earlier step first.`;
+  name === other
+    ? t('{name} depends on itself. Bind {name} in an earlier step first.', { name })
+    : t('{name} and {other} depend on each other. Bind {other} in an earlier step first.', {
+        name,
+        other,
+      });
 
 /** What a question says may name only what was bound before it. Each world binds for itself. */
 function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
@@ -149,7 +161,7 @@ function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
   for (const [i, { id, text, note, why, world }] of ask.options.entries()) {
     const place = [...path, 'options', i];
     if (ids.indexOf(id) < i)
-      return at([...place, 'id'], `Another option already has the id ${id}.`);
+      return at([...place, 'id'], t('Another option already has the id {id}.', { id }));
     const texts = Object.entries({ text, note, why, name: world?.name });
     for (const [field, words] of texts) {
       // What is said of an answer comes after the step.
@@ -175,7 +187,10 @@ function challengeWrong({ challenge }: Scene, check: Check): Problem {
     }
   const verb = allow.findIndex((word) => !VERB_WORDS.includes(word));
   if (verb >= 0)
-    return at([...path, 'allow', verb], `There is no command ${allow[verb]?.slice(0, 40)}.`);
+    return at(
+      [...path, 'allow', verb],
+      t('There is no command {verb}.', { verb: allow[verb]?.slice(0, 40) ?? '' }),
+    );
   const rule = rules.findIndex((each) => ruleIdOf(each.rule) === null);
   if (rule >= 0) return at([...path, 'rules', rule, 'rule'], noRule(rules[rule]?.rule ?? ''));
   for (const [field, attempts] of Object.entries({ solution, wrong }))
@@ -239,14 +254,14 @@ class Check {
   expression(text: string, more: Vocabulary['functions'] = {}): string | null {
     const { names, functions } = this.#vocabulary;
     const parsed = parseExpression(text, { names, functions: { ...functions, ...more } });
-    return parsed.ok ? null : `${parsed.problem.message} (at character ${parsed.problem.from + 1})`;
+    return parsed.ok ? null : atCharacter(parsed.problem.message, parsed.problem.from);
   }
 
   /** A duration, or an expression. */
   until(text: string): string | null {
     const passes = durationOf(text);
     if (passes === null) return this.expression(text);
-    return passes <= LONGEST_WAIT ? null : 'A step can wait at most 60m.';
+    return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
   }
 
   /** `mayWait`: in a solution time moves by lines, in a step only by `until`. */
@@ -264,13 +279,14 @@ class Check {
     const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
     const read = first.ok ? first : (others.find((other) => other.ok) ?? first);
     if (inside !== null) return inside;
-    if (!read.ok)
-      return `${read.reason}${read.from === null ? '' : ` (at character ${read.from + 1})`}`;
+    if (!read.ok) return atCharacter(read.reason, read.from);
     const { action } = read;
     if (action.type === 'command') return null;
-    if (!WAITS.includes(action.type)) return 'This line does not change the cluster. Remove it.';
+    if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
     if (!mayWait)
-      return 'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.';
+      return t(
+        'In a scene, only `until` moves time. Write until: 500ms, or until: with an expression.',
+      );
     return action.type === 'until' ? this.expression(action.expression) : null;
   }
 
@@ -281,6 +297,9 @@ class Check {
     const stranger = boundNames(text).find((name) => !Object.hasOwn(this.#names, name));
     return stranger === undefined
       ? null
-      : `${stranger} has no value yet. Bind it in this step or an earlier one: bind: { ${stranger}: … }`;
+      : t(
+          "{name} has no value yet. Bind it in this step or an earlier one: bind: '{' {name}: … '}'",
+          { name: stranger },
+        );
   }
 }

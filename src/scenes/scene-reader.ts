@@ -7,6 +7,8 @@ import { durationOf } from '../lab/syntax/line-args.ts';
 import { SEED_MAX } from '../lab/recording/recording-format.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
+import { t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
 import {
   inLanguage,
@@ -63,14 +65,19 @@ const isOrdered = (field: string, value: Readonly<Record<string, string>>): bool
 
 function formatProblem(format: unknown): string {
   if (format === undefined)
-    return `This is not a scene: its \`format\` is missing. A scene begins with format: ${SCENE_FORMAT}`;
+    return t('This is not a scene: its `format` is missing. A scene begins with format: {format}', {
+      format: SCENE_FORMAT,
+    });
   const text = typeof format === 'string' ? format : '';
   const version = Number(/^loom\/(\d{1,6})$/.exec(text)?.[1] ?? Number.NaN);
   if (version > 1)
-    return `This scene has format ${text}, and this version of Loom reads only ${SCENE_FORMAT}. Open it with a newer version.`;
+    return t(
+      'This scene has format {given}, and this version of Loom reads only {format}. Open it with a newer version.',
+      { given: text, format: SCENE_FORMAT },
+    );
   if (text.startsWith('loom-assignment/'))
-    return 'This is an assignment, not a scene. In the page, open it under Assignments.';
-  return `This is not a scene format. Write format: ${SCENE_FORMAT}`;
+    return t('This is an assignment, not a scene. In the page, open it under Assignments.');
+  return t('This is not a scene format. Write format: {format}', { format: SCENE_FORMAT });
 }
 
 // ---- shape ---------------------------------------------------------------------------------------------------
@@ -81,17 +88,19 @@ const LONGEST_LINE = 4000;
 export const LONGEST_SAY = 400;
 
 const slug = v.pipe(
-  v.string('must be a name'),
-  v.regex(
-    /^[a-z][a-z0-9-]{0,39}$/,
-    'must be a name of lowercase letters, digits and hyphens, such as elect',
+  v.string(() => t('must be a name')),
+  v.regex(/^[a-z][a-z0-9-]{0,39}$/, () =>
+    t('must be a name of lowercase letters, digits and hyphens, such as elect'),
   ),
 );
-const text = (longest: number, wrong = 'must be text. Put it in quotes') =>
+const text = (longest: number, wrong = (): string => t('must be text. Put it in quotes')) =>
   v.pipe(
     v.string(wrong),
-    v.check((value) => value.trim() !== '', 'is empty. Fill it in or remove it'),
-    v.maxLength(longest, `is longer than ${longest} characters`),
+    v.check(
+      (value) => value.trim() !== '',
+      () => t('is empty. Fill it in or remove it'),
+    ),
+    v.maxLength(longest, () => t('is longer than {longest} characters', { longest })),
   );
 const line = text(LONGEST_LINE);
 /** A word of Loom's own, in which letter case means nothing. */
@@ -101,9 +110,9 @@ const anyCase = <Word extends v.GenericSchema>(schema: Word) =>
     v.transform((given) => (typeof given === 'string' ? given.toLowerCase() : given)),
     schema,
   );
-const DURATION = 'must be a duration of at most 60m, such as 1200ms or 5s';
+const notADuration = (): string => t('must be a duration of at most 60m, such as 1200ms or 5s');
 const isDuration = (value: string): boolean => (durationOf(value) ?? Infinity) <= LONGEST_WAIT;
-const duration = v.pipe(v.string(DURATION), v.check(isDuration, DURATION));
+const duration = v.pipe(v.string(notADuration), v.check(isDuration, notADuration));
 /** A list, or its only line. */
 const lines = v.optional(
   v.pipe(
@@ -115,13 +124,18 @@ const lines = v.optional(
           v.transform((one) => [one]),
         ),
       ],
-      'must be a list of lines. If a line contains a colon, put it in quotes',
+      () => t('must be a list of lines. If a line contains a colon, put it in quotes'),
     ),
-    v.maxLength(LINES_MAX, `has more than ${LINES_MAX} lines. Divide this step in two`),
+    v.maxLength(LINES_MAX, () =>
+      t('has more than {most} lines. Divide this step in two', { most: LINES_MAX }),
+    ),
   ),
   [],
 );
-const node = v.pipe(v.string('must name a node'), v.maxLength(8, 'must name a node, such as s1'));
+const node = v.pipe(
+  v.string(() => t('must name a node')),
+  v.maxLength(8, () => t('must name a node, such as s1')),
+);
 
 const steer = v.union(
   [
@@ -138,12 +152,17 @@ const steer = v.union(
     }),
     v.strictObject({ drop: v.strictObject({ from: node, to: node }) }),
   ],
-  'is not a known way to steer. Write { electionTimeout: { s1: 1200ms } }, { latency: { from: s1, to: s2, ms: 40 } }, { hold: { kind: MsgAppend, from: s1 } } or { drop: { from: s1, to: s2 } }',
+  () =>
+    t(
+      "is not a known way to steer. Write '{ electionTimeout: { s1: 1200ms } }', '{ latency: { from: s1, to: s2, ms: 40 } }', '{ hold: { kind: MsgAppend, from: s1 } }' or '{ drop: { from: s1, to: s2 } }'",
+    ),
 );
 
 const bound = v.pipe(
   v.string(),
-  v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, 'must be a name that starts with $, such as $term'),
+  v.regex(/^\$[A-Za-z][A-Za-z0-9_]{0,30}$/, () =>
+    t('must be a name that starts with $, such as $term'),
+  ),
 );
 
 const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
@@ -160,11 +179,11 @@ const words = (longest: number) =>
           (languages) =>
             Object.keys(languages).length <= LANGUAGES_MAX &&
             Object.keys(languages).every((code) => LANGUAGE.test(code)),
-          'must have language codes, such as { en: …, de: … }',
+          () => t("must have language codes, such as '{ en: …, de: … }'"),
         ),
       ),
     ],
-    (issue) => inner(issue) ?? 'must be text in quotes, or { en: …, de: … }',
+    (issue) => inner(issue) ?? t("must be text in quotes, or '{ en: …, de: … }'"),
   );
 
 /** What is wrong with a text that was meant as one. */
@@ -176,11 +195,14 @@ const plain = {
   id: slug,
   do: lines,
   until: v.optional(
-    v.nullable(text(LONGEST_LINE, 'must be an expression, or a duration such as 500ms')),
+    v.nullable(text(LONGEST_LINE, () => t('must be an expression, or a duration such as 500ms'))),
     null,
   ),
   within: v.optional(duration, '30s'),
-  bind: v.optional(v.record(bound, line, 'must have names and values, such as { $term: … }'), {}),
+  bind: v.optional(
+    v.record(bound, line, () => t("must have names and values, such as '{ $term: … }'")),
+    {},
+  ),
   expect: lines,
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
@@ -203,10 +225,9 @@ const worldStep = v.strictObject({ ...plain, ask: v.optional(v.null(), null) });
 
 const option = v.strictObject({
   id: v.pipe(
-    v.string('must be a name'),
-    v.regex(
-      /^[a-z0-9][a-z0-9-]{0,39}$/,
-      'must be a name of lowercase letters, such as s2 or nobody',
+    v.string(() => t('must be a name')),
+    v.regex(/^[a-z0-9][a-z0-9-]{0,39}$/, () =>
+      t('must be a name of lowercase letters, such as s2 or nobody'),
     ),
   ),
   text: words(60),
@@ -217,9 +238,9 @@ const option = v.strictObject({
       v.strictObject({
         name: words(80),
         script: v.pipe(
-          v.array(orOlder(worldStep), 'must be a list of steps'),
-          v.minLength(1, 'is empty. A world needs at least one step'),
-          v.maxLength(8, 'has more than 8 steps'),
+          v.array(orOlder(worldStep), () => t('must be a list of steps')),
+          v.minLength(1, () => t('is empty. A world needs at least one step')),
+          v.maxLength(8, () => t('has more than 8 steps')),
         ),
       }),
     ),
@@ -230,9 +251,9 @@ const option = v.strictObject({
 const ask = v.strictObject({
   question: words(160),
   options: v.pipe(
-    v.array(option, 'must be a list of options'),
-    v.minLength(2, 'needs at least two options'),
-    v.maxLength(5, 'has more than 5 options'),
+    v.array(option, () => t('must be a list of options')),
+    v.minLength(2, () => t('needs at least two options')),
+    v.maxLength(5, () => t('has more than 5 options')),
   ),
   answer: line,
   rule: v.optional(v.nullable(words(200)), null),
@@ -243,8 +264,13 @@ const step = v.strictObject({ ...plain, ask: v.optional(v.nullable(ask), null) }
 
 const goal = { text: words(120), when: line };
 const attempts = v.pipe(
-  v.array(v.pipe(v.array(line, 'must be a list of lines'), v.maxLength(LINES_MAX))),
-  v.maxLength(12, 'has more than 12 attempts'),
+  v.array(
+    v.pipe(
+      v.array(line, () => t('must be a list of lines')),
+      v.maxLength(LINES_MAX),
+    ),
+  ),
+  v.maxLength(12, () => t('has more than 12 attempts')),
 );
 
 /** One text is short for a list with one reason that always fits. */
@@ -252,7 +278,7 @@ const reasons = v.pipe(
   v.unknown(),
   v.transform((given) => (Array.isArray(given) ? given : [{ text: given }])),
   v.array(v.strictObject({ text: words(LONGEST_SAY), when: v.exactOptional(line) })),
-  v.maxLength(8, 'has more than 8 reasons'),
+  v.maxLength(8, () => t('has more than 8 reasons')),
 );
 
 const challenge = v.strictObject({
@@ -262,20 +288,26 @@ const challenge = v.strictObject({
   goals: v.pipe(
     v.array(
       v.pipe(
-        v.strictObject({ ...goal, end: v.exactOptional(v.boolean('must be true or false')) }),
+        v.strictObject({
+          ...goal,
+          end: v.exactOptional(v.boolean(() => t('must be true or false'))),
+        }),
         // `end: false` is the default, and must give the same revision.
         v.transform(({ end, ...rest }) => (end === true ? { ...rest, end } : rest)),
       ),
     ),
-    v.minLength(1, 'is empty. A challenge needs a goal'),
-    v.maxLength(8, 'has more than 8 goals'),
+    v.minLength(1, () => t('is empty. A challenge needs a goal')),
+    v.maxLength(8, () => t('has more than 8 goals')),
   ),
   never: v.optional(v.pipe(v.array(v.strictObject(goal)), v.maxLength(8)), []),
-  allow: v.pipe(v.array(anyCase(text(40))), v.minLength(1, 'is empty. Allow at least one command')),
+  allow: v.pipe(
+    v.array(anyCase(text(40))),
+    v.minLength(1, () => t('is empty. Allow at least one command')),
+  ),
   rules: v.optional(
     v.pipe(
       v.array(v.strictObject({ rule: text(60), text: words(120) })),
-      v.maxLength(8, 'has more than 8 rules'),
+      v.maxLength(8, () => t('has more than 8 rules')),
     ),
     [],
   ),
@@ -286,8 +318,17 @@ const challenge = v.strictObject({
     }),
     { actions: null, time: null },
   ),
-  hints: v.optional(v.pipe(v.array(words(200)), v.maxLength(6, 'has more than 6 hints')), []),
-  solution: v.pipe(attempts, v.minLength(1, 'is empty. Show that the challenge can be solved')),
+  hints: v.optional(
+    v.pipe(
+      v.array(words(200)),
+      v.maxLength(6, () => t('has more than 6 hints')),
+    ),
+    [],
+  ),
+  solution: v.pipe(
+    attempts,
+    v.minLength(1, () => t('is empty. Show that the challenge can be solved')),
+  ),
   wrong: v.optional(attempts, []),
 });
 
@@ -300,30 +341,55 @@ const SceneSchema = v.strictObject({
   cluster: v.strictObject({
     stores: whole(1, STORES_AT_START),
     clients: v.optional(whole(1, CLIENTS_MAX), 1),
-    pds: v.exactOptional(v.picklist([1, 3, 5], 'must be 1, 3 or 5')),
+    pds: v.exactOptional(v.picklist([1, 3, 5], () => t('must be 1, 3 or 5'))),
     config: v.optional(
       v.record(
         v.string(),
-        v.union([v.number(), v.boolean()], 'must be a number, true or false: 1200, not 1200ms'),
+        v.union([v.number(), v.boolean()], () =>
+          t('must be a number, true or false: 1200, not 1200ms'),
+        ),
       ),
       {},
     ),
-    mutations: v.optional(v.pipe(v.array(v.string('must name a rule')), v.maxLength(40)), []),
+    mutations: v.optional(
+      v.pipe(v.array(v.string(() => t('must name a rule'))), v.maxLength(40)),
+      [],
+    ),
     accounts: v.optional(
-      v.pipe(v.array(text(100), 'must be a list of keys'), v.maxLength(100, 'has more than 100')),
+      v.pipe(
+        v.array(text(100), () => t('must be a list of keys')),
+        v.maxLength(100, () => t('has more than 100')),
+      ),
       [],
     ),
   }),
-  start: v.optional(v.nullable(anyCase(v.literal('empty', 'must be empty, or left out'))), null),
-  steer: v.optional(v.pipe(v.array(steer), v.maxLength(40, 'has more than 40 entries')), []),
+  start: v.optional(
+    v.nullable(anyCase(v.literal('empty', () => t('must be empty, or left out')))),
+    null,
+  ),
+  steer: v.optional(
+    v.pipe(
+      v.array(steer),
+      v.maxLength(40, () => t('has more than 40 entries')),
+    ),
+    [],
+  ),
   picture: v.optional(
-    v.nullable(anyCase(v.picklist(PICTURES, `must be ${PICTURES.join(', ')}, or left out`))),
+    v.nullable(
+      anyCase(
+        v.picklist(PICTURES, () =>
+          t('must be {pictures}, or left out', { pictures: series(PICTURES) }),
+        ),
+      ),
+    ),
     null,
   ),
   script: v.pipe(
-    v.array(orOlder(step), 'must be a list of steps'),
-    v.minLength(1, 'is empty. A scene needs at least one step'),
-    v.maxLength(STEPS_MAX, `has more than ${STEPS_MAX} steps. Divide this scene in two`),
+    v.array(orOlder(step), () => t('must be a list of steps')),
+    v.minLength(1, () => t('is empty. A scene needs at least one step')),
+    v.maxLength(STEPS_MAX, () =>
+      t('has more than {most} steps. Divide this scene in two', { most: STEPS_MAX }),
+    ),
   ),
   challenge: v.optional(v.nullable(challenge), null),
 });
@@ -336,6 +402,8 @@ const LATER =
 const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
 function adviceFor(field: string): string | null {
-  if (LATER.test(field)) return 'is not supported by this version of Loom yet. Remove it.';
-  return REMARKS.test(field) ? `is not a field here. Write it as a comment: # ${field}: …` : null;
+  if (LATER.test(field)) return t('is not supported by this version of Loom yet. Remove it.');
+  return REMARKS.test(field)
+    ? t('is not a field here. Write it as a comment: # {field}: …', { field })
+    : null;
 }

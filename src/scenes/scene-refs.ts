@@ -3,28 +3,32 @@
 // the screen is not highlighted.
 
 import { closestWord } from '../base/closest-word.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
 import { boundNames } from './scene-words.ts';
 
 /** What follows the colon, for each kind. */
-const FORMS: Readonly<Record<string, { readonly form: RegExp; readonly example: string }>> = {
-  store: { form: /^s\d+$/, example: 'store:s1' },
-  timer: { form: /^s\d+$/, example: 'timer:s1' },
-  log: { form: /^s\d+$/, example: 'log:s1' },
-  client: { form: /^c\d+$/, example: 'client:c1' },
-  region: { form: /^r\d+$/, example: 'region:r1' },
-  link: { form: /^[a-z]+\d*-[a-z]+\d*$/, example: 'link:s1-s2' },
-  entry: { form: /^(s\d+\/)?\d+$/, example: 'entry:7, entry:s1/7' },
-  message: { form: /^[a-z][a-z-]*$/, example: 'message:vote' },
-  // These become part of a rule of style: no quotes, and nothing that would end one.
-  key: { form: /^[\w./-]{1,60}$/, example: 'key:ann' },
-  lock: { form: /^[\w./-]{1,60}$/, example: 'lock:ann' },
-  txn: { form: /^[\w-]{1,40}$/, example: 'txn:A' },
+const FORMS: Readonly<
+  Record<string, { readonly form: RegExp; readonly examples: readonly string[] }>
+> = {
+  store: { form: /^s\d+$/, examples: ['store:s1'] },
+  timer: { form: /^s\d+$/, examples: ['timer:s1'] },
+  log: { form: /^s\d+$/, examples: ['log:s1'] },
+  client: { form: /^c\d+$/, examples: ['client:c1'] },
+  region: { form: /^r\d+$/, examples: ['region:r1'] },
+  link: { form: /^[a-z]+\d*-[a-z]+\d*$/, examples: ['link:s1-s2'] },
+  entry: { form: /^(s\d+\/)?\d+$/, examples: ['entry:7', 'entry:s1/7'] },
+  message: { form: /^[a-z][a-z-]*$/, examples: ['message:vote'] },
+  // These become part of a CSS rule, so they must not have quotes or anything else that could end it.
+  key: { form: /^[\w./-]{1,60}$/, examples: ['key:ann'] },
+  lock: { form: /^[\w./-]{1,60}$/, examples: ['lock:ann'] },
+  txn: { form: /^[\w-]{1,40}$/, examples: ['txn:A'] },
 };
 
 /** One of each kind. */
 export const HIGHLIGHTS: readonly string[] = [
   'pd',
-  ...Object.values(FORMS).flatMap(({ example }) => example.split(', ')),
+  ...Object.values(FORMS).flatMap(({ examples }) => examples),
 ];
 
 /** Why this highlights nothing; null if it is fine. With a bound name in it, only playing the scene can tell. */
@@ -34,15 +38,26 @@ export function refProblem(ref: string, nodes: readonly string[]): string | null
   const known = FORMS[Object.hasOwn(FORMS, kind) ? kind : ''];
   if (known === undefined) {
     const near = closestWord(kind, Object.keys(FORMS));
-    const meant = near === null ? '' : ` Did you mean \`${near}\`?`;
-    return `There is no \`${kind.slice(0, 24)}\` to highlight. Use pd, or one of: ${Object.keys(FORMS).join(', ')}.${meant}`;
+    return paragraph([
+      t('There is no `{kind}` to highlight. Use pd, or one of: {kinds}.', {
+        kind: kind.slice(0, 24),
+        kinds: series(Object.keys(FORMS)),
+      }),
+      near === null ? null : t('Did you mean `{word}`?', { word: near }),
+    ]);
   }
   if (boundNames(ref).length > 0) return null;
-  if (!known.form.test(rest)) return `This highlights nothing. Write it like ${known.example}.`;
+  if (!known.form.test(rest))
+    return t('This highlights nothing. Write it like {example}.', {
+      example: series(known.examples),
+    });
   const stranger = (/^(?:key|lock|txn)$/.test(kind) ? '' : rest)
     .split(/[-/]/)
     .find((part) => /^[sc]\d+$/.test(part) && !nodes.includes(part));
   return stranger === undefined
     ? null
-    : `There is no node ${stranger} in this cluster. Nodes: ${nodes.join(', ')}.`;
+    : t('There is no node {node} in this cluster. Nodes: {nodes}.', {
+        node: stranger,
+        nodes: series(nodes),
+      });
 }

@@ -9,8 +9,11 @@ import { withPds, type ClusterConfig } from '../sim/cluster-config.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Evaluation, PartValue } from '../lab/conditions/evaluation.ts';
+import { atCharacter } from '../lab/syntax/field-path.ts';
 import { durationOf } from '../lab/syntax/line-args.ts';
 import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
+import { t, paragraph } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
 import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from './scene-format.ts';
 import { steerLines } from './scene-meaning.ts';
 import { plainText, sayText } from './scene-words.ts';
@@ -29,7 +32,7 @@ export interface SceneLab {
 
 type MaybeLater<T> = T | Promise<T>;
 
-/** A step that came about. */
+/** A step that succeeded. */
 export interface StepDone {
   readonly ok: true;
   readonly id: string;
@@ -77,6 +80,7 @@ export const clusterOf = ({ cluster }: Scene): ClusterConfig => ({
 function opened({ cluster }: Scene): string {
   const most = cluster.config['replication.max-replicas'];
   const replicas = Math.min(cluster.stores, typeof most === 'number' ? most : cluster.stores);
+  // Untranslated: this is an expression.
   return `stores().filter(s => s.regions.includes(1)).length >= ${replicas}`;
 }
 
@@ -93,7 +97,7 @@ export class SceneRun {
     this.#lab = lab;
   }
 
-  /** How many steps have come about. */
+  /** How many steps have succeeded. */
   get done(): number {
     return this.#next;
   }
@@ -137,6 +141,7 @@ export class SceneRun {
       told(answer);
       if (!answer.ok || isLast) return answer;
     }
+    // Untranslated: this reports a bug in Loom.
     throw new Error('a world without steps');
   }
 
@@ -167,8 +172,11 @@ export class SceneRun {
     if (!found.ok) return this.#failed(id, 'ask.answer', { text, reason: found.reason });
     const right = options.find((option) => option.id === found.value);
     if (right !== undefined) return right.id;
-    const ids = options.map((option) => option.id).join(', ');
-    const reason = `This is ${JSON.stringify(found.value)}, and the options are ${ids}.`;
+    const ids = series(options.map((option) => option.id));
+    const reason = t('This is {value}, and the options are {ids}.', {
+      value: JSON.stringify(found.value),
+      ids,
+    });
     return this.#failed(id, 'ask.answer', { text, reason });
   }
 
@@ -210,7 +218,7 @@ export class SceneRun {
       if (!found.value)
         return this.#failed(id, `expect[${i}]`, {
           text,
-          reason: 'This is false.',
+          reason: t('This is false.'),
           values: found.parts,
         });
     }
@@ -232,8 +240,7 @@ export class SceneRun {
     place: string,
     { line, answer }: { line: string; answer: RunAnswer & { ok: false } },
   ): Promise<StepFailed> {
-    const character = answer.from === null ? '' : ` (at character ${answer.from + 1})`;
-    return this.#failed(id, place, { text: line, reason: `${answer.reason}${character}` });
+    return this.#failed(id, place, { text: line, reason: atCharacter(answer.reason, answer.from) });
   }
 
   async #failed(
@@ -247,7 +254,12 @@ export class SceneRun {
 
 /** `Step lead, until: It did not come about within 5.0 s. leader('r1') was 's2'.` */
 export function failureWords({ id, place, text, reason, values }: StepFailed): string {
-  const where = id === null ? `Before the first step, ${place}` : `Step ${id}, ${place}`;
-  const were = values.map((part) => ` ${part.text} is ${part.value}.`).join('');
-  return `${where}: ${text} — ${reason}${were}`;
+  return paragraph([
+    id === null
+      ? t('Before the first step, {place}: {text} — {reason}', { place, text, reason })
+      : t('Step {id}, {place}: {text} — {reason}', { id, place, text, reason }),
+    ...values.map((part) =>
+      t('{expression} is {value}.', { expression: part.text, value: part.value }),
+    ),
+  ]);
 }

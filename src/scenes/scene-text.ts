@@ -5,6 +5,7 @@ import { refuse } from '../lab/recording/recording-format.ts';
 import type { Scene } from './scene-format.ts';
 import { plainLines } from '../lab/files/decode.ts';
 import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
+import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 import { readScene } from './scene-reader.ts';
 import {
@@ -25,18 +26,23 @@ type SceneTextRead = YamlRead<{ readonly scene: Scene }>;
 /** Reads a scene's text. Never throws for what is in it. */
 export function readSceneText(text: string): SceneTextRead {
   if (text.length > LONGEST)
-    return refuse(`The scene has ${text.length} characters, and Loom reads at most ${LONGEST}.`);
+    return refuse(
+      t('The scene has {length} characters, and Loom reads at most {most}.', {
+        length: text.length,
+        most: LONGEST,
+      }),
+    );
   try {
     return readRepaired(plainLines(text), readDocument);
   } catch (error) {
     // The parser runs out of room.
-    if (error instanceof RangeError) return refuse(TOO_DEEP);
+    if (error instanceof RangeError) return refuse(tooDeepWords());
     throw error;
   }
 }
 
-const TOO_DEEP =
-  'This is not a scene: it is nested too deeply. A scene has steps, and steps have fields.';
+const tooDeepWords = (): string =>
+  t('This is not a scene: it is nested too deeply. A scene has steps, and steps have fields.');
 
 function readDocument(text: string): SceneTextRead {
   const lines = new LineCounter();
@@ -45,13 +51,15 @@ function readDocument(text: string): SceneTextRead {
   const error = document.errors[0];
   if (error !== undefined)
     return /call stack/i.test(error.message)
-      ? refuse(TOO_DEEP)
-      : refuseSyntax(error, text, lines, 'A scene');
+      ? refuse(tooDeepWords())
+      : refuseSyntax(error, text, lines, t('A scene'));
   const alias = aliasIn(document);
   if (alias !== null)
     return refuseAt(
       lines.linePos(alias),
-      'A scene cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.',
+      t(
+        'A scene cannot use YAML anchors and aliases. Write the value out, or put the text in quotes.',
+      ),
     );
   const data: unknown = document.toJS();
   const read = readScene(data);

@@ -1,5 +1,6 @@
 // Warnings about steps that succeed, but probably do not mean what their author intended.
 
+import { t } from '../language/translate.ts';
 import { isRaw } from '../tikv/client/request.ts';
 import { operation } from '../projections/facts/questions.ts';
 import { shown } from '../projections/state/format.ts';
@@ -24,9 +25,11 @@ function begunOnly({ script }: Scene, world: World): string[] {
   const numbers = new Set(waits.map(([, number]) => Number(number)));
   return [...numbers]
     .filter((number) => operation(world, number)?.request.type === 'begin')
-    .map(
-      (number) =>
-        `op(${number}) is \`begin\`, which ends at once. Every line of a client has a number: count them again, or use client('c1').last`,
+    .map((number) =>
+      t(
+        "op({number}) is `begin`, which ends at once. Every line of a client has a number: count them again, or use client('c1').last",
+        { number },
+      ),
     );
 }
 
@@ -39,9 +42,11 @@ function rawReads(world: World): string[] {
       if (!isRaw(request) || !('key' in request)) return [];
       const { key } = request;
       if (!versions.some((each) => each.key === key)) return [];
-      const name = shown(key);
       return [
-        `${client} uses ${name} as a raw key, but transactions write ${name}, too: these are two different keys. Put ${client}: begin before it`,
+        t(
+          '{client} uses {key} as a raw key, but transactions write {key}, too: these are two different keys. Put {client}: begin before it',
+          { client, key: shown(key) },
+        ),
       ];
     });
 }

@@ -1,7 +1,9 @@
 // Texts of a scene, with `{{$name}}` for a bound value. Nodes are written as they are on the screen.
 
 import type { Value } from '../base/expression.ts';
+import { t } from '../language/translate.ts';
 import { commas, listed, nodeName } from '../projections/state/format.ts';
+import { yesOrNo } from '../projections/words/written-words.ts';
 import { parseNodeId } from '../tikv/ids.ts';
 
 const PLACE = /\{\{\s*(\$[A-Za-z]\w*)\s*\}\}/g;
@@ -14,7 +16,7 @@ export const boundNames = (text: string): string[] =>
 export function textProblem(text: string): string | null {
   const rest = text.replace(PLACE, '');
   return rest.includes('{{') || rest.includes('}}')
-    ? 'Put one bound name between {{ and }}, such as {{$term}}.'
+    ? t("Put one bound name between '{{' and '}}', such as '{{$term}}'.")
     : null;
 }
 
@@ -36,13 +38,13 @@ export const plainText = (text: string, bound: Readonly<Record<string, Value>>):
   });
 
 function spoken(value: Value): string {
-  if (value === null) return 'nothing';
+  if (value === null) return t('nothing');
   if (typeof value === 'string') return parseNodeId(value) === null ? value : nodeName(value);
   if (typeof value === 'number')
     return Number.isSafeInteger(value) ? shortOf(value) : `${Math.round(value * 1000) / 1000}`;
-  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  if (typeof value === 'boolean') return yesOrNo(value);
   if (Array.isArray(value)) return listed(value.map(spoken));
-  return 'an object';
+  return t('an object');
 }
 
 /** Ids are written without commas, long counts with them. */

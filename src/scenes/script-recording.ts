@@ -3,6 +3,7 @@
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { readScript, stopWords, warningsOf } from '../lab/recording/script.ts';
+import { t } from '../language/translate.ts';
 
 /** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
 export const SCRIPT_TIME_MAX = 600_000_000;
@@ -14,7 +15,8 @@ export async function recordingOfScript(
   const read = readScript(text);
   if (!read.ok) return read;
   const { edition, seed, cluster, lines, warnings } = read.script;
-  if (lines.length === 0) return refuse('This is neither a recording nor a script with commands.');
+  if (lines.length === 0)
+    return refuse(t('This is neither a recording nor a script with commands.'));
   let isLong = false;
   const lab = await startInMemory({
     edition,
@@ -22,18 +24,28 @@ export async function recordingOfScript(
     cluster,
     onRecords: (records) => {
       isLong ||= (records.at(-1)?.at ?? 0) > SCRIPT_TIME_MAX;
-      if (isLong) throw new RangeError('the script runs too long');
+      // Untranslated: this only ends the run, and nobody sees it.
+      if (isLong) throw new RangeError(t('the script runs too long'));
     },
   });
   const notes = [...warnings];
   for (const line of lines) {
     const answer = await lab.run(line.text).catch((error: Error) => refuse(error.message));
-    if (isLong) return refuse(TOO_LONG);
-    if (!answer.ok)
-      return refuse(stopWords(read.script, `Line ${line.number} of the script: ${answer.reason}`));
+    if (isLong) return refuse(tooLongWords());
+    if (!answer.ok) {
+      const stop = t('Line {line} of the script: {reason}', {
+        line: line.number,
+        reason: answer.reason,
+      });
+      return refuse(stopWords(read.script, stop));
+    }
     notes.push(...warningsOf(line, answer));
   }
   return { ok: true, recording: lab.export(), notes };
 }
 
-const TOO_LONG = `This script runs for more than ${SCRIPT_TIME_MAX / 60_000_000} minutes of virtual time. Run it with loom run --save, and open that recording.`;
+const tooLongWords = (): string =>
+  t(
+    'This script runs for more than {minutes} minutes of virtual time. Run it with loom run --save, and open that recording.',
+    { minutes: SCRIPT_TIME_MAX / 60_000_000 },
+  );

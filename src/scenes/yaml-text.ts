@@ -6,6 +6,7 @@ import { plainLines } from '../lab/files/decode.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CURLY, straightened } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath } from '../lab/syntax/field-path.ts';
+import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
 
 export type YamlRead<T> = Read<T> & {
@@ -29,7 +30,11 @@ export function readYaml<T>(
   read: (data: unknown) => Read<T> & { readonly path?: FieldPath },
   maxAliasCount = 0,
 ): YamlRead<T> {
-  const tooDeep = refuse(`${what} cannot be nested this deeply, or use YAML aliases in this way.`);
+  const tooDeep = refuse(
+    t('{document} cannot be nested this deeply, or use YAML aliases in this way.', {
+      document: what,
+    }),
+  );
   const readDocument = (text: string): YamlRead<T> => {
     const lines = new LineCounter();
     const options = { lineCounter: lines, prettyErrors: false, logLevel: 'silent' } as const;
@@ -58,7 +63,8 @@ export function readYaml<T>(
 export const withPlainSpaces = (text: string): string =>
   text.replace(/[\u00A0\u2007\u202F\u3000]/g, ' ').replace(/[\u200B\uFEFF]/g, '');
 
-const CURLY_QUOTES = 'YAML does not take curly quotes for quotes. Write straight ones: " or \'.';
+const curlyQuotesWords = (): string =>
+  t('YAML does not take curly quotes for quotes. Write straight ones: " or \'.');
 /** Lines whose quotes are straightened one by one. Each costs a reading of the whole text. */
 const REPAIRS_MAX = 12;
 
@@ -89,7 +95,7 @@ export function readRepaired<T>(
     const isUnclear =
       read.isSyntax === true && !/^\W*(?:do|until|expect|answer|when)\b/.test(typed);
     if (column > 0 && (isUnclear || round >= REPAIRS_MAX))
-      return refuseAt({ line, col: column }, CURLY_QUOTES);
+      return refuseAt({ line, col: column }, curlyQuotesWords());
     if (isUnclear || round >= REPAIRS_MAX) break;
     text = lines.with(line - 1, straight).join('\n');
     const again = readDocument(text);
@@ -100,27 +106,37 @@ export function readRepaired<T>(
 }
 
 /** What authors often get wrong: the parser's code, what it says, and what helps. */
-const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: string])[] = [
+const MISTAKES: readonly (readonly [code: string, says: RegExp, helps: () => string])[] = [
   [
     'BLOCK_AS_IMPLICIT_KEY',
     /./,
-    'Text with a colon must be in quotes, such as "Now: an election".',
+    () => t('Text with a colon must be in quotes, such as "Now: an election".'),
   ],
-  ['MULTIPLE_TAGS', /./, 'Text that starts with ! must be in quotes.'],
-  ['NON_STRING_KEY', /./, 'Text that starts with { or [ must be in quotes.'],
-  ['MULTILINE_IMPLICIT_KEY', /./, 'A field needs a colon and a value, such as say: Hello.'],
-  ['TAB_AS_INDENT', /./, 'Indent with spaces, not with tabs.'],
-  ['DUPLICATE_KEY', /./, 'This field is here twice. Remove one of them.'],
-  ['BAD_SCALAR_START', /./, 'Text that starts with this sign must be in quotes.'],
+  ['MULTIPLE_TAGS', /./, () => t('Text that starts with ! must be in quotes.')],
+  ['NON_STRING_KEY', /./, () => t("Text that starts with '{' or [ must be in quotes.")],
+  [
+    'MULTILINE_IMPLICIT_KEY',
+    /./,
+    () => t('A field needs a colon and a value, such as say: Hello.'),
+  ],
+  ['TAB_AS_INDENT', /./, () => t('Indent with spaces, not with tabs.')],
+  ['DUPLICATE_KEY', /./, () => t('This field is here twice. Remove one of them.')],
+  ['BAD_SCALAR_START', /./, () => t('Text that starts with this sign must be in quotes.')],
   [
     'UNEXPECTED_TOKEN',
     /scalar at node end/,
-    'Text that starts with a quoted word must be in quotes as a whole, such as \'"Two" leaders\'.',
+    () =>
+      t(
+        'Text that starts with a quoted word must be in quotes as a whole, such as \'"Two" leaders\'.',
+      ),
   ],
   [
     'MISSING_CHAR',
     /Missing , or :/,
-    'Between [ and ], text with quotes in it must be in quotes as a whole. Or write each text on a line of its own, after a hyphen.',
+    () =>
+      t(
+        'Between [ and ], text with quotes in it must be in quotes as a whole. Or write each text on a line of its own, after a hyphen.',
+      ),
   ],
 ];
 
@@ -136,10 +152,14 @@ export function refuseSyntax(
   const dash = /(?<=^ *)[–—•] /m.exec(text);
   const refused =
     dash !== null && dash.index <= error.pos[0]
-      ? refuseAt(lines.linePos(dash.index), 'Begin each item of a list with a plain hyphen: -.')
+      ? refuseAt(lines.linePos(dash.index), t('Begin each item of a list with a plain hyphen: -.'))
       : refuseAt(
           lines.linePos(error.pos[0]),
-          known?.[2] ?? `${parsers}. ${what} must be valid YAML or JSON.`,
+          known?.[2]() ??
+            t('{problem}. {document} must be valid YAML or JSON.', {
+              problem: parsers,
+              document: what,
+            }),
         );
   return { ...refused, isSyntax: true };
 }
@@ -159,5 +179,10 @@ export function refuseAt(
   message: string,
   withPath = message,
 ): YamlRead<never> {
-  return { ...refuse(`Line ${line}, column ${col}: ${withPath}`), mistake: { line, message } };
+  return {
+    ...refuse(
+      t('Line {line}, column {column}: {problem}', { line, column: col, problem: withPath }),
+    ),
+    mistake: { line, message },
+  };
 }

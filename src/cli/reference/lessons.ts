@@ -30,7 +30,7 @@ export const lessonParts = (): Parts => ({
       `${part} fields`,
       table(
         ['Field', 'What it is for'],
-        Object.entries(fields).map(([field, meaning]) => [code(field), meaning]),
+        Object.entries(fields).map(([field, meaning]) => [code(field), meaning()]),
       ),
     ]),
   ),

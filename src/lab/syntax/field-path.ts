@@ -36,3 +36,9 @@ export function problemWords({ path, message }: FieldProblem, data: unknown): st
   const place = pathWords(path, data);
   return place === '' ? message : t('{place}: {problem}', { place, problem: message });
 }
+
+/** A problem at an offset in a console line or an expression. Null means that it has no single place. */
+export const atCharacter = (problem: string, offset: number | null): string =>
+  offset === null
+    ? problem
+    : t('{problem} (at character {position})', { problem, position: offset + 1 });

@@ -65,7 +65,10 @@ function subjectOf(args: Args): WhySubject {
     return { type: 'member', member: nodeOf(token, ['pd'], args.names) };
   if (token.bytes === '' || /^(pd\d+|r\d+)$/i.test(token.text))
     throw new LineProblem(
-      `Loom cannot explain \`${token.text}\`. Ask about one thing, such as: why s1, why entry 7, why key ann`,
+      t(
+        'Loom cannot explain `{word}`. Ask about one thing, such as: why s1, why entry 7, why key ann',
+        { word: token.text },
+      ),
       token,
     );
   return { type: 'key', key: token.bytes };

@@ -1,24 +1,49 @@
 // What is broken right now, thing by thing, each with the commands that mend it. Derived from the world alone.
 
 import type { Command } from '../../sim/command.ts';
-import type { Hold, LinkProperties } from '../../sim/network.ts';
+import type { DiskFault } from '../../sim/disk.ts';
+import type { Hold } from '../../sim/network.ts';
 import { nodeRank, type NodeId } from '../../tikv/ids.ts';
 import type { LinkState, NodeState } from '../state/cluster.ts';
 import { flightCount } from '../state/flights.ts';
 import { newLink } from '../state/world.ts';
-import { duration, nameIn, percent, plural } from '../state/format.ts';
 import { linkKey, type World } from '../state/world.ts';
+import { behaveAlike } from './link.ts';
+
+/** One direction of a link, or both if they are in the same state. */
+export type LinkPair = readonly [link: LinkState, back?: LinkState];
+
+export type Fault =
+  | { readonly type: 'down' | 'destroyed' | 'paused' | 'trap' | 'isolated'; readonly node: NodeId }
+  | {
+      readonly type: 'disk';
+      readonly node: NodeId;
+      readonly fault: Exclude<DiskFault, { type: 'none' }>;
+    }
+  | { readonly type: 'skew'; readonly node: NodeId; readonly offset: number; readonly ppm: number }
+  | { readonly type: 'cut' | 'link'; readonly pair: LinkPair }
+  | { readonly type: 'many-cuts' | 'many-links' | 'held'; readonly count: number }
+  | { readonly type: 'hold'; readonly hold: Hold };
 
 export interface Broken {
-  /** The same as long as the same thing is broken in the same way. */
+  /** It stays the same as long as the same thing is broken in the same way. */
   readonly key: string;
-  /** `S2 is down`: a few words. */
-  readonly words: string;
-  /** What mending it is called: `Restart S2`. */
-  readonly mending: string;
-  /** In order; none where nothing mends it. */
+  readonly fault: Fault;
+  /** The commands that mend it, in order. Empty if nothing does. */
   readonly mend: readonly Command[];
 }
+
+function broken(fault: Fault, ...mend: Command[]): Broken {
+  return { key: [fault.type, ...placeOf(fault)].join(' '), fault, mend };
+}
+
+function placeOf(fault: Fault): (string | null)[] {
+  if ('node' in fault) return [fault.node];
+  if ('hold' in fault) return [fault.hold.kind, fault.hold.from, fault.hold.to];
+  return 'pair' in fault ? linksOf(fault.pair).map(({ from, to }) => linkKey(from, to)) : [];
+}
+
+const linksOf = (pair: LinkPair): LinkState[] => pair.filter((link) => link !== undefined);
 
 /** More broken links than these are one item. */
 const LINKS_APART = 4;
@@ -27,7 +52,7 @@ const LINKS_APART = 4;
 export function brokenThings(world: World): Broken[] {
   const nodes = Object.values(world.nodes).toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id));
   return [
-    ...nodes.flatMap((node) => ofNode(world, node)),
+    ...nodes.flatMap(ofNode),
     ...traps(world),
     ...cuts(world, nodes),
     ...changed(world),
@@ -45,7 +70,7 @@ export function mendAll(world: World): Command[] {
     if (link.changed) commands.push(asUsual(world, link));
   if (isHolding(world)) commands.push({ type: 'release', message: null });
   const ofNodes = things.flatMap((thing) => thing.mend).filter(isOfNode);
-  // A disk and a clock are whole before their node goes on.
+  // A disk and a clock are repaired before their node runs again.
   return [...commands, ...ofNodes.filter(isRepair), ...ofNodes.filter((each) => !isRepair(each))];
 }
 
@@ -55,27 +80,25 @@ const isRepair = ({ type }: Command): boolean =>
 const isOfNode = (command: Command): boolean =>
   isRepair(command) || command.type === 'restart' || command.type === 'resume';
 
-function ofNode(world: World, node: NodeState): Broken[] {
-  const { id } = node;
-  const me = nameIn(world, id);
+function ofNode({ id: node, status, incarnation, diskFault, clock }: NodeState): Broken[] {
   const found: Broken[] = [];
-  const add = (what: string, words: string, mending: string, mend: readonly Command[]) =>
-    found.push({ key: `${what} ${id}`, words, mending, mend });
-  // Before its first life a node is not broken, only not there yet.
-  if (node.status === 'down' && node.incarnation > 0)
-    add('down', `${me} is down`, `Restart ${me}`, [{ type: 'restart', node: id }]);
-  if (node.status === 'destroyed') add('destroyed', `${me} lost its disk`, '', []);
-  if (node.status === 'paused')
-    add('paused', `${me} is paused`, `Resume ${me}`, [{ type: 'resume', node: id }]);
-  if (node.diskFault.type !== 'none')
-    add('disk', diskWords(world, node), `Repair the disk of ${me}`, [
-      { type: 'disk', node: id, fault: { type: 'none' } },
-    ]);
-  const { offset, ppm } = node.clock;
+  // A node that has never started is not broken.
+  if (status === 'down' && incarnation > 0)
+    found.push(broken({ type: 'down', node }, { type: 'restart', node }));
+  if (status === 'destroyed') found.push(broken({ type: 'destroyed', node }));
+  if (status === 'paused') found.push(broken({ type: 'paused', node }, { type: 'resume', node }));
+  if (diskFault.type !== 'none')
+    found.push(
+      broken(
+        { type: 'disk', node, fault: diskFault },
+        { type: 'disk', node, fault: { type: 'none' } },
+      ),
+    );
+  const { offset, ppm } = clock;
   if (offset !== 0 || ppm !== 0)
-    add('skew', clockWords(world, node), `Correct the clock of ${me}`, [
-      { type: 'skew', node: id, offset: 0, ppm: 0 },
-    ]);
+    found.push(
+      broken({ type: 'skew', node, offset, ppm }, { type: 'skew', node, offset: 0, ppm: 0 }),
+    );
   return found;
 }
 
@@ -83,115 +106,42 @@ function ofNode(world: World, node: NodeState): Broken[] {
 const traps = (world: World): Broken[] =>
   Object.values(world.clients)
     .filter(({ trap }) => trap !== null)
-    .map(({ node }) => ({
-      key: `trap ${node}`,
-      words: `${nameIn(world, node)} dies in its next commit`,
-      mending: `Spare ${nameIn(world, node)}`,
-      mend: [{ type: 'kill-at', node, step: null }],
-    }));
-
-const DISK_FAULTS = {
-  none: 'works',
-  stuck: 'is stuck',
-  'almost-full': 'is almost full',
-  full: 'is full',
-  lying: 'lies',
-} as const;
-
-function diskWords(world: World, { id, diskFault }: NodeState): string {
-  const disk = `disk of ${nameIn(world, id)}`;
-  return diskFault.type === 'slow'
-    ? `${disk} is ${duration(diskFault.by)} slower`
-    : `${disk} ${DISK_FAULTS[diskFault.type]}`;
-}
-
-function clockWords(world: World, { id, clock: { offset, ppm } }: NodeState): string {
-  const parts: string[] = [];
-  if (offset !== 0) parts.push(`${duration(Math.abs(offset))} ${offset < 0 ? 'behind' : 'ahead'}`);
-  if (ppm !== 0)
-    parts.push(`${ppm < 0 ? 'losing' : 'gaining'} ${duration(Math.abs(ppm))} a second`);
-  return `clock of ${nameIn(world, id)} is ${parts.join(' and ')}`;
-}
+    .map(({ node }) => broken({ type: 'trap', node }, { type: 'kill-at', node, step: null }));
 
 function cuts(world: World, nodes: readonly NodeState[]): Broken[] {
   const isCut = (from: NodeId, to: NodeId) => world.links[linkKey(from, to)]?.cut === true;
-  const alone = nodes.filter((node) =>
-    nodes.every(
-      (other) => other === node || (isCut(node.id, other.id) && isCut(other.id, node.id)),
-    ),
+  const ids = nodes.map(({ id }) => id);
+  const alone = ids.filter((node) =>
+    ids.every((other) => other === node || (isCut(node, other) && isCut(other, node))),
   );
-  const ids = alone.map((node) => node.id);
-  const found: Broken[] = ids.map((node) => ({
-    key: `isolated ${node}`,
-    words: `${nameIn(world, node)} is cut off`,
-    mending: `Heal the links of ${nameIn(world, node)}`,
-    mend: [{ type: 'heal', node }],
-  }));
+  const isolated = alone.map((node) => broken({ type: 'isolated', node }, { type: 'heal', node }));
   const others = Object.values(world.links).filter(
-    (link) => link.cut && !ids.includes(link.from) && !ids.includes(link.to),
+    (link) => link.cut && !alone.includes(link.from) && !alone.includes(link.to),
   );
   const pairs = inPairs(others);
   if (pairs.length > LINKS_APART)
     return [
-      ...found,
-      {
-        key: 'cuts',
-        words: `${plural(others.length, 'link')} cut`,
-        mending: 'Heal the network',
-        mend: [{ type: 'heal', node: null }],
-      },
+      ...isolated,
+      broken({ type: 'many-cuts', count: others.length }, { type: 'heal', node: null }),
     ];
+  const mend = ({ from, to }: LinkState): Command => ({ type: 'mend', from, to });
   return [
-    ...found,
-    ...pairs.map((links) => ({
-      key: `cut ${wayWords(world, links)}`,
-      words: `${wayWords(world, links)} cut`,
-      mending: `Restore ${wayWords(world, links)}`,
-      mend: links.map(({ from, to }) => ({ type: 'mend', from, to }) as const),
-    })),
+    ...isolated,
+    ...pairs.map((pair) => broken({ type: 'cut', pair }, ...linksOf(pair).map(mend))),
   ];
 }
 
-/** A link and its way back are one item if both are in the same state. */
-function inPairs(links: readonly LinkState[]): LinkState[][] {
-  const pairs: LinkState[][] = [];
+function inPairs(links: readonly LinkState[]): LinkPair[] {
+  const pairs: [link: LinkState, back?: LinkState][] = [];
   for (const link of links) {
-    const back = pairs.find(
-      ([first, second]) =>
-        first !== undefined &&
-        second === undefined &&
-        first.from === link.to &&
-        first.to === link.from &&
-        (link.cut || linkWords(first) === linkWords(link)),
+    const pair = pairs.find(
+      ([first]) =>
+        first.from === link.to && first.to === link.from && (link.cut || behaveAlike(first, link)),
     );
-    if (back === undefined) pairs.push([link]);
-    else back.push(link);
+    if (pair === undefined) pairs.push([link]);
+    else pair[1] = link;
   }
   return pairs;
-}
-
-/** `S1 to S2`, or `S1–S2` for both ways. */
-function wayWords(world: World, [link, back]: readonly LinkState[]): string {
-  if (link === undefined) return '';
-  const from = nameIn(world, link.from);
-  const to = nameIn(world, link.to);
-  return back === undefined ? `${from} to ${to}` : `${from}–${to}`;
-}
-
-/** `400 ms, 20% lost`. */
-export const linkWords = (link: LinkProperties): string =>
-  [timingWords(link), ...lossWords(link)].join(', ');
-
-const timingWords = ({ latency, jitter }: LinkProperties): string =>
-  jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
-
-function lossWords(link: LinkProperties): string[] {
-  const shares = [
-    [link.lossPerMillion, 'lost'],
-    [link.duplicatePerMillion, 'duplicated'],
-    [link.reorderPerMillion, 'reordered'],
-  ] as const;
-  return shares.flatMap(([share, what]) => (share === 0 ? [] : [`${percent(share)} ${what}`]));
 }
 
 function asUsual(world: World, { from, to }: LinkState): Command {
@@ -202,56 +152,24 @@ function asUsual(world: World, { from, to }: LinkState): Command {
 
 function changed(world: World): Broken[] {
   const pairs = inPairs(Object.values(world.links).filter((link) => link.changed && !link.cut));
-  const item = (key: string, words: string, way: string, links: readonly LinkState[]): Broken => ({
-    key: `link ${key}`,
-    words,
-    mending: `Reset ${way}`,
-    mend: links.map((link) => asUsual(world, link)),
-  });
-  if (pairs.length > LINKS_APART)
-    return [item('many', `${plural(pairs.length, 'link')} changed`, 'these links', pairs.flat())];
-  return pairs.map((links) => {
-    const way = wayWords(world, links);
-    const quality = links[0] === undefined ? '' : qualityWords(world, links[0]);
-    return item(way, `${way} ${quality}`, way, links);
-  });
-}
-
-/** What differs from the cluster's settings. */
-function qualityWords(world: World, link: LinkState): string {
-  const usual = newLink(world, link.from, link.to);
-  const timing = link.latency !== usual.latency || link.jitter !== usual.jitter;
-  return timing ? linkWords(link) : lossWords(link).join(', ');
+  const reset = (pair: LinkPair): Command[] => linksOf(pair).map((link) => asUsual(world, link));
+  return pairs.length > LINKS_APART
+    ? [broken({ type: 'many-links', count: pairs.length }, ...pairs.flatMap(reset))]
+    : pairs.map((pair) => broken({ type: 'link', pair }, ...reset(pair)));
 }
 
 export const isHolding = (world: World): boolean =>
   world.holds.length > 0 || flightCount(world, 'held') > 0;
 
-/** Whose messages are held: `hold MsgHeartbeat from S1`. */
-export function holdWords(world: World, { kind, from, to }: Hold): string {
-  const ends = `${from === null ? '' : ` from ${nameIn(world, from)}`}${to === null ? '' : ` to ${nameIn(world, to)}`}`;
-  return `${kind ?? 'every message'}${ends}`;
-}
-
 function held(world: World): Broken[] {
-  const rules = world.holds.map((hold): Broken => {
-    const words = holdWords(world, hold);
-    const whole = hold.kind === null && hold.from === null && hold.to === null;
-    return {
-      key: `hold ${words}`,
-      words: `hold: ${words}`,
-      mending: `Release ${words}`,
-      mend: [whole ? { type: 'release', message: null } : { type: 'release-kind', ...hold }],
-    };
+  const releaseAll: Command = { type: 'release', message: null };
+  const count = flightCount(world, 'held');
+  if (count > 0 && world.holds.length === 0) return [broken({ type: 'held', count }, releaseAll)];
+  return world.holds.map((hold) => {
+    const holdsAll = hold.kind === null && hold.from === null && hold.to === null;
+    return broken(
+      { type: 'hold', hold },
+      holdsAll ? releaseAll : { type: 'release-kind', ...hold },
+    );
   });
-  const byHand = flightCount(world, 'held');
-  if (byHand === 0 || world.holds.length > 0) return rules;
-  return [
-    {
-      key: 'held',
-      words: `${plural(byHand, 'message')} held`,
-      mending: 'Release all',
-      mend: [{ type: 'release', message: null }],
-    },
-  ];
 }

@@ -1,5 +1,6 @@
-// What is worth stopping at: elections, commits, faults, refusals, answers, changes of Regions. The same is said twice:
-// as a question to a record, for looking back, and as an expression of the lab, for running on.
+// What is worth stopping at: elections, commits, faults, refusals, answers, changes of Regions. Each is defined twice: as
+// a test of a record, for looking back, and as an expression of the lab, for running on.
+// Untranslated file: its texts are expressions.
 
 import type { LoomEvent } from '../../sim/record.ts';
 
@@ -32,29 +33,20 @@ function some<Type extends LoomEvent['type']>(
 
 interface InterestInfo {
   readonly id: Interest;
-  /** After `next`. */
-  readonly word: string;
-  readonly means: string;
   readonly sources: readonly Source[];
 }
 
 export const INTERESTS: readonly InterestInfo[] = [
   {
     id: 'election',
-    word: 'election',
-    means: 'A store asks for votes or becomes leader',
     sources: each('raft/became-candidate', 'raft/became-leader'),
   },
   {
     id: 'commit',
-    word: 'commit',
-    means: 'A leader commits entries',
     sources: [some('raft/committed', 'e.by == "quorum"', (event) => event.by === 'quorum')],
   },
   {
     id: 'transaction',
-    word: 'step of a transaction',
-    means: 'A transaction begins, locks its keys or ends',
     sources: each(
       'client/txn-begun',
       'client/txn-prewriting',
@@ -67,8 +59,6 @@ export const INTERESTS: readonly InterestInfo[] = [
   },
   {
     id: 'fault',
-    word: 'fault',
-    means: 'Something breaks or is repaired, or a node dies',
     sources: [
       some(
         'command/given',
@@ -80,8 +70,6 @@ export const INTERESTS: readonly InterestInfo[] = [
   },
   {
     id: 'refusal',
-    word: 'refusal',
-    means: 'A vote, a request or a lock is refused',
     sources: [
       some('raft/voted', 'e.granted == false', (event) => !event.granted),
       ...each(
@@ -98,14 +86,10 @@ export const INTERESTS: readonly InterestInfo[] = [
   },
   {
     id: 'answer',
-    word: 'answer',
-    means: 'A client’s operation ends',
     sources: each('client/op-ended'),
   },
   {
     id: 'region',
-    word: 'change of a Region',
-    means: 'A Region is split or merged, or its members change',
     sources: each(
       'raftstore/region-changed',
       'raftstore/region-split',

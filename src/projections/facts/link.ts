@@ -1,11 +1,10 @@
-// One direction of a link between two stores: its state, how busy it is, and the same in words.
+// One direction of a link between two stores: its state, and how busy it is.
 
+import type { LinkProperties } from '../../sim/network.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { linkWords } from './broken.ts';
 import type { LinkState } from '../state/cluster.ts';
 import { newLink } from '../state/world.ts';
 import { isAlive } from './questions.ts';
-import { nodeName, plural } from '../state/format.ts';
 import { linkKey, type World } from '../state/world.ts';
 
 export interface LinkSquare {
@@ -19,10 +18,9 @@ export interface LinkSquare {
   /** Messages in the last whole virtual second. */
   readonly rate: number;
   readonly latency: Micros;
-  /** `S1 to S2, cut`. */
-  readonly name: string;
-  /** `S1 to S2: 30 ms ± 10 ms, 14 messages a second`. */
-  readonly words: string;
+  /** The end that is down, if there is one. */
+  readonly gone: NodeId | null;
+  readonly properties: LinkProperties;
 }
 
 /** From each of the stores to each. */
@@ -37,26 +35,9 @@ function linkSquare(world: World, from: NodeId, to: NodeId, now: Micros): LinkSq
   const slow = link.latency > usual.latency || link.jitter > usual.jitter;
   const lossy = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion > 0;
   const rate = rateOf(link, now);
-  const way = `${nodeName(from)} to ${nodeName(to)}`;
-  const busy = state === 'open' ? [`${plural(rate, 'message')} a second`] : [];
-  const marks = [
-    ...(state === 'cut' ? ['cut'] : []),
-    ...(state === 'down' ? [`${nodeName(gone ?? '')} is down`] : []),
-    ...(slow ? ['slow'] : []),
-    ...(lossy ? ['unfaithful'] : []),
-    ...busy,
-  ];
-  return {
-    from,
-    to,
-    state,
-    slow,
-    lossy,
-    rate,
-    latency: link.latency,
-    name: state === 'self' ? `${nodeName(from)} itself` : `${way}, ${marks.join(', ')}`,
-    words: `${way}: ${[state === 'cut' ? 'cut' : linkWords(link), ...busy].join(', ')}`,
-  };
+  const { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = link;
+  const properties = { latency, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion };
+  return { from, to, state, slow, lossy, rate, latency, gone: gone ?? null, properties };
 }
 
 function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): number {
@@ -64,3 +45,10 @@ function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): nu
   if (rateSecond === second) return rateBefore;
   return rateSecond === second - 1 ? rateNow : 0;
 }
+
+export const behaveAlike = (a: LinkProperties, b: LinkProperties): boolean =>
+  a.latency === b.latency &&
+  a.jitter === b.jitter &&
+  a.lossPerMillion === b.lossPerMillion &&
+  a.duplicatePerMillion === b.duplicatePerMillion &&
+  a.reorderPerMillion === b.reorderPerMillion;

@@ -2,6 +2,7 @@
 // come before transactional ones, as their prefixes do on disk.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
 import { boundOf, keyOfBound, type KeySpace } from '../../tikv/raftstore/key-space.ts';
 import type { Operation } from '../state/clients.ts';
@@ -72,7 +73,9 @@ function readMap(world: World): OrderedMap {
   const boundWords = (bound: Bytes, text: string | null): string | null => {
     const at = keyOfBound(bound);
     if (at === null) return text;
-    return spaces.length > 1 && at.space === 'txn' ? `txn ${shown(at.key)}` : shown(at.key);
+    return spaces.length > 1 && at.space === 'txn'
+      ? t('txn {key}', { key: shown(at.key) })
+      : shown(at.key);
   };
   return {
     regions: regions.map(({ id, region, from, to, stores }) => ({
@@ -87,7 +90,7 @@ function readMap(world: World): OrderedMap {
     spaces,
     gap: Object.values(world.regions).every(({ whole }) => whole)
       ? versionsGap(world)
-      : 'Keys written before this history began are not shown.',
+      : t('Keys written before this history began are not shown.'),
   };
 }
 
@@ -102,7 +105,9 @@ const rawEntries = (world: World, id: RegionId): MapEntry[] =>
 /** Says so once a store has more transactional keys than the page keeps track of. */
 export const versionsGap = (world: World): string | null =>
   Object.values(world.transactions.versions).some((keys) => keys.length >= KEYS_KEPT)
-    ? `Of each store’s transactional keys, only the ${KEYS_KEPT} that changed last are shown.`
+    ? t('Of each store’s transactional keys, only the {count} that changed last are shown.', {
+        count: KEYS_KEPT,
+      })
     : null;
 
 /** `[eve, joe)`. */

@@ -156,7 +156,7 @@ export class CallLog {
     this.#asked.set(message.context.regionId, exchange.to);
     if (NO_CALLS.test(type)) return null;
     const name = NAMES[type] ?? type.replace('raw-', '');
-    const commit = this.#last.get(`${startTs} commit`);
+    const commit = this.#last.get([startTs, 'commit'].join(' '));
     let call: Call | undefined;
     let part: CallRequest['part'] = 'call';
     if (ON_OTHER_LOCKS.test(type)) {

@@ -1,5 +1,6 @@
 // What follows from the description of a Region.
 
+import { t } from '../../language/translate.ts';
 import { storeNode, type NodeId, type PeerId, type RegionId } from '../../tikv/ids.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import { mapped } from './region-map.ts';
@@ -13,11 +14,13 @@ export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | 
 }
 
 /** `S2`, or `peer 7` where that is no longer a member. */
-export const peerName = (world: World, region: RegionId, peer: PeerId): string =>
-  nodeName(storeOfPeer(world.regions[region]?.region, peer) ?? `peer ${peer}`);
+export function peerName(world: World, region: RegionId, peer: PeerId): string {
+  const store = storeOfPeer(world.regions[region]?.region, peer);
+  return store === null ? t('peer {peer}', { peer }) : nodeName(store);
+}
 
 /** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */
 export function rangeWords(region: Region): string {
   const { from, to } = mapped(region);
-  return `${from ?? '−∞'} to ${to ?? '+∞'}`;
+  return t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' });
 }

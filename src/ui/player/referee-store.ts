@@ -3,7 +3,8 @@
 
 import { create } from 'zustand';
 import type { Session } from '../../browser/protocol/session-types.ts';
-import type { Attempt, Referee } from '../../scenes/referee.ts';
+import type { Attempt } from '../../scenes/attempt.ts';
+import type { Referee } from '../../scenes/referee.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';

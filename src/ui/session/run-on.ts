@@ -9,6 +9,7 @@ import {
   type Interest,
 } from '../../projections/facts/interest.ts';
 import { listed, duration } from '../../projections/state/format.ts';
+import { interestName } from '../../projections/words/interest-words.ts';
 import type { Live } from './live.ts';
 import { showStatus } from './viewer-store.ts';
 
@@ -33,7 +34,7 @@ export function toggleKind(kind: Interest): void {
 export function kindWords(kinds: readonly Interest[]): string {
   if (kinds.length === 0) return 'nothing';
   if (kinds.length === INTERESTS.length) return 'event';
-  const words = INTERESTS.filter(({ id }) => kinds.includes(id)).map(({ word }) => word);
+  const words = INTERESTS.filter(({ id }) => kinds.includes(id)).map(({ id }) => interestName(id));
   return listed(words, 'or');
 }
 

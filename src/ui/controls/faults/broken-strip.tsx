@@ -6,6 +6,7 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import { brokenThings, mendAll, type Broken } from '../../../projections/facts/broken.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { faultWords, type FaultWords } from '../../../projections/words/fault-words.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu, MenuItem } from '../../kit/menu.tsx';
 import { useLive, useModel } from '../../session/live.ts';
@@ -16,8 +17,14 @@ import { CostSentence } from './cost-panel.tsx';
 import { toolKind } from './tool-work.ts';
 import { EMPTY_HAND, give } from './touch.ts';
 
+type Worded = Pick<Broken, 'key' | 'mend'> & FaultWords;
+
 const makeStrip = (world: World) => ({
-  things: brokenThings(world),
+  things: brokenThings(world).map(({ key, fault, mend }): Worded => ({
+    key,
+    mend,
+    ...faultWords(world, fault),
+  })),
   lines: mendAll(world).map(printCommand),
 });
 
@@ -77,7 +84,7 @@ function Things({ things, lines }: ReturnType<typeof makeStrip>) {
 }
 
 /** What has no room in the line. */
-function MoreThings({ things }: { things: readonly Broken[] }) {
+function MoreThings({ things }: { things: readonly Worded[] }) {
   const live = useLive();
   return (
     <Menu
@@ -104,7 +111,7 @@ function MoreThings({ things }: { things: readonly Broken[] }) {
   );
 }
 
-function Thing({ thing }: { thing: Broken }) {
+function Thing({ thing }: { thing: Worded }) {
   const live = useLive();
   if (thing.mend.length === 0) return <span className="broken-thing">{thing.words}</span>;
   return (

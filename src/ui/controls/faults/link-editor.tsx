@@ -6,10 +6,11 @@ import { Slider } from '../../kit/slider.tsx';
 import { useState } from 'react';
 import { Button } from '../../kit/button.tsx';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import { linkWords } from '../../../projections/facts/broken.ts';
+import { behaveAlike } from '../../../projections/facts/link.ts';
 import { newLink } from '../../../projections/state/world.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { linkKey } from '../../../projections/state/world.ts';
+import { linkWords } from '../../../projections/words/link-words.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { useLive } from '../../session/live.ts';
 import { setViewer, useViewer, type Opened, type Target } from '../../session/viewer-store.ts';
@@ -85,7 +86,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
             key={preset.name}
             type="button"
             className="link-preset"
-            aria-pressed={linkWords(preset.link) === linkWords(link)}
+            aria-pressed={behaveAlike(preset.link, link)}
             onClick={() => setLink(preset.link)}
           >
             <span>{preset.name}</span>

@@ -7,6 +7,7 @@ import { isPdGroup, pdMembers } from '../../../projections/facts/pd-group.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { squareName, squareWords } from '../../../projections/words/link-words.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { useLive, useModel } from '../../session/live.ts';
@@ -76,7 +77,7 @@ export const LinkSquares = memo(function LinkSquares() {
       </div>
       {chosen !== undefined && chosen.state !== 'self' && (
         <p className="link-words">
-          <span>{chosen.words}</span>
+          <span>{squareWords(chosen)}</span>
           <button
             type="button"
             className="button button-small"
@@ -175,7 +176,8 @@ interface SquareProps {
 }
 
 function Square({ square, place, isStop, drag, onPlace, onAct }: SquareProps) {
-  const { from, to, state, slow, lossy, rate, name } = square;
+  const { from, to, state, slow, lossy, rate } = square;
+  const name = squareName(square);
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
   const way = `${from}>${to}`;
   const ground = `color-mix(in srgb, var(--re) ${rate === 0 ? 6 : Math.min(42, 12 + rate)}%, var(--paper))`;

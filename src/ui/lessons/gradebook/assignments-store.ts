@@ -15,7 +15,7 @@ import {
   type Assignment,
   type AssignmentRead,
 } from '../../../grading/assignment.ts';
-import { STUDENTS_COPY } from '../../../scenes/for-students.ts';
+import { studentsCopyWords } from '../../../scenes/for-students.ts';
 import {
   forget,
   itemsOf,
@@ -97,7 +97,7 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
     (path) => texts.get(path.replace(/^.*[/\\]/, '')) ?? null,
   );
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
-  if (isStudentsCopy(read.assignment)) return refuse(`${name}: ${STUDENTS_COPY}`);
+  if (isStudentsCopy(read.assignment)) return refuse(`${name}: ${studentsCopyWords()}`);
   const old = assignmentNamed(read.assignment.id);
   keepAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))

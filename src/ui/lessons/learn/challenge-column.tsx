@@ -8,6 +8,7 @@ import { inLanguage, type Challenge, type Scene } from '../../../scenes/scene-fo
 import { sayText } from '../../../scenes/scene-words.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { ALL_CHALLENGES } from '../../../lessons/catalogue.ts';
+import { attemptFailureWords } from '../../../scenes/attempt.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
@@ -72,7 +73,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
         goals={challenge.goals}
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
       />
-      {failed !== null && <Over reason={failed} />}
+      {failed !== null && <Over reason={attemptFailureWords(challenge, failed)} />}
       {solved ? (
         <Result scene={scene} challenge={challenge} />
       ) : (

@@ -1,6 +1,6 @@
 // One line above a challenge's tools: what to do with the tool in hand, why an action was refused, or why nothing moves.
 
-import type { Attempt } from '../../../scenes/referee.ts';
+import type { Attempt } from '../../../scenes/attempt.ts';
 import { Ticked } from '../../kit/ticked.tsx';
 import { useAttempt } from '../../player/referee-store.ts';
 import { useSessionState } from '../../session/live.ts';

@@ -8,6 +8,7 @@ import { JournalTail } from '../../../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../../../lab/conditions/vocabulary.ts';
 import { INTERESTS } from '../../../projections/facts/interest.ts';
 import { newWorld } from '../../../projections/state/world.ts';
+import { interestMeaning, interestName } from '../../../projections/words/interest-words.ts';
 import { Icon } from '../../kit/icon.tsx';
 import { Menu } from '../../kit/menu.tsx';
 import { useLive } from '../../session/live.ts';
@@ -71,7 +72,7 @@ function Kinds({ words }: { words: string }) {
         </Button>
       }
     >
-      {INTERESTS.map(({ id, word, means }) => (
+      {INTERESTS.map(({ id }) => (
         <DropdownMenu.CheckboxItem
           key={id}
           className="menu-item"
@@ -80,8 +81,8 @@ function Kinds({ words }: { words: string }) {
           onSelect={(event) => event.preventDefault()}
         >
           <span className="menu-check">{kinds.includes(id) && <Icon name="check" />}</span>
-          {word}
-          <span className="menu-aside">{means}</span>
+          {interestName(id)}
+          <span className="menu-aside">{interestMeaning(id)}</span>
         </DropdownMenu.CheckboxItem>
       ))}
     </Menu>

@@ -5,6 +5,7 @@ import { memo, type CSSProperties } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { LinkSquare } from '../../../projections/facts/link.ts';
 import { duration, nodeName } from '../../../projections/state/format.ts';
+import { squareName, squareWords } from '../../../projections/words/link-words.ts';
 import { toolKind } from '../../controls/faults/tool-work.ts';
 import { placeOf, px } from '../../kit/place.ts';
 import { touchLink } from '../../controls/faults/touch.ts';
@@ -87,7 +88,9 @@ function noteOf(row: readonly LinkSquare[]): string | null {
 function Square({ square, style }: { square: LinkSquare; style: CSSProperties }) {
   const live = useLive();
   const linking = useViewer(({ tool }) => tool !== null && toolKind(tool).on.includes('link'));
-  const { from, to, state, rate, name, words } = square;
+  const { from, to, state, rate } = square;
+  const name = squareName(square);
+  const words = squareWords(square);
   if (state === 'self') return <span className="weave-link weave-link-self" style={style} />;
   const shade = { '--rate': `${rate === 0 ? 0 : Math.min(42, 12 + rate)}%` } as CSSProperties;
   return (

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { own } from '../state/copy-on-write.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import { linkSquares } from './link.ts';
+import { linkSquares } from '../facts/link.ts';
+import { squareName, squareWords } from './link-words.ts';
 
 test('how busy a link is, in words: one message is one', async () => {
   const lab = await labOf(7);
@@ -12,7 +13,7 @@ test('how busy a link is, in words: one message is one', async () => {
   const wordsAt = (rate: number) => {
     link.rateBefore = rate;
     const square = linkSquares(world, ['s3', 's1'], world.at)[0]?.[1];
-    return [square?.name, square?.words];
+    return square === undefined ? [] : [squareName(square), squareWords(square)];
   };
   expect(wordsAt(1)).toEqual([
     'S3 to S1, 1 message a second',
