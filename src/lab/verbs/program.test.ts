@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import type { Call } from '../../projections/facts/call.ts';
 import { CallLog, CALLS_KEPT } from '../../projections/facts/program-calls.ts';
-import { storyOf } from '../../projections/words/program-words.ts';
+import { explainCall } from '../../projections/words/call-explanation.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { getAt, OutsideProgram, prewriteOf } from '../../testing/harness/outside-program.ts';
 
@@ -15,7 +15,7 @@ function logOf(records: readonly JournalRecord[]): CallLog {
 
 function lastStory({ records, lab }: OutsideProgram, isRecorded = false): string {
   const log = logOf(records);
-  const { head, say } = storyOf(
+  const { head, say } = explainCall(
     lab.world,
     log,
     log.items.findLast(({ type }) => type === 'call') as Call,

@@ -3,13 +3,8 @@
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../storm/lab-of.ts';
-import {
-  accountRole,
-  accountSays,
-  bankHeadline,
-  tellerWords,
-  transferInFocus,
-} from '../words/account-words.ts';
+import { accountRole, accountSays, tellerWords, transferInFocus } from '../words/account-words.ts';
+import { bankHeadline } from '../words/bank-headline.ts';
 import { bankReason, meetingWords } from '../words/bank-reason.ts';
 import { wordsOf } from '../words/line.ts';
 import { stepUnder, stepWords, transferWords } from '../words/transfer-words.ts';

@@ -4,9 +4,9 @@ import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 
 /** A word that needs no quotes. */
 const BARE = /^[A-Za-z0-9_][A-Za-z0-9_./@+-]*$/;
-/** Words that mean something in the places where keys and values stand. */
+/** These words have a meaning of their own where a key or a value is expected. */
 const RESERVED: readonly string[] = ['to', 'limit', 'from', 'at'];
-const UNESCAPES: Readonly<Record<string, string>> = {
+const ESCAPES: Readonly<Record<string, string>> = {
   '\n': '\\n',
   '\t': '\\t',
   '\r': '\\r',
@@ -22,13 +22,13 @@ export function wordOf(bytes: Bytes): string {
 }
 
 const quote = (text: string): string =>
-  `'${text.replace(/[\n\t\r\\']/g, (char) => UNESCAPES[char] ?? char)}'`;
+  `'${text.replace(/[\n\t\r\\']/g, (char) => ESCAPES[char] ?? char)}'`;
 
 function quoteBytes(bytes: Bytes): string {
   let out = '';
   for (const char of bytes) {
     const unit = char.charCodeAt(0);
-    const shown = unit >= 0x20 && unit < 0x7f ? (UNESCAPES[char] ?? char) : null;
+    const shown = unit >= 0x20 && unit < 0x7f ? (ESCAPES[char] ?? char) : null;
     out += shown ?? `\\x${unit.toString(16).padStart(2, '0')}`;
   }
   return `'${out}'`;

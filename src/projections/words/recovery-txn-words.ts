@@ -1,10 +1,12 @@
 // What an unsafe recovery will do to a transaction, in words. Where its future is open, the words say on what it depends.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import type { TxnForecast } from '../facts/recovery-transactions.ts';
-import { counted, listed, shown } from '../state/format.ts';
+import { counted, listed } from '../state/format.ts';
+import { keysWord } from './txn-words.ts';
 
-/** From the worst to the least. */
+/** The worst harm comes first. */
 const HARMS = ['torn', 'torn-if-it-commits', 'in-doubt', 'undone', 'unlocked'] as const;
 type Harm = (typeof HARMS)[number];
 
@@ -15,89 +17,127 @@ function harmOf({ standing, kept, lost, undecided }: TxnForecast): Harm {
   return standing === 'committing' && lost.length > 0 ? 'torn-if-it-commits' : 'in-doubt';
 }
 
-/** Transactions that a sentence names. More are only counted. */
+/** A sentence names this many transactions. It only counts a longer list. */
 const NAMED = 3;
 
 /** `transaction T`, `transactions T and U` or `five transactions` */
 export function transactionNames(txns: readonly TxnForecast[]): string {
-  if (txns.length > NAMED) return `${counted(txns.length)} transactions`;
-  return `${txns.length === 1 ? 'transaction' : 'transactions'} ${listed(txns.map(({ name }) => name))}`;
+  if (txns.length > NAMED) return t('{number} transactions', { number: counted(txns.length) });
+  return t('{count, plural, one {transaction} other {transactions}} {names}', {
+    count: txns.length,
+    names: listed(txns.map(({ name }) => name)),
+  });
 }
 
 /** The worst that will happen to these transactions. There is at least one. */
-export function harmHeadline(txns: readonly TxnForecast[]): string {
-  const worst = HARMS.find((harm) => txns.some((txn) => harmOf(txn) === harm)) ?? 'in-doubt';
-  const harmed = txns.filter((txn) => harmOf(txn) === worst);
-  const names = transactionNames(harmed);
+export function harmHeadline(all: readonly TxnForecast[]): string {
+  const worst = HARMS.find((harm) => all.some((txn) => harmOf(txn) === harm)) ?? 'in-doubt';
+  const harmed = all.filter((txn) => harmOf(txn) === worst);
+  const txns = transactionNames(harmed);
   switch (worst) {
     case 'torn':
-      return `Recovery will tear ${names}.`;
+      return t('Recovery will tear {txns}.', { txns });
     case 'torn-if-it-commits':
-      return `Recovery will tear ${names} if ${harmed.length === 1 ? 'it commits' : 'they commit'}.`;
+      return t(
+        'Recovery will tear {txns} if {count, plural, one {it commits} other {they commit}}.',
+        { txns, count: harmed.length },
+      );
     case 'in-doubt':
-      return `Recovery may lose writes of ${names}.`;
+      return t('Recovery may lose writes of {txns}.', { txns });
     case 'undone':
-      return `Recovery will undo ${names}.`;
+      return t('Recovery will undo {txns}.', { txns });
     case 'unlocked':
-      return `Recovery will lose locks of ${names}.`;
+      return t('Recovery will lose locks of {txns}.', { txns });
   }
 }
 
-const keysWords = (keys: readonly Bytes[]): string => listed(keys.map(shown));
+/** `its write to ann`, `its writes to ann and bob` */
+const itsWrites = (keys: readonly Bytes[]): string =>
+  t('its {count, plural, one {write} other {writes}} to {keys}', {
+    count: keys.length,
+    keys: keysWord(keys),
+  });
 
-/** `its write to ann`, or `its locks on ann and bob` */
-const its = (noun: 'write' | 'lock', keys: readonly Bytes[]): string =>
-  `its ${noun}${keys.length === 1 ? '' : 's'} ${noun === 'write' ? 'to' : 'on'} ${keysWords(keys)}`;
+const lossSentence = ({ lost }: TxnForecast): string =>
+  t('It will lose {writes}.', { writes: itsWrites(lost) });
 
-/** On what the keys depend that are still undecided. Empty if there are none. */
-function doubtWords({ standing, undecided }: TxnForecast): string[] {
-  if (undecided.length === 0) return [];
-  const condition =
-    standing === 'committing'
-      ? 'whether its commit still gets through'
-      : `which client reaches ${undecided.length === 1 ? 'that lock' : 'those locks'} first`;
-  return [`What becomes of ${its('write', undecided)} depends on ${condition}.`];
+/** What will decide the keys that are still undecided. Null if there are none. */
+function doubtSentence({ standing, undecided }: TxnForecast): string | null {
+  if (undecided.length === 0) return null;
+  const writes = itsWrites(undecided);
+  return standing === 'committing'
+    ? t('What becomes of {writes} depends on whether its commit still gets through.', { writes })
+    : t(
+        'What becomes of {writes} depends on which client reaches {count, plural, one {that lock} other {those locks}} first.',
+        { writes, count: undecided.length },
+      );
+}
+
+function doubtHeadline({ name: txn, standing, kept, lost, undecided }: TxnForecast): string {
+  const isOpen = standing === 'committing';
+  if (kept.length + lost.length + undecided.length < 2)
+    return isOpen
+      ? t('Transaction {txn} is still open, and may be lost.', { txn })
+      : t('Transaction {txn} may be lost.', { txn });
+  if (kept.length === 0)
+    return isOpen
+      ? t('Transaction {txn} is still open, and may be lost or torn.', { txn })
+      : t('Transaction {txn} may be lost or torn.', { txn });
+  return isOpen
+    ? t('Transaction {txn} is still open, and may be torn.', { txn })
+    : t('Transaction {txn} may be torn.', { txn });
 }
 
 /** What will happen, and then the details. Null if the list of lost writes already says it all. */
-export function harmWords(txn: TxnForecast): readonly [what: string, how: string] | null {
-  const { name, standing, kept, lost, undecided, lostLocks } = txn;
-  switch (harmOf(txn)) {
+export function harmWords(forecast: TxnForecast): readonly [what: string, how: string] | null {
+  const { name: txn, standing, kept, lost, undecided, lostLocks } = forecast;
+  switch (harmOf(forecast)) {
     case 'torn':
       return [
-        `Part of transaction ${name} will be lost:`,
-        [`it stays on ${keysWords(kept)}, but not on ${keysWords(lost)}.`, ...doubtWords(txn)].join(
-          ' ',
-        ),
+        t('Part of transaction {txn} will be lost:', { txn }),
+        paragraph([
+          t('it stays on {kept}, but not on {lost}.', {
+            kept: keysWord(kept),
+            lost: keysWord(lost),
+          }),
+          doubtSentence(forecast),
+        ]),
       ];
     case 'torn-if-it-commits':
       return [
-        `Transaction ${name} is still open, and will be torn if it commits.`,
-        `It will lose ${its('write', lost)}, and can take effect only on ${keysWords(undecided)}.`,
+        t('Transaction {txn} is still open, and will be torn if it commits.', { txn }),
+        t('It will lose {writes}, and can take effect only on {keys}.', {
+          writes: itsWrites(lost),
+          keys: keysWord(undecided),
+        }),
       ];
-    case 'in-doubt': {
-      const fate = kept.length + lost.length + undecided.length > 1 ? 'torn' : 'lost';
-      const either = kept.length === 0 && fate === 'torn' ? 'lost or torn' : fate;
-      const open = standing === 'committing' ? 'is still open, and ' : '';
-      const details = [
-        ...(kept.length > 0 ? [`It stays on ${keysWords(kept)}.`] : []),
-        ...(lost.length > 0 ? [`It will lose ${its('write', lost)}.`] : []),
-        ...doubtWords(txn),
+    case 'in-doubt':
+      return [
+        doubtHeadline(forecast),
+        paragraph([
+          kept.length > 0 ? t('It stays on {keys}.', { keys: keysWord(kept) }) : null,
+          lost.length > 0 ? lossSentence(forecast) : null,
+          doubtSentence(forecast),
+        ]),
       ];
-      return [`Transaction ${name} ${open}may be ${either}.`, details.join(' ')];
-    }
     case 'undone':
       if (standing === 'confirmed') return null;
       return [
         standing === 'committing'
-          ? `Transaction ${name} is still open, but can no longer take effect.`
-          : `Transaction ${name}, which was never confirmed, will not take effect.`,
-        `It will lose ${its('write', lost)}.`,
+          ? t('Transaction {txn} is still open, but can no longer take effect.', { txn })
+          : t('Transaction {txn}, which was never confirmed, will not take effect.', { txn }),
+        lossSentence(forecast),
       ];
     case 'unlocked':
       return [
-        `Transaction ${name} is still open, and will lose ${its('lock', lostLocks)}.`,
-        `Its commit fails if another transaction writes ${lostLocks.length === 1 ? 'that key' : 'one of those keys'} first.`,
+        t(
+          'Transaction {txn} is still open, and will lose its {count, plural, one {lock} other {locks}} on {keys}.',
+          { txn, count: lostLocks.length, keys: keysWord(lostLocks) },
+        ),
+        t(
+          'Its commit fails if another transaction writes {count, plural, one {that key} other {one of those keys}} first.',
+          { count: lostLocks.length },
+        ),
       ];
   }
 }

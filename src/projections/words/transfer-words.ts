@@ -1,6 +1,7 @@
-// The steps of a transfer in words: what each does, when it did so and by which log entry, and why there is such a step.
+// The steps of a transfer in words: what each does, when and with which log entry it happened, and why it is needed.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import { transferOf } from '../facts/accounts.ts';
 import { moveOf, type TransferStep } from '../facts/transfer.ts';
 import type { Transaction } from '../state/mvcc.ts';
@@ -13,91 +14,106 @@ export function transferWords(world: World, txn: Transaction): string {
   const { client, buffer, reads, keys } = txn;
   const move = moveOf(world, txn) ?? transferOf(world, txn);
   if (move !== null)
-    return `${client} moves ${move.amount} from ${shown(move.from)} to ${shown(move.to)}`;
-  if (buffer.length > 0) return `${client} writes ${keysWord(buffer.map(([key]) => key))}`;
-  if (keys.length > 0) return `${client} locks ${keysWord(keys.map(({ key }) => key))}`;
-  if (reads.length === 0) return `${client} has not read or written anything yet`;
-  return `${client} reads ${keysWord([...new Set(reads.map(({ key }) => key))])}`;
+    return t('{client} moves {amount} from {from} to {to}', {
+      client,
+      amount: move.amount,
+      from: shown(move.from),
+      to: shown(move.to),
+    });
+  if (buffer.length > 0)
+    return t('{client} writes {keys}', { client, keys: keysWord(buffer.map(([key]) => key)) });
+  if (keys.length > 0)
+    return t('{client} locks {keys}', { client, keys: keysWord(keys.map(({ key }) => key)) });
+  if (reads.length === 0) return t('{client} has not read or written anything yet', { client });
+  const read = [...new Set(reads.map(({ key }) => key))];
+  return t('{client} reads {keys}', { client, keys: keysWord(read) });
 }
 
-/** Whose steps they are. `txn` null: it has not begun. */
+/** The owner of the steps. `txn` is null until the transaction begins. */
 export interface StepOf {
   readonly txn: Transaction | null;
   readonly client: string;
   readonly primary: Bytes;
 }
 
-/** What it does, after its number. */
+/** The title of a step in a numbered list. */
 export function stepWords(
   world: World,
-  { kind, keys }: TransferStep,
+  step: TransferStep,
   { txn, client, primary }: StepOf,
 ): string {
   const waits = txn?.waits ?? null;
-  switch (kind) {
+  const keys = keysWord(step.keys);
+  switch (step.kind) {
     case 'read':
-      return `Reads ${keysWord(keys)}`;
+      return t('Reads {keys}', { keys });
     case 'lock':
-      return `Locks ${keysWord(keys)}${keys.length === 1 && keys[0] === primary ? ', the primary' : ''}`;
+      return step.keys.length === 1 && step.keys[0] === primary
+        ? t('Locks {key}, the primary', { key: keys })
+        : t('Locks {keys}', { keys });
     case 'commit': {
-      const at = txn?.commitTs ?? null;
-      return `Commits ${keysWord(keys)}${at === null ? '' : ` at timestamp ${tsWord(world, at)}`}`;
+      const commitTs = txn?.commitTs ?? null;
+      return commitTs === null
+        ? t('Commits {keys}', { keys })
+        : t('Commits {keys} at timestamp {ts}', { keys, ts: tsWord(world, commitTs) });
     }
     case 'answer':
-      return `${client} gets its answer: committed`;
+      return t('{client} gets its answer: committed', { client });
     case 'follow':
-      return `Commits ${keysWord(keys)}`;
+      return t('Commits {keys}', { keys });
     case 'meet':
       return waits === null
-        ? `Finds a newer ${keysWord(keys)}`
-        : `Finds ${keysWord(keys)} locked by ${txnName(world, waits.lockTs)}`;
+        ? t('Finds a newer {keys}', { keys })
+        : t('Finds {keys} locked by {holder}', { keys, holder: txnName(world, waits.lockTs) });
     case 'wait':
-      return `Waits for ${txnName(world, waits?.lockTs ?? 0)}`;
+      return t('Waits for {holder}', { holder: txnName(world, waits?.lockTs ?? 0) });
     case 'again':
-      return 'Starts over';
+      return t('Starts over');
   }
 }
 
-/** `10.610 · entry 7 of R1001`; of a step that is still to come, why there is one. */
-export function stepUnder(
-  world: World,
-  { kind, at, entry, keys }: TransferStep,
-  { txn, primary }: StepOf,
-): string {
-  if (at !== null) {
-    const by =
-      kind === 'read' && txn !== null
-        ? ` · as of timestamp ${tsWord(world, txn.startTs)}`
-        : entry === null
-          ? kind === 'meet'
-            ? ' · nothing is stored yet'
-            : ''
-          : ` · entry ${entry.index} of R${entry.region}`;
-    return `${clock(at)}${by}`;
-  }
+/** The line below a step's title: `10.610 · entry 7 of R1001`, or the purpose of a step that is still to come. */
+export function stepUnder(world: World, step: TransferStep, owner: StepOf): string {
+  const { kind, at, entry } = step;
+  if (at === null) return stepPurpose(step, owner);
+  const time = clock(at);
+  if (kind === 'read' && owner.txn !== null)
+    return t('{time} · as of timestamp {ts}', { time, ts: tsWord(world, owner.txn.startTs) });
+  if (entry !== null)
+    return t('{time} · entry {index} of R{region}', {
+      time,
+      index: entry.index,
+      region: entry.region,
+    });
+  return kind === 'meet' ? t('{time} · nothing is stored yet', { time }) : time;
+}
+
+function stepPurpose({ kind, keys }: TransferStep, owner: StepOf): string {
+  const primary = shown(owner.primary);
+  const path = owner.txn?.path;
   switch (kind) {
     case 'read':
-      return 'as of one moment: a timestamp from PD';
+      return t('as of one moment: a timestamp from PD');
     case 'lock':
-      if (!keys.includes(primary)) return `its lock will say: ask ${shown(primary)}`;
-      if (txn?.path === 'async') return `the lock on ${shown(primary)} lists all the other keys`;
-      return keys.length === 1
-        ? 'this key decides the outcome'
-        : `${shown(primary)} is the primary: it decides the outcome`;
+      if (!keys.includes(owner.primary)) return t('its lock will say: ask {primary}', { primary });
+      if (path === 'async') return t('the lock on {primary} lists all the other keys', { primary });
+      return keys.length > 1
+        ? t('{primary} is the primary: it decides the outcome', { primary })
+        : t('this key decides the outcome');
     case 'commit':
-      return txn?.path === '1pc'
-        ? 'in one request, with a timestamp that the store picks'
-        : 'with a second timestamp: later reads see it';
+      return path === '1pc'
+        ? t('in one request, with a timestamp that the store picks')
+        : t('with a second timestamp: later reads see it');
     case 'answer':
       return keys.length === 0
-        ? 'one log entry committed everything'
-        : `${keysWord(keys)} may still be locked`;
+        ? t('one log entry committed everything')
+        : t('{keys} may still be locked', { keys: keysWord(keys) });
     case 'follow':
-      return 'in the background; nobody waits for it';
+      return t('in the background; nobody waits for it');
     case 'meet':
     case 'wait':
-      return 'two writers cannot hold one lock';
+      return t('two writers cannot hold one lock');
     case 'again':
-      return `${keysWord(keys)} has changed since it read`;
+      return t('{keys} has changed since it read', { keys: keysWord(keys) });
   }
 }

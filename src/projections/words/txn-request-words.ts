@@ -1,21 +1,39 @@
-// What a transactional request does, in one word and one color, for every view that draws it in flight.
+// What a transactional request does, as a short label and a color, for every view that draws it in flight.
 
+import { t } from '../../language/translate.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 
 /** The colors of a read, a lock, a commit and a failure. */
 export type ActionTone = 'muted' | 'lo' | 'co' | 'fa';
 
 export interface RequestAction {
-  readonly word: string;
+  /** `lock ann`. The keys are empty if the request names none, which leaves a space at one end. */
+  readonly label: (keys: string) => string;
   readonly tone: ActionTone;
   /** It locks, commits or rolls back keys. */
   readonly changesKeys: boolean;
 }
 
-const READ: RequestAction = { word: 'read', tone: 'muted', changesKeys: false };
-const LOCK: RequestAction = { word: 'lock', tone: 'lo', changesKeys: true };
-const COMMIT: RequestAction = { word: 'commit', tone: 'co', changesKeys: true };
-const UNDO: RequestAction = { word: 'undo', tone: 'fa', changesKeys: true };
+const READ: RequestAction = {
+  label: (keys) => t('read {keys}', { keys }),
+  tone: 'muted',
+  changesKeys: false,
+};
+const LOCK: RequestAction = {
+  label: (keys) => t('lock {keys}', { keys }),
+  tone: 'lo',
+  changesKeys: true,
+};
+const COMMIT: RequestAction = {
+  label: (keys) => t('commit {keys}', { keys }),
+  tone: 'co',
+  changesKeys: true,
+};
+const UNDO: RequestAction = {
+  label: (keys) => t('undo {keys}', { keys }),
+  tone: 'fa',
+  changesKeys: true,
+};
 
 const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
   get: READ,
@@ -24,14 +42,16 @@ const ACTIONS: Readonly<Partial<Record<TxnRequest['type'], RequestAction>>> = {
   'acquire-pessimistic-lock': LOCK,
   commit: COMMIT,
   rollback: UNDO,
-  'pessimistic-rollback': { ...UNDO, word: 'unlock' },
-  'check-txn-status': { ...READ, word: 'ask' },
-  'txn-heart-beat': { word: 'keep', tone: 'lo', changesKeys: false },
+  'pessimistic-rollback': { ...UNDO, label: (keys) => t('unlock {keys}', { keys }) },
+  'check-txn-status': { ...READ, label: (keys) => t('ask {keys}', { keys }) },
+  'txn-heart-beat': { label: (keys) => t('keep {keys}', { keys }), tone: 'lo', changesKeys: false },
 };
 
 export function requestAction(request: TxnRequest): RequestAction {
   // A client that resolves another's lock rolls it back unless it has a commit timestamp.
   if (request.type === 'resolve-lock-lite') return request.commitTs === 0 ? UNDO : COMMIT;
   if (request.type === 'resolve-lock') return request.txns[0]?.commitTs === 0 ? UNDO : COMMIT;
-  return ACTIONS[request.type] ?? { ...READ, word: request.type.replaceAll('-', ' ') };
+  // A rare request goes by TiKV's name.
+  const label = (keys: string): string => `${request.type.replaceAll('-', ' ')} ${keys}`;
+  return ACTIONS[request.type] ?? { ...READ, label };
 }

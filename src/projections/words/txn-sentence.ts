@@ -1,65 +1,76 @@
 // What transactions are doing, in a sentence or two over the picture.
 
+import { paragraph, t } from '../../language/translate.ts';
 import { circleOf, lockedKeys, txnOf, txnState, type TxnState } from '../facts/transaction.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
-import { listed, plural, shown } from '../state/format.ts';
+import { listed, shown } from '../state/format.ts';
 import { keysWord, txnName } from './txn-words.ts';
 
-/** Of these transactions, the most urgent first; null: there is nothing to say. */
+/** The two most urgent things about these transactions. Null means that there is nothing to say. */
 export function transactionsSentence(
   world: World,
   transactions: readonly Transaction[],
 ): string | null {
   const circle = transactions.map((txn) => circleOf(world, txn)).find((found) => found !== null);
   if (circle !== undefined) return circleWords(circle);
-  const of = (...states: TxnState[]) =>
+  const inState = (...states: TxnState[]) =>
     transactions.filter((txn) => states.includes(txnState(txn)));
-  const waiting = of('waiting');
-  const committed = of('committed');
-  const parts = [
-    ...(committed.length === 0 ? [] : [`${namesOf(committed)} committed.`]),
-    ...(waiting.length > 2 ? [`${plural(waiting.length, 'transaction')} wait for locks.`] : []),
-    ...(waiting.length > 2 ? [] : waiting.map((txn) => waitWords(world, txn))),
-    ...of('committing').map(({ name }) => `${name} is about to commit.`),
-    ...of('abandoned')
+  const waiting = inState('waiting');
+  const committed = inState('committed');
+  const sentences = [
+    ...(committed.length === 0 ? [] : [committedWords(committed)]),
+    ...(waiting.length > 2
+      ? [t('{count, number} transactions wait for locks.', { count: waiting.length })]
+      : waiting.map((txn) => waitWords(world, txn))),
+    ...inState('committing').map(({ name }) => t('{txn} is about to commit.', { txn: name })),
+    ...inState('abandoned')
       .filter(({ startTs }) => waiting.every(({ waits }) => waits?.lockTs !== startTs))
-      .map((txn) => `${txn.name} left ${keysWord(lockedKeys(txn))} locked.`),
-    ...of('locking', 'locked').map(lockingWords),
+      .map((txn) =>
+        t('{txn} left {keys} locked.', { txn: txn.name, keys: keysWord(lockedKeys(txn)) }),
+      ),
+    ...inState('locking', 'locked').map(lockingWords),
   ];
-  return parts.length === 0 ? null : parts.slice(0, 2).join(' ');
+  return sentences.length === 0 ? null : paragraph(sentences.slice(0, 2));
 }
 
-const namesOf = (transactions: readonly Transaction[]): string =>
-  `${listed(transactions.toSorted((a, b) => a.startTs - b.startTs).map(({ name }) => name))} ${transactions.length === 1 ? 'is' : 'are'}`;
+const committedWords = (transactions: readonly Transaction[]): string =>
+  t('{txns} {count, plural, one {is} other {are}} committed.', {
+    txns: listed(transactions.toSorted((a, b) => a.startTs - b.startTs).map(({ name }) => name)),
+    count: transactions.length,
+  });
 
-function waitWords(world: World, { name, waits }: Transaction): string {
-  const holder = txnOf(world, waits?.lockTs ?? 0);
-  const other = txnName(world, waits?.lockTs ?? 0);
+function waitWords(world: World, { name: txn, waits }: Transaction): string {
+  const other = txnOf(world, waits?.lockTs ?? 0);
+  const holder = txnName(world, waits?.lockTs ?? 0);
   const key = shown(waits?.key ?? '');
-  if (holder?.phase === 'abandoned')
-    return `${name} waits for ${other}, whose client died and left ${key} locked.`;
-  const does =
-    holder !== null && txnState(holder) === 'committing'
-      ? 'is about to commit'
-      : `holds the lock on ${key}`;
-  return `${name} waits for ${other}, which ${does}.`;
+  if (other?.phase === 'abandoned')
+    return t('{txn} waits for {holder}, whose client died and left {key} locked.', {
+      txn,
+      holder,
+      key,
+    });
+  return other !== null && txnState(other) === 'committing'
+    ? t('{txn} waits for {holder}, which is about to commit.', { txn, holder })
+    : t('{txn} waits for {holder}, which holds the lock on {key}.', { txn, holder, key });
 }
 
 function lockingWords(txn: Transaction): string {
   const keys = keysWord(txn.buffer.map(([key]) => key));
   return txnState(txn) === 'locked'
-    ? `${txn.name} has locked ${keys}. Nothing is committed yet.`
-    : `${txn.name} is locking ${keys}.`;
+    ? t('{txn} has locked {keys}. Nothing is committed yet.', { txn: txn.name, keys })
+    : t('{txn} is locking {keys}.', { txn: txn.name, keys });
 }
 
 function circleWords(circle: readonly Transaction[]): string {
   const refused = circle.find(({ deadlock }) => deadlock !== null);
-  const all =
+  const txns = listed(circle.map(({ name }) => name).toSorted());
+  return paragraph([
     circle.length === 2
-      ? `${listed(circle.map(({ name }) => name).toSorted())} wait for each other.`
-      : `${listed(circle.map(({ name }) => name).toSorted())} wait in a circle.`;
-  return refused === undefined
-    ? all
-    : `${all} ${refused.name} closed the circle, so ${refused.name} has to give way.`;
+      ? t('{txns} wait for each other.', { txns })
+      : t('{txns} wait in a circle.', { txns }),
+    refused === undefined
+      ? null
+      : t('{txn} closed the circle, so {txn} has to give way.', { txn: refused.name }),
+  ]);
 }

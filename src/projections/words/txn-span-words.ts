@@ -1,22 +1,29 @@
-// What a transaction did for a while, as short as it stands in a bar.
+// What a transaction did for a while, as a label that fits in a bar.
 
+import { t } from '../../language/translate.ts';
 import type { TxnSpan } from '../facts/txn-spans.ts';
 import type { World } from '../state/world.ts';
 import { keysWord, txnName } from './txn-words.ts';
 
-export function txnSpanWords(world: World, { does, keys, lockTs }: TxnSpan): string {
-  switch (does) {
+export function txnSpanWords(world: World, span: TxnSpan): string {
+  const keys = keysWord(span.keys);
+  const count = span.keys.length;
+  switch (span.does) {
     case 'begins':
-      return keys.length === 0 ? 'begins' : `reads ${keysWord(keys)}`;
+      return count === 0 ? t('begins') : t('reads {keys}', { keys });
+    case 'locks':
+      return t('locks {keys}', { keys });
+    case 'holds':
+      return t('holds {keys}', { keys });
     case 'waits':
-      return `waits for ${txnName(world, lockTs ?? 0)}`;
+      return t('waits for {holder}', { holder: txnName(world, span.lockTs ?? 0) });
+    case 'commits':
+      return t('commits {keys}', { keys });
     case 'follows':
-      return `${keysWord(keys)} ${keys.length === 1 ? 'follows' : 'follow'}`;
+      return t('{keys} {count, plural, one {follows} other {follow}}', { keys, count });
     case 'left':
-      return `left ${keysWord(keys)} locked`;
+      return t('left {keys} locked', { keys });
     case 'undoes':
-      return `undoes ${keysWord(keys)}`;
-    default:
-      return `${does} ${keysWord(keys)}`;
+      return t('undoes {keys}', { keys });
   }
 }

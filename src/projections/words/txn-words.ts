@@ -10,7 +10,7 @@ import { ordinalOf, type Transaction } from '../state/mvcc.ts';
 import type { World } from '../state/world.ts';
 import { listed, shown } from '../state/format.ts';
 
-/** `412`: its position; the timestamp itself where that is no longer known. */
+/** The timestamp's position, such as `412`, or the timestamp itself if its position is no longer known. */
 export const tsWord = (world: World, ts: PlainTs): string =>
   ordinalOf(world.transactions, ts) ?? `${ts}`;
 
@@ -24,54 +24,72 @@ export const txnLabel = (world: World, startTs: PlainTs): string =>
 export const txnName = (world: World, startTs: PlainTs): string =>
   txnOf(world, startTs)?.name ?? t('transaction {txn}', { txn: tsWord(world, startTs) });
 
-/** How far a transaction is, in a few words: `committed, joe follows`, `waits for B`. */
+/** A label for how far a transaction is: `committed, joe follows`, `waits for B`. */
 export function txnStateWords(world: World, txn: Transaction): string {
-  const { buffer, primary, commitTs, conflict, waits } = txn;
+  const { primary, commitTs, conflict, waits } = txn;
   const locked = lockedKeys(txn);
-  if (isTorn(txn)) return `only ${keysWord(keysEnded(txn, 'committed'))} committed`;
+  const written = txn.buffer.map(([key]) => key);
+  if (isTorn(txn))
+    return t('only {keys} committed', { keys: keysWord(keysEnded(txn, 'committed')) });
   switch (txnState(txn)) {
     case 'open':
-      if (locked.length > 0) return `holds ${keysWord(locked)}`;
-      return buffer.length === 0 ? 'reading' : `will write ${keysWord(buffer.map(([key]) => key))}`;
+      if (locked.length > 0) return t('holds {keys}', { keys: keysWord(locked) });
+      return written.length === 0
+        ? t('reading')
+        : t('will write {keys}', { keys: keysWord(written) });
     case 'locking': {
-      const left = buffer.map(([key]) => key).filter((key) => !locked.includes(key));
-      return `${txn.path === '1pc' ? 'writing' : 'locking'} ${keysWord(left)}`;
+      const keys = keysWord(written.filter((key) => !locked.includes(key)));
+      return txn.path === '1pc' ? t('writing {keys}', { keys }) : t('locking {keys}', { keys });
     }
     case 'locked':
-      return 'all keys locked';
+      return t('all keys locked');
     case 'waiting':
-      return `waits for ${txnName(world, waits?.lockTs ?? 0)}`;
+      return t('waits for {holder}', { holder: txnName(world, waits?.lockTs ?? 0) });
     case 'deadlocked':
-      return `deadlock at ${shown(txn.deadlock?.key ?? '')}`;
+      return t('deadlock at {key}', { key: shown(txn.deadlock?.key ?? '') });
     case 'committing':
-      return `committing ${shown(primary ?? '')}`;
+      return t('committing {primary}', { primary: shown(primary ?? '') });
     case 'committed':
-      return `committed, ${keysWord(locked)} ${locked.length === 1 ? 'follows' : 'follow'}`;
+      return t('committed, {keys} {count, plural, one {follows} other {follow}}', {
+        keys: keysWord(locked),
+        count: locked.length,
+      });
     case 'done':
-      return commitTs === null ? 'done' : `committed at ${tsWord(world, commitTs)}`;
+      return commitTs === null
+        ? t('done')
+        : t('committed at {ts}', { ts: tsWord(world, commitTs) });
     case 'failed':
-      return conflict === null ? 'failed' : `failed: ${shown(conflict.key)} changed`;
+      return conflict === null
+        ? t('failed')
+        : t('failed: {key} changed', { key: shown(conflict.key) });
     case 'rolled-back':
-      return 'rolled back';
+      return t('rolled back');
     case 'undetermined':
-      return 'outcome unknown';
+      return t('outcome unknown');
     case 'abandoned':
-      return locked.length === 0 ? 'its client died' : `left ${keysWord(locked)} locked`;
+      return locked.length === 0
+        ? t('its client died')
+        : t('left {keys} locked', { keys: keysWord(locked) });
   }
 }
 
-/** Why a store rejected a step of a transaction, with TiKV's name of the error. */
+/** A clause that says why a store rejected a step of a transaction, with TiKV's name of the error. */
 export function txnErrorWords(world: World, error: PlainTxnError): string {
-  const at = (ts: PlainTs) => tsWord(world, ts);
   switch (error.kind) {
     case 'KeyIsLocked':
-      return `${txnName(world, error.lockVersion)} holds the lock on ${shown(error.key)} (KeyIsLocked)`;
+      return t('{holder} holds the lock on {key} (KeyIsLocked)', {
+        holder: txnName(world, error.lockVersion),
+        key: shown(error.key),
+      });
     case 'WriteConflict':
-      return `${conflictWords(world, error)} (WriteConflict)`;
+      return conflictWords(world, error);
     case 'TxnLockNotFound':
-      return `its lock on ${shown(error.key)} is gone (TxnLockNotFound)`;
+      return t('its lock on {key} is gone (TxnLockNotFound)', { key: shown(error.key) });
     case 'CommitTsExpired':
-      return `a reader needs it to commit at ${at(error.minCommitTs)} or later, not at ${at(error.commitTs)} (CommitTsExpired)`;
+      return t(
+        'a reader needs it to commit at {minCommitTs} or later, not at {commitTs} (CommitTsExpired)',
+        { minCommitTs: tsWord(world, error.minCommitTs), commitTs: tsWord(world, error.commitTs) },
+      );
     default:
       return error.kind;
   }
@@ -82,32 +100,41 @@ function conflictWords(
   error: Extract<PlainTxnError, { kind: 'WriteConflict' }>,
 ): string {
   const key = shown(error.key);
-  const other = txnName(world, error.conflictStartTs);
-  if (error.reason === 'SelfRolledBack') return `it was rolled back on ${key} before`;
-  if (error.conflictCommitTs === 0) return `${other} began later and locked ${key}`;
-  const when = `committed ${key} at ${tsWord(world, error.conflictCommitTs)}`;
-  return `${other} ${when}, after the start at ${tsWord(world, error.startTs)}`;
+  const writer = txnName(world, error.conflictStartTs);
+  if (error.reason === 'SelfRolledBack')
+    return t('it was rolled back on {key} before (WriteConflict)', { key });
+  if (error.conflictCommitTs === 0)
+    return t('{writer} began later and locked {key} (WriteConflict)', { writer, key });
+  return t('{writer} committed {key} at {commitTs}, after the start at {startTs} (WriteConflict)', {
+    writer,
+    key,
+    commitTs: tsWord(world, error.conflictCommitTs),
+    startTs: tsWord(world, error.startTs),
+  });
 }
 
-const DOES: Record<Extract<EntryContent, { type: 'txn' }>['does'], string> = {
-  prewrite: 'prewrite',
-  lock: 'lock',
-  commit: 'commit',
-  rollback: 'roll back',
-  push: 'push the commit of',
-  unlock: 'unlock',
-  collect: 'collect old versions of',
+type TxnContent = Extract<EntryContent, { type: 'txn' }>;
+
+const OPERATIONS: Record<TxnContent['does'], (keys: string) => string> = {
+  prewrite: (keys) => t('prewrite {keys}', { keys }),
+  lock: (keys) => t('lock {keys}', { keys }),
+  commit: (keys) => t('commit {keys}', { keys }),
+  rollback: (keys) => t('roll back {keys}', { keys }),
+  push: (keys) => t('push the commit of {keys}', { keys }),
+  unlock: (keys) => t('unlock {keys}', { keys }),
+  collect: (keys) => t('collect old versions of {keys}', { keys }),
 };
 
 /** `prewrite ann and bob at 412`, `commit ann at 415, started at 412`. */
-export function txnEntryWords(
-  world: World,
-  { does, keys, startTs, commitTs }: Extract<EntryContent, { type: 'txn' }>,
-): string {
-  const what = `${DOES[does]} ${keysWord(keys)}`;
-  if (startTs === 0) return what;
-  const start = tsWord(world, startTs);
-  return commitTs === null
-    ? `${what} at ${start}`
-    : `${what} at ${tsWord(world, commitTs)}, started at ${start}`;
+export function txnEntryWords(world: World, content: TxnContent): string {
+  const operation = OPERATIONS[content.does](keysWord(content.keys));
+  if (content.startTs === 0) return operation;
+  const startTs = tsWord(world, content.startTs);
+  return content.commitTs === null
+    ? t('{operation} at {startTs}', { operation, startTs })
+    : t('{operation} at {commitTs}, started at {startTs}', {
+        operation,
+        commitTs: tsWord(world, content.commitTs),
+        startTs,
+      });
 }

@@ -1,60 +1,86 @@
 // The versions of a key, its lock, and what a read finds: for the console, and for screen readers in the inspector.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { physicalOf, tsOf } from '../../tikv/mvcc/timestamp.ts';
 import { valueIn } from '../facts/unseen.ts';
-import { isBare, valueOf, versionsOn, type KeyVersions, type LockRow } from '../state/mvcc.ts';
+import {
+  isBare,
+  valueOf,
+  versionsOn,
+  type KeyVersions,
+  type LockRow,
+  type TxnPhase,
+} from '../state/mvcc.ts';
 import { storeOfKey, versionsNow } from '../facts/key-home.ts';
 import { readAt, settledRead, skipsPrimary } from '../facts/read-at.ts';
 import type { World } from '../state/world.ts';
-import { duration, nodeName, plural, shown } from '../state/format.ts';
+import { duration, nodeName, series, shown } from '../state/format.ts';
 import { wordOf } from './line-word.ts';
+import { pairWords } from './request-words.ts';
 import { keysWord, tsWord } from './txn-words.ts';
 
-/** How long the lock still protects itself; null: it has expired. */
+/** The time until the lock expires. Null means that it has expired. */
 export function lifeLeft(world: World, lock: LockRow): string | null {
   const now = Math.floor(world.at / 1000);
   const left = physicalOf(tsOf(lock.startTs)) + Number(lock.ttl) - now;
   return left <= 0 ? null : duration(left * 1000);
 }
 
-/** Nobody has written it in a transaction; where it is a raw key, that is said, with the line that reads it. */
+/** For a key that no transaction has written. If it is a raw key, the answer gives the line that reads it. */
 export function noVersionsWords(world: World, key: Bytes): string {
   const raw = valueIn(world, 'raw', key);
-  if (raw === null) return `${shown(key)} has no versions.`;
-  const is = `${shown(key)} = ${shown(raw)} is a raw key, so it has no versions`;
-  return `${is}: transactions do not see it. To read it: get ${wordOf(key)}`;
+  if (raw === null) return t('{key} has no versions.', { key: shown(key) });
+  return t(
+    '{pair} is a raw key, so it has no versions: transactions do not see it. To read it: get {word}',
+    { pair: pairWords(key, raw), word: wordOf(key) },
+  );
 }
 
-const rawTwinWords = (world: World, key: Bytes): string =>
-  `There is also a raw key, ${shown(key)} = ${shown(valueIn(world, 'raw', key) ?? '')}; transactions do not see it. To read it: get ${wordOf(key)}`;
+const rawTwinWords = (key: Bytes, value: Bytes): string =>
+  t('There is also a raw key, {pair}; transactions do not see it. To read it: get {word}', {
+    pair: pairWords(key, value),
+    word: wordOf(key),
+  });
+
+/** `412 Put, primary ann, expires in 2.5 s` */
+function lockRowWords(world: World, lock: LockRow): string {
+  const startTs = tsWord(world, lock.startTs);
+  const type = lock.lockType;
+  const primary = shown(lock.primary);
+  const time = lifeLeft(world, lock);
+  return time === null
+    ? t('{startTs} {type}, primary {primary}, expired', { startTs, type, primary })
+    : t('{startTs} {type}, primary {primary}, expires in {time}', { startTs, type, primary, time });
+}
 
 /** The answer to `mvcc KEY`. */
 export function mvccText(world: World, key: Bytes): string {
   const store = storeOfKey(world, key);
   const versions = store === null ? null : versionsOn(world.transactions, store, key);
   if (store === null || versions === null || isBare(versions)) return noVersionsWords(world, key);
-  const { lock, writes, values } = versions;
-  const at = (ts: number | 'max') => tsWord(world, ts);
-  const locks =
-    lock === null
-      ? ['none']
-      : [
-          `${at(lock.startTs)} ${lock.lockType}, primary ${shown(lock.primary)}, ${lifeLeft(world, lock) === null ? 'expired' : `expires in ${lifeLeft(world, lock)}`}`,
-        ];
+  const { lock, writes, values, region } = versions;
   const rows = writes.map((write) => {
     const value = valueOf(versions, write);
-    if (write.writeType === 'Rollback') return `Rollback, start ${at(write.startTs)}`;
-    const what = write.writeType === 'Put' && value !== null ? ` = ${shown(value)}` : '';
-    return `${write.writeType}${what}, commit ${at(write.commitTs)}, start ${at(write.startTs)}`;
+    const startTs = tsWord(world, write.startTs);
+    if (write.writeType === 'Rollback') return t('Rollback, start {startTs}', { startTs });
+    const hasValue = write.writeType === 'Put' && value !== null;
+    return t('{write}, commit {commitTs}, start {startTs}', {
+      write: hasValue ? pairWords(write.writeType, value) : write.writeType,
+      commitTs: tsWord(world, write.commitTs),
+      startTs,
+    });
   });
-  const long = values.map(({ startTs, value }) => `${shown(value)}, start ${at(startTs)}`);
+  const long = values.map(({ startTs, value }) =>
+    t('{value}, start {startTs}', { value: shown(value), startTs: tsWord(world, startTs) }),
+  );
+  const raw = valueIn(world, 'raw', key);
   return [
-    `${shown(key)} in Region ${versions.region}, on ${nodeName(store)}`,
-    ...section('LOCK', locks),
-    ...section('WRITE', rows.length === 0 ? ['none'] : rows),
-    ...section('DEFAULT', long.length === 0 ? ['none: short values are in WRITE'] : long),
-    ...(valueIn(world, 'raw', key) === null ? [] : [rawTwinWords(world, key)]),
+    t('{key} in Region {region}, on {store}', { key: shown(key), region, store: nodeName(store) }),
+    ...section('LOCK', [lock === null ? t('none') : lockRowWords(world, lock)]),
+    ...section('WRITE', rows.length === 0 ? [t('none')] : rows),
+    ...section('DEFAULT', long.length === 0 ? [t('none: short values are in WRITE')] : long),
+    ...(raw === null ? [] : [rawTwinWords(key, raw)]),
   ].join('\n');
 }
 
@@ -63,113 +89,166 @@ const section = (head: string, rows: readonly string[]): string[] =>
 
 /** The answer to `locks`. */
 export function locksText(world: World, from: Bytes, to: Bytes): string {
-  const rows = versionsNow(world).filter(
-    ({ key, lock }) => lock !== null && key >= from && (to === '' || key < to),
+  const rows = versionsNow(world).flatMap(({ key, lock }) =>
+    lock !== null && key >= from && (to === '' || key < to)
+      ? t('{key}: {lock}', { key: shown(key), lock: lockRowWords(world, lock) })
+      : [],
   );
-  if (rows.length === 0) return 'No key is locked.';
-  return rows
-    .map(({ key, lock }) => {
-      const { startTs, primary, lockType } = lock as LockRow;
-      const life = lifeLeft(world, lock as LockRow);
-      const name = tsWord(world, startTs);
-      return `${shown(key)}: ${name} ${lockType}, primary ${shown(primary)}, ${life === null ? 'expired' : `expires in ${life}`}`;
-    })
-    .join('\n');
+  return rows.length === 0 ? t('No key is locked.') : rows.join('\n');
 }
+
+const PHASES: Readonly<Record<TxnPhase, () => string>> = {
+  open: () => t('open'),
+  prewriting: () => t('prewriting'),
+  committing: () => t('committing'),
+  committed: () => t('committed'),
+  'rolled-back': () => t('rolled back'),
+  failed: () => t('failed'),
+  undetermined: () => t('undetermined'),
+  abandoned: () => t('abandoned'),
+};
 
 /** The answer to `txn` and `txn NAME`. */
 export function transactionsText(world: World, name: string | null): string {
   const all = world.transactions.list.filter((txn) => name === null || txn.name === name);
   if (all.length === 0)
-    return name === null ? 'No transaction has begun.' : `There is no transaction ${name}.`;
+    return name === null
+      ? t('No transaction has begun.')
+      : t('There is no transaction {txn}.', { txn: name });
   return all
     .slice(-20)
-    .map(({ name: called, client, startTs, phase, commitTs, buffer, primary }) => {
-      const keys = buffer.length === 0 ? 'no keys' : keysWord(buffer.map(([key]) => key));
-      const first = primary === null ? '' : `, primary ${shown(primary)}`;
-      const ended = commitTs === null ? '' : ` at ${tsWord(world, commitTs)}`;
-      return `${called} of ${nodeName(client)}, start ${tsWord(world, startTs)}: ${phase.replaceAll('-', ' ')}${ended}, ${keys}${first}`;
+    .map(({ name: txn, client, startTs, phase, commitTs, buffer, primary }) => {
+      const state = PHASES[phase]();
+      const details = [
+        commitTs === null ? state : t('{state} at {ts}', { state, ts: tsWord(world, commitTs) }),
+        buffer.length === 0 ? t('no keys') : keysWord(buffer.map(([key]) => key)),
+        ...(primary === null ? [] : [t('primary {key}', { key: shown(primary) })]),
+      ];
+      return t('{txn} of {client}, start {startTs}: {details}', {
+        txn,
+        client: nodeName(client),
+        startTs: tsWord(world, startTs),
+        details: series(details),
+      });
     })
     .join('\n');
 }
 
 /** The answer to `read at TIMESTAMP`. */
-export function snapshotText(world: World, ts: number): string {
+export function snapshotText(world: World, readTs: number): string {
   const rows = versionsNow(world).flatMap((versions) => {
-    const { value, asked } = settledRead(world, versions, ts);
-    const why = asked === null ? '' : ` (its lock says: ask ${shown(asked)})`;
-    return value === null ? [] : [`${shown(versions.key)} = ${shown(value)}${why}`];
+    const { value, asked } = settledRead(world, versions, readTs);
+    if (value === null) return [];
+    const pair = pairWords(versions.key, value);
+    return asked === null
+      ? pair
+      : t('{pair} (its lock says: ask {primary})', { pair, primary: shown(asked) });
   });
-  const at = tsWord(world, ts);
-  if (rows.length === 0) return `A read at ${at} finds no key.`;
-  return [`A read at ${at} finds ${plural(rows.length, 'key')}:`, ...rows].join('\n');
+  const ts = tsWord(world, readTs);
+  if (rows.length === 0) return t('A read at {ts} finds no key.', { ts });
+  const head = t('A read at {ts} finds {count, plural, one {# key} other {# keys}}:', {
+    ts,
+    count: rows.length,
+  });
+  return [head, ...rows].join('\n');
 }
 
 export interface ReadWords {
-  /** The commit_ts of the version that the read picks; null: none. */
+  /** The commit timestamp of the version that the read picks, if it picks one. */
   readonly picked: number | null;
   readonly blocked: boolean;
-  /** `A read at 410 finds`, `50`, `. The newest …`: the value stands out. */
-  readonly before: string;
-  readonly value: string | null;
-  readonly after: string;
-  /** What the lock has to do with it; null: there is none. */
+  /** `A read at 410 finds 50.` */
+  readonly answer: string;
+  /** Why it finds this value. Null means that it finds none. */
+  readonly reason: string | null;
+  /** Why the read passes the key's lock, if there is one. */
   readonly lock: string | null;
 }
 
-/** What a read of the key finds at a timestamp, and why. `me` is how the timestamp is called. */
-export function readWords(
-  world: World,
-  versions: KeyVersions,
-  { ts, me }: { readonly ts: number; readonly me: string },
-): ReadWords {
-  const { result, lock } = readAt(versions, ts, { broken: world.broken });
-  const at = (other: number | 'max') => tsWord(world, other);
+/** The timestamp of a read, and how the reader knows it. */
+interface ReadTime {
+  readonly ts: number;
+  readonly label: string;
+}
+
+/** What a read of the key finds at a timestamp, and why. */
+export function readWords(world: World, versions: KeyVersions, time: ReadTime): ReadWords {
+  const { result, lock: verdict } = readAt(versions, time.ts, { broken: world.broken });
+  const ts = time.label;
   const row = versions.lock;
-  const said = { picked: null, blocked: false, value: null, after: '' };
   if (result.type === 'locked') {
     const { startTs, primary, useAsyncCommit } = result.lock;
-    const how =
-      row !== null && skipsPrimary(world, versions.key, row)
-        ? 'With a rule off, it rolls back the expired lock without asking the primary.'
-        : `It asks the primary, ${shown(primary)}${useAsyncCommit ? ', whose lock lists the other keys to check' : ''}.`;
-    const before = `A read at ${me} has to resolve lock ${at(startTs)} first. ${how}`;
-    return { ...said, blocked: true, before, lock: null };
+    const isSkipped = row !== null && skipsPrimary(world, versions.key, row);
+    const answer = paragraph([
+      t('A read at {ts} has to resolve lock {lock} first.', { ts, lock: tsWord(world, startTs) }),
+      isSkipped
+        ? t('With a rule off, it rolls back the expired lock without asking the primary.')
+        : askingWords(shown(primary), useAsyncCommit),
+    ]);
+    return { picked: null, blocked: true, answer, reason: null, lock: null };
   }
-  const about =
-    row === null || lock === null ? null : lockWords(me, at(row.startTs), lock.facts['passed']);
-  if (result.type === 'found') {
-    const { commitTs, startTs, value } = result;
-    const after = ` The newest commit up to ${me} is ${at(commitTs ?? 'max')}, by the transaction that started at ${at(startTs)}.`;
-    const found = { before: `A read at ${me} finds`, value: shown(value), after };
-    return { ...said, ...found, picked: commitTs, lock: about };
+  const lock =
+    row === null || verdict === null
+      ? null
+      : passedLockWords(ts, tsWord(world, row.startTs), verdict.facts['passed']);
+  if (result.type !== 'found') {
+    const answer = nothingWords(world, versions, time);
+    return { picked: null, blocked: false, answer, reason: null, lock };
   }
-  return { ...said, before: nothingWords(world, versions, { ts, me }), lock: about };
+  return {
+    picked: result.commitTs,
+    blocked: false,
+    answer: t('A read at {ts} finds {value}.', { ts, value: shown(result.value) }),
+    reason: t(
+      'The newest commit up to {ts} is {commitTs}, by the transaction that started at {startTs}.',
+      {
+        ts,
+        commitTs: tsWord(world, result.commitTs ?? 'max'),
+        startTs: tsWord(world, result.startTs),
+      },
+    ),
+    lock,
+  };
 }
 
-function nothingWords(
-  world: World,
-  { key, writes, dropped }: KeyVersions,
-  { ts, me }: { readonly ts: number; readonly me: string },
-): string {
-  const versions = writes.filter(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
-  const below = versions.find(({ commitTs }) => tsOf(commitTs) <= ts);
+const askingWords = (primary: string, isAsync: boolean): string =>
+  isAsync
+    ? t('It asks the primary, {primary}, whose lock lists the other keys to check.', { primary })
+    : t('It asks the primary, {primary}.', { primary });
+
+function nothingWords(world: World, all: KeyVersions, time: ReadTime): string {
+  const key = shown(all.key);
+  const ts = time.label;
+  const versions = all.writes.filter(({ writeType }) => ['Put', 'Delete'].includes(writeType));
+  const below = versions.find(({ commitTs }) => tsOf(commitTs) <= time.ts);
   if (below !== undefined)
-    return `A read at ${me} finds nothing: ${shown(key)} was deleted at ${tsWord(world, below.commitTs)}.`;
-  if (dropped > 0) return `The versions at ${me} are no longer kept here.`;
+    return t('A read at {ts} finds nothing: {key} was deleted at {commitTs}.', {
+      ts,
+      key,
+      commitTs: tsWord(world, below.commitTs),
+    });
+  if (all.dropped > 0) return t('The versions at {ts} are no longer kept here.', { ts });
   const first = versions.at(-1);
   return first === undefined
-    ? `A read at ${me} finds nothing: ${shown(key)} has no committed version.`
-    : `A read at ${me} finds nothing: the first version is from ${tsWord(world, first.commitTs)}.`;
+    ? t('A read at {ts} finds nothing: {key} has no committed version.', { ts, key })
+    : t('A read at {ts} finds nothing: the first version is from {commitTs}.', {
+        ts,
+        commitTs: tsWord(world, first.commitTs),
+      });
 }
 
-/** Why the read passes the lock, from what the rule gave as its reason. */
-function lockWords(read: string, lock: string, passed: unknown): string {
+/** `passed` is the reason in the rule's verdict. */
+function passedLockWords(ts: string, lock: string, passed: unknown): string {
   if (passed === 'later-transaction')
-    return `Lock ${lock} is newer than ${read}, so it does not block.`;
-  if (passed === 'changes-no-data') return `Lock ${lock} changes no data, so it does not block.`;
+    return t('Lock {lock} is newer than {ts}, so it does not block.', { lock, ts });
+  if (passed === 'changes-no-data')
+    return t('Lock {lock} changes no data, so it does not block.', { lock });
   if (passed === 'commits-later')
-    return `Lock ${lock} must commit after ${read}, because a reader pushed it. It does not block.`;
-  if (passed === null) return `Lock ${lock} should block this read, but reads ignore locks now.`;
-  return `Lock ${lock} does not block.`;
+    return t('Lock {lock} must commit after {ts}, because a reader pushed it. It does not block.', {
+      lock,
+      ts,
+    });
+  if (passed === null)
+    return t('Lock {lock} should block this read, but reads ignore locks now.', { lock });
+  return t('Lock {lock} does not block.', { lock });
 }

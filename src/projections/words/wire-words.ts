@@ -1,58 +1,51 @@
 // Words for an outside request: what it asks, what its answer says, and what its gRPC method is for.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { storeNode } from '../../tikv/ids.ts';
-import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { PdAnswer } from '../../tikv/pd/message.ts';
 import type { RawResponse, RegionError } from '../../tikv/raftstore/message.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
 import type { TxnAnswer } from '../../tikv/txn/message.ts';
 import type { TxnStatus } from '../../tikv/txn/response.ts';
 import { keyErrorsIn, keysAsked, writesAsked } from '../facts/wire.ts';
-import { commas, nodeName, plural, shown } from '../state/format.ts';
-import { ordinalOf } from '../state/mvcc.ts';
+import { nodeName, shown } from '../state/format.ts';
 import type { Exchange } from '../state/program.ts';
 import type { World } from '../state/world.ts';
+import { firstFew, pairWords } from './request-words.ts';
+import { tsWord } from './txn-words.ts';
 
+/** A row names this many keys, and counts the rest. */
 const NAMED = 3;
-
-/** `a, b, c and 7 more`. */
-function some<T>(items: readonly T[], words: (item: T) => string): string {
-  const named = items.slice(0, NAMED).map(words).join(', ');
-  return items.length > NAMED ? `${named} and ${commas(items.length - NAMED)} more` : named;
-}
 
 /** `ann, bob`, or `from ann` for a range. */
 export function subjectOf(messages: readonly OutsideMessage[]): string {
   const keys = [...new Set(messages.flatMap(keysAsked))];
   const isRange = messages.some((each) => 'request' in each && 'startKey' in each.request);
-  if (!isRange) return some(keys, shown);
-  return keys[0] === '' ? 'from the first key' : `from ${some(keys.slice(0, 1), shown)}`;
+  if (!isRange) return firstFew(keys, NAMED, shown);
+  const [start = ''] = keys;
+  return start === '' ? t('from the first key') : t('from {key}', { key: shown(start) });
 }
 
 /** `ann = 70, bob = 130`. Empty if they write nothing. */
 export function writesOf(messages: readonly OutsideMessage[]): string {
   const writes = [...new Map(messages.flatMap(writesAsked))];
-  return some(writes, ([key, value]) =>
-    value === null ? `delete ${shown(key)}` : `${shown(key)} = ${shown(value)}`,
+  return firstFew(writes, NAMED, ([key, value]) =>
+    value === null ? t('delete {keys}', { keys: shown(key) }) : pairWords(key, value),
   );
 }
 
-/** Its position among PD's timestamps, as everywhere on the page, while that is known. */
-export const stampWord = (world: World, ts: PlainTs): string =>
-  ordinalOf(world.transactions, ts) ?? `${ts}`;
-
 const SILENCES = {
-  unreachable: 'unreachable',
-  'timed-out': 'no answer',
-  abandoned: 'the connection broke',
+  unreachable: () => t('unreachable'),
+  'timed-out': () => t('no answer'),
+  abandoned: () => t('the connection broke'),
 } as const;
 
 /** `NotLeader: try S2`, `both keys are locked`. */
 export function answerWords(world: World, exchange: Exchange): string {
   const { answer, silence, message } = exchange;
-  if (answer === null) return silence === null ? 'waiting…' : SILENCES[silence];
+  if (answer === null) return silence === null ? t('waiting…') : SILENCES[silence]();
   if (answer.type === 'pd-response') return pdWords(world, answer.answer);
   if (!answer.result.ok) return regionErrorShort(answer.result.error);
   const [error] = keyErrorsIn(exchange);
@@ -65,125 +58,167 @@ export function answerWords(world: World, exchange: Exchange): string {
 function pdWords(world: World, answer: PdAnswer): string {
   switch (answer.type) {
     case 'tso':
-      return answer.count === 1
-        ? `timestamp ${stampWord(world, answer.timestamp)}`
-        : plural(answer.count, 'timestamp');
+      return t('{count, plural, =1 {timestamp {ts}} other {# timestamps}}', {
+        count: answer.count,
+        ts: tsWord(world, answer.timestamp),
+      });
     case 'get-region':
     case 'get-region-by-id': {
       const { region, leader } = answer;
-      if (region === null) return 'no such Region';
-      const led = leader === null ? 'no leader' : `led by ${nodeName(storeNode(leader.storeId))}`;
-      return `Region ${region.id}, ${led}`;
+      if (region === null) return t('no such Region');
+      return leader === null
+        ? t('Region {region}, no leader', { region: region.id })
+        : t('Region {region}, led by {leader}', {
+            region: region.id,
+            leader: nodeName(storeNode(leader.storeId)),
+          });
     }
     case 'check-leftover':
-      return answer.successors.length > 0 ? 'delete the replica' : 'keep the replica';
+      return answer.successors.length > 0 ? t('delete the replica') : t('keep the replica');
     case 'scan-regions':
-      return plural(answer.regions.length, 'Region');
+      return t('{count, plural, one {# Region} other {# Regions}}', {
+        count: answer.regions.length,
+      });
     case 'refused':
-      return `refused: ${answer.reason}`;
+      return t('refused: {reason}', { reason: answer.reason });
     default:
-      return 'done';
+      return t('done');
   }
 }
 
 function regionErrorShort(error: RegionError): string {
   if (error.type !== 'NotLeader') return error.type;
   const { leader } = error;
-  return `NotLeader: ${leader === null ? 'no leader is known' : `try ${nodeName(storeNode(leader.storeId))}`}`;
+  return leader === null
+    ? t('NotLeader: no leader is known')
+    : t('NotLeader: try {leader}', { leader: nodeName(storeNode(leader.storeId)) });
 }
 
 const keyErrorShort = (error: PlainTxnError): string =>
-  'key' in error ? `${error.kind}: ${shown(error.key)}` : error.kind;
+  'key' in error ? t('{error}: {key}', { error: error.kind, key: shown(error.key) }) : error.kind;
 
-const valueWord = (value: Bytes | null): string => (value === null ? 'not found' : shown(value));
+const valueWord = (value: Bytes | null): string => (value === null ? t('not found') : shown(value));
+
+const keyCount = (count: number): string =>
+  t('{count, plural, one {# key} other {# keys}}', { count });
 
 function rawWords(response: RawResponse): string {
   if (response.type === 'raw-get') return valueWord(response.value);
-  if ('pairs' in response) return plural(response.pairs.length, 'key');
+  if ('pairs' in response) return keyCount(response.pairs.length);
   if (response.type === 'raw-cas')
-    return response.succeeded ? 'swapped' : `not swapped: ${valueWord(response.previous)}`;
-  return response.type.includes('delete') ? 'deleted' : 'written';
+    return response.succeeded
+      ? t('swapped')
+      : t('not swapped: {value}', { value: valueWord(response.previous) });
+  return response.type.includes('delete') ? t('deleted') : t('written');
 }
 
-const STATUSES: Readonly<Record<TxnStatus, string>> = {
-  Uncommitted: 'its owner is still running',
-  Committed: 'its owner has committed',
-  RolledBack: 'its owner was rolled back',
-  TtlExpire: 'expired, and rolled back',
-  LockNotExist: 'no primary lock, so rolled back',
-  LockNotExistDoNothing: 'no primary lock',
-  PessimisticRollBack: 'expired, and unlocked',
+const STATUSES: Readonly<Record<TxnStatus, () => string>> = {
+  Uncommitted: () => t('its owner is still running'),
+  Committed: () => t('its owner has committed'),
+  RolledBack: () => t('its owner was rolled back'),
+  TtlExpire: () => t('expired, and rolled back'),
+  LockNotExist: () => t('no primary lock, so rolled back'),
+  LockNotExistDoNothing: () => t('no primary lock'),
+  PessimisticRollBack: () => t('expired, and unlocked'),
 };
 
-function txnWords(answer: TxnAnswer, keys: number): string {
-  const all = (thing: string): string =>
-    keys === 1 ? `the ${thing} is` : `${keys === 2 ? 'both' : `all ${commas(keys)}`} ${thing}s are`;
+const lockedWords = (count: number): string =>
+  t('{count, plural, one {the key is} =2 {both keys are} other {all # keys are}} locked', {
+    count,
+  });
+
+/** `count` is the number of keys in the request. */
+function txnWords(answer: TxnAnswer, count: number): string {
   switch (answer.type) {
     case 'get':
       return valueWord(answer.value);
     case 'batch-get':
     case 'scan':
-      return plural(answer.pairs.length, 'key');
+      return keyCount(answer.pairs.length);
     case 'prewrite':
-      return answer.onePcCommitTs === 0 ? `${all('key')} locked` : 'committed in one phase';
+      return answer.onePcCommitTs === 0 ? lockedWords(count) : t('committed in one phase');
     case 'acquire-pessimistic-lock':
-      return `${all('key')} locked`;
+      return lockedWords(count);
     case 'commit':
-      return `${all('new value')} visible`;
+      return t(
+        '{count, plural, one {the new value is} =2 {both new values are} other {all # new values are}} visible',
+        { count },
+      );
     case 'rollback':
     case 'cleanup':
-      return 'rolled back';
+      return t('rolled back');
     case 'pessimistic-rollback':
-      return 'unlocked';
+      return t('unlocked');
     case 'check-txn-status':
-      return STATUSES[answer.status];
+      return STATUSES[answer.status]();
     case 'resolve-lock':
     case 'resolve-lock-lite':
-      return 'the lock is gone';
+      return t('the lock is gone');
     case 'scan-lock':
-      return plural(answer.locks.length, 'lock');
+      return t('{count, plural, one {# lock} other {# locks}}', { count: answer.locks.length });
     default:
-      return 'done';
+      return t('done');
   }
 }
 
-const PURPOSES: Readonly<Partial<Record<string, string>>> = {
-  tso: 'asks PD for a timestamp, which orders this transaction among all others',
-  'get-region': 'asks PD which Region holds a key, and which store leads it',
-  'get-region-by-id': 'asks PD for a Region’s current bounds and leader',
-  'check-leftover': 'asks PD whether newer Regions hold the keys of a replica that has no leader',
-  'scan-regions': 'asks PD for all Regions of a range',
-  'advance-txn-safe-point': 'tells PD that nobody will read below a timestamp',
-  'advance-gc-safe-point': 'tells PD which old versions may be collected',
-  get: 'reads a key as it was at the transaction’s start timestamp',
-  'batch-get': 'reads several keys of one Region at the transaction’s start timestamp',
-  scan: 'reads a range of one Region at the transaction’s start timestamp',
-  prewrite: 'locks the keys and stores their new values, which nobody can see yet',
-  commit: 'replaces the locks with commit records, which makes the new values visible',
-  rollback: 'removes the transaction’s locks, so that it can never commit',
-  cleanup: 'rolls back a lock whose owner has given up',
-  'acquire-pessimistic-lock': 'locks keys before the commit, so that other writers wait',
-  'pessimistic-rollback': 'releases locks that were taken before the commit',
-  'check-txn-status': 'asks at a lock’s primary key what became of its transaction',
-  'check-secondary-locks': 'asks whether all keys of an async commit were locked',
-  'resolve-lock': 'commits or rolls back the locks that another transaction left behind',
-  'resolve-lock-lite': 'commits or rolls back a lock that another transaction left behind',
-  'txn-heart-beat': 'extends the life of the primary lock',
-  'scan-lock': 'lists old locks, which must be resolved before garbage collection',
-  gc: 'removes versions that nobody can read any more',
-  'raw-get': 'reads a key’s newest value from the Region’s leader',
-  'raw-batch-get': 'reads several keys of one Region from its leader',
-  'raw-scan': 'reads a range of one Region from its leader',
-  'raw-put': 'writes a key through the Region’s Raft log',
-  'raw-batch-put': 'writes several keys of one Region as one log entry',
-  'raw-delete': 'deletes a key through the Region’s Raft log',
-  'raw-batch-delete': 'deletes several keys of one Region as one log entry',
-  'raw-delete-range': 'deletes a range of one Region as one log entry',
-  'raw-cas': 'writes a key only if it still has the expected value',
+const PURPOSES: Readonly<Partial<Record<string, (rpc: string) => string>>> = {
+  tso: (rpc) =>
+    t('{rpc} asks PD for a timestamp, which orders this transaction among all others.', { rpc }),
+  'get-region': (rpc) =>
+    t('{rpc} asks PD which Region holds a key, and which store leads it.', { rpc }),
+  'get-region-by-id': (rpc) =>
+    t('{rpc} asks PD for a Region’s current bounds and leader.', { rpc }),
+  'check-leftover': (rpc) =>
+    t('{rpc} asks PD whether newer Regions hold the keys of a replica that has no leader.', {
+      rpc,
+    }),
+  'scan-regions': (rpc) => t('{rpc} asks PD for all Regions of a range.', { rpc }),
+  'advance-txn-safe-point': (rpc) =>
+    t('{rpc} tells PD that nobody will read below a timestamp.', { rpc }),
+  'advance-gc-safe-point': (rpc) =>
+    t('{rpc} tells PD which old versions may be collected.', { rpc }),
+  get: (rpc) => t('{rpc} reads a key as it was at the transaction’s start timestamp.', { rpc }),
+  'batch-get': (rpc) =>
+    t('{rpc} reads several keys of one Region at the transaction’s start timestamp.', { rpc }),
+  scan: (rpc) =>
+    t('{rpc} reads a range of one Region at the transaction’s start timestamp.', { rpc }),
+  prewrite: (rpc) =>
+    t('{rpc} locks the keys and stores their new values, which nobody can see yet.', { rpc }),
+  commit: (rpc) =>
+    t('{rpc} replaces the locks with commit records, which makes the new values visible.', { rpc }),
+  rollback: (rpc) =>
+    t('{rpc} removes the transaction’s locks, so that it can never commit.', { rpc }),
+  cleanup: (rpc) => t('{rpc} rolls back a lock whose owner has given up.', { rpc }),
+  'acquire-pessimistic-lock': (rpc) =>
+    t('{rpc} locks keys before the commit, so that other writers wait.', { rpc }),
+  'pessimistic-rollback': (rpc) =>
+    t('{rpc} releases locks that were taken before the commit.', { rpc }),
+  'check-txn-status': (rpc) =>
+    t('{rpc} asks at a lock’s primary key what became of its transaction.', { rpc }),
+  'check-secondary-locks': (rpc) =>
+    t('{rpc} asks whether all keys of an async commit were locked.', { rpc }),
+  'resolve-lock': (rpc) =>
+    t('{rpc} commits or rolls back the locks that another transaction left behind.', { rpc }),
+  'resolve-lock-lite': (rpc) =>
+    t('{rpc} commits or rolls back a lock that another transaction left behind.', { rpc }),
+  'txn-heart-beat': (rpc) => t('{rpc} extends the life of the primary lock.', { rpc }),
+  'scan-lock': (rpc) =>
+    t('{rpc} lists old locks, which must be resolved before garbage collection.', { rpc }),
+  gc: (rpc) => t('{rpc} removes versions that nobody can read any more.', { rpc }),
+  'raw-get': (rpc) => t('{rpc} reads a key’s newest value from the Region’s leader.', { rpc }),
+  'raw-batch-get': (rpc) => t('{rpc} reads several keys of one Region from its leader.', { rpc }),
+  'raw-scan': (rpc) => t('{rpc} reads a range of one Region from its leader.', { rpc }),
+  'raw-put': (rpc) => t('{rpc} writes a key through the Region’s Raft log.', { rpc }),
+  'raw-batch-put': (rpc) => t('{rpc} writes several keys of one Region as one log entry.', { rpc }),
+  'raw-delete': (rpc) => t('{rpc} deletes a key through the Region’s Raft log.', { rpc }),
+  'raw-batch-delete': (rpc) =>
+    t('{rpc} deletes several keys of one Region as one log entry.', { rpc }),
+  'raw-delete-range': (rpc) => t('{rpc} deletes a range of one Region as one log entry.', { rpc }),
+  'raw-cas': (rpc) => t('{rpc} writes a key only if it still has the expected value.', { rpc }),
 };
 
 /** `KvGet reads a key as it was…` */
 export function purposeOf({ rpc, message }: Exchange): string {
   const { type } = message.type === 'pd-request' ? message.call : message.request;
-  return `${rpc} ${PURPOSES[type] ?? 'looks at a store’s records'}.`;
+  return PURPOSES[type]?.(rpc) ?? t('{rpc} looks at a store’s records.', { rpc });
 }

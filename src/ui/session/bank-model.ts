@@ -12,12 +12,12 @@ import {
   accountFoot,
   accountRole,
   accountSays,
-  bankHeadline,
   letterOf,
   tellerWords,
   transferInFocus,
   type Tone,
 } from '../../projections/words/account-words.ts';
+import { bankHeadline } from '../../projections/words/bank-headline.ts';
 import { bankReason, meetingWords } from '../../projections/words/bank-reason.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';

@@ -5,7 +5,7 @@ import type { Following } from '../../../browser/protocol/session-types.ts';
 import type { Call } from '../../../projections/facts/call.ts';
 import type { CallLog } from '../../../projections/facts/program-calls.ts';
 import { plural } from '../../../projections/state/format.ts';
-import { storyOf } from '../../../projections/words/program-words.ts';
+import { explainCall } from '../../../projections/words/call-explanation.ts';
 import { purposeOf } from '../../../projections/words/wire-words.ts';
 import { HistoriesMenu } from '../../controls/histories/histories-menu.tsx';
 import { OpenButton } from '../../controls/open-file.tsx';
@@ -196,7 +196,7 @@ function CallStory({ log, call, onSlowest }: { log: CallLog; call: Call; onSlowe
   const live = useLive();
   const request = useChosen(({ chosen }) => chosen?.request ?? null);
   const isRecorded = live.session.state().playground?.link !== 'following';
-  const { head, say, stamp } = storyOf(live.source.live, log, call, isRecorded);
+  const { head, say, stamp } = explainCall(live.source.live, log, call, isRecorded);
   return (
     <div className="lesson-words">
       <h1 className="lesson-head">{head.replace(', ', ',\n')}</h1>

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef, useState, type CSSProperties } from 'react'
 import { isKeyPicture } from '../../../scenes/scene-format.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
 import { storesOf } from '../../../projections/facts/questions.ts';
-import { bankHeadline } from '../../../projections/words/account-words.ts';
+import { bankHeadline } from '../../../projections/words/bank-headline.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { usePinned } from '../../session/pins.ts';
 import { useView } from '../../session/use-view.ts';

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { bankOf } from '../../../projections/facts/bank.ts';
-import { bankHeadline } from '../../../projections/words/account-words.ts';
+import { bankHeadline } from '../../../projections/words/bank-headline.ts';
 import { useModel } from '../../session/live.ts';
 
 export function BankCaption({ keys }: { keys: readonly Bytes[] }) {

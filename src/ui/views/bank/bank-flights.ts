@@ -74,8 +74,8 @@ function requestTraits(world: World, request: TxnRequest, keys: readonly Bytes[]
   const name = keys.length > 1 ? many : first === undefined ? '' : shown(first);
   const txn = txnOf(world, startTsOf(request));
   const letter = txn === null ? '' : letterOf(txn).slice(0, 2);
-  const { word, tone } = requestAction(request);
-  return { letter, word: `${word} ${name}`.trim(), tone };
+  const { label, tone } = requestAction(request);
+  return { letter, word: label(name).trim(), tone };
 }
 
 /** The transaction that a request is about. A client that resolves locks acts for the one that left them. */

@@ -5,6 +5,7 @@ import { Slider } from '../../kit/slider.tsx';
 import { useState, type ReactNode } from 'react';
 import { Button } from '../../kit/button.tsx';
 import type { Bytes } from '../../../base/bytes.ts';
+import { paragraph } from '../../../language/translate.ts';
 import { nodeName, shown } from '../../../projections/state/format.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { CloseButton } from '../../kit/close-button.tsx';
@@ -161,7 +162,7 @@ function Primary({ name }: { name: Bytes }) {
 function ReadAt({ model, choose }: { model: MvccModel; choose: (n: number) => void }) {
   const { read, n, from, to } = model;
   if (read === null) return null;
-  const sentence = `${read.before}${read.value === null ? '' : ` ${read.value}.`}${read.after}`;
+  const sentence = paragraph([read.answer, read.reason]);
   return (
     <div className="mvcc-read">
       <p className="mvcc-read-head">
@@ -180,14 +181,13 @@ function ReadAt({ model, choose }: { model: MvccModel; choose: (n: number) => vo
       <Marks model={model} />
       <div className="mvcc-answer" data-blocked={read.blocked || undefined} aria-live="polite">
         <p className="mvcc-sentence">
-          {read.value === null ? (
-            read.before
+          {read.reason === null ? (
+            read.answer
           ) : (
-            <strong>
-              {read.before} {read.value}.
-            </strong>
+            <>
+              <strong>{read.answer}</strong> {read.reason}
+            </>
           )}
-          {read.after}
         </p>
         {read.lock !== null && <p className="mvcc-lock-says">{read.lock}</p>}
       </div>

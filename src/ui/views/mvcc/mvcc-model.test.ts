@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { paragraph } from '../../../language/translate.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { keepWorld } from '../../../projections/state/copy-on-write.ts';
@@ -13,9 +14,7 @@ const at = (world: World, n: number | null, key = 'ann'): MvccModel =>
   mvccModel(world, { key, store: null, n });
 
 const sentence = ({ read }: MvccModel) =>
-  read === null
-    ? null
-    : `${read.before}${read.value === null ? '' : ` ${read.value}.`}${read.after}`;
+  read === null ? null : paragraph([read.answer, read.reason]);
 
 describe('the key of the picture', () => {
   const world = worldOf(mvccStory());
@@ -82,7 +81,7 @@ describe('the key of the picture', () => {
     story.tell('s1', { ...pushed.event, minCommitTs: nth(416) });
     const { read } = at(worldOf(story), 414);
     expect(read?.blocked).toBe(false);
-    expect(read?.value).toBe('50');
+    expect(read?.answer).toBe('A read at 414 finds 50.');
     expect(read?.lock).toContain('after 414');
   });
 

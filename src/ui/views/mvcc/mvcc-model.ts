@@ -67,7 +67,10 @@ export function mvccModel(world: World, chosen: Chosen) {
   const marks = marksOf(world, versions);
   const { from, to } = rangeOf(world, marks);
   const n = Math.min(to, Math.max(from, chosen.n ?? placeToBegin(marks, to)));
-  const read = readWords(world, versions, { ts: timestampNear(world.transactions, n), me: `${n}` });
+  const read = readWords(world, versions, {
+    ts: timestampNear(world.transactions, n),
+    label: `${n}`,
+  });
   const applied = world.replicas[store]?.[versions.region]?.applied ?? 0;
   const role = store === leader ? `its leader ${nodeName(store)}` : nodeName(store);
   const rows = rowsOf(world, versions, read.picked);

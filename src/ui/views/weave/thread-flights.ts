@@ -30,10 +30,10 @@ export function threadFlights(
     const { request } = flight.message;
     const startTs = 'startTs' in request ? request.startTs : 0;
     if (!threads.includes(startTs)) return [];
-    const { word, tone, changesKeys } = requestAction(request);
+    const { label, tone, changesKeys } = requestAction(request);
     const keys = keysOf(request);
     const [key] = keys;
     if (!changesKeys || key === undefined) return [];
-    return [{ flight, startTs, tone, key: shown(key), does: `${word} ${keysWord(keys)}` }];
+    return [{ flight, startTs, tone, key: shown(key), does: label(keysWord(keys)) }];
   });
 }
