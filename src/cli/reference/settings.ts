@@ -1,6 +1,7 @@
 // The settings, grouped by the part of their name before the dot.
 
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
+import { settingDescription } from '../../projections/words/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../tikv/config.ts';
 import {
   blocks,
@@ -27,7 +28,7 @@ export function settingParts(): Parts {
 }
 
 const row = (name: SettingName): Row => [
-  `${code(name)}: ${SETTINGS[name].what}`,
+  `${code(name)}: ${settingDescription(name)}`,
   ...values(SETTINGS[name]),
   changeableSettings.includes(name) ? 'yes' : 'no',
 ];

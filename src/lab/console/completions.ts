@@ -1,6 +1,7 @@
 // What may come next in a console line: words, nodes in their present state, keys that exist, Regions, messages, rules,
 // settings, durations, each with its meaning in a few words. A pure function of the line and the world.
 
+import { settingDescription } from '../../projections/words/setting-words.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import type { NodeId, NodeKind, RegionId } from '../../tikv/ids.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
@@ -167,7 +168,7 @@ const OPTIONS: Readonly<
   setting: (world) =>
     (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
       text,
-      means: `${world.settings[text]}. ${SETTINGS[text].what}`,
+      means: `${world.settings[text]}. ${settingDescription(text)}`,
     })),
   operation: (world) =>
     openOperations(world).map(({ op, client, request }) => ({

@@ -1,5 +1,6 @@
 // What PD knows and plans, as text: the answers to `store`, `region`, `operator show`, `scheduler show` and `tso`.
 
+import { settingDescription } from '../../projections/words/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName, type Settings } from '../../tikv/config.ts';
 import { storeNode, type RegionId, type StoreId } from '../../tikv/ids.ts';
 import { logicalOf, physicalOf } from '../../tikv/mvcc/timestamp.ts';
@@ -205,7 +206,7 @@ export function settingsText(
 }
 
 function settingLine(name: SettingName, value: number | boolean): string {
-  const { unit, tikv, what }: Setting = SETTINGS[name];
+  const { unit, tikv }: Setting = SETTINGS[name];
   const word = unit === 'ms' ? ' ms' : unit === 'bytes' ? ' bytes' : '';
-  return `${name} = ${value}${word} (TiKV: ${tikv}${word}). ${what}`;
+  return `${name} = ${value}${word} (TiKV: ${tikv}${word}). ${settingDescription(name)}`;
 }

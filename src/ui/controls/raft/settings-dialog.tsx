@@ -6,6 +6,7 @@ import { Button } from '../../kit/button.tsx';
 import { commas } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { changeableSettings } from '../../../tikv/changeable-settings.ts';
+import { settingDescription } from '../../../projections/words/setting-words.ts';
 import { SETTINGS, type Setting, type SettingName } from '../../../tikv/config.ts';
 import { Window } from '../../kit/window.tsx';
 import { useModel, useSession } from '../../session/live.ts';
@@ -34,7 +35,7 @@ function Settings() {
   const [filter, setFilter] = useState('');
   const wanted = filter.trim().toLowerCase();
   const shown = (name: SettingName) =>
-    wanted === '' || `${name} ${SETTINGS[name].what}`.toLowerCase().includes(wanted);
+    wanted === '' || `${name} ${settingDescription(name)}`.toLowerCase().includes(wanted);
   const groups = GROUPS.filter((group) =>
     NAMES.some((name) => name.startsWith(`${group}.`) && shown(name)),
   );
@@ -79,7 +80,7 @@ function SettingRow({ name }: { name: SettingName }) {
     <li className="setting">
       <div className="setting-words">
         <p className="setting-name">{name}</p>
-        <p className="setting-what">{setting.what}</p>
+        <p className="setting-what">{settingDescription(name)}</p>
         <p className="setting-defaults">
           {same ? '' : `Loom’s default is ${valueWords(setting, setting.teach)}. `}
           TiKV: {valueWords(setting, setting.tikv)}.
