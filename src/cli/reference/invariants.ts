@@ -1,5 +1,6 @@
 // The tables of invariants.md, taken from the judges and the rules themselves.
 
+import { invariantWords } from '../../projections/words/invariant-words.ts';
 import { brokenName, mutations } from '../../projections/words/mutation-words.ts';
 import { HARMLESS_ALONE } from '../../projections/words/rule-reasons.ts';
 import { ruleWords } from '../../projections/words/rule-words.ts';
@@ -29,7 +30,7 @@ export function invariantParts(): Parts {
   return {
     invariants: table(
       ['Id', 'Name', 'What must hold'],
-      allJudges().map(({ id, name, says }) => [code(id), name, says]),
+      allJudges().map(({ id, name }) => [code(id), name, invariantWords(name)]),
     ),
     rules: table(['Rule', 'What it says'], rules.map(ruleRow)),
     'writable-rules': table(

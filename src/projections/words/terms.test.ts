@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { brokenWords } from './broken-words.ts';
+import { invariantWords } from './invariant-words.ts';
 import { KNOWN_RULES, reasonedRule, ruleWords } from './rule-words.ts';
 import { TERMS, termsIn, termsOf } from './terms.ts';
 
@@ -65,6 +66,12 @@ test('each rule says what would go wrong without it', () => {
       reasonedRule(rule) === ruleWords(rule) && !/because|so that|: it may/.test(ruleWords(rule)),
   );
   expect(bare).toEqual([]);
+});
+
+test('each invariant has a sentence of its own', () => {
+  const statements = allJudges().map(({ name }) => invariantWords(name));
+  for (const statement of statements) expect(statement).toMatch(/^[A-Z].*[^.]\.$/);
+  expect(new Set(statements).size).toBe(statements.length);
 });
 
 test('each broken promise has words for people who do not know its name', () => {

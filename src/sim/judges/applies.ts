@@ -8,7 +8,6 @@ export const stateMachineSafety = (): Judge =>
   judgeOf({
     id: 'inv:R5',
     name: 'state-machine-safety',
-    says: 'All stores apply the same entry at the same index.',
     reads: ['raftstore/applied'],
     find({ event, id }, past) {
       const { region, index, term, digest } = event;
@@ -28,7 +27,6 @@ export const appliedBound = (): Judge =>
   judgeOf({
     id: 'inv:R10',
     name: 'applied-bound',
-    says: 'A store applies an entry only when it knows that the entry is committed. Unless it created the entry as the leader, it also needs it on disk.',
     reads: ['raftstore/applied', 'raftstore/peer-started'],
     find({ event, id }, past) {
       if (event.type === 'raftstore/peer-started') {
@@ -67,7 +65,6 @@ export const replicaAgreement = (): Judge =>
   judgeOf({
     id: 'inv:S8',
     name: 'replica-agreement',
-    says: 'Replicas that have applied the same entries have the same data.',
     reads: ['raftstore/applied', 'raftstore/snapshot-installed'],
     find({ event, id }, past) {
       const { region, index, state } = event;

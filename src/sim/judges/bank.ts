@@ -39,7 +39,6 @@ export function sameTotal(): Judge {
   return judgeOf({
     id: 'inv:bank',
     name: 'same-total',
-    says: 'Transactions never change the total of the accounts that a scene names.',
     reads: ['world/started', 'mvcc/write-written', 'mvcc/range-deleted', 'raftstore/applied'],
     memory,
     // After a loss, the total counts again once every account has been written.

@@ -16,7 +16,6 @@ export const commitStable = (): Judge =>
   judgeOf({
     id: 'inv:R6',
     name: 'commit-stable',
-    says: 'A running peer’s commit index only grows, and the entries below it never change.',
     reads: ['raft/committed', 'raft/appended', 'raft/truncated', 'raftstore/peer-started'],
     find: commitFinding,
   });
@@ -99,7 +98,6 @@ export const currentTermCommit = (): Judge =>
   judgeOf({
     id: 'inv:R7',
     name: 'current-term-commit',
-    says: 'A leader counts replicas only for entries of its own term. Older entries are committed together with one of those.',
     reads: ['raft/committed'],
     find({ event, id }, past) {
       if (event.by !== 'quorum') return null;
@@ -122,7 +120,6 @@ export const quorumDurability = (): Judge =>
   judgeOf({
     id: 'inv:R8',
     name: 'quorum-durability',
-    says: 'A committed entry is on the disks of a majority, so any later majority includes one of them.',
     reads: ['raft/committed'],
     find({ event, id }, past) {
       if (event.by !== 'quorum' && event.by !== 'force') return null;

@@ -11,7 +11,6 @@ export const electionSafety = (): Judge =>
   judgeOf({
     id: 'inv:R1',
     name: 'election-safety',
-    says: 'A Region has at most one leader per term.',
     reads: ['raft/became-leader'],
     find({ event, id }, past) {
       const { region, term } = event;
@@ -43,7 +42,6 @@ export const termMonotonic = (): Judge =>
   judgeOf({
     id: 'inv:R9',
     name: 'term-monotonic',
-    says: 'A peer never returns to an older term and votes only once per term, even after a power loss.',
     reads: [
       'raft/became-follower',
       'raft/became-pre-candidate',

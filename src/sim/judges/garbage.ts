@@ -50,7 +50,6 @@ export function onlyGarbage(): Judge {
   return judgeOf({
     id: 'inv:M14',
     name: 'only-garbage',
-    says: 'Garbage collection removes nothing that a reader or a lock still needs.',
     reads: [
       'client/op-started',
       'network/sent',

@@ -20,7 +20,6 @@ export function epochMonotonic(): Judge {
   return judgeOf({
     id: 'inv:S4',
     name: 'epoch-monotonic',
-    says: 'A Region’s epoch never goes back on any store.',
     reads: [
       'raftstore/peer-started',
       'raftstore/region-changed',
@@ -96,7 +95,6 @@ export function noZombie(): Judge {
   return judgeOf({
     id: 'inv:S6',
     name: 'no-zombie',
-    says: 'A removed peer never comes back with the same id.',
     reads: [
       'node/destroyed',
       'node/killed',
@@ -175,7 +173,6 @@ export function peerIdentity(): Judge {
   return judgeOf({
     id: 'inv:S7',
     name: 'peer-identity',
-    says: 'A peer belongs to one Region and one store, and a store has at most one peer of a Region.',
     reads: ['raftstore/peer-started'],
     memory: { homes },
     find({ event, id }, past) {

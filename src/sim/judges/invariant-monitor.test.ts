@@ -16,14 +16,13 @@ function twoLeaders(): HandJournal {
 }
 
 describe('the monitor', () => {
-  test('judges have ids, names and sentences of their own', () => {
+  test('judges have ids and names of their own', () => {
     const judges = allJudges();
-    for (const field of ['id', 'name', 'says'] as const)
+    for (const field of ['id', 'name'] as const)
       expect(new Set(judges.map((judge) => judge[field])).size).toBe(judges.length);
     expect(judges.map(({ id }) => id).slice(0, 15)).toEqual(
       Array.from({ length: 15 }, (_, i) => `inv:R${i + 1}`),
     );
-    for (const { says } of judges) expect(says).toMatch(/^[A-Z].*[^.]\.$/);
   });
 
   test('a violation names judge, moment, record and witnesses, and is plain data', () => {

@@ -104,7 +104,6 @@ export function allJudges(): Judge[] {
 export interface Verdict {
   readonly id: Judge['id'];
   readonly name: string;
-  readonly says: string;
   readonly holds: boolean;
   /** The first one. */
   readonly violation?: Violation;
@@ -214,11 +213,11 @@ export class InvariantMonitor {
   /** Every judge's word so far, in the order of the catalogue. */
   verdicts(): Verdict[] {
     return this.#judges.map((judge) => {
-      const { id, name, says } = judge;
+      const { id, name } = judge;
       const violation = this.#violations.get(judge);
       return violation === undefined
-        ? { id, name, says, holds: true }
-        : { id, name, says, holds: false, violation };
+        ? { id, name, holds: true }
+        : { id, name, holds: false, violation };
     });
   }
 }

@@ -13,9 +13,8 @@ import type { EventType, RecordOf } from './record-of.ts';
 export interface Judge {
   /** Its id in the manual, such as `inv:R1`. (invariants.md#invariants) */
   readonly id: `inv:${string}`;
+  /** Under this name, `projections/words/invariant-words.ts` says what must hold. */
   readonly name: string;
-  /** What must hold, in one sentence. */
-  readonly says: string;
   /** The only events that it looks at. */
   readonly reads: readonly EventType[];
   /** It ignores appends, heartbeats and their answers, which are nine in ten messages, and the raft engine's writes. */
@@ -84,15 +83,14 @@ export function violation(
 export function judgeOf<T extends EventType>(parts: {
   readonly id: Judge['id'];
   readonly name: string;
-  readonly says: string;
   readonly reads: readonly T[];
   readonly skipsReplication?: true;
   readonly memory?: Memory;
   readonly forget?: Judge['forget'];
   readonly find: (record: RecordOf<T>, past: RaftHistory) => Finding | null;
 }): Judge {
-  const { id, name, says, reads, skipsReplication, memory, forget, find } = parts;
-  return { id, name, says, reads, skipsReplication, memory, forget, find } as unknown as Judge;
+  const { id, name, reads, skipsReplication, memory, forget, find } = parts;
+  return { id, name, reads, skipsReplication, memory, forget, find } as unknown as Judge;
 }
 
 /** A node as people read it: S2. */

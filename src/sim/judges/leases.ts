@@ -44,7 +44,6 @@ export function leaseExclusivity(): Judge {
   return judgeOf({
     id: 'inv:R14',
     name: 'lease-exclusivity',
-    says: 'While a leader’s lease is valid, there is no leader in a later term. Otherwise its reads can be stale.',
     reads: [
       'world/started',
       'command/given',

@@ -10,7 +10,6 @@ export const oneLock = (): Judge =>
   judgeOf({
     id: 'inv:M1',
     name: 'one-lock',
-    says: 'A key has one lock at most.',
     reads: ['mvcc/lock-written'],
     find({ event, id }, past) {
       const { key, region } = event;
@@ -31,7 +30,6 @@ export const noLostLock = (): Judge =>
   judgeOf({
     id: 'inv:M2',
     name: 'no-lost-lock',
-    says: 'A lock is removed only when a record says what became of its transaction.',
     reads: ['mvcc/lock-removed'],
     find({ event, id }, past) {
       const { key, region } = event;
@@ -54,7 +52,6 @@ export const pessimisticLock = (): Judge =>
   judgeOfWrites({
     id: 'inv:M11',
     name: 'pessimistic-lock',
-    says: 'While a transaction holds a pessimistic lock on a key, no other transaction writes it.',
     find({ key, ts, startTs, type, on }, past) {
       const lock = on?.lock;
       if (lock?.type !== 'Pessimistic' || lock.startTs === startTs || !isData({ type }))
@@ -79,7 +76,6 @@ export function noOrphanLock(): Judge {
   return judgeOf({
     id: 'inv:M13',
     name: 'no-orphan-lock',
-    says: 'Once a transaction is known to be over, its locks go, and its primary gets none.',
     reads: ['mvcc/lock-written', 'client/lock-settled'],
     memory: { settled },
     find({ event, id }, past) {

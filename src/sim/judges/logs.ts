@@ -9,7 +9,6 @@ export const leaderAppendOnly = (): Judge =>
   judgeOf({
     id: 'inv:R2',
     name: 'leader-append-only',
-    says: 'A leader only appends to its log. It never changes or deletes an entry.',
     reads: ['raft/appended', 'raft/truncated', 'raft/snapshot-restored'],
     find({ event, id }, past) {
       const peer = past.peer(event.region, id.node);
@@ -42,7 +41,6 @@ export const logMatching = (): Judge =>
   judgeOf({
     id: 'inv:R3',
     name: 'log-matching',
-    says: 'If two logs have an entry with the same index and term, they are identical up to that entry.',
     reads: ['raft/appended', 'raftstore/peer-started'],
     find({ event, id }, past) {
       const started = event.type === 'raftstore/peer-started';
@@ -91,7 +89,6 @@ export const leaderCompleteness = (): Judge =>
   judgeOf({
     id: 'inv:R4',
     name: 'leader-completeness',
-    says: 'A leader has every entry that was committed in earlier terms.',
     reads: ['raft/became-leader', 'raft/committed'],
     find: (record, past) =>
       record.event.type === 'raft/became-leader'

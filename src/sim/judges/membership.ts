@@ -20,7 +20,6 @@ export function singleConfChange(): Judge {
   return judgeOf({
     id: 'inv:R12',
     name: 'single-conf-change',
-    says: 'A leader proposes a membership change only after applying the previous one, and never inside a joint configuration.',
     reads: [
       'raftstore/entries-taken',
       'raft/truncated',
@@ -122,7 +121,6 @@ export function confConsistency(): Judge {
   return judgeOf({
     id: 'inv:R13',
     name: 'conf-consistency',
-    says: 'A configuration has voters, no peer is both voter and learner, and Raft’s voters match the roles in the Region.',
     reads: [
       'node/booted',
       'raft/conf-changed',
@@ -225,7 +223,6 @@ export function peerRoles(): Judge {
   return judgeOf({
     id: 'inv:S9',
     name: 'peer-roles',
-    says: 'Stores that know a Region with the same conf_ver also know the same peers and roles.',
     reads: [
       'raftstore/peer-started',
       'raftstore/region-changed',

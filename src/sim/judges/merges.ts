@@ -28,7 +28,6 @@ export function mergeHandover(): Judge {
   return judgeOf({
     id: 'inv:merge-handover',
     name: 'merge-handover',
-    says: 'A merge is either committed or rolled back. Its target gets every write of the source, which serves nothing afterward.',
     reads: [
       'raftstore/merge-prepared',
       'raftstore/merge-rolled-back',

@@ -10,7 +10,6 @@ export const trueFailure = (): Judge =>
   judgeOf({
     id: 'inv:true-failure',
     name: 'true-failure',
-    says: 'A transaction that its client reports as failed has no version, and never gets one.',
     reads: ['client/txn-ended', 'mvcc/write-written'],
     find({ event }, past) {
       const startTs = tsOf(event.startTs);
@@ -38,7 +37,6 @@ export const trueCommit = (): Judge =>
   judgeOf({
     id: 'inv:true-commit',
     name: 'true-commit',
-    says: 'The commit timestamp that a client reports is the one that the versions have.',
     reads: ['client/txn-ended', 'mvcc/write-written'],
     find({ event }, past) {
       const startTs = tsOf(event.startTs);

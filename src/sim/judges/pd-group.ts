@@ -11,7 +11,6 @@ export function onePdLeader(): Judge {
   return judgeOf({
     id: 'inv:one-pd-leader',
     name: 'one-pd-leader',
-    says: 'Once PD has a new leader, no other member answers a call or gives an order.',
     reads: ['pd/became-leader', 'network/sent'],
     skipsReplication: true,
     memory,
@@ -53,7 +52,6 @@ export function pdMonotonic(): Judge {
   return judgeOf({
     id: 'inv:pd-monotonic',
     name: 'pd-monotonic',
-    says: 'PD’s timestamps and ids never repeat or go back, even across a restart or a change of leader.',
     reads: ['pd/tso-given', 'network/sent'],
     skipsReplication: true,
     memory: { newest },

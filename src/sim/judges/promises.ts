@@ -16,7 +16,6 @@ export const persistBeforeReply = (): Judge =>
   judgeOf({
     id: 'inv:R11',
     name: 'persist-before-reply',
-    says: 'A peer writes its term, vote and entries to disk before it tells others about them, and the disk keeps them.',
     reads: ['network/sent', 'raftstore/peer-started'],
     find({ event, id }, past) {
       if (event.type === 'raftstore/peer-started') return lost(event, id, past);
@@ -120,7 +119,6 @@ export function durableAck(): Judge {
   return judgeOf({
     id: 'inv:durable-ack',
     name: 'durable-ack',
-    says: 'A client hears that its write is done only when the write is committed and on the disks of a majority.',
     reads: ['raftstore/proposed', 'network/sent'],
     skipsReplication: true,
     memory: { owed },

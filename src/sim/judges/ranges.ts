@@ -18,7 +18,6 @@ export function noOverlap(): Judge {
   return judgeOf({
     id: 'inv:S1',
     name: 'no-overlap',
-    says: 'On each store, a key belongs to only one Region.',
     reads: RANGE_EVENTS,
     memory: { held: atlas.held },
     find(record) {
@@ -50,7 +49,6 @@ export function leadersDisjoint(): Judge {
   return judgeOf({
     id: 'inv:S2',
     name: 'leaders-disjoint',
-    says: 'For each key, only one Region of a version has a leader.',
     reads: [...RANGE_EVENTS, 'raft/became-leader'],
     memory: { held: atlas.held, led },
     forget(region) {
@@ -109,7 +107,6 @@ export function epochRange(): Judge {
   return judgeOf({
     id: 'inv:S3',
     name: 'epoch-range',
-    says: 'A version of a Region has the same range on every store and in PD.',
     reads: [
       'raftstore/peer-started',
       'raftstore/region-changed',
@@ -140,7 +137,6 @@ export function splitConservation(): Judge {
   return judgeOf({
     id: 'inv:S5',
     name: 'split-conservation',
-    says: 'The parts of a split cover exactly the old Region, and are the same on every store.',
     reads: ['raftstore/region-split'],
     memory: { made },
     forget({ id }) {
@@ -194,7 +190,6 @@ export function keyInRegion(): Judge {
   return judgeOf({
     id: 'inv:key-in-region',
     name: 'key-in-region',
-    says: 'A Region applies writes only to keys in its range.',
     reads: [...RANGE_EVENTS, 'raftstore/entries-taken', 'raftstore/applied'],
     memory: { held: atlas.held, open },
     find({ event, id }) {

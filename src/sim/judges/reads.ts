@@ -40,7 +40,6 @@ export function readIndex(): Judge {
   return judgeOf({
     id: 'inv:R15',
     name: 'read-index',
-    says: 'A read sees every write that was committed before the read began.',
     reads: [
       'raft/read-index-requested',
       'raft/read-index-confirmed',

@@ -38,7 +38,6 @@ export function routeMonotonic(): Judge {
   return judgeOf({
     id: 'inv:route-monotonic',
     name: 'route-monotonic',
-    says: 'PD never replaces what it knows about a Region with older information.',
     reads: [
       'pd/bootstrapped',
       'pd/region-learned',

@@ -28,7 +28,7 @@ export const isRewrite = (event: Told<'mvcc/write-written'>, on: KeyPast | undef
 
 /** A judge of what is written to the column family `write`. */
 export const judgeOfWrites = (
-  parts: Pick<Judge, 'id' | 'name' | 'says'> & {
+  parts: Pick<Judge, 'id' | 'name'> & {
     /** A commit record that is written again with a rollback in it is not a new commit: only judges of rollbacks see it. */
     readonly judgesRollbacks?: true;
     readonly find: (write: Written, past: RaftHistory) => Finding | null;
@@ -62,7 +62,6 @@ export const oneOutcome = (): Judge =>
   judgeOfWrites({
     id: 'inv:M3',
     name: 'one-outcome',
-    says: 'On a key, a transaction is committed or rolled back, never both.',
     judgesRollbacks: true,
     find(write, past) {
       const { key, startTs, on, type } = write;
@@ -99,7 +98,6 @@ export function primaryDecides(): Judge {
   return judgeOf({
     id: 'inv:M4',
     name: 'primary-first',
-    says: 'The primary is committed before the other keys of its transaction.',
     reads: ['mvcc/write-written', 'raftstore/applied'],
     memory,
     find({ event, id }, past) {
@@ -134,7 +132,6 @@ export const allOrNothing = (): Judge =>
   judgeOfWrites({
     id: 'inv:M5',
     name: 'all-or-nothing',
-    says: 'A committed transaction is rolled back on none of its keys.',
     judgesRollbacks: true,
     find(write, past) {
       const { key, startTs, on, txn } = write;
@@ -163,7 +160,6 @@ export const oneCommitTs = (): Judge =>
   judgeOfWrites({
     id: 'inv:M6',
     name: 'one-commit-ts',
-    says: 'All keys of a transaction are committed at the same timestamp.',
     find({ key, ts, startTs, type, txn }, past) {
       if (type === 'Rollback') return null;
       const other = [txn?.commit, txn?.acknowledged].find((one) => one && one.ts !== ts);
@@ -180,7 +176,6 @@ export const asyncCommit = (): Judge =>
   judgeOfWrites({
     id: 'inv:M12',
     name: 'async-commit',
-    says: 'An async commit needs a lock on every key, and takes the highest of their timestamps.',
     find({ key, ts, startTs, type, on, txn }, past) {
       if (type === 'Rollback' || txn === undefined || txn.commit !== null) return null;
       const { primary, secondaries, prewritten, hasPlainLock } = txn;

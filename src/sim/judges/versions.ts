@@ -13,7 +13,6 @@ export const versionStays = (): Judge =>
   judgeOfWrites({
     id: 'inv:M7',
     name: 'version-stays',
-    says: 'A version of a key is never overwritten.',
     find({ key, ts, startTs, hasRollback, on, txn }, past) {
       const stood = on?.writes.find((write) => write.ts === ts);
       if (stood === undefined || stood.startTs === startTs) return null;
@@ -37,7 +36,6 @@ export const noLostUpdate = (): Judge =>
   judgeOfWrites({
     id: 'inv:M8',
     name: 'no-lost-update',
-    says: 'A transaction that writes a key knows the key’s newest version.',
     find({ key, ts, startTs, type, on, txn }, past) {
       if (type === 'Rollback') return null;
       const newest = on?.writes.findLast((write) => write.type !== 'Rollback');
@@ -81,7 +79,6 @@ export const snapshotRead = (): Judge =>
   judgeOf({
     id: 'inv:M9',
     name: 'snapshot-read',
-    says: 'A read returns the newest version that was committed at or before its timestamp.',
     reads: ['mvcc/key-read'],
     find({ event }, past) {
       const { key, readTs, found } = event;
@@ -108,7 +105,6 @@ export const commitAfterReads = (): Judge =>
   judgeOfWrites({
     id: 'inv:M10',
     name: 'commit-after-reads',
-    says: 'A commit never changes what a read has already returned.',
     find({ key, ts, startTs, type, on }, past) {
       if (on === undefined || !isData({ type })) return null;
       const isWrong = (returned: Ts | null): boolean => {
@@ -167,7 +163,6 @@ export function seesAcknowledged(): Judge {
   return judgeOf({
     id: 'inv:M15',
     name: 'sees-acknowledged',
-    says: 'A transaction sees every commit that was acknowledged before it began.',
     reads: [
       'client/op-started',
       'client/txn-begun',

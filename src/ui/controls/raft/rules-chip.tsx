@@ -4,6 +4,7 @@
 import { Popover } from 'radix-ui';
 import { Suspense, useRef, useState } from 'react';
 import { capital, commas } from '../../../projections/state/format.ts';
+import { invariantWords } from '../../../projections/words/invariant-words.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { Button } from '../../kit/button.tsx';
 import { Icon } from '../../kit/icon.tsx';
@@ -18,7 +19,11 @@ const StoryDialog = later(() => import('./story-dialog.tsx'), 'StoryDialog');
 export const nameWords = (name: string): string => capital(name).replaceAll('-', ' ');
 
 /** The catalogue: it is the same for every history. */
-const RULES = allJudges().map(({ id, name, says }) => ({ id, name: nameWords(name), says }));
+const RULES = allJudges().map(({ id, name }) => ({
+  id,
+  name: nameWords(name),
+  says: () => invariantWords(name),
+}));
 
 export function RulesChip({ short }: { short: boolean }) {
   const { violations } = useSessionState();
@@ -83,7 +88,7 @@ export function RulesChip({ short }: { short: boolean }) {
                       <span className="rule-id">{rule.id}</span>
                       <span className="rule-word">{found === undefined ? 'holds' : 'broken'}</span>
                     </p>
-                    <p className="rule-says">{rule.says}</p>
+                    <p className="rule-says">{rule.says()}</p>
                     {found !== undefined && (
                       <>
                         <p className="rule-found">
