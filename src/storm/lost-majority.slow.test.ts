@@ -32,6 +32,8 @@ const SEEDS = [
   300_061,
   // A survivor is forced twice, and its keys had been merged away in the lost history.
   301_667,
+  // A lost rollback had marked another transaction's commit record, which survives.
+  400_141,
 ];
 
 const trials: Trial[] = [];

@@ -3,21 +3,30 @@
 
 import type { Plain } from '../../base/plain.ts';
 import { isLostKey, type Loss } from './losses.ts';
-import type { TxnsPast } from './txn-past.ts';
+import type { TxnsPast, WritePast } from './txn-past.ts';
 
 /** A transaction that lost a lock or a record may end differently on each key, so it is no longer judged. */
 export function forgetVersions(past: TxnsPast, loss: Loss): void {
   for (const [key, known] of past.keys) {
     if (!isLostKey(loss, 'txn', key)) continue;
-    for (const { n, startTs } of known.lock === null ? known.writes : [...known.writes, known.lock])
-      if (n > loss.since) past.torn.add(startTs);
-    known.writes = known.writes.filter(({ n }) => n <= loss.since);
-    if (known.lock !== null && known.lock.n > loss.since) known.lock = null;
+    known.writes = known.writes.flatMap((write) => survivorOf(write, past, loss));
+    if (known.lock !== null && known.lock.n > loss.since) {
+      past.torn.add(known.lock.startTs);
+      known.lock = null;
+    }
     // The survivor's log may hold a commit that the lost majority never had, and that its reads therefore missed.
     known.reads = known.reads.filter(
       ({ n, startTs }) => n <= loss.since && startTs !== null && !past.torn.has(startTs),
     );
   }
+}
+
+/** A rollback whose start_ts is another transaction's commit_ts only marks that commit's record, which survives without it. */
+function survivorOf(write: WritePast, past: TxnsPast, loss: Loss): WritePast[] {
+  const { n, ts, startTs, replaced } = write;
+  if (n <= loss.since) return [write];
+  past.torn.add(replaced?.startTs === startTs ? ts : startTs);
+  return replaced === undefined ? [] : survivorOf(replaced, past, loss);
 }
 
 /** Whether a finding is about a torn transaction, or one from an earlier history. */

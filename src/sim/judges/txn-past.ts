@@ -33,6 +33,8 @@ export interface WritePast {
   readonly isProtected: boolean;
   /** The transaction that began at `ts` is rolled back here, and this record says it too. */
   readonly hasRollback: boolean;
+  /** The record that had this `ts` before. It comes back if a recovery loses this one. */
+  readonly replaced?: WritePast;
   readonly by: RecordId;
   /** The place of that record in the journal. */
   readonly n: number;
@@ -269,8 +271,9 @@ function writeWritten(
 function put(writes: WritePast[], write: WritePast): void {
   let i = writes.length;
   while (i > 0 && (writes[i - 1] as WritePast).ts > write.ts) i -= 1;
-  const stood = writes[i - 1]?.ts === write.ts;
-  writes.splice(stood ? i - 1 : i, stood ? 1 : 0, write);
+  const replaced = writes[i - 1];
+  if (replaced?.ts === write.ts) writes[i - 1] = { ...write, replaced };
+  else writes.splice(i, 0, write);
   if (writes.length > WRITES_MAX) writes.splice(writes[0] === write ? 1 : 0, 1);
 }
 
