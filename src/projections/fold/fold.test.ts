@@ -187,7 +187,7 @@ describe('messages', () => {
     const world = worldOf(story);
     expect(world.flights).toEqual([]);
     expect(world.losses).toMatchObject([
-      { at: 1_015_000, reason: 'cut', flight: { label: 'vote request, term 6' } },
+      { at: 1_015_000, reason: 'cut', flight: { kind: 'vote', term: 6 } },
     ]);
     expect(world.links['s1>s2']).toMatchObject({ cut: true, sent: 1, lost: 1 });
   });
