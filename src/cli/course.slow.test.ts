@@ -108,7 +108,7 @@ test('a link for students has no solution, wrong way, reason or hidden answer, a
     made.ok ? made.fragment : '',
   );
   for (const link of links) {
-    const text = JSON.stringify(readBody(link.slice(3), ''));
+    const text = JSON.stringify(readBody(link.slice(3), 'lesson'));
     expect(text).toContain(scene.challenge?.task);
     expect(secrets.filter((secret) => text.includes(secret))).toEqual([]);
   }
@@ -395,7 +395,7 @@ test('a SCORM package lists its files, keeps a title as text, and has no solutio
   ]).toEqual(Object.keys(files));
   const body = /content="(.*?)"/.exec(textOf('index.html'))?.[1] ?? '';
   expect(readAssignmentBody(body, LIBRARY)).toMatchObject({ assignment: { title } });
-  expect(JSON.stringify(readBody(body, ''))).not.toContain('"solution"');
+  expect(JSON.stringify(readBody(body, 'lesson'))).not.toContain('"solution"');
 });
 
 test('`check` notes a guessed encoding once', async () => {

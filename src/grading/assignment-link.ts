@@ -31,7 +31,7 @@ export function writeAssignmentLink(assignment: Assignment): Read<{ readonly fra
 /** Reads what follows the mark. Punctuation after it belongs to the sentence around the link. */
 export function readAssignmentBody(body: string, library: Library): AssignmentRead {
   const whole = /^\d+\.[\w-]+\.[0-9a-f]{8}/.exec(body.replaceAll(/\s|%20|%0[AD]/gi, ''));
-  const read = readBody(whole?.[0] ?? body, 'the assignment');
+  const read = readBody(whole?.[0] ?? body, 'assignment');
   return read.ok ? readAssignment(read.content, library) : read;
 }
 

@@ -53,7 +53,7 @@ const { teachers, students, body, task } = copiesOf(FILE);
 const given = exerciseOfTask(task);
 
 test('the link has no expression of the teacher’s, and the teacher’s file reads back whole', () => {
-  const text = JSON.stringify(readBody(body, ''));
+  const text = JSON.stringify(readBody(body, 'lesson'));
   expect(text).toContain('Whom do I follow?');
   expect(text).not.toMatch(/Term [<=!+]/);
   expect([teachers, students].map(isStudentsCopy)).toEqual([false, true]);

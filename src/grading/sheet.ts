@@ -79,7 +79,7 @@ export function packSheet(sheet: Sheet, longest: number): string {
 
 /** `local` is this browser's copy, which has the runs that did not fit. */
 export function unpackSheet(packed: string, local: Sheet | null): Sheet | null {
-  const read = readBody(packed, 'the sheet');
+  const read = readBody(packed, 'sheet');
   const sheet = read.ok ? readSheet(read.content) : null;
   if (sheet === null || local === null) return sheet;
   const left = Object.entries(local.work.tasks).filter(

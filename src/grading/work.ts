@@ -127,7 +127,7 @@ function readTask(data: unknown): TaskWork {
 
 /** Reads what follows the mark of a link. */
 export function readWorkBody(body: string): Read<{ readonly work: Work }> {
-  const read = readBody(body, 'the hand-in');
+  const read = readBody(body, 'hand-in');
   return read.ok ? readWork(read.content) : read;
 }
 

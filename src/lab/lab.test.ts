@@ -171,6 +171,7 @@ describe('answers', () => {
     const lab = await labOf();
     expect(await lab.until("store('s1').status == 'down'", { within: 1500 })).toEqual({
       met: false,
+      kind: 'timed-out',
       at: 1500,
       timedOutAfter: 1500,
       why: expect.stringMatching(/within 1\.5\ss/) as string,

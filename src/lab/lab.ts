@@ -6,11 +6,14 @@
 // (determinism.md#single-steps). Calls are served in order. A waiting condition lets other calls in between its inputs,
 // and their commands are recorded at that point.
 
+import { paragraph, t } from '../language/translate.ts';
+import { refusalWords } from '../projections/commands/refusal-words.ts';
 import { pdNode } from '../projections/facts/pd-group.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
+import { journalWords, readJournalSentence } from '../projections/journal/journal-sentences.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from '../sim/command.ts';
@@ -31,7 +34,7 @@ import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { readLine } from './console/console.ts';
 import { evaluateText, type Evaluation } from './conditions/evaluation.ts';
-import { NOTHING_TO_UNDO } from './histories/history.ts';
+import { nothingToUndo } from './histories/histories.ts';
 import type { Upstream } from './recording/feed.ts';
 import { Gate, limitProblem } from './recording/gate.ts';
 import { Goal, readGoal, WITHIN } from './conditions/goal.ts';
@@ -49,6 +52,7 @@ import { printCommand } from './commands/print-command.ts';
 import { writeRecording, type Read } from './recording/recording-format.ts';
 import { withProgress } from './replay-progress.ts';
 import { helpText } from './console/all.ts';
+import { lineRefused, type LineRefused, type RefusalKind } from './verbs/refusals.ts';
 import type { Action, Change, HistoryRequest } from './verbs/verb.ts';
 import { vocabularyOf } from './conditions/vocabulary.ts';
 import { answerWhatIf } from './what-if/what-if.ts';
@@ -246,11 +250,14 @@ export class Lab {
       case 'pace':
         return this.#options.paced === true
           ? { ok: true, kind: 'pace', pace: action.pace, at }
-          : this.#refuse('Time does not run by itself here. Move it with wait or step.');
+          : this.#refuse(
+              'not-paced',
+              t('Time does not run by itself here. Move it with wait or step.'),
+            );
       case 'link': {
         const past = action.at;
         const made = past === null ? this.link() : await this.linkTo({ at: past, records: null });
-        if (!made.ok) return this.#refuse(made.reason);
+        if (!made.ok) return lineRefused(made, this.now());
         const { fragment } = made;
         return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: this.now() };
       }
@@ -259,20 +266,23 @@ export class Lab {
         return moved
           ? { ok: true, kind: 'time', at: this.now() }
           : this.#refuse(
-              'Nothing can happen, because no node is running. Start one with: restart s1',
+              'nothing-runs',
+              t('Nothing can happen, because no node is running. Start one with: restart s1'),
             );
       }
       case 'undo':
         return this.#undo();
       case 'histories': {
         const done = await this.histories?.run(action.request);
-        if (done?.ok === true) return { ok: true, kind: 'text', text: done.text, at: this.now() };
-        return this.#refuse(done?.reason ?? 'This cluster has only one history.');
+        if (done === undefined)
+          return this.#refuse('no-such-history', t('This cluster has only one history.'));
+        return this.#asText(done);
       }
       case 'wait':
         if (this.conductor.now + action.for > TIME_MAX)
           return this.#refuse(
-            'A cluster can run for 300 days of virtual time. Continue in a new cluster.',
+            'time-limit',
+            t('A cluster can run for 300 days of virtual time. Continue in a new cluster.'),
           );
         await this.pass(action.for);
         return { ok: true, kind: 'time', at: this.now() };
@@ -285,7 +295,7 @@ export class Lab {
 
   async #compare(transfer: TransferToCompare): Promise<RunAnswer> {
     const comparison = await compareTransfer(this.world.settings, transfer);
-    if (typeof comparison === 'string') return this.#refuse(comparison);
+    if (typeof comparison === 'string') return this.#refuse('cannot-compare', comparison);
     const look = { type: 'comparison', comparison } as const;
     return { ok: true, kind: 'text', text: comparisonText(comparison), look, at: this.now() };
   }
@@ -297,39 +307,56 @@ export class Lab {
         report({ done: share * of, of, comparing: true }),
       ),
     );
-    if (answer?.ok === true) return { ok: true, kind: 'text', text: answer.text, at: this.now() };
-    return this.#refuse(answer?.reason ?? 'You stopped waiting for the comparison.');
+    if (answer === null)
+      return this.#refuse('canceled', t('You stopped waiting for the comparison.'));
+    return this.#asText(answer);
   }
 
-  #refuse(reason: string): RunAnswer {
-    return { ok: false, reason, from: null, to: null, at: this.now() };
+  #asText(done: Read<{ readonly text: string }>): RunAnswer {
+    const at = this.now();
+    return done.ok ? { ok: true, kind: 'text', text: done.text, at } : lineRefused(done, at);
   }
 
-  /** Gives what leads back from the newest fault, one command after the other. */
+  #pdRefused(sentence: string): LineRefused {
+    const detail = readJournalSentence(sentence)?.kind;
+    return { ...this.#refuse('pd-refused', journalWords(sentence)), ...(detail && { detail }) };
+  }
+
+  #refuse(kind: RefusalKind, reason: string): LineRefused {
+    return lineRefused({ kind, reason }, this.now());
+  }
+
+  /** Gives the commands that undo the newest fault, one after the other. */
   async #undo(): Promise<RunAnswer> {
     const step = newestUndo(this.world);
-    if (step === null) return this.#refuse(NOTHING_TO_UNDO);
-    if (step.why !== null) return this.#refuse(step.why);
+    if (step === null) return lineRefused(nothingToUndo(), this.now());
+    if (step.why !== null) return this.#refuse('cannot-undo', step.why);
     const back = step.back.slice(step.done);
     for (const command of back) {
       const given = await this.give(command);
       if (!given.ok) return given;
     }
-    const text = `Undone: ${printCommand(step.command)}\n${back.map(printCommand).join('\n')}`;
+    const undone = t('Undone: {line}', { line: printCommand(step.command) });
+    const text = `${undone}\n${back.map(printCommand).join('\n')}`;
     return { ok: true, kind: 'text', text, at: this.now() };
   }
 
   async #runUntil({ expression, from, within }: Action & { type: 'until' }): Promise<RunAnswer> {
     const parsed = parseExpression(expression, this.#vocabulary);
-    const at = this.now();
     if (!parsed.ok) {
       const { message, ...place } = parsed.problem;
-      return { ok: false, reason: message, from: from + place.from, to: from + place.to, at };
+      return {
+        ...this.#refuse('bad-expression', message),
+        from: from + place.from,
+        to: from + place.to,
+      };
     }
     const time = { now: this.conductor.now, within: within ?? WITHIN };
     const goal = new Goal(parsed.expression, this.#vocabulary, time);
     const answer = await this.reach(goal);
-    return answer.met ? { ok: true, kind: 'time', at: answer.at } : this.#refuse(answer.why);
+    return answer.met
+      ? { ok: true, kind: 'time', at: answer.at }
+      : this.#refuse(answer.kind, answer.why);
   }
 
   /**
@@ -343,11 +370,12 @@ export class Lab {
     return this.serve(async () => {
       const command = made();
       const supervisor = this.#supervisor?.hasBegun === true ? this.#supervisor : null;
-      const unfit =
-        supervisor?.refusal(command) ?? this.#gate.problem(command, this.conductor.commands);
-      if (unfit !== null) return this.#refuse(unfit);
+      const forbidden = supervisor?.refusal(command) ?? null;
+      if (forbidden !== null) return this.#refuse('challenge-forbids', forbidden);
+      const unfit = this.#gate.problem(command, this.conductor.commands);
+      if (unfit !== null) return lineRefused(unfit, this.now());
       const beyond = limitProblem(command, Object.keys(this.world.regions).length);
-      if (beyond !== null && this.edition !== FIRST_EDITION) return this.#refuse(beyond);
+      if (beyond !== null && this.edition !== FIRST_EDITION) return lineRefused(beyond, this.now());
       const { refused } = this.world.pd;
       const before = this.journal.total;
       const given = await this.conductor.give(command);
@@ -355,8 +383,8 @@ export class Lab {
       const { pd } = this.world;
       // PD received the command and refused it. That is its answer, so the command stays in the recording.
       if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
-        return this.#refuse(pd.refused.reason);
-      if (!given.ok) return this.#refuse(given.reason);
+        return this.#pdRefused(pd.refused.reason);
+      if (!given.ok) return this.#refuse(given.refusal.kind, refusalWords(given.refusal));
       // An upgrade may have come first.
       const told = this.journal
         .since(before)
@@ -364,7 +392,10 @@ export class Lab {
       const record = must(told, 'the record of a command').n;
       const line = printCommand(command);
       const warned = beyond !== null && {
-        warning: `Edition 1 accepts this line. Later editions refuse it: ${beyond}`,
+        warning: paragraph([
+          t('Edition 1 accepts this line.'),
+          t('Later editions refuse it: {reason}', { reason: beyond.reason }),
+        ]),
       };
       return { ok: true, kind: 'command', line, command, record, op: given.op, at, ...warned };
     });
@@ -406,7 +437,9 @@ export class Lab {
     options: { readonly within?: number | string } = {},
   ): Promise<UntilAnswer> {
     const goal = this.goal(expression, options.within);
-    return typeof goal === 'string' ? { met: false, at: this.now(), why: goal } : this.reach(goal);
+    return typeof goal === 'string'
+      ? { met: false, kind: 'bad-expression', at: this.now(), why: goal }
+      : this.reach(goal);
   }
 
   /** Moves time until the goal is settled, as fast as it goes. */
@@ -415,7 +448,7 @@ export class Lab {
     while (!goal.lookAt(this.conductor.now)) {
       if (this.#cancelled === cancelled)
         await (this.upstream?.more() ?? this.serve(() => this.#slice(goal)));
-      else goal.end('You stopped waiting.');
+      else goal.end('canceled', t('You stopped waiting.'));
     }
     return goal.answer(this.now());
   }
@@ -432,15 +465,17 @@ export class Lab {
   /** Whether the lab has nothing left to wait for. The page adds what it has yet to draw. */
   idle(): IdleAnswer {
     if (this.#waiting > 0)
-      return { idle: false, why: 'A command is still running, or a condition is still waiting.' };
-    const open = openOperations(this.world)[0];
+      return {
+        idle: false,
+        why: t('A command is still running, or a condition is still waiting.'),
+      };
+    const [open, ...others] = openOperations(this.world);
     if (open === undefined) return { idle: true };
-    const more = openOperations(this.world).length - 1;
-    const others = more === 0 ? '' : ` (and ${more} more)`;
-    return {
-      idle: false,
-      why: `Operation ${open.op} of ${open.client} has no answer yet${others}.`,
-    };
+    const why = t(
+      'Operation {op} of {client} has no answer yet{more, plural, =0 {} other { (and {more} more)}}.',
+      { op: open.op, client: open.client, more: others.length },
+    );
+    return { idle: false, why };
   }
 
   /** The recording with its hash, as canonical JSON text. */
@@ -458,8 +493,10 @@ export class Lab {
   async linkTo(cut: Cut): Promise<LinkMade> {
     const recording = this.conductor.recording();
     if (cut.at > this.conductor.now) {
-      const reason = `The cluster is at ${clock(this.conductor.now)} s. A link can only lead to a moment up to now.`;
-      return { ok: false, reason, recording: null };
+      const reason = t('The cluster is at {time} s. A link can only lead to a moment up to now.', {
+        time: clock(this.conductor.now),
+      });
+      return { ok: false, kind: 'no-such-moment', reason, recording: null };
     }
     const hosts = memoryHosts({ images: recording.base ?? [] });
     const then = await withProgress(this.#watcher(), (report) =>
@@ -469,7 +506,12 @@ export class Lab {
       }),
     );
     if (then === null)
-      return { ok: false, reason: 'You stopped waiting for the link.', recording: null };
+      return {
+        ok: false,
+        kind: 'canceled',
+        reason: t('You stopped waiting for the link.'),
+        recording: null,
+      };
     return writeLink({ recording: then.recording(), hash: then.hash(), build: this.version.build });
   }
 
@@ -499,6 +541,6 @@ export class Lab {
     if (!result.ok) return { problem: result.problem.message };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
-    return { problem: `\`${expression}\` has no name as its value right now.` };
+    return { problem: t('`{expression}` has no name as its value right now.', { expression }) };
   }
 }

@@ -84,7 +84,7 @@ export class Demo {
         condition,
       );
       if (answer.met) return;
-      if (!/did not happen within/.test(answer.why)) throw new Error(`${condition}: ${answer.why}`);
+      if (answer.kind !== 'timed-out') throw new Error(`${condition}: ${answer.why}`);
       if (Date.now() > end) throw new Error(`${condition} was not seen within ${seconds} s.`);
       await this.page.waitForTimeout(POLL_MS);
     }

@@ -31,7 +31,7 @@ export const isSceneLink = (fragment: string): boolean => fragment.startsWith(MA
 
 /** Never throws for bad input. */
 export function readSceneLink(fragment: string): Read<{ readonly scene: Scene }> {
-  const body = readBody(fragment.slice(MARK.length).trim(), t('the lesson'));
+  const body = readBody(fragment.slice(MARK.length).trim(), 'lesson');
   if (!body.ok) return body;
   const read = readScene(unpackScene(body.content));
   return read.ok ? read : refuse(problemWords(read.problem, body.content));

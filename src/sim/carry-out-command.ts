@@ -2,6 +2,7 @@
 
 import type { Command } from './command.ts';
 import { rulesOf } from './commands/all.ts';
+import type { Refusal } from './commands/refusal.ts';
 import type { Refusing } from './commands/refusing.ts';
 import type { GiveOptions } from './commands/table.ts';
 import { HostDied } from './host.ts';
@@ -10,15 +11,15 @@ import type { Simulation } from './simulation.ts';
 
 export type Given =
   | { readonly ok: true; readonly op: number | null }
-  | { readonly ok: false; readonly reason: string };
+  | { readonly ok: false; readonly refusal: Refusal };
 
 /** Why a command cannot be carried out now, or null if it can. A refused command is not recorded. */
-export function refusal(command: Command, world: Refusing): string | null {
+export function refusal(command: Command, world: Refusing): Refusal | null {
   const rules = rulesOf(command);
   const { statuses } = world;
   const unknown = rules.nodes(command).find((node) => !statuses.has(node));
   if (unknown !== undefined)
-    return `There is no node ${unknown}. Use one of: ${[...statuses.keys()].join(', ')}.`;
+    return { kind: 'no-such-node', node: unknown, nodes: [...statuses.keys()] };
   return rules.refusal(command, world);
 }
 
@@ -27,8 +28,8 @@ export async function giveCommand(
   command: Command,
   options: GiveOptions = {},
 ): Promise<Given> {
-  const reason = refusal(command, sim.refusing());
-  if (reason !== null) return { ok: false, reason };
+  const refused = refusal(command, sim.refusing());
+  if (refused !== null) return { ok: false, refusal: refused };
   const index = sim.commands.length;
   const timed = { at: sim.now, after: sim.lastKey, command };
   sim.commands.push(timed);
@@ -41,7 +42,6 @@ export async function giveCommand(
     const isTold = recorded !== undefined && 'missed' in recorded;
     // The command never reached the node, so the recording holds only the crash.
     if (!isTold) await crashNode(sim, { type: 'crash', node: error.node, kept: error.kept }, index);
-    const name = error.node.toUpperCase();
-    return { ok: false, reason: `${error.message}. This counts as a power loss of ${name}.` };
+    return { ok: false, refusal: { kind: 'host-died', node: error.node, error: error.message } };
   }
 }

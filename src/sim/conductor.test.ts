@@ -175,7 +175,7 @@ test('refused commands leave no trace', async () => {
   expect(await conductor.give({ type: 'restart', node: 's1' })).toMatchObject({ ok: false });
   expect(await conductor.give({ type: 'kill', node: 's9' })).toEqual({
     ok: false,
-    reason: expect.stringContaining('s1, s2, s3, pd1, c1'),
+    refusal: { kind: 'no-such-node', node: 's9', nodes: ['s1', 's2', 's3', 'pd1', 'c1'] },
   });
   expect(conductor.hash()).toBe(before);
   expect(conductor.recording().commands).toEqual([]);

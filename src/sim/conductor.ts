@@ -11,6 +11,7 @@ import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
 import { giveCommand, refusal, type Given } from './carry-out-command.ts';
+import type { Refusal } from './commands/refusal.ts';
 import { HostDied } from './host.ts';
 import { Journal } from './journal.ts';
 import { isBefore, justAfter, startOf, type InputKey } from './key.ts';
@@ -168,7 +169,7 @@ export class Conductor {
     return true;
   }
 
-  /** Carries out a command now and records it. If that is not possible, returns the reason and records nothing. */
+  /** Carries out a command now and records it. If that is not possible, returns the refusal and records nothing. */
   async give(command: Command, options: GiveOptions = {}): Promise<Given> {
     if (this.#needsUpgrade && this.check(command) === null) await this.#upgrade();
     const given = await giveCommand(this.#sim, command, options);
@@ -177,7 +178,7 @@ export class Conductor {
   }
 
   /** Why a command would be refused now; null if it would be carried out. */
-  check(command: Command): string | null {
+  check(command: Command): Refusal | null {
     return refusal(command, this.#sim.refusing());
   }
 

@@ -5,6 +5,7 @@
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Command } from './command.ts';
+import type { Refusal } from './commands/refusal.ts';
 import { Conductor } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
 import { memoryHosts } from './memory-hosts.ts';
@@ -23,7 +24,7 @@ export interface Dropped {
   readonly index: number | null;
   readonly at: Micros;
   readonly command: Command;
-  readonly reason: string;
+  readonly refusal: Refusal;
 }
 
 export interface Rebased {
@@ -78,7 +79,7 @@ export async function rebaseOn(
     if (done < before) continue;
     await goTo({ at, after }, done);
     const given = await conductor.give(command);
-    if (!given.ok) dropped.push({ index, at, command, reason: given.reason });
+    if (!given.ok) dropped.push({ index, at, command, refusal: given.refusal });
     await onProgress?.({ commands: done + 1, at });
   }
   if (recording.end !== null) await goTo(recording.end, commands.length);

@@ -102,11 +102,11 @@ test('a command or an end that other inputs come before is refused by name', asy
   const commands = recording.commands.map((timed, i, all) =>
     i === all.length - 1 ? late(timed) : timed,
   );
-  await expect(replay({ ...recording, commands }, { hosts: hosts() })).rejects.toThrow(
-    /before command \d+ \(restart\)\. It was edited, or /,
-  );
+  await expect(replay({ ...recording, commands }, { hosts: hosts() })).rejects.toMatchObject({
+    misfit: { kind: 'differs-before-command', number: commands.length, type: 'restart' },
+  });
   const end = { at: (recording.end?.at ?? 0) + 1_000_000, after: recording.end?.after ?? null };
   const ended = replay({ ...recording, end }, { hosts: hosts() });
-  await expect(ended).rejects.toThrow(/happens before its end\. /);
+  await expect(ended).rejects.toMatchObject({ misfit: { kind: 'differs-before-end' } });
   await expect(ended).rejects.toBeInstanceOf(ReplayRefused);
 });

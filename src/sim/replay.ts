@@ -2,6 +2,8 @@
 // journal.
 
 import type { Micros } from '../tikv/ids.ts';
+import type { Command } from './command.ts';
+import type { Refusal } from './commands/refusal.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';
 import { compareKeys, justAfter, startOf, type InputKey } from './key.ts';
 import { planOf, type Plan, type Recording, type TimedCommand } from './recording.ts';
@@ -16,9 +18,28 @@ export interface ReplayOptions extends Omit<ConductorOptions, keyof Plan> {
 /** Time runs in stretches of this length between two calls of `onProgress`. */
 const STRETCH = 1_000_000;
 
+/** One command of a recording. People count commands from 1. */
+interface Numbered {
+  readonly number: number;
+  readonly type: Command['type'];
+}
+
+/** How a recording fails to replay. `misfitWords` in projections writes the sentence. */
+export type Misfit =
+  | ({ readonly kind: 'differs-before-command' } & Numbered)
+  | ({ readonly kind: 'command-refused'; readonly refusal: Refusal } & Numbered)
+  | { readonly kind: 'differs-before-end' | 'history-differs' }
+  | { readonly kind: 'engine-failed'; readonly error: string };
+
 /** The recording was made by another engine, or changed by hand. */
 export class ReplayRefused extends Error {
   override readonly name = 'ReplayRefused';
+  readonly misfit: Misfit;
+
+  constructor(misfit: Misfit) {
+    super(`The recording does not replay: ${JSON.stringify(misfit)}`);
+    this.misfit = misfit;
+  }
 }
 
 /**
@@ -45,7 +66,11 @@ export async function replayOn(
     const stand = timed.after === null ? startOf(timed.at) : justAfter(timed.after);
     if (until !== undefined && compareKeys(stand, until) > 0) break;
     await run(stand, i);
-    moveOn(conductor, timed.at, `command ${i + 1} (${timed.command.type})`);
+    moveOn(conductor, timed.at, {
+      kind: 'differs-before-command',
+      number: i + 1,
+      type: timed.command.type,
+    });
     await giveAgain(conductor, timed, i + 1);
     await onProgress?.({ commands: i + 1, at: timed.at });
   }
@@ -55,7 +80,7 @@ export async function replayOn(
       recording.end.after === null ? startOf(0) : justAfter(recording.end.after),
       recording.commands.length,
     );
-    moveOn(conductor, recording.end.at, 'its end');
+    moveOn(conductor, recording.end.at, { kind: 'differs-before-end' });
   }
 }
 
@@ -74,11 +99,8 @@ export async function runBefore(
 }
 
 /** The clock moves to the instant of what comes next, unless something else comes first. */
-function moveOn(conductor: Conductor, at: Micros, what: string): void {
-  if ((conductor.nextAt() ?? Infinity) < at)
-    throw new ReplayRefused(
-      `The recording does not match what happens before ${what}. It was edited, or made by another version of Loom.`,
-    );
+function moveOn(conductor: Conductor, at: Micros, otherwise: Misfit): void {
+  if ((conductor.nextAt() ?? Infinity) < at) throw new ReplayRefused(otherwise);
   conductor.moveTo(at);
 }
 
@@ -89,9 +111,12 @@ async function giveAgain(
 ): Promise<void> {
   const given = await conductor.give(command);
   if (!given.ok)
-    throw new ReplayRefused(
-      `Command ${number} (${command.type}) is not possible at that moment: ${given.reason}`,
-    );
+    throw new ReplayRefused({
+      kind: 'command-refused',
+      number,
+      type: command.type,
+      refusal: given.refusal,
+    });
 }
 
 /** A past moment of a recording: everything up to the instant, or up to so many records of its journal. */

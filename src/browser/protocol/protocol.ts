@@ -135,8 +135,8 @@ export interface ConductorCalls
 
 /** What calls are answered whose thread has ended. Those that are left out fail. */
 export function answersOfEnded(reason: string) {
-  const refused = { ok: false, reason } as const;
-  const unmet = { met: false, at: 0, why: reason } as const;
+  const refused = { ok: false, kind: 'no-cluster', reason } as const;
+  const unmet = { met: false, kind: 'no-cluster', at: 0, why: reason } as const;
   return {
     begin: { linked: false },
     pump: { ended: false },

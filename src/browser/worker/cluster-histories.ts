@@ -10,9 +10,11 @@ import type { Lab } from '../../lab/lab.ts';
 import { writeLink, type LinkMade } from '../../lab/recording/moment-link.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { lineRefused, type Refused } from '../../lab/verbs/refusals.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import { rebase } from '../../sim/rebase.ts';
-import { ReplayRefused, type Cut } from '../../sim/replay.ts';
+import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { RECORDS_KEPT, type Act, type Acted } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
@@ -21,7 +23,8 @@ import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
 import { inMemory, storeAndGoOn, whole } from './live-cluster.ts';
 import { prepare, rehearse, type Rehearsal } from './rehearsal.ts';
-import { RerunEnded, type Running, type RunningCluster } from './running-cluster.ts';
+import type { Running, RunningCluster } from './running-cluster.ts';
+import { replayRefusal } from './switch-refusals.ts';
 
 /** Where the open cluster keeps its histories and disks. */
 interface Keeping {
@@ -74,8 +77,8 @@ export class ClusterHistories extends Histories<Rehearsed> {
   /** Acts at a past moment. That starts a new history, unless the act is refused or only asks something. */
   async actAt(cut: Cut, act: Act): Promise<Acted> {
     const made = await this.draftAt(cut);
-    const refused = ({ reason }: { readonly reason: string }): Acted => ({
-      answer: { ok: false, reason, from: null, to: null, at: cut.at / 1000 },
+    const refused = (refusal: Refused): Acted => ({
+      answer: lineRefused(refusal, cut.at / 1000),
       switched: null,
     });
     if (!made.ok) return refused(made);
@@ -140,15 +143,21 @@ class Moves {
   }
 
   /** Why no history may part at this instant, after this many commands. Null if one may. */
-  fenceProblem(at: Micros, commands: number): ReturnType<typeof refuse> | null {
+  fenceProblem(at: Micros, commands: number): Refused | null {
     if (this.fence === null) return null;
     if (at < this.fence || commands < this.fenced)
       return refuse(
-        `The challenge begins at ${clock(this.fence)} s. You can change only what comes after that.`,
+        t('The challenge begins at {time} s. You can change only what comes after that.', {
+          time: clock(this.fence),
+        }),
+        'challenge-forbids',
       );
     // The page's referee judges the new history from its first record, so the page must still have that.
     return (this.#cluster.running?.lab.conductor.records ?? 0) > RECORDS_KEPT
-      ? refuse('This attempt has run too long to change its past. Start the challenge again.')
+      ? refuse(
+          t('This attempt has run too long to change its past. Start the challenge again.'),
+          'challenge-forbids',
+        )
       : null;
   }
 
@@ -164,8 +173,8 @@ class Moves {
       const enter: Draft['enter'] = async (store) => fenced ?? this.#enter(old, rehearsal, store);
       return { ok: true, draft: { conductor, dropped, lab: readers.lab, enter } };
     } catch (error) {
-      if (error instanceof ReplayRefused || error instanceof RerunEnded)
-        return refuse(error.message);
+      const refused = replayRefusal(error);
+      if (refused !== null) return refused;
       throw error;
     } finally {
       if (cluster.state.phase.name === 'rerunning') cluster.set({ phase: { name: 'running' } });
@@ -175,13 +184,15 @@ class Moves {
   #enter<T>(old: Running, rehearsal: Rehearsal, store: () => Promise<Read<T>>): Promise<Read<T>> {
     const cluster = this.#cluster;
     return old.lab.serve(async () => {
-      if (cluster.running !== old) return refuse('This cluster is no longer open here.');
+      if (cluster.running !== old)
+        return refuse(t('This cluster is no longer open here.'), 'no-cluster');
       // The page keeps the records that both histories share, so it must have them all.
       cluster.outbox.flush(old.lab.conductor.now);
       await cluster.told();
       const stored = await store().catch(storageRefusal);
       if (!stored.ok) return stored;
-      if (cluster.running !== old) return refuse('This cluster is no longer open here.');
+      if (cluster.running !== old)
+        return refuse(t('This cluster is no longer open here.'), 'no-cluster');
       const running = cluster.enter(rehearsal, inMemory(rehearsal.conductor));
       this.entering = nextOf(this.#keeping.entry());
       this.settling = running.lab
@@ -217,10 +228,16 @@ class Moves {
   }
 }
 
-function storageRefusal(error: unknown): ReturnType<typeof refuse> {
+function storageRefusal(error: unknown): Refused {
   if (isQuotaExceeded(error))
-    return refuse('The browser’s storage is full. Delete a history or a cluster first.');
+    return refuse(
+      t('The browser’s storage is full. Delete a history or a cluster first.'),
+      'storage-full',
+    );
   if (error instanceof DamagedData)
-    return refuse(`Loom cannot store this cluster’s histories. ${error.what}`);
+    return refuse(
+      paragraph([t('Loom cannot store this cluster’s histories.'), error.what]),
+      'damaged-data',
+    );
   throw error;
 }

@@ -2,10 +2,13 @@
 // thread, one call at a time. (determinism.md#reloads, #one-owner)
 
 import { must } from '../../base/assert.ts';
+import { nothingToUndo } from '../../lab/histories/histories.ts';
 import type { Divergence } from '../../lab/recording/divergence.ts';
 import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {
   freshPlan,
@@ -19,7 +22,7 @@ import {
 } from '../storage/cluster-list.ts';
 import { ClusterHistories } from './cluster-histories.ts';
 import { listClusters } from './cluster-rows.ts';
-import { cannotReplay, openElsewhere, refusalOf } from './switch-refusals.ts';
+import { openElsewhere, refusalOf } from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelves, removeKept, storedShelf, textOf } from './kept-histories.ts';
@@ -70,11 +73,11 @@ export class ClusterSwitcher {
     this.#first = first;
     const reason = memory ?? (await this.#openList());
     if (reason !== null) this.#inMemory(reason);
-    if (this.#cluster.state.phase.name === 'newer') return refuse(NEWER);
+    if (this.#cluster.state.phase.name === 'newer') return refuse(NEWER, 'newer-data');
     await this.#showDeleted();
     if (stopped !== null) {
       this.#cluster.set({ phase: { name: 'failed', why: 'bug', reason: stopped } });
-      return refuse(stopped);
+      return refuse(stopped, 'cannot-start');
     }
     if (moment !== null) return this.openMoment(moment);
     if (request.feed === undefined) await this.#openRecent(cluster);
@@ -220,10 +223,10 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const reason = refusalOf(error);
-      if (reason === null || this.#list === null) throw error;
+      const refused = refusalOf(error);
+      if (refused === null || this.#list === null) throw error;
       await this.#leave();
-      this.#inMemory(reason);
+      this.#inMemory(refused.reason);
       await this.#beginNew(entry, plan.filled);
     }
   }
@@ -300,17 +303,24 @@ export class ClusterSwitcher {
       await begin();
       return DONE;
     } catch (error) {
-      const reason =
-        refusalOf(error) ?? `Loom cannot start it. That is a bug in Loom: ${reasonOf(error)}`;
       await this.#back();
-      return refuse(reason);
+      return (
+        refusalOf(error) ??
+        refuse(
+          t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
+          'cannot-start',
+        )
+      );
     }
   }
 
   /** The engine stumbles over a recording that is followed: what was open before it is opened again. */
   async leaveFollowed(error: unknown): Promise<void> {
     await this.#back();
-    this.#cluster.notice({ kind: 'link-refused', reason: cannotReplay(error) });
+    this.#cluster.notice({
+      kind: 'link-refused',
+      reason: misfitWords({ kind: 'engine-failed', error: reasonOf(error) }),
+    });
   }
 
   async #discard(id: string): Promise<void> {
@@ -320,7 +330,8 @@ export class ClusterSwitcher {
 
   async open(id: string): Promise<Done> {
     const entry = await this.#list?.get(id);
-    if (entry === null || entry === undefined) return refuse('This cluster is gone.');
+    if (entry === null || entry === undefined)
+      return refuse(t('This cluster is gone.'), 'no-cluster');
     if (this.#isHere(id)) return DONE;
     await this.#leave();
     await this.#open(entry);
@@ -329,8 +340,9 @@ export class ClusterSwitcher {
 
   async rename(id: string, name: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    if (entry === null || entry === undefined) return refuse('This cluster is gone.');
-    if (name.trim() === '') return refuse('A cluster needs a name.');
+    if (entry === null || entry === undefined)
+      return refuse(t('This cluster is gone.'), 'no-cluster');
+    if (name.trim() === '') return refuse(t('A cluster needs a name.'));
     const renamed = { ...entry, name: name.trim().slice(0, 80) };
     await this.#list?.rename(renamed);
     if (this.#entry?.id === id) this.#show(renamed);
@@ -340,11 +352,11 @@ export class ClusterSwitcher {
   async remove(id: string): Promise<Done> {
     const entry = await this.#list?.get(id);
     if (this.#list === null || entry === null || entry === undefined)
-      return refuse('This cluster is gone.');
+      return refuse(t('This cluster is gone.'), 'no-cluster');
     const isOurs = this.#entry?.id === id;
     if (isOurs) await this.#leave();
     const release = await claim(this.#locks, lockName(id));
-    if (release === null) return refuse(openElsewhere(entry));
+    if (release === null) return openElsewhere(entry);
     await this.forgetDeleted();
     await this.#list.putAside((await this.#list.get(id)) ?? entry);
     await this.#showDeleted();
@@ -358,7 +370,7 @@ export class ClusterSwitcher {
   async undoRemove(): Promise<Done> {
     const entry = await this.#list?.deleted();
     if (entry === null || entry === undefined)
-      return refuse('There is no deleted cluster to restore.');
+      return refuse(t('There is no deleted cluster to restore.'), 'no-cluster');
     await this.#list?.bringBack(entry);
     await this.#showDeleted();
     return this.open(entry.id);
@@ -382,7 +394,7 @@ export class ClusterSwitcher {
 
   async startOver(): Promise<Done> {
     const entry = this.#entry;
-    if (entry === null) return refuse('No cluster is open.');
+    if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextOf(entry), aside: entry.generation };
     await this.#storeHistory();
     if (this.#list === null) {
@@ -404,8 +416,8 @@ export class ClusterSwitcher {
 
   async undoStartOver(): Promise<Done> {
     const entry = this.#entry;
-    if (entry === null || entry.aside === null) return refuse('There is nothing to undo.');
-    if (this.#cluster.state.phase.name === 'elsewhere') return refuse(openElsewhere(entry));
+    if (entry === null || entry.aside === null) return nothingToUndo();
+    if (this.#cluster.state.phase.name === 'elsewhere') return openElsewhere(entry);
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.#storeHistory();
     await this.#keep(back);
@@ -432,7 +444,7 @@ export class ClusterSwitcher {
       this.#begin(entry, start).catch((error: unknown) => {
         // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
         if (refusalOf(error) !== null) throw error;
-        throw new ReplayRefused(cannotReplay(error));
+        throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => this.#discard(entry.id));
     return done.ok ? { ok: true, ...found } : done;
@@ -441,7 +453,9 @@ export class ClusterSwitcher {
   /** Opens a new cluster at the moment of a link. */
   async openMoment(moment: Moment): Promise<Done> {
     const done = await this.openRecording(moment, 'end');
-    return done.ok ? done : refuse(`This version of Loom cannot replay it. ${done.reason}`);
+    return done.ok
+      ? done
+      : refuse(paragraph([t('This version of Loom cannot replay it.'), done.reason]), done.kind);
   }
 
   history(id: string, key: string): ReturnType<Clusters['history']> {

@@ -1,6 +1,7 @@
 // The conductor's side of the page's calls: it advances time for frames, runs the lab, and switches clusters. It runs
 // in the conductor's worker, or in the page if workers are not available.
 
+import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { NodePlace } from '../protocol/browser-lab.ts';
 import { ask } from '../../lab/client/ask.ts';
 import { readRecording, refuse } from '../../lab/recording/recording-format.ts';
@@ -92,7 +93,8 @@ class ConductorService {
     });
     this.#switcher = new ClusterSwitcher(this.#cluster, locks);
     this.#cluster.historyLines = {
-      run: (request) => this.#onHistories((of) => of.run(request), refuse(NOT_RUNNING)),
+      run: (request) =>
+        this.#onHistories((of) => of.run(request), refuse(NOT_RUNNING, 'no-cluster')),
     };
   }
 
@@ -287,7 +289,8 @@ class ConductorService {
     if (running === null) return NO_CLUSTER.reach;
     const { lab } = running;
     const goal = lab.goal(expression, within);
-    if (typeof goal === 'string') return { met: false, at: lab.now(), why: goal };
+    if (typeof goal === 'string')
+      return { met: false, kind: 'bad-expression', at: lab.now(), why: goal };
     goLive(running);
     running.shown?.end();
     const shown = new WatchedCondition(lab, goal);
@@ -408,7 +411,7 @@ class ConductorService {
     const read = readLink(link);
     const done = read.ok ? await this.#inPlace(() => this.#switcher.openMoment(read.moment)) : read;
     if (!done.ok) this.#cluster.notice({ kind: 'link-refused', reason: done.reason });
-    return done.ok ? { ok: true } : { ok: false, reason: done.reason };
+    return done.ok ? { ok: true } : done;
   }
 
   async #import(recording: unknown, from: 'end' | 'beginning'): Promise<ImportAnswer> {
@@ -438,6 +441,6 @@ class ConductorService {
 }
 
 function givenOf(answer: RunAnswer): Given {
-  if (!answer.ok) return { ok: false, reason: answer.reason };
+  if (!answer.ok) return withoutPlace(answer);
   return { ok: true, op: answer.kind === 'command' ? answer.op : null };
 }

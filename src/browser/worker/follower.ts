@@ -12,6 +12,8 @@ import {
 } from '../../lab/recording/feed.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { equalPlain } from '../../base/plain.ts';
+import { lineRefused, type RefusalKind } from '../../lab/verbs/refusals.ts';
+import { t } from '../../language/translate.ts';
 import type { Command } from '../../sim/command.ts';
 import { planOf, RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
 import type { Done, Following } from '../protocol/session-types.ts';
@@ -126,23 +128,24 @@ export class Follower implements Upstream {
   async order(order: FeedOrder): Promise<RunAnswer> {
     const copy = this.#copy;
     const at = copy?.lab.now() ?? 0;
-    const refused = (reason: string): RunAnswer => ({
-      ok: false,
-      reason,
-      from: null,
-      to: null,
-      at,
-    });
+    const refused = (kind: RefusalKind, reason: string): RunAnswer =>
+      lineRefused({ kind, reason }, at);
     const message = { type: 'order', id: ++this.#orders, order } as const;
     if (new Blob([JSON.stringify(message)]).size > TAB_MESSAGE_MAX)
-      return refused('A page can send a playground at most 1 MiB at once. Use a smaller value.');
+      return refused(
+        'value-too-large',
+        t('A page can send a playground at most 1 MiB at once. Use a smaller value.'),
+      );
     const answered = await new Promise<Answered | null>((resolve) => {
       if (this.#socket === null) return resolve(null);
       this.#answers.set(message.id, resolve);
       this.#send(message);
     });
     if (answered === null)
-      return refused('The connection to the playground ended before it answered.');
+      return refused(
+        'disconnected',
+        t('The connection to the playground ended before it answered.'),
+      );
     const lacks = (): boolean => copy !== null && copy.lab.conductor.records < answered.records;
     while (answered.answer.ok && this.follows && this.#copy === copy && lacks()) await this.more();
     return answered.answer;

@@ -44,14 +44,14 @@ export async function readStored({
 }: Home): Promise<Read<{ readonly stored: StoredSession }>> {
   try {
     const stored = await session.read(entry.generation);
-    if (stored === null) return refuse(`${session.name}: There is no recording.`);
+    if (stored === null) return refuse(`${session.name}: There is no recording.`, 'damaged-data');
     const newer = newerEditionProblem(recordingOf(stored));
     if (newer !== null) throw new DamagedData(session.name, newer, true);
     const read = readRecording(recordingOf(stored));
     return read.ok ? { ok: true, stored } : read;
   } catch (error) {
     if (!(error instanceof DamagedData) || error.later) throw error;
-    return refuse(error.message);
+    return refuse(error.message, 'damaged-data');
   }
 }
 
@@ -108,7 +108,7 @@ async function keepHistory(home: Home): Promise<void> {
   const shelf = storedShelf(id);
   const read = await readStored(home).catch((error: unknown) => {
     if (!(error instanceof DamagedData)) throw error;
-    return refuse(error.what);
+    return refuse(error.what, 'damaged-data');
   });
   if (read.ok) {
     const recording = recordingOf(read.stored);

@@ -11,8 +11,9 @@ import {
   type Shelf,
   type WithShelf,
 } from '../../lab/histories/shelf.ts';
-import { IS_LIVE } from '../../lab/histories/histories.ts';
+import { historyIsLive } from '../../lab/histories/histories.ts';
 import { refuse, writeRecording, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import { openWithFormat } from '../protocol/stored.ts';
 
@@ -70,7 +71,8 @@ export const textOf = (shelf: WithShelf, key: string): Promise<Read<{ readonly t
   shelf('read', async (open) => {
     const row = (await open.rows()).find((each) => each.key === key);
     const text = await open.text(key);
-    if (row === undefined || text === null) return refuse('This history is gone.');
+    if (row === undefined || text === null)
+      return refuse(t('This history is gone.'), 'no-such-history');
     const read = row.kind === 'earlier' ? await recordingOn(open, key) : null;
     return { ok: true, text: read?.ok === true ? writeRecording(read.recording, row.hash) : text };
   });
@@ -83,7 +85,7 @@ export const removeKept = (
 ): Promise<Read<unknown>> =>
   shelf('write', async (open) => {
     const its = (await open.rows()).find((row) => row.key === key)?.generation;
-    if (its === generation || its === last + 1) return refuse(IS_LIVE);
+    if (its === generation || its === last + 1) return historyIsLive();
     await removeFrom(open, key);
     return { ok: true };
   });

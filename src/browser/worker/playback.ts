@@ -68,6 +68,6 @@ export class Playback {
     if (command === undefined)
       return this.#onEnd?.({ hash: conductor.hash(), dropped: this.#dropped, fits: this.#fits });
     const given = await conductor.give(command);
-    if (!given.ok) this.#dropped.push({ index, at: place.at, command, reason: given.reason });
+    if (!given.ok) this.#dropped.push({ index, at: place.at, command, refusal: given.refusal });
   }
 }

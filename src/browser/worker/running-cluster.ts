@@ -3,6 +3,8 @@
 
 import { Lab, type Linking } from '../../lab/lab.ts';
 import { divergenceOf } from '../../lab/recording/divergence.ts';
+import { t } from '../../language/translate.ts';
+import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -81,7 +83,7 @@ export class RerunEnded extends Error {
   readonly instead: 'disks' | 'other';
 
   constructor(instead: 'disks' | 'other') {
-    super('You canceled it.');
+    super(t('You canceled it.'));
     this.instead = instead;
   }
 }
@@ -391,7 +393,8 @@ export class RunningCluster {
   async #fromHistory(stored: StoredSession, anew: NextGeneration): Promise<boolean> {
     const recording = recordingOf(stored);
     const mustFit = (rebased: Rebased): void => {
-      if (divergenceOf(rebased, null) !== null) throw new ReplayRefused('It leads to other data.');
+      if (divergenceOf(rebased, null) !== null)
+        throw new ReplayRefused({ kind: 'history-differs' });
     };
     try {
       await this.#anew(anew, (next, around) =>
@@ -425,7 +428,7 @@ export class RunningCluster {
           (kind) => error instanceof kind,
         );
         if (isFinal) throw error;
-        reason = reasonOf(error);
+        reason = error instanceof ReplayRefused ? misfitWords(error.misfit) : reasonOf(error);
       }
     return { why: head.build === build ? 'disks-differ' : 'other-build', reason };
   }

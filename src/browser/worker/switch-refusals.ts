@@ -1,18 +1,26 @@
 // Why a cluster cannot be opened or changed, in words for the person who asked.
 
+import { refuse } from '../../lab/recording/recording-format.ts';
+import type { Refused } from '../../lab/verbs/refusals.ts';
+import { t } from '../../language/translate.ts';
+import { misfitWords } from '../../projections/commands/refusal-words.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
-import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
+import { isQuotaExceeded } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import { RerunEnded } from './running-cluster.ts';
 
-export const openElsewhere = ({ name }: ClusterEntry): string =>
-  `${name} is open in another tab. Close it there first.`;
+export const openElsewhere = ({ name }: ClusterEntry): Refused =>
+  refuse(t('{name} is open in another tab. Close it there first.', { name }), 'open-elsewhere');
 
-export const cannotReplay = (error: unknown): string =>
-  `Loom cannot replay this recording: ${reasonOf(error)}. It was edited, or made by another version of Loom.`;
+/** Null if the replay ended for another reason than a recording that does not fit, or a cancellation. */
+export function replayRefusal(error: unknown): Refused | null {
+  if (error instanceof ReplayRefused) return refuse(misfitWords(error.misfit), 'replay-differs');
+  return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
+}
 
-/** What a person can do something about; null: a bug of ours. */
-export function refusalOf(error: unknown): string | null {
-  if (error instanceof ReplayRefused || error instanceof RerunEnded) return error.message;
-  return isQuotaExceeded(error) ? "The browser's storage is full. Delete a cluster first." : null;
+/** A refusal that a person can do something about. Null means a bug in Loom. */
+export function refusalOf(error: unknown): Refused | null {
+  return isQuotaExceeded(error)
+    ? refuse(t("The browser's storage is full. Delete a cluster first."), 'storage-full')
+    : replayRefusal(error);
 }

@@ -5,6 +5,7 @@ import { must } from '../../base/assert.ts';
 import type { Goal } from '../../lab/conditions/goal.ts';
 import type { Lab } from '../../lab/lab.ts';
 import type { UntilAnswer } from '../../lab/verbs/answers.ts';
+import { t } from '../../language/translate.ts';
 
 export class WatchedCondition {
   readonly goal: Goal;
@@ -30,7 +31,7 @@ export class WatchedCondition {
 
   /** The cluster is left. */
   end(): void {
-    this.goal.end('You left this cluster.');
+    this.goal.end('canceled', t('You left this cluster.'));
     this.settle();
   }
 

@@ -108,8 +108,7 @@ export const SPLIT_REGION = method(['SplitRegionRequest', 'SplitRegionResponse']
 /** False if PD cannot scatter the Region now. */
 async function scatter(call: Call, region: number): Promise<boolean> {
   const given = await give(call, { type: 'pd', request: { type: 'scatter-region', region } });
-  // PD's sentences are in the journal, so their words never change.
-  return given.ok || given.reason.includes('is already where scattering would put it');
+  return given.ok || given.detail === 'already-scattered';
 }
 
 const STATUSES = {

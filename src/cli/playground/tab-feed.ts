@@ -9,6 +9,7 @@ import {
   type FromPlayground,
 } from '../../lab/recording/feed.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { lineRefused, type RefusalKind } from '../../lab/verbs/refusals.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { planOf } from '../../sim/recording.ts';
 import type { Steering } from './steering.ts';
@@ -98,7 +99,10 @@ export class TabFeed {
     this.#socket.pause();
     this.#turn = this.#turn.then(async () => {
       const answer = await this.#carryOut(message.order).catch((error: unknown) =>
-        this.#refuse(`The playground could not do this, which is a bug in Loom: ${String(error)}`),
+        this.#refuse(
+          'bug',
+          `The playground could not do this, which is a bug in Loom: ${String(error)}`,
+        ),
       );
       const { records } = this.#playground.lab.conductor;
       this.#sendStatus();
@@ -110,15 +114,15 @@ export class TabFeed {
 
   async #carryOut(order: FeedOrder): Promise<RunAnswer> {
     const playground = this.#playground;
-    if (!this.#mayCommand) return this.#refuse(WATCH_ONLY);
+    if (!this.#mayCommand) return this.#refuse('watch-only', WATCH_ONLY);
     if (order.type === 'give') return playground.give(order.command);
     playground.setPaused(order.type === 'step' || order.on);
     if (order.type === 'step') return playground.run('step');
     return { ok: true, kind: 'time', at: playground.lab.now() };
   }
 
-  #refuse(reason: string): RunAnswer {
-    return { ok: false, reason, from: null, to: null, at: this.#playground.lab.now() };
+  #refuse(kind: RefusalKind, reason: string): RunAnswer {
+    return lineRefused({ kind, reason }, this.#playground.lab.now());
   }
 }
 

@@ -10,6 +10,7 @@
 // while you look; in a stopped one, time stands still between awaited calls.
 
 import type { Divergence } from '../recording/divergence.ts';
+import type { Refused } from '../verbs/refusals.ts';
 import type { Client } from './client.ts';
 import type { World } from '../../projections/state/world.ts';
 import type {
@@ -53,6 +54,4 @@ export interface PageLab {
 }
 
 /** `differs` is there if the recording replayed to another history than its maker's. */
-export type ImportAnswer =
-  | { readonly ok: true; readonly differs?: Divergence }
-  | { readonly ok: false; readonly reason: string };
+export type ImportAnswer = { readonly ok: true; readonly differs?: Divergence } | Refused;

@@ -4,6 +4,7 @@
 import { evaluate, isTrue } from '../../base/expression-interpreter.ts';
 import { parseExpression } from '../../base/expression-parser.ts';
 import type { Expression, Value, Vocabulary } from '../../base/expression.ts';
+import type { Refused } from '../verbs/refusals.ts';
 
 export interface PartValue {
   /** As written in the expression. */
@@ -14,8 +15,7 @@ export interface PartValue {
 
 export type Evaluation =
   /** `parts` are those that decide; none where the expression is true. */
-  | { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] }
-  | { readonly ok: false; readonly reason: string };
+  { readonly ok: true; readonly value: Value; readonly parts: readonly PartValue[] } | Refused;
 
 /** Parts that are listed at most. */
 const PARTS_MAX = 6;
@@ -30,11 +30,11 @@ export function evaluateText(text: string, vocabulary: Vocabulary): Evaluation {
   const result = parsed.ok ? evaluate(parsed.expression, vocabulary) : parsed;
   if (!result.ok || !parsed.ok) {
     const { message, from } = (result as Exclude<typeof result, { ok: true }>).problem;
-    return { ok: false, reason: `${message} (at character ${from + 1})` };
+    return { ok: false, kind: 'bad-expression', reason: `${message} (at character ${from + 1})` };
   }
   if (isTrue(result.value))
     return isTooLarge(result.value)
-      ? { ok: false, reason: TOO_LARGE }
+      ? { ok: false, kind: 'value-too-large', reason: TOO_LARGE }
       : { ok: true, value: result.value, parts: [] };
   const parts = deciding(parsed.expression, vocabulary)
     .slice(0, PARTS_MAX)

@@ -7,7 +7,7 @@ import type { Expression, Vocabulary } from '../../base/expression.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { duration } from '../../projections/state/format.ts';
 import { durationOf, WITHIN_MAX } from '../syntax/line-args.ts';
-import type { UntilAnswer } from '../verbs/answers.ts';
+import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
 
 /** The default time limit of a condition. */
 export const WITHIN: Micros = 30_000_000;
@@ -36,10 +36,9 @@ export class Goal {
   readonly #expression: Expression;
   readonly #vocabulary: Vocabulary;
   readonly #within: Micros;
-  /** Null: it holds. */
-  #why: string | null = null;
+  /** Null while it waits, and once it holds. */
+  #unmet: { readonly kind: UnmetKind; readonly why: string } | null = null;
   #settled = false;
-  #timedOut = false;
 
   constructor(
     expression: Expression,
@@ -56,7 +55,7 @@ export class Goal {
   look(): boolean {
     if (this.#settled) return true;
     const result = evaluate(this.#expression, this.#vocabulary);
-    if (!result.ok) this.end(placed(result.problem));
+    if (!result.ok) this.end('bad-expression', placed(result.problem));
     else if (isTrue(result.value)) this.#settled = true;
     return this.#settled;
   }
@@ -64,27 +63,26 @@ export class Goal {
   /** After a stretch of time that ended at `now`: the same, and it is given up where its time is over. */
   lookAt(now: Micros): boolean {
     if (!this.look() && now >= this.limit) {
-      this.#timedOut = true;
-      this.end(`This did not happen within ${duration(this.#within)}.`);
+      this.end('timed-out', `This did not happen within ${duration(this.#within)}.`);
     }
     return this.#settled;
   }
 
-  /** The caller stopped waiting. */
-  end(why: string): void {
+  /** Ends the wait, unless it is already over. */
+  end(kind: UnmetKind, why: string): void {
     if (this.#settled) return;
     this.#settled = true;
-    this.#why = why;
+    this.#unmet = { kind, why };
   }
 
   /** What the caller gets once it is settled. `at` is in milliseconds. */
   answer(at: number): UntilAnswer {
-    if (this.#why === null) return { met: true, at };
+    if (this.#unmet === null) return { met: true, at };
     return {
       met: false,
       at,
-      why: this.#why,
-      ...(this.#timedOut && { timedOutAfter: this.#within / 1000 }),
+      ...this.#unmet,
+      ...(this.#unmet.kind === 'timed-out' && { timedOutAfter: this.#within / 1000 }),
     };
   }
 }

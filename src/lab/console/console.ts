@@ -2,13 +2,14 @@
 //
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 
+import { paragraph, t } from '../../language/translate.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { NodeId } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { CURLY, straightened } from '../syntax/curly-quotes.ts';
 import { Args, durationOf, nodeOf, type Names } from '../syntax/line-args.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
-import type { RunAnswer } from '../verbs/answers.ts';
+import type { LineRefused } from '../verbs/refusals.ts';
 import { unknownWord, verbOf } from './all.ts';
 import type { Action } from '../verbs/verb.ts';
 
@@ -20,7 +21,7 @@ export type LineRead =
       /** It says that later editions refuse the line, or read it differently. */
       readonly warning?: string;
     }
-  | Omit<Extract<RunAnswer, { ok: false }>, 'at'>;
+  | Omit<LineRefused, 'at'>;
 
 export const LONGEST = 100_000;
 
@@ -38,7 +39,13 @@ export const withoutTools = (line: string): string =>
 /** Reads a line over the names that exist. Never throws for bad input. */
 export function readLine(line: string, names: Names, edition = NEWEST_EDITION): LineRead {
   if (line.length > LONGEST)
-    return { ok: false, reason: `A line has at most ${LONGEST} characters.`, from: null, to: null };
+    return {
+      ok: false,
+      kind: 'bad-line',
+      reason: t('A line has at most {most} characters.', { most: LONGEST }),
+      from: null,
+      to: null,
+    };
   const read = readAsTyped(line, names);
   const again = read.ok || !CURLY.test(line) ? read : readAsTyped(straightened(line), names);
   const today = again.ok ? again : read;
@@ -50,10 +57,16 @@ function asFirstEdition(line: string, names: Names, today: LineRead): LineRead {
   const then = readAsTyped(line, names, true);
   if (!then.ok) return today;
   const meant = commandLine(then.action);
-  const head = `Edition 1 ${meant === null ? 'accepts this line' : `reads this line as \`${meant}\``}.`;
-  if (!today.ok) return { ...then, warning: `${head} Later editions refuse it: ${today.reason}` };
-  const now = commandLine(today.action);
-  return now === meant ? today : { ...then, warning: `${head} Later editions read \`${now}\`.` };
+  const first =
+    meant === null
+      ? t('Edition 1 accepts this line.')
+      : t('Edition 1 reads this line as `{line}`.', { line: meant });
+  const now = today.ok ? commandLine(today.action) : null;
+  if (today.ok && now === meant) return today;
+  const later = today.ok
+    ? t('Later editions read `{line}`.', { line: String(now) })
+    : t('Later editions refuse it: {reason}', { reason: today.reason });
+  return { ...then, warning: paragraph([first, later]) };
 }
 
 const commandLine = (action: Action): string | null =>
@@ -74,7 +87,7 @@ function readAsTyped(line: string, names: Names, isFirstEdition = false): LineRe
     if (!(thrown instanceof LineProblem)) throw thrown;
     const { message: reason, from, to } = thrown;
     const [first, last] = [from, to].map((at) => (at === null ? null : typedAt(at)));
-    return { ok: false, reason, from: first ?? null, to: last ?? null };
+    return { ok: false, kind: 'bad-line', reason, from: first ?? null, to: last ?? null };
   }
 }
 

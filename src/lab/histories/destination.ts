@@ -49,8 +49,6 @@ export async function runTo(
   const edit = without === undefined ? null : ({ type: 'remove', index: without } as const);
   const { fits, dropped } = await rebaseOn(conductor, recording, edit, progress);
   if (edit === null && (!fits || dropped.length > 0))
-    throw new ReplayRefused(
-      'This history does not replay as it was recorded. Save it as a file and open that.',
-    );
+    throw new ReplayRefused({ kind: 'history-differs' });
   return dropped;
 }

@@ -4,6 +4,7 @@
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -15,15 +16,10 @@ import { printCommand } from '../commands/print-command.ts';
 import { droppedWords } from '../recording/divergence.ts';
 import { HISTORIES_MAX, HISTORY_NAME_MAX } from '../recording/limits.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
+import type { Refused } from '../verbs/refusals.ts';
 import type { HistoryRequest } from '../verbs/verb.ts';
 import { partingOf, sharedCommands, type Destination } from './destination.ts';
-import {
-  begunWords,
-  historiesText,
-  historyName,
-  NOTHING_TO_UNDO,
-  type History,
-} from './history.ts';
+import { begunWords, historiesText, historyName, type History } from './history.ts';
 import {
   fixNumbers,
   nextNumber,
@@ -73,10 +69,24 @@ type Rows = (
 
 /** Loom records these by itself. */
 const NOT_GIVEN: ReadonlySet<Command['type']> = new Set(['upgrade', 'power-cut', 'crash']);
-const FULL = `This cluster has reached the limit of ${HISTORIES_MAX} histories. Delete one that you no longer need.`;
 
-const missing = (number: number) =>
-  refuse(`There is no history ${number}. List them with: histories`);
+const missing = (number: number): Refused =>
+  refuse(
+    t('There is no history {number}. List them with: histories', { number }),
+    'no-such-history',
+  );
+
+const damaged = (problem: string): Refused =>
+  refuse(paragraph([t('This history is damaged.'), problem]), 'damaged-data');
+
+export const nothingToUndo = (): Refused =>
+  refuse(t('There is nothing to undo.'), 'nothing-to-undo');
+
+export const historyIsLive = (): Refused =>
+  refuse(
+    t('You are in this history. Switch to another one before you delete it.'),
+    'history-is-live',
+  );
 
 export class Histories<D extends Draft = Draft> {
   readonly #host: HistoryHost<D>;
@@ -129,7 +139,11 @@ export class Histories<D extends Draft = Draft> {
     const begins = conductor.recording().cluster.begins ?? 0;
     if (!Number.isSafeInteger(cut.at) || cut.at < begins || cut.at > conductor.now)
       return refuse(
-        `This history runs from ${clock(begins)} s to ${clock(conductor.now)} s. Choose a time in between.`,
+        t('This history runs from {from} s to {to} s. Choose a time in between.', {
+          from: clock(begins),
+          to: clock(conductor.now),
+        }),
+        'no-such-moment',
       );
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
@@ -149,7 +163,14 @@ export class Histories<D extends Draft = Draft> {
     facts: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
   ): ReturnType<Rows> {
     const all = [...rows.filter(({ key }) => key !== live.key), live];
-    if (all.length >= HISTORIES_MAX) return refuse(FULL);
+    if (all.length >= HISTORIES_MAX)
+      return refuse(
+        t(
+          'This cluster has reached the limit of {most} histories. Delete one that you no longer need.',
+          { most: HISTORIES_MAX },
+        ),
+        'too-many-histories',
+      );
     const host = this.#host;
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
@@ -199,7 +220,10 @@ export class Histories<D extends Draft = Draft> {
     const live = this.#host.conductor().recording();
     const from = partingOf(live, { recording });
     if (from === null)
-      return refuse('This recording begins with another seed or cluster. Open it on its own.');
+      return refuse(
+        t('This recording begins with another seed or cluster. Open it on its own.'),
+        'other-cluster',
+      );
     const made = await this.#host.draft({ recording });
     return made.ok ? this.branch(made.draft, { from, ...named(name) }) : made;
   }
@@ -210,7 +234,10 @@ export class Histories<D extends Draft = Draft> {
     if (found === undefined) return missing(number);
     if (found.live) return { ok: true, history: found, left: found, dropped: [] };
     if (found.kind === 'original')
-      return refuse('This recording replays differently here. Open it as a cluster of its own.');
+      return refuse(
+        t('This recording replays differently here. Open it as a cluster of its own.'),
+        'replay-differs',
+      );
     const read = await this.recording(number);
     const made = read.ok ? await this.#host.draft({ recording: read.recording }) : read;
     if (!made.ok) return made;
@@ -234,7 +261,7 @@ export class Histories<D extends Draft = Draft> {
         ? !NOT_GIVEN.has(command.type)
         : at === which.at && equalPlain(command, which.command),
     );
-    if (without < 0) return refuse(NOTHING_TO_UNDO);
+    if (without < 0) return nothingToUndo();
     const { at, command } = must(recording.commands[without], 'the command to undo');
     const made = await this.#host.draft({ recording, without });
     if (!made.ok) return made;
@@ -271,7 +298,7 @@ export class Histories<D extends Draft = Draft> {
     return this.#host.shelf('write', async (shelf) => {
       const rows = await fixNumbers(shelf);
       const live = this.#liveRow(rows);
-      if (live.number === number) return refuse(IS_LIVE);
+      if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
       if (found === undefined) return missing(number);
       // Without a stored row, the live history could lose its number.
@@ -289,11 +316,11 @@ export class Histories<D extends Draft = Draft> {
     if (found === undefined) return missing(number);
     const conductor = this.#host.conductor();
     if (found.live) return { ok: true, recording: conductor.recording(), hash: conductor.hash() };
-    if (found.kind === 'unreadable') return refuse(`This history is damaged. ${found.problem}`);
+    if (found.kind === 'unreadable') return damaged(found.problem);
     const read = await this.#host.shelf('read', (shelf) => recordingOn(shelf, found.key));
     return read.ok
       ? { ok: true, recording: read.recording, hash: found.hash ?? null }
-      : refuse(`This history is damaged. ${read.reason}`);
+      : damaged(read.reason);
   }
 
   /** Carries out a console line, and says what happened. */
@@ -306,20 +333,21 @@ export class Histories<D extends Draft = Draft> {
           begunWords(history, left),
         );
       case 'open':
-        return said(
-          await this.open(request.number),
-          ({ history }) =>
-            `You are in ${historyName(history)}, at ${clock(this.#host.conductor().now)} s.`,
+        return said(await this.open(request.number), ({ history }) =>
+          t('You are in {history}, at {time} s.', {
+            history: historyName(history),
+            time: clock(this.#host.conductor().now),
+          }),
         );
       case 'name':
-        return said(await this.rename(request.number, request.name), () => 'Renamed.');
+        return said(await this.rename(request.number, request.name), () => t('Renamed.'));
       case 'delete':
-        return said(await this.remove(request.number), () => `Deleted history ${request.number}.`);
+        return said(await this.remove(request.number), () =>
+          t('Deleted history {number}.', { number: request.number }),
+        );
     }
   }
 }
-
-export const IS_LIVE = 'You are in this history. Switch to another one before you delete it.';
 
 const LINE_MAX = 60;
 

@@ -1,43 +1,53 @@
 // A history as people and programs see it, and the words for it.
 
-import { clock, plural } from '../../projections/state/format.ts';
+import { t } from '../../language/translate.ts';
+import { clock } from '../../projections/state/format.ts';
 import type { NumberedHistory } from './shelf.ts';
 
 /** `live` marks the one that runs. Its `commands` and `until` are those of the moment at which it was listed. */
 export type History = NumberedHistory & { readonly live: boolean };
 
-export const NOTHING_TO_UNDO = 'There is nothing to undo.';
-
-const KINDS = {
-  earlier: 'History',
-  original: 'Original recording',
-  unreadable: 'Unreadable history',
-} as const;
-
-export const historyName = ({ name, kind, number }: NumberedHistory): string =>
-  name ?? (kind === 'earlier' ? `${KINDS.earlier} ${number}` : KINDS[kind]);
+export function historyName({ name, kind, number }: NumberedHistory): string {
+  if (name !== undefined) return name;
+  if (kind === 'earlier') return t('History {number}', { number });
+  return kind === 'original' ? t('Original recording') : t('Unreadable history');
+}
 
 /** What sets it apart, such as `from 5.000 s: kill s1`. */
 export function originWords({ undone, from, line }: NumberedHistory): string {
-  if (undone !== undefined) return `before you undid ${undone}`;
-  if (from === undefined) return 'from the beginning';
-  return `from ${clock(from)} s${line === undefined ? '' : `: ${line}`}`;
+  if (undone !== undefined) return t('before you undid {line}', { line: undone });
+  if (from === undefined) return t('from the beginning');
+  const time = clock(from);
+  return line === undefined
+    ? t('from {time} s', { time })
+    : t('from {time} s: {line}', { time, line });
 }
 
 export const historyFacts = (history: NumberedHistory): string =>
   history.kind === 'unreadable'
     ? history.problem
-    : `${originWords(history)}; ${plural(history.commands, 'command')} in ${clock(history.until)} s`;
+    : t('{origin}; {count, plural, one {# command} other {# commands}} in {time} s', {
+        origin: originWords(history),
+        count: history.commands,
+        time: clock(history.until),
+      });
 
 /** The answer to `histories`. */
 export const historiesText = (histories: readonly History[]): string =>
-  histories
-    .map(
-      (history) =>
-        `${history.number}  ${historyName(history)}${history.live ? ' (current)' : ''}, ${historyFacts(history)}`,
-    )
-    .join('\n');
+  histories.map(listLine).join('\n');
+
+const listLine = (history: History): string =>
+  t('{number}  {name}{isLive, select, true { (current)} other {}}, {facts}', {
+    number: history.number,
+    name: historyName(history),
+    isLive: history.live,
+    facts: historyFacts(history),
+  });
 
 /** What is said when a history begins. */
 export const begunWords = (history: History, left: History): string =>
-  `${historyName(history)} begins at ${clock(history.from ?? 0)} s. ${historyName(left)} is kept.`;
+  t('{history} begins at {time} s. {left} is kept.', {
+    history: historyName(history),
+    time: clock(history.from ?? 0),
+    left: historyName(left),
+  });

@@ -1,6 +1,7 @@
 // The histories of a cluster, as they are stored: a row and a text for each. A history that branches from another stores
 // only its own commands, and says how many of its parent's come first. (file-formats.md#stored-histories)
 
+import { t } from '../../language/translate.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { readRecording, refuse, type Read } from '../recording/recording-format.ts';
@@ -143,7 +144,9 @@ export async function recordingOn(
     whole = own === null ? null : joined(own, parent.commands - above, whole);
     parent = row?.parent && { key: row.parent.key, commands: Math.min(above, parent.commands) };
   }
-  return whole === null ? refuse('Its stored commands cannot be read.') : readRecording(whole);
+  return whole === null
+    ? refuse(t('Its stored commands cannot be read.'), 'damaged-data')
+    : readRecording(whole);
 }
 
 /** Deletes a history. Those that branch from it first take over the commands that they share with it. */

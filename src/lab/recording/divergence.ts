@@ -1,6 +1,8 @@
 // A recording from outside is never refused for its age: it is rebased, which equals a replay if it fits. This file
 // decides whether the result is the history that its maker saw.
 
+import { t } from '../../language/translate.ts';
+import { refusalWords } from '../../projections/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Dropped, Fitted } from '../../sim/rebase.ts';
 import { printCommand } from '../commands/print-command.ts';
@@ -23,8 +25,18 @@ export function divergenceOf(
   return isSame ? null : { stated, hash, dropped: droppedWords(dropped) };
 }
 
-export const droppedWords = (dropped: readonly Dropped[]): string[] =>
-  dropped.map(({ index, at, command, reason }) => {
-    const which = index === null ? 'The new command' : `Command ${index + 1}`;
-    return `${which} at ${clock(at)} s (${printCommand(command)}): ${reason}`;
+/** `reasonFor` words each refusal. */
+export const droppedWords = (dropped: readonly Dropped[], reasonFor = refusalWords): string[] =>
+  dropped.map(({ index, at, command, refusal }) => {
+    const time = clock(at);
+    const line = printCommand(command);
+    const reason = reasonFor(refusal);
+    return index === null
+      ? t('The new command at {time} s ({line}): {reason}', { time, line, reason })
+      : t('Command {number} at {time} s ({line}): {reason}', {
+          number: index + 1,
+          time,
+          line,
+          reason,
+        });
   });

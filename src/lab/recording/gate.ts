@@ -2,13 +2,14 @@
 // everything recorded can be read back, saved, shared and replayed.
 
 import { t } from '../../language/translate.ts';
-import { commas } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import { COMMANDS } from '../commands/all.ts';
 import type { FieldProblem } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
+import type { Refused } from '../verbs/refusals.ts';
 import { KEY_BYTES_MAX, SPLIT_REGIONS_MAX } from './limits.ts';
+import { refuse } from './recording-format.ts';
 
 /** Characters of all commands, as the recording writes them: about 400,000 small ones. A load is one command. */
 export const ROOM = 64 * 1024 * 1024;
@@ -19,20 +20,37 @@ export class Gate {
   #characters = 0;
 
   /** Why this command cannot be taken after those that are `recorded`; null if it can. */
-  problem(command: Command, recorded: readonly TimedCommand[]): string | null {
+  problem(command: Command, recorded: readonly TimedCommand[]): Refused | null {
     const checked = readShape(COMMANDS.schema, command);
-    if (!checked.ok) return fieldWords(checked.problem);
+    if (!checked.ok) return refuse(fieldWords(checked.problem), 'bad-command');
     for (; this.#count < recorded.length; this.#count += 1)
       this.#characters += JSON.stringify(recorded[this.#count]).length;
-    return this.#characters + JSON.stringify(command).length <= ROOM ? null : FULL;
+    return this.#characters + JSON.stringify(command).length <= ROOM
+      ? null
+      : refuse(
+          t(
+            'This cluster’s recording is full, so it cannot take this command. Save the recording if you need it, and continue in a new cluster.',
+          ),
+          'recording-full',
+        );
   }
 }
 
 /** The limit that this command exceeds in a cluster of so many Regions, or null. Edition 1 had neither limit. */
-export function limitProblem(command: Command, regions: number): string | null {
-  if (hasLongKey(command)) return LONG_KEY;
+export function limitProblem(command: Command, regions: number): Refused | null {
+  if (hasLongKey(command))
+    return refuse(
+      t('A key can have at most {most, number} bytes. Use a shorter one.', { most: KEY_BYTES_MAX }),
+      'key-too-long',
+    );
   return regions >= SPLIT_REGIONS_MAX && JSON.stringify(command).includes('"type":"split')
-    ? MANY_REGIONS
+    ? refuse(
+        t(
+          'This cluster has reached the limit of {most, number} Regions. Continue in a new cluster.',
+          { most: SPLIT_REGIONS_MAX },
+        ),
+        'too-many-regions',
+      )
     : null;
 }
 
@@ -44,12 +62,6 @@ function hasLongKey(value: unknown, isKey = false): boolean {
   if (Array.isArray(value)) return value.some((item) => hasLongKey(item, isKey));
   return Object.entries(value).some(([name, field]) => hasLongKey(field, KEY_FIELDS.has(name)));
 }
-
-const LONG_KEY = `A key can have at most ${commas(KEY_BYTES_MAX)} bytes. Use a shorter one.`;
-const MANY_REGIONS = `This cluster has reached the limit of ${commas(SPLIT_REGIONS_MAX)} Regions. Continue in a new cluster.`;
-
-const FULL =
-  'This cluster’s recording is full, so it cannot take this command. Save the recording if you need it, and continue in a new cluster.';
 
 /** `` `labels` can have at most 16 entries. `` */
 function fieldWords({ path, message }: FieldProblem): string {

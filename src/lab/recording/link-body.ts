@@ -6,6 +6,8 @@
 import { deflateSync, inflateSync } from 'fflate';
 import { bytesOf, textOf } from '../../base/bytes.ts';
 import { digestOf } from '../../base/hash.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import type { RefusalKind, Refused } from '../verbs/refusals.ts';
 import { refuse, type Read } from './recording-format.ts';
 
 const FORMAT = 1;
@@ -20,24 +22,40 @@ export function writeBody(json: string): string {
   return `${body}.${checksum(body)}`;
 }
 
-/** `what` is in the link, for a person who has to ask for it as a file. Never throws for bad input. */
-export function readBody(given: string, what: string): Read<{ readonly content: unknown }> {
+/** What a link can hold. */
+type Content = keyof typeof CONTENTS;
+
+const CONTENTS = {
+  recording: () => t('the recording'),
+  lesson: () => t('the lesson'),
+  exercise: () => t('the exercise'),
+  assignment: () => t('the assignment'),
+  'hand-in': () => t('the hand-in'),
+  sheet: () => t('the sheet'),
+};
+
+/** A refusal names `holds`, so that the reader can ask for it as a file. Never throws for bad input. */
+export function readBody(given: string, holds: Content): Read<{ readonly content: unknown }> {
   const text = given.length > LINK_LENGTH_MAX ? given : repaired(given);
-  const again = copyAgain(what);
   if (text.length > LINK_LENGTH_MAX)
     return refuse(
-      `This link has ${text.length} characters, and Loom reads at most ${LINK_LENGTH_MAX}. Ask for ${what} as a file.`,
+      t(
+        'This link has {length} characters, and Loom reads at most {most}. Ask for {content} as a file.',
+        { length: text.length, most: LINK_LENGTH_MAX, content: CONTENTS[holds]() },
+      ),
+      'link-too-long',
     );
   const [version = '', payload, sum, more] = text.split('.');
-  if (!/^\d{1,6}$/.test(version)) return refuse(`The beginning of this link is damaged. ${again}`);
+  if (!/^\d{1,6}$/.test(version))
+    return brokenLink(t('The beginning of this link is damaged.'), holds);
   if (payload === undefined || sum === undefined || sum.length < 8)
-    return refuse(`The end of this link is missing. ${again}`);
+    return brokenLink(t('The end of this link is missing.'), holds, 'link-cut-off');
   if (more !== undefined || sum !== checksum(`${version}.${payload}`))
-    return refuse(`This link is damaged: its checksum does not match. ${again}`);
-  if (Number(version) !== FORMAT) return refuse(otherFormat(Number(version), what));
+    return brokenLink(t('This link is damaged: its checksum does not match.'), holds);
+  if (Number(version) !== FORMAT) return refuse(otherFormat(Number(version), holds), 'link-format');
   const content = contentOf(payload);
   return content === null
-    ? refuse(`This link is damaged: its content cannot be read. ${again}`)
+    ? brokenLink(t('This link is damaged: its content cannot be read.'), holds)
     : { ok: true, content };
 }
 
@@ -48,12 +66,28 @@ function repaired(text: string): string {
   return isWholeBody(body) ? body : text;
 }
 
-export const copyAgain = (what: string): string => `Copy it again, or ask for ${what} as a file.`;
+/** Refuses a link that was changed on its way, and adds what to do about that. */
+export function brokenLink(
+  problem: string,
+  holds: Content,
+  kind: RefusalKind = 'link-damaged',
+): Refused {
+  const advice = t('Copy it again, or ask for {content} as a file.', {
+    content: CONTENTS[holds](),
+  });
+  return refuse(paragraph([problem, advice]), kind);
+}
 
-const otherFormat = (version: number, what: string): string =>
+const otherFormat = (version: number, holds: Content): string =>
   version > FORMAT
-    ? `This link has format ${version}, and this version of Loom reads only ${FORMAT}. Open it with a newer version.`
-    : `This link has the older format ${version}, and this version of Loom reads only ${FORMAT}. Open it with the version that made it, and save ${what} as a file.`;
+    ? t(
+        'This link has format {version}, and this version of Loom reads only {ours}. Open it with a newer version.',
+        { version, ours: FORMAT },
+      )
+    : t(
+        'This link has the older format {version}, and this version of Loom reads only {ours}. Open it with the version that made it, and save {content} as a file.',
+        { version, ours: FORMAT, content: CONTENTS[holds]() },
+      );
 
 function contentOf(payload: string): unknown {
   const packed = unitsOfBase64(payload);

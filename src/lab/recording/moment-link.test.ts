@@ -75,6 +75,7 @@ describe('a link to a moment', () => {
     lab.cancel();
     expect(await making).toEqual({
       ok: false,
+      kind: 'canceled',
       reason: expect.stringMatching(/stopped waiting/) as string,
       recording: null,
     });

@@ -3,9 +3,11 @@
 //
 //   #m=1.<the recording and the hash, as canonical JSON, deflated, base64url>.<checksum>
 
+import { paragraph, t } from '../../language/translate.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { copyAgain, JSON_MAX, readBody, writeBody } from './link-body.ts';
+import type { Refused } from '../verbs/refusals.ts';
+import { brokenLink, JSON_MAX, readBody, writeBody } from './link-body.ts';
 import {
   canonicalJson,
   HASH,
@@ -27,8 +29,8 @@ export interface Moment {
 export type LinkMade =
   /** `at`: the instant that it leads to. */
   | { readonly ok: true; readonly fragment: string; readonly at: Micros }
-  /** `recording`, as JSON: chats and mail cut long addresses off; as a file it does not suffer from that. */
-  | { readonly ok: false; readonly reason: string; readonly recording: string | null };
+  /** `recording` is the JSON to send as a file instead, because chats and mail cut long addresses off. */
+  | (Refused & { readonly recording: string | null });
 
 export type LinkRead = Read<{ readonly moment: Moment }>;
 
@@ -39,14 +41,18 @@ export const MADE_MAX = 16_000;
 export function writeLink({ recording, hash, build }: Moment): LinkMade {
   const json = canonicalJson({ build, hash, recording });
   if (json.length > JSON_MAX) {
-    const reason =
-      'This history is too long for a link. Save the recording as a file and send that.';
-    return { ok: false, reason, recording: writeRecording(recording, hash) };
+    const reason = t(
+      'This history is too long for a link. Save the recording as a file and send that.',
+    );
+    return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
   }
   const fragment = `${MARK}${writeBody(json)}`;
   if (fragment.length > MADE_MAX) {
-    const reason = `This link would have ${fragment.length} characters, and many programs cut off links longer than ${MADE_MAX}. Save the recording as a file and send that.`;
-    return { ok: false, reason, recording: writeRecording(recording, hash) };
+    const reason = t(
+      'This link would have {length} characters, and many programs cut off links longer than {most}. Save the recording as a file and send that.',
+      { length: fragment.length, most: MADE_MAX },
+    );
+    return { ok: false, kind: 'link-too-long', reason, recording: writeRecording(recording, hash) };
   }
   return { ok: true, fragment, at: recording.end?.at ?? 0 };
 }
@@ -62,17 +68,21 @@ export function readLink(link: string): LinkRead {
         .replace(/&s=.*/s, '')
         .trim()
     : '';
-  if (text === '') return refuse('This is not a link to a moment: it has no `#m=`.');
-  const read = readBody(text, 'the recording');
+  if (text === '')
+    return refuse(t('This is not a link to a moment: it has no `#m=`.'), 'not-a-link');
+  const read = readBody(text, 'recording');
   return read.ok ? momentOf(read.content) : read;
 }
 
 function momentOf(content: unknown): LinkRead {
   const { recording, hash, build } = (content ?? {}) as Record<string, unknown>;
   if (typeof hash !== 'string' || !HASH.test(hash) || typeof build !== 'string')
-    return refuse(`This link is damaged: its hash cannot be read. ${copyAgain('the recording')}`);
+    return brokenLink(t('This link is damaged: its hash cannot be read.'), 'recording');
   const read = readRecording(recording);
   return read.ok
     ? { ok: true, moment: { recording: read.recording, hash, build } }
-    : refuse(`Loom cannot open the recording in this link. ${read.reason}`);
+    : refuse(
+        paragraph([t('Loom cannot open the recording in this link.'), read.reason]),
+        read.kind,
+      );
 }

@@ -82,8 +82,9 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
     texts(edit.type === 'add' ? [...wanted, edit] : wanted),
   );
   // The new history itself refuses a dropped command, for that reason, at some point of its instant.
-  for (const { at, command, reason } of rebased.dropped) {
-    const reasons: (string | null)[] = [];
+  for (const { at, command, refusal } of rebased.dropped) {
+    const reason = JSON.stringify(refusal);
+    const reasons: string[] = [];
     const [from = 0, to = 0] = [at, at + 1].map(
       (limit) => journal.filter((r) => r.at < limit).length,
     );
@@ -93,7 +94,7 @@ test.each(Array.from({ length: COUNT }, (_, i) => i + 1))('recording %i', async 
         { at, records: count },
         { hosts: memoryHosts() },
       );
-      reasons.push(then.check(command));
+      reasons.push(JSON.stringify(then.check(command)));
     }
     expect(reasons).toContain(reason);
   }

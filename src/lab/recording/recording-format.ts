@@ -22,15 +22,21 @@ import { bytes, count, inputKey, labels, listOf, node, time, whole } from '../co
 import { edition, rule } from '../commands/settings.ts';
 import { problemWords } from '../syntax/field-path.ts';
 import { readShape } from '../syntax/schema-problem.ts';
+import type { RefusalKind, Refused } from '../verbs/refusals.ts';
 
 /** Longer texts are refused before anything is looked at. (What a cluster's own recording may come to: gate.ts) */
 const LONGEST = 256 * 1024 * 1024;
 export const SEED_MAX = 2 ** 32 - 1;
 
-/** What was read; or why it was not, as a sentence. */
-export type Read<T> = ({ readonly ok: true } & T) | { readonly ok: false; readonly reason: string };
+/** What was read or done, or else why it was not. */
+export type Read<T> = ({ readonly ok: true } & T) | Refused;
 
-export const refuse = (reason: string) => ({ ok: false, reason }) as const;
+/** Most refusals are about input that cannot be read, so that kind is the default. */
+export const refuse = (reason: string, kind: RefusalKind = 'bad-input'): Refused => ({
+  ok: false,
+  kind,
+  reason,
+});
 
 /** A recording, and the hash of its journal that its file states. Files of early versions state none. */
 export interface RecordingFile {

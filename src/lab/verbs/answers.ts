@@ -2,6 +2,7 @@
 
 import type { Command } from '../../sim/command.ts';
 import type { JournalRecord } from '../../sim/record.ts';
+import type { LineRefused, RefusalKind } from './refusals.ts';
 import type { Look, Pace } from './verb.ts';
 
 export interface LabVersion {
@@ -54,19 +55,20 @@ export type RunAnswer =
     }
   /** An empty line or a remark. */
   | { readonly ok: true; readonly kind: 'nothing'; readonly at: number }
-  /** Nothing was done. `from` and `to` mark the characters of the line that are meant; null: the line as a whole. */
-  | {
-      readonly ok: false;
-      readonly reason: string;
-      readonly from: number | null;
-      readonly to: number | null;
-      readonly at: number;
-    };
+  /** Nothing was done. */
+  | LineRefused;
+
+/** Why a condition was not met. */
+export type UnmetKind = Extract<
+  RefusalKind,
+  'timed-out' | 'canceled' | 'bad-expression' | 'no-cluster'
+>;
 
 export type UntilAnswer =
   | { readonly met: true; readonly at: number }
   | {
       readonly met: false;
+      readonly kind: UnmetKind;
       readonly at: number;
       readonly why: string;
       /** Milliseconds; only if its time ran out. */

@@ -1,15 +1,16 @@
 // What if: runs a recording twice up to the same instant, as it is and with one change, and compares the journals.
 
+import { refusalWithoutAdvice } from '../../projections/commands/refusal-words.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Dropped, type Edit, type Rebased } from '../../sim/rebase.ts';
+import { rebase, type Edit, type Rebased } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
 import { droppedWords } from '../recording/divergence.ts';
-import type { Read } from '../recording/recording-format.ts';
+import { refuse, type Read } from '../recording/recording-format.ts';
 import type { Change } from '../verbs/verb.ts';
 import {
   changedCommand,
@@ -42,12 +43,6 @@ export interface Compared extends ChangeWords, Verdict {
 }
 
 export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
-
-/** A refusal goes on to say what to type instead, but nobody typed this command here. */
-const withoutRemedy = (dropped: Dropped): Dropped => ({
-  ...dropped,
-  reason: dropped.reason.replace(/(?<=\.) [A-Z].*$/s, ''),
-});
 
 /** The change must be one for which `changeProblem` finds nothing. */
 export async function whatIf(
@@ -87,7 +82,7 @@ export async function whatIf(
     other,
     ...changeWords(recording, change),
     ...verdictOf(yours, other, change.type === 'remove' ? changedId : null),
-    dropped: droppedWords(other.rebased.dropped.map(withoutRemedy)),
+    dropped: droppedWords(other.rebased.dropped, refusalWithoutAdvice),
   };
 }
 
@@ -120,7 +115,7 @@ export async function answerWhatIf(
       text: numberedCommands(recording).join('\n') || 'This run has no commands yet.',
     };
   const problem = changeProblem(recording, change);
-  if (problem !== null) return { ok: false, reason: `${problem} To list the commands: what-if` };
+  if (problem !== null) return refuse(`${problem} To list the commands: what-if`, 'cannot-compare');
   const compared = await whatIf(recording, change, { onProgress });
   return { ok: true, text: whatIfLines(recording, compared).join('\n') };
 }

@@ -22,8 +22,8 @@ export const clients: CommandTable<ClientsCommand> = {
     nodes: ({ client }) => [client],
     refusal: ({ client, request }, world) =>
       request.type === 'move' && request.from === request.to
-        ? 'Money moves between two different accounts.'
-        : actorProblem(client, world, 'client', 'ask for anything'),
+        ? { kind: 'same-account' }
+        : actorProblem(client, world, 'client', 'request'),
     async carryOut(sim, command) {
       const { client: node, request } = command;
       const op = sim.ops + 1;
@@ -37,8 +37,8 @@ export const clients: CommandTable<ClientsCommand> = {
     refusal: ({ client, to, message }, world) => {
       const isForPd = message.type === 'pd-request';
       if (parseNodeId(to)?.kind !== (isForPd ? 'pd' : 'store'))
-        return `A ${message.type} goes to ${isForPd ? 'PD' : 'a store'}, not to ${to}.`;
-      return actorProblem(client, world, 'client', 'pass on a request');
+        return { kind: 'wrong-receiver', request: message.type, to, isForPd };
+      return actorProblem(client, world, 'client', 'pass-on');
     },
     async carryOut(sim, command) {
       const { client: node, to, rpc, message } = command;
@@ -53,12 +53,12 @@ export const clients: CommandTable<ClientsCommand> = {
   load: {
     nodes: ({ client }) => [client],
     refusal: ({ client, load: { rate, duration } }, world) => {
-      const problem = actorProblem(client, world, 'client', 'run a load');
+      const problem = actorProblem(client, world, 'client', 'start-load');
       if (problem !== null) return problem;
       if (!Number.isSafeInteger(rate) || rate < 1 || rate > RATE_MAX)
-        return `A load runs at 1 to ${RATE_MAX} operations a second.`;
+        return { kind: 'bad-load-rate', most: RATE_MAX };
       const fits = duration === null || (Number.isSafeInteger(duration) && duration >= 1000);
-      return fits ? null : 'A load lasts at least 1 ms.';
+      return fits ? null : { kind: 'load-too-short' };
     },
     async carryOut(sim, command) {
       const { client: node, load } = command;
@@ -68,7 +68,7 @@ export const clients: CommandTable<ClientsCommand> = {
   },
   'load-stop': {
     nodes: ({ client }) => [client],
-    refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop a load'),
+    refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop-load'),
     async carryOut(sim, command) {
       await tellNode(sim, command, { node: command.client, input: { type: 'load-stop' } });
       return null;

@@ -17,7 +17,8 @@ import {
 import { isHeldBy, LATENCY_MIN, sameHold, type Hold, type LinkProperties } from '../network.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation } from '../simulation.ts';
-import { nameOf, type Refusing } from './refusing.ts';
+import type { Refusal } from './refusal.ts';
+import type { Refusing } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
 
 export type NetworkCommand =
@@ -169,9 +170,7 @@ export const network: CommandTable<NetworkCommand> = {
     nodes: () => [],
     refusal: ({ message }, world) =>
       messageProblem(message, world) ??
-      (world.message(message)?.raft === true
-        ? null
-        : 'Only Raft messages can be duplicated. Calls of clients and of PD travel on connections of their own.'),
+      (world.message(message)?.raft === true ? null : { kind: 'not-a-raft-message' }),
     carryOut: told((sim, { message }, { cause }) => duplicateMessage(sim, message, cause)),
   },
   delay: {
@@ -179,7 +178,7 @@ export const network: CommandTable<NetworkCommand> = {
     refusal: ({ message, by }, world) =>
       Number.isSafeInteger(by) && by > 0 && by <= 60_000_000
         ? messageProblem(message, world)
-        : 'A message can be delayed by 1 µs to 60 s. To stop it altogether, hold it.',
+        : { kind: 'bad-message-delay' },
     carryOut: told((sim, { message, by }, { cause }) => delayMessage(sim, message, { by, cause })),
   },
   deliver: {
@@ -203,17 +202,15 @@ export const network: CommandTable<NetworkCommand> = {
       const isNamed = rule.kind !== null || rule.from !== null || rule.to !== null;
       return isNamed && holds.some((hold) => sameHold(hold, rule))
         ? null
-        : 'No such messages are held. To let everything go on: release all';
+        : { kind: 'no-such-hold' };
     },
     carryOut: told((sim, { type: _release, ...rule }, { cause }) => releaseKind(sim, rule, cause)),
   },
   release: {
     nodes: () => [],
     refusal: ({ message }, world) => {
-      if (message === null) return world.anyHeld ? null : 'No messages are held.';
-      return world.message(message)?.held === true
-        ? null
-        : `Message ${message.node}#${message.n} is not held.`;
+      if (message === null) return world.anyHeld ? null : { kind: 'nothing-held' };
+      return world.message(message)?.held === true ? null : { kind: 'not-held', message };
     },
     carryOut: told((sim, { message }, { cause }) => release(sim, message, cause)),
   },
@@ -225,38 +222,31 @@ function endsOf({ from, to }: Hold): NodeId[] {
 
 // ---- why not -------------------------------------------------------------------------------------------------
 
-function partitionProblem(groups: Of<'partition'>['groups']): string | null {
+function partitionProblem(groups: Of<'partition'>['groups']): Refusal | null {
   if (groups.length < 2 || groups.some((group) => group.length === 0))
-    return 'A partition needs at least two sides with a node in each: partition s1,s2|s3';
+    return { kind: 'too-few-sides' };
   const all = groups.flat();
   const twice = all.find((node, i) => all.indexOf(node) !== i);
-  return twice === undefined
-    ? null
-    : `${nameOf(twice)} is on two sides of the partition. Name it once.`;
+  return twice === undefined ? null : { kind: 'on-two-sides', node: twice };
 }
 
-const linkProblem = (a: NodeId, b: NodeId): string | null =>
-  a === b ? `${nameOf(a)} has no link to itself. Name two nodes.` : null;
+const linkProblem = (a: NodeId, b: NodeId): Refusal | null =>
+  a === b ? { kind: 'link-to-itself', node: a } : null;
 
-function latencyProblem(latency: number, jitter: number): string | null {
+function latencyProblem(latency: number, jitter: number): Refusal | null {
   if (!Number.isSafeInteger(latency) || !Number.isSafeInteger(jitter) || jitter < 0)
-    return 'Latency and jitter are whole microseconds, and jitter is not negative.';
-  if (latency > 60_000_000)
-    return 'Latency can be at most 60 s. To stop all messages, cut the link: partition s1|s2';
-  return latency - jitter < LATENCY_MIN
-    ? 'Latency minus jitter must be at least 1 ms, because nodes are simulated that far ahead of each other.'
-    : null;
+    return { kind: 'bad-latency' };
+  if (latency > 60_000_000) return { kind: 'latency-too-high' };
+  return latency - jitter < LATENCY_MIN ? { kind: 'latency-too-low' } : null;
 }
 
-const shareProblem = (perMillion: number): string | null =>
+const shareProblem = (perMillion: number): Refusal | null =>
   Number.isSafeInteger(perMillion) && perMillion >= 0 && perMillion <= 1_000_000
     ? null
-    : 'This is a share from 0% to 100%.';
+    : { kind: 'bad-share' };
 
-const messageProblem = (id: RecordId, world: Refusing): string | null =>
-  world.message(id) === null
-    ? `Message ${id.node}#${id.n} is not under way. It has arrived, was lost, or never existed.`
-    : null;
+const messageProblem = (id: RecordId, world: Refusing): Refusal | null =>
+  world.message(id) === null ? { kind: 'not-in-flight', message: id } : null;
 
 // ---- doing it ------------------------------------------------------------------------------------------------
 

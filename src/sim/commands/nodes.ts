@@ -30,7 +30,8 @@ import {
   type Crash,
 } from '../node-lifecycle.ts';
 import type { Simulation, WorldNode } from '../simulation.ts';
-import { actorProblem, nameOf, type NodeStatuses } from './refusing.ts';
+import type { Refusal } from './refusal.ts';
+import { actorProblem, type NodeStatuses } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
 
 export type NodesCommand =
@@ -68,7 +69,7 @@ type Of<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly ty
 export const nodes: CommandTable<NodesCommand> = {
   kill: {
     nodes: ({ node }) => [node],
-    refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'it has no power to lose'),
+    refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
     carryOut: told((sim, { node }, { cause }) =>
       killNode(sim, sim.node(node), { why: 'command', cause }),
     ),
@@ -77,8 +78,8 @@ export const nodes: CommandTable<NodesCommand> = {
     nodes: ({ node }) => [node],
     refusal: ({ node }, world) =>
       parseNodeId(node)?.kind === 'client'
-        ? actorProblem(node, world, 'client', 'commit anything')
-        : `Only clients commit transactions, so ${nameOf(node)} has no such steps. To kill it now: kill ${node}`,
+        ? actorProblem(node, world, 'client', 'commit')
+        : { kind: 'no-commit-steps', node },
     async carryOut(sim, command) {
       const { node, step } = command;
       await tellNode(sim, command, { node, input: { type: 'kill-at', step } });
@@ -94,20 +95,20 @@ export const nodes: CommandTable<NodesCommand> = {
     nodes: ({ node }) => [node],
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'paused'
-        ? `${nameOf(node)} is already paused. Resume it with: resume ${node}`
-        : downProblem(node, statuses, 'it cannot be paused'),
+        ? { kind: 'already-paused', node }
+        : downProblem(node, statuses, 'pause'),
     carryOut: freeze,
   },
   resume: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, { statuses }) =>
-      statuses.get(node) === 'paused' ? null : `${nameOf(node)} is not paused.`,
+      statuses.get(node) === 'paused' ? null : { kind: 'not-paused', node },
     carryOut: freeze,
   },
   destroy: {
     nodes: ({ node }) => [node],
     refusal: ({ node }, { statuses }) =>
-      statuses.get(node) === 'destroyed' ? `${nameOf(node)} is already destroyed.` : null,
+      statuses.get(node) === 'destroyed' ? { kind: 'already-destroyed', node } : null,
     carryOut: told((sim, { node }, { cause }) => destroyNode(sim, sim.node(node), cause)),
   },
   join: {
@@ -135,10 +136,10 @@ export const nodes: CommandTable<NodesCommand> = {
     nodes: ({ node }) => [node],
     refusal: ({ offset, ppm }) => {
       if (!Number.isSafeInteger(offset) || Math.abs(offset) > 3_600_000_000)
-        return 'A clock can differ from virtual time by at most one hour.';
+        return { kind: 'bad-clock-offset' };
       return Number.isSafeInteger(ppm) && Math.abs(ppm) <= PPM_MAX
         ? null
-        : 'A clock can gain or lose at most a tenth: 100000 millionths.';
+        : { kind: 'bad-clock-drift' };
     },
     async carryOut(sim, command) {
       const { node: id, offset, ppm } = command;
@@ -160,7 +161,7 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   crash: {
     nodes: ({ node }) => [node],
-    refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'it has no power to lose'),
+    refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
     carryOut: told(async (sim, { node: id, kept }, { cause }) => {
       const node = sim.node(id);
       if (kept !== null) await runKept(sim, node, kept);
@@ -171,12 +172,10 @@ export const nodes: CommandTable<NodesCommand> = {
 
 // ---- why not -------------------------------------------------------------------------------------------------
 
-function downProblem(node: NodeId, nodes: NodeStatuses, consequence: string): string | null {
+function downProblem(node: NodeId, nodes: NodeStatuses, fault: 'kill' | 'pause'): Refusal | null {
   const status = nodes.get(node);
-  if (status === 'destroyed') return `${nameOf(node)} is destroyed: ${consequence}.`;
-  return status === 'down'
-    ? `${nameOf(node)} is already down: ${consequence}. Start it with: restart ${node}`
-    : null;
+  const isDestroyed = status === 'destroyed';
+  return isDestroyed || status === 'down' ? { kind: 'no-power', node, isDestroyed, fault } : null;
 }
 
 const storesAmong = (nodes: NodeStatuses): NodeId[] =>
@@ -186,18 +185,17 @@ const storesAmong = (nodes: NodeStatuses): NodeId[] =>
 export const nextStore = (stores: readonly NodeId[]): NodeId =>
   storeNode(Math.max(0, ...stores.map((id) => parseNodeId(id)?.number ?? 0)) + 1);
 
-function restartProblem(node: NodeId, nodes: NodeStatuses): string | null {
+function restartProblem(node: NodeId, nodes: NodeStatuses): Refusal | null {
   const status = nodes.get(node);
   if (status === 'down') return null;
   // A client keeps nothing that others count on: it can begin again with an empty disk.
   if (status === 'destroyed' && parseNodeId(node)?.kind === 'client') return null;
   if (status === 'destroyed' && isPdNode(node) && nodes.has('pd2'))
-    return `${nameOf(node)} lost its disk, and with it the votes that it gave. It cannot come back.`;
-  if (status === 'destroyed' && node === PD_NODE)
-    return 'PD1 lost its disk, and with it all that it knew. It cannot come back.';
+    return { kind: 'member-disk-lost', node };
+  if (status === 'destroyed' && node === PD_NODE) return { kind: 'pd-disk-lost' };
   if (status === 'destroyed')
-    return `${nameOf(node)} lost its disk, so it cannot come back under its old peer ids. Let a new store take its place: join ${nextStore(storesAmong(nodes))}`;
-  return `${nameOf(node)} is ${status === 'paused' ? 'paused, not down' : 'already running'}. Kill it first with: kill ${node}`;
+    return { kind: 'store-disk-lost', node, next: nextStore(storesAmong(nodes)) };
+  return { kind: status === 'paused' ? 'not-down' : 'already-running', node };
 }
 
 /** The next client; null: there are as many as a cluster can have. */
@@ -206,39 +204,37 @@ export function nextClient(nodes: readonly NodeId[]): NodeId | null {
   return clients < CLIENTS_MAX ? `c${clients + 1}` : null;
 }
 
-function joinProblem(command: Of<'join'>, nodes: NodeStatuses): string | null {
+function joinProblem(command: Of<'join'>, nodes: NodeStatuses): Refusal | null {
   const kind = parseNodeId(command.node)?.kind;
   if (kind === 'store') return storeJoinProblem(command, nodes);
-  if (kind !== 'client') return `${nameOf(command.node)} cannot join. Stores and clients can.`;
-  if (command.labels.length > 0) return 'Only stores have labels.';
+  if (kind !== 'client') return { kind: 'cannot-join', node: command.node };
+  if (command.labels.length > 0) return { kind: 'client-labels' };
   const next = nextClient([...nodes.keys()]);
-  if (next === null) return `A cluster has at most ${CLIENTS_MAX} clients.`;
-  return command.node === next ? null : `Clients are numbered in turn. The next one: join ${next}`;
+  if (next === null) return { kind: 'too-many-clients', most: CLIENTS_MAX };
+  return command.node === next ? null : { kind: 'client-out-of-turn', next };
 }
 
-function storeJoinProblem({ node, labels }: Of<'join'>, nodes: NodeStatuses): string | null {
+function storeJoinProblem({ node, labels }: Of<'join'>, nodes: NodeStatuses): Refusal | null {
   const number = parseNodeId(node)?.number ?? 0;
   const stores = storesAmong(nodes);
-  if (nodes.has(node))
-    return `The number of ${nameOf(node)} is taken, and each number is used only once. The next free one: join ${nextStore(stores)}`;
+  if (nodes.has(node)) return { kind: 'store-number-taken', node, next: nextStore(stores) };
   if (number > STORE_NUMBER_MAX)
-    return `Store numbers go up to ${STORE_NUMBER_MAX}, and ${number} is higher.`;
+    return { kind: 'store-number-too-high', number, most: STORE_NUMBER_MAX };
   const present = stores.filter((id) => nodes.get(id) !== 'destroyed').length;
-  if (present >= STORES_AT_ONCE)
-    return `A cluster has at most ${STORES_AT_ONCE} stores at a time. Empty one and destroy it first: store delete s1`;
+  if (present >= STORES_AT_ONCE) return { kind: 'too-many-stores', most: STORES_AT_ONCE };
   const keys = labels.map(({ key }) => key);
   const twice = keys.find((key, i) => keys.indexOf(key) !== i);
-  return twice === undefined ? null : `The label ${twice} is given twice.`;
+  return twice === undefined ? null : { kind: 'label-twice', label: twice };
 }
 
-function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): string | null {
-  if (nodes.get(node) === 'destroyed') return `${nameOf(node)} has lost its disk.`;
+function diskProblem({ node, fault }: Of<'disk'>, nodes: NodeStatuses): Refusal | null {
+  if (nodes.get(node) === 'destroyed') return { kind: 'no-disk', node };
   if (usageOn(fault) !== 'Normal' && parseNodeId(node)?.kind !== 'store')
-    return `${nameOf(node)} holds no user data. Only the disk of a store can be full.`;
+    return { kind: 'no-user-data', node };
   if (fault.type !== 'slow') return null;
   return Number.isSafeInteger(fault.by) && fault.by > 0 && fault.by <= 60_000_000
     ? null
-    : 'A disk can be slowed down by 1 µs to 60 s.';
+    : { kind: 'bad-disk-delay' };
 }
 
 // ---- doing it ------------------------------------------------------------------------------------------------

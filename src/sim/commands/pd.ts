@@ -4,7 +4,7 @@ import { must } from '../../base/assert.ts';
 import { storeNode } from '../../tikv/ids.ts';
 import type { PdCommand } from '../../tikv/pd/command.ts';
 import { tellNode } from '../ask-node.ts';
-import { actorProblem, nameOf, pdProblem } from './refusing.ts';
+import { actorProblem, pdProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type AskPd =
@@ -22,13 +22,12 @@ export const pd: CommandTable<AskPd> = {
               .find((node) => ['up', 'paused'].includes(world.statuses.get(node) ?? ''))
           : undefined;
       // A store that still runs would go on serving beside the recovered Region.
-      if (running !== undefined)
-        return `${nameOf(running)} is still running, and recovery is only for stores that are gone. If it is cut off, heal it. To give it up, stop it first: kill ${running}`;
+      if (running !== undefined) return { kind: 'store-still-runs', node: running };
       const heir = request.type === 'transfer-pd-leader' ? request.member : null;
-      if (heir !== null && !world.statuses.has(heir)) return `PD has no member ${heir}.`;
+      if (heir !== null && !world.statuses.has(heir)) return { kind: 'no-such-member', node: heir };
       return (
         pdProblem(world, 'answer') ??
-        (heir === null ? null : actorProblem(heir, world, 'pd', 'take over'))
+        (heir === null ? null : actorProblem(heir, world, 'pd', 'take-over'))
       );
     },
     async carryOut(sim, command) {

@@ -4,6 +4,7 @@ import { storeNode, type NodeId, type Micros, type RegionId } from '../../tikv/i
 import type { AdminRequest } from '../../tikv/raftstore/admin-command.ts';
 import { tellNode, tellNodes } from '../ask-node.ts';
 import type { Missed } from '../node-lifecycle.ts';
+import type { Refusal } from './refusal.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
@@ -27,7 +28,7 @@ export type RaftCommand =
 export const raft: CommandTable<RaftCommand> = {
   campaign: {
     nodes: ({ node }) => [node],
-    refusal: ({ node }, world) => actorProblem(node, world, 'store', 'start an election'),
+    refusal: ({ node }, world) => actorProblem(node, world, 'store', 'campaign'),
     async carryOut(sim, command) {
       const { node, region: regionId } = command;
       await tellNode(sim, command, { node, input: { type: 'campaign', regionId } });
@@ -37,8 +38,7 @@ export const raft: CommandTable<RaftCommand> = {
   admin: {
     nodes: ({ node }) => [node],
     refusal: ({ node, request }, world) =>
-      actorProblem(node, world, 'store', 'take such a request') ??
-      strangerProblem(request, world.statuses),
+      actorProblem(node, world, 'store', 'admin') ?? strangerProblem(request, world.statuses),
     async carryOut(sim, command) {
       const { node, region: regionId, request } = command;
       await tellNode(sim, command, { node, input: { type: 'admin', regionId, request } });
@@ -48,11 +48,11 @@ export const raft: CommandTable<RaftCommand> = {
   'set-timer': {
     nodes: ({ timers }) => timers.map(([node]) => node),
     refusal: ({ timers }, world) => {
-      if (timers.length === 0) return 'Name a store and a duration: set-timer s1 1500ms';
+      if (timers.length === 0) return { kind: 'no-timer' };
       for (const [node, timeout] of timers) {
         if (!Number.isSafeInteger(timeout) || timeout < 1000 || timeout > 600_000_000)
-          return 'An election timer can be set to 1 ms up to 10 minutes.';
-        const problem = actorProblem(node, world, 'store', 'have its election timer set');
+          return { kind: 'bad-timer' };
+        const problem = actorProblem(node, world, 'store', 'set-timer');
         if (problem !== null) return problem;
       }
       return null;
@@ -67,7 +67,7 @@ export const raft: CommandTable<RaftCommand> = {
   },
 };
 
-function strangerProblem(request: AdminRequest, nodes: NodeStatuses): string | null {
+function strangerProblem(request: AdminRequest, nodes: NodeStatuses): Refusal | null {
   const stores =
     request.type === 'transfer-leader'
       ? [request.to]
@@ -75,5 +75,5 @@ function strangerProblem(request: AdminRequest, nodes: NodeStatuses): string | n
         ? request.changes.map(({ store }) => store)
         : [];
   const stranger = stores.find((store) => !nodes.has(storeNode(store)));
-  return stranger === undefined ? null : `There is no store ${storeNode(stranger)}.`;
+  return stranger === undefined ? null : { kind: 'no-such-store', node: storeNode(stranger) };
 }

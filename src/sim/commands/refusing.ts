@@ -1,10 +1,10 @@
-// What a command's check may read, and the refusals that several commands share. A refusal is a sentence that names the
-// problem and a remedy.
+// What a command's check may read, and the refusals that several commands share.
 
-import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
+import { parseNodeId, type NodeId, type NodeKind } from '../../tikv/ids.ts';
 import type { Settings } from '../../tikv/config.ts';
 import type { Hold } from '../network.ts';
 import type { RecordId } from '../record-id.ts';
+import type { Refusal, Task } from './refusal.ts';
 
 export type NodeStatus = 'up' | 'paused' | 'down' | 'destroyed';
 
@@ -27,30 +27,20 @@ export interface Refusing {
   readonly edition: number;
 }
 
-export const nameOf = (node: NodeId): string => node.toUpperCase();
-
-/** Null: the node is up, and of the kind that can do this. */
+/** Null if the node is up, and of the kind that can do the task. */
 export function actorProblem(
   node: NodeId,
   { statuses }: Refusing,
-  kind: 'client' | 'store' | 'pd',
-  act: string,
-): string | null {
-  if (parseNodeId(node)?.kind !== kind)
-    return `${nameOf(node)} is not a ${kind}. Only a ${kind} can ${act}.`;
-  const status = statuses.get(node);
-  if (status === 'up') return null;
-  const way =
-    status === 'paused'
-      ? ` Resume it with: resume ${node}`
-      : status === 'down'
-        ? ` Start it with: restart ${node}`
-        : '';
-  return `${nameOf(node)} is ${status}, so it cannot ${act}.${way}`;
+  needs: NodeKind,
+  task: Task,
+): Refusal | null {
+  if (parseNodeId(node)?.kind !== needs) return { kind: 'wrong-node-kind', node, needs, task };
+  const status = statuses.get(node) ?? 'destroyed';
+  return status === 'up' ? null : { kind: `node-${status}`, node, task };
 }
 
-/** Null: PD has a leader that runs. */
-export function pdProblem(world: Refusing, act: string): string | null {
-  if (world.pdLeader !== null) return actorProblem(world.pdLeader, world, 'pd', act);
-  return `PD has no leader, so it cannot ${act}. A majority of its members elects one within seconds: wait until {pdLeader()}`;
+/** Null if PD has a leader that runs. */
+export function pdProblem(world: Refusing, task: Task): Refusal | null {
+  if (world.pdLeader === null) return { kind: 'no-pd-leader', task };
+  return actorProblem(world.pdLeader, world, 'pd', task);
 }

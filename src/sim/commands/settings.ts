@@ -47,9 +47,9 @@ export const settings: CommandTable<SettingsCommand> = {
   mutate: {
     nodes: () => [],
     refusal: ({ rule, on }, { broken }) => {
-      if (ruleIdOf(rule) !== rule) return `There is no rule ${rule}.`;
+      if (ruleIdOf(rule) !== rule) return { kind: 'no-such-rule', rule };
       return broken.includes(rule) === on
-        ? `${rule} is already ${on ? 'broken' : 'in force'}.`
+        ? { kind: on ? 'already-broken' : 'already-in-force', rule }
         : null;
     },
     async carryOut(sim, command) {
@@ -61,10 +61,10 @@ export const settings: CommandTable<SettingsCommand> = {
   'write-rule': {
     nodes: () => [],
     refusal: ({ rule, text }, { written }) => {
-      if (!WRITABLE_RULES.has(rule)) return `There is no rule ${rule} that you can write.`;
-      if (text === null) return rule in written ? null : `TiKV’s own rule already decides ${rule}.`;
+      if (!WRITABLE_RULES.has(rule)) return { kind: 'not-writable', rule };
+      if (text === null) return rule in written ? null : { kind: 'not-written', rule };
       const compiled = compileWritten(rule, text);
-      return compiled.ok ? null : compiled.problem.message;
+      return compiled.ok ? null : { kind: 'bad-expression', problem: compiled.problem.message };
     },
     carryOut(sim, command) {
       sim.written = withWrittenRule(sim.written, command);
@@ -74,7 +74,7 @@ export const settings: CommandTable<SettingsCommand> = {
   upgrade: {
     nodes: () => [],
     refusal: (command, { edition }) =>
-      command.edition > edition ? null : `The cluster already runs edition ${edition}.`,
+      command.edition > edition ? null : { kind: 'already-upgraded', edition },
     carryOut(sim, command) {
       sim.edition = command.edition;
       return tellRules(sim, command);
@@ -83,9 +83,11 @@ export const settings: CommandTable<SettingsCommand> = {
   'config-set': {
     nodes: () => [],
     refusal: ({ name, value }, world) => {
-      const problem = OF_PD.test(name) ? pdProblem(world, 'change its settings') : null;
+      const problem = OF_PD.test(name) ? pdProblem(world, 'change-settings') : null;
       const changed = changeSetting(world.settings, name, value);
-      return problem ?? (typeof changed === 'string' ? changed : null);
+      return (
+        problem ?? (typeof changed === 'string' ? { kind: 'bad-setting', problem: changed } : null)
+      );
     },
     async carryOut(sim, command) {
       const { name, value } = command;

@@ -5,6 +5,7 @@ import type { Hosts } from '../host.ts';
 import type { Missable } from '../node-lifecycle.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation, AnyCommand } from '../simulation.ts';
+import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 
 export interface GiveOptions {
@@ -16,7 +17,7 @@ export interface CommandRules<C> {
   /** The nodes that it names. */
   readonly nodes: (command: C) => readonly NodeId[];
   /** Why it cannot be done now; null if it can. The nodes that it names are all there. */
-  readonly refusal: (command: C, world: Refusing) => string | null;
+  readonly refusal: (command: C, world: Refusing) => Refusal | null;
   /** Does it, and tells the journal. Gives the number of the operation that it begins; null: it begins none. */
   readonly carryOut: (sim: Simulation, command: C, options: GiveOptions) => Promise<number | null>;
 }

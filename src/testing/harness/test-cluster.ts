@@ -1,6 +1,7 @@
 // A cluster in memory, for tests of its nodes. It is the real simulator, with what no command can do: messages are lost by
 // any rule, a disk is wiped, and a node gets an input that a test has made.
 
+import { refusalWords } from '../../projections/commands/refusal-words.ts';
 import { Conductor } from '../../sim/conductor.ts';
 import type { DiskFault } from '../../sim/disk.ts';
 import type { Command } from '../../sim/command.ts';
@@ -111,7 +112,7 @@ export class TestCluster {
 
   async give(command: Command): Promise<number | null> {
     const given = await this.#conductor.give(command);
-    if (!given.ok) throw new Error(given.reason);
+    if (!given.ok) throw new Error(refusalWords(given.refusal));
     return given.op;
   }
 

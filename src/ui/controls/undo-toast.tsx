@@ -5,7 +5,6 @@ import { useEffect, useRef } from 'react';
 import { create } from 'zustand';
 import { Button } from '../kit/button.tsx';
 import type { GivenAt } from '../../lab/histories/histories.ts';
-import { NOTHING_TO_UNDO } from '../../lab/histories/history.ts';
 import { newestUndo } from '../../projections/fold/undo.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CloseButton } from '../kit/close-button.tsx';
@@ -99,7 +98,7 @@ export async function undoNewest({ session }: Live): Promise<void> {
   // A program has seen what happened in a playground, so a fault is repaired there, not erased.
   if (isFollowing(session.state())) return void (await runLine(session, 'undo'));
   const done = await session.histories.undo(undo);
-  if (!done.ok && done.reason === NOTHING_TO_UNDO && session.state().cluster?.canUndo === true)
+  if (!done.ok && done.kind === 'nothing-to-undo' && session.state().cluster?.canUndo === true)
     return undoStartOver(session);
   return noteDone('undone', done);
 }

@@ -85,7 +85,7 @@ export async function exerciseAt(which: string, fragment: string): Promise<Found
   const builtIn = findExercise(which);
   if (builtIn !== null) return { ok: true, exercise: builtIn };
   if (fragment.startsWith(MARK)) {
-    const body = readBody(fragment.slice(MARK.length), 'the exercise');
+    const body = readBody(fragment.slice(MARK.length), 'exercise');
     if (!body.ok) return body;
     return keepExercise(typeof body.content === 'string' ? body.content : '');
   }

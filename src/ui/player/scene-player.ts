@@ -7,6 +7,7 @@ import type { SceneSession, Standing } from '../../browser/page/scene-session.ts
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { HandIn } from '../../grading/hand-in.ts';
+import { lineRefused } from '../../lab/verbs/refusals.ts';
 import type { Scene, Step } from '../../scenes/scene-format.ts';
 import type { SceneRun, StepDone, StepFailed } from '../../scenes/scene-run.ts';
 import { challengeRefusal, watchChallenge } from './referee-store.ts';
@@ -154,7 +155,7 @@ function liveOf({ on, source }: Playing): Live {
     ...session,
     give: async (command) => {
       const reason = challengeRefusal(command);
-      if (reason !== null) return { ok: false, reason };
+      if (reason !== null) return { ok: false, kind: 'challenge-forbids', reason };
       const given = await session.give(command);
       if (given.ok) touch();
       return given;
@@ -169,7 +170,7 @@ function liveOf({ on, source }: Playing): Live {
       actAt: async (cut, act) => {
         const reason = 'command' in act ? challengeRefusal(act.command, cut.records) : null;
         if (reason !== null)
-          return { answer: { ok: false, reason, from: null, to: null, at: 0 }, switched: null };
+          return { answer: lineRefused({ kind: 'challenge-forbids', reason }, 0), switched: null };
         await finishStep(on);
         return session.histories.actAt(cut, act);
       },

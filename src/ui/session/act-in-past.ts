@@ -3,6 +3,7 @@
 
 import type { Act, Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
+import { withoutPlace } from '../../lab/verbs/refusals.ts';
 import type { Cut } from '../../sim/replay.ts';
 import { noteSwitch } from './history-note.ts';
 import { isFollowing } from './playground.ts';
@@ -35,7 +36,7 @@ export function actingInPast(session: Session, source: WorldSource): Session {
     async give(command) {
       const answer = isPresent() ? null : await inPast({ command });
       if (answer === null) return session.give(command);
-      if (!answer.ok) return { ok: false, reason: answer.reason };
+      if (!answer.ok) return withoutPlace(answer);
       return { ok: true, op: answer.kind === 'command' ? answer.op : null };
     },
     async run(line) {

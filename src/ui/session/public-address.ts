@@ -22,9 +22,13 @@ export function readPublicAddress(typed: string, page: Location): Read<{ readonl
   const whole = hasScheme ? text : `http://${text}`;
   const url = /\s/.test(text) ? null : parseUrl(whole);
   if (url === null || !/^https?:$/.test(url.protocol))
-    return { ok: false, reason: `This is not a web address. ${EXAMPLE}` };
+    return { ok: false, kind: 'bad-input', reason: `This is not a web address. ${EXAMPLE}` };
   if (isLocalHost(url.hostname))
-    return { ok: false, reason: `${url.hostname} works only on this computer. ${EXAMPLE}` };
+    return {
+      ok: false,
+      kind: 'bad-input',
+      reason: `${url.hostname} works only on this computer. ${EXAMPLE}`,
+    };
   if (!hasScheme && /^(?:[\d.]+|\[.*\]|[\w-]+(?:\.local)?)(?::\d+)?$/.test(text)) {
     if (!/:\d+$/.test(text)) url.port = page.port;
     url.pathname = page.pathname;

@@ -1,0 +1,75 @@
+// How the lab says no. The kind is for programs and never changes. The reason is for people, and may be reworded.
+
+import type { JournalKind } from '../../projections/journal/journal-sentences.ts';
+import type { Refusal } from '../../sim/commands/refusal.ts';
+
+export type RefusalKind =
+  /** The cluster's state or the command's values rule it out. */
+  | Refusal['kind']
+  /** PD received the command and refused it. `detail` says why. */
+  | 'pd-refused'
+  // The input cannot be read.
+  | 'bad-line'
+  | 'bad-command'
+  | 'bad-input'
+  | 'not-a-link'
+  | 'link-cut-off'
+  | 'link-damaged'
+  | 'link-format'
+  // A limit is reached.
+  | 'key-too-long'
+  | 'value-too-large'
+  | 'too-many-regions'
+  | 'recording-full'
+  | 'time-limit'
+  | 'link-too-long'
+  | 'too-many-histories'
+  | 'storage-full'
+  // Time did not move as far as it was asked to.
+  | 'timed-out'
+  | 'canceled'
+  | 'not-paced'
+  | 'nothing-runs'
+  // The history cannot be changed or compared like that.
+  | 'nothing-to-undo'
+  | 'cannot-undo'
+  | 'cannot-compare'
+  | 'no-such-history'
+  | 'no-such-moment'
+  | 'history-is-live'
+  | 'other-cluster'
+  | 'replay-differs'
+  | 'damaged-data'
+  // The page or the playground cannot do it.
+  | 'challenge-forbids'
+  | 'no-cluster'
+  | 'open-elsewhere'
+  | 'newer-data'
+  | 'cannot-start'
+  | 'watch-only'
+  | 'disconnected'
+  | 'bug';
+
+export interface Refused {
+  readonly ok: false;
+  readonly kind: RefusalKind;
+  readonly reason: string;
+  readonly detail?: JournalKind;
+}
+
+/** `from` and `to` mark the characters of the line that are meant. They are null for the line as a whole. */
+export interface LineRefused extends Refused {
+  readonly from: number | null;
+  readonly to: number | null;
+  readonly at: number;
+}
+
+/** Refuses a whole line or command at this time, in milliseconds. */
+export const lineRefused = (
+  { kind, reason }: Pick<Refused, 'kind' | 'reason'>,
+  at: number,
+): LineRefused => ({ ok: false, kind, reason, from: null, to: null, at });
+
+/** The same refusal, for a caller that gave no line. */
+export const withoutPlace = ({ from: _from, to: _to, at: _at, ...refused }: LineRefused): Refused =>
+  refused;

@@ -1,0 +1,114 @@
+// Why the simulation refuses a command, as facts. A refused command is not recorded, so none of this enters the journal.
+// projections/commands/refusal-words.ts writes the sentences.
+
+import type { NodeId, NodeKind } from '../../tikv/ids.ts';
+import type { RecordId } from '../record-id.ts';
+
+/** What a command needs a running node to do. */
+export type Task =
+  | 'commit'
+  | 'request'
+  | 'pass-on'
+  | 'start-load'
+  | 'stop-load'
+  | 'campaign'
+  | 'admin'
+  | 'set-timer'
+  | 'answer'
+  | 'take-over'
+  | 'change-settings';
+
+/** The kinds that need no further facts. */
+type Plain =
+  | 'pd-disk-lost'
+  | 'client-labels'
+  | 'bad-disk-delay'
+  | 'bad-clock-offset'
+  | 'bad-clock-drift'
+  | 'too-few-sides'
+  | 'bad-latency'
+  | 'latency-too-high'
+  | 'latency-too-low'
+  | 'bad-share'
+  | 'bad-message-delay'
+  | 'not-a-raft-message'
+  | 'no-such-hold'
+  | 'nothing-held'
+  | 'no-timer'
+  | 'bad-timer'
+  | 'same-account'
+  | 'load-too-short';
+
+/** The kinds whose only fact is a node. */
+type OfNode =
+  | 'no-such-store'
+  | 'no-such-member'
+  | 'already-running'
+  | 'already-paused'
+  | 'already-destroyed'
+  | 'not-paused'
+  | 'not-down'
+  | 'no-commit-steps'
+  | 'member-disk-lost'
+  | 'cannot-join'
+  | 'no-disk'
+  | 'no-user-data'
+  | 'on-two-sides'
+  | 'link-to-itself'
+  | 'store-still-runs';
+
+export type Refusal =
+  | { readonly kind: Plain }
+  | { readonly kind: OfNode; readonly node: NodeId }
+  | { readonly kind: 'no-such-node'; readonly node: NodeId; readonly nodes: readonly NodeId[] }
+  | {
+      readonly kind: 'wrong-node-kind';
+      readonly node: NodeId;
+      readonly needs: NodeKind;
+      readonly task: Task;
+    }
+  | {
+      readonly kind: 'node-paused' | 'node-down' | 'node-destroyed';
+      readonly node: NodeId;
+      readonly task: Task;
+    }
+  | { readonly kind: 'no-pd-leader'; readonly task: Task }
+  | {
+      readonly kind: 'no-power';
+      readonly node: NodeId;
+      readonly isDestroyed: boolean;
+      readonly fault: 'kill' | 'pause';
+    }
+  | {
+      readonly kind: 'store-disk-lost' | 'store-number-taken';
+      readonly node: NodeId;
+      readonly next: NodeId;
+    }
+  | { readonly kind: 'client-out-of-turn'; readonly next: NodeId }
+  | {
+      readonly kind: 'too-many-clients' | 'too-many-stores' | 'bad-load-rate';
+      readonly most: number;
+    }
+  | { readonly kind: 'store-number-too-high'; readonly number: number; readonly most: number }
+  | { readonly kind: 'label-twice'; readonly label: string }
+  | { readonly kind: 'not-in-flight' | 'not-held'; readonly message: RecordId }
+  | {
+      readonly kind: 'wrong-receiver';
+      readonly request: string;
+      readonly to: NodeId;
+      readonly isForPd: boolean;
+    }
+  | {
+      readonly kind:
+        | 'no-such-rule'
+        | 'already-broken'
+        | 'already-in-force'
+        | 'not-writable'
+        | 'not-written';
+      readonly rule: string;
+    }
+  | { readonly kind: 'already-upgraded'; readonly edition: number }
+  /** The expression's parser and the engine's settings describe their own problems, in English. */
+  | { readonly kind: 'bad-expression' | 'bad-setting'; readonly problem: string }
+  /** The node's host died while it took the command. */
+  | { readonly kind: 'host-died'; readonly node: NodeId; readonly error: string };
